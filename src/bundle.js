@@ -1,11 +1,13 @@
 /**
- * Packs the compiled modules, and the packages that they use, into a few files in `dist/bundle`: the command starts in half
- * the time.
+ * Packs the compiled modules, and the packages that they use, into `dist/bundle`.
  *
- * All entries share their modules: a model that imports `foretell/model` gets the same ones as the command that runs it. A file
- * that has not changed is left alone, so that a command that runs meanwhile finds it.
+ * The code is in CommonJS chunks, which `files/code-cache.ts` loads. Each entry is a short ES module in front of its chunk.
+ * All entries share their chunks: a model that imports `foretell/model` gets the same modules as the command that runs it. A
+ * file that has not changed is left alone, so that a command that runs meanwhile finds it.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
 
 const FOLDER = 'dist/bundle';
@@ -28,6 +30,24 @@ const licences = {
   },
 };
 
+/** Replaces each `import()` of something outside the bundle by a call of the loader's `importModule`. */
+const importsByLoader = {
+  name: 'imports by the loader',
+  renderChunk: (code) =>
+    parse(code)[0].reduceRight((text, { importStart }) => `${text.slice(0, importStart)}importModule${text.slice(importStart + 'import'.length)}`, code),
+};
+
+/** The ES module of an entry. */
+function entryOf({ name, fileName, exports }) {
+  const loader = "import { evaluate, useCache } from './code-cache.js';";
+  const start = `${loader}\nuseCache('${name}');`;
+  if (name === 'cli') return `#!/usr/bin/env node\n${start}\nawait evaluate('${fileName}').finished;\n`;
+  if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
+  const [imports, packages] = name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];
+  return `${imports}${loader}\nexport const { ${exports.join(', ')} } = evaluate('${fileName}'${packages});\n`;
+}
+
+await init();
 const bundle = await rolldown({
   input: {
     cli: 'dist/src/cli/main.js',
@@ -41,15 +61,32 @@ const bundle = await rolldown({
   },
   platform: 'node',
   external: APART.map((name) => new RegExp(`^${name}(/|$)`)),
-  plugins: [licences],
+  // Charts need no canvas, and the build for Node awaits one at its top level.
+  resolve: { alias: { 'vega-canvas': resolve('node_modules/vega-canvas/build/vega-canvas.browser.js') } },
+  transform: { define: { 'import.meta.url': 'moduleUrl' } },
+  preserveEntrySignatures: 'strict',
+  plugins: [importsByLoader, licences],
 });
-const { output } = await bundle.generate({ entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' });
+const { output } = await bundle.generate({
+  format: 'cjs',
+  strict: true,
+  entryFileNames: '[name]-[hash].cjs',
+  chunkFileNames: '[name]-[hash].cjs',
+  // ASCII needs no decoding. Names and lines stay, for stack traces.
+  comments: false,
+  minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+});
 
+const files = new Map([
+  ...output.map(({ fileName, code, source }) => [fileName, code ?? source]),
+  ['code-cache.js', readFileSync('dist/src/files/code-cache.js', 'utf8')],
+  ...output.filter(({ isEntry }) => isEntry).map((chunk) => [`${chunk.name}.js`, entryOf(chunk)]),
+]);
 mkdirSync(FOLDER, { recursive: true });
-for (const { fileName, code, source } of output) {
-  const path = `${FOLDER}/${fileName}`;
-  const text = code ?? source;
+for (const [name, text] of files) {
+  const path = `${FOLDER}/${name}`;
   if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
 }
-const files = new Set(output.map(({ fileName }) => fileName));
-for (const old of readdirSync(FOLDER)) if (!files.has(old)) rmSync(`${FOLDER}/${old}`);
+const outdated = readdirSync(FOLDER).filter((name) => !files.has(name));
+for (const name of outdated) rmSync(`${FOLDER}/${name}`);
+if (outdated.length > 0) rmSync('dist/cache', { recursive: true, force: true });

@@ -1,4 +1,3 @@
-#!/usr/bin/env node
 /** The `foretell` command: parses arguments and sets the exit code. */
 import './node-version.js'; // must be first
 import { CommanderError } from 'commander';
@@ -35,8 +34,7 @@ for (const stream of [process.stdout, process.stderr]) {
 // For example from a timer that a user's model has set.
 process.once('uncaughtException', (error) => process.exit(failed(error)));
 
-try {
-  await program.parseAsync();
-} catch (error) {
+/** The entry of the bundle awaits it. */
+export const finished = program.parseAsync().catch((error) => {
   process.exitCode = failed(error);
-}
+});

@@ -20,9 +20,9 @@ export const MOST_VALUES = 1000;
 const KINDS: readonly QuantityKind[] = ['duration', 'rate', 'ratio', 'size', 'bandwidth'];
 
 /** A number with an optional unit. */
-export const NUMBER = String.raw`([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)([A-Za-zµμ%]*(?:\/[A-Za-z]+)?)`;
+export const NUMBER = String.raw`([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)([A-Za-z\u00b5\u03bc%]*(?:\/[A-Za-z]+)?)`;
 /** The same at the start of a range, where the dots of `1..16` must not become part of the number. */
-export const FROM = String.raw`([+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?)([A-Za-zµμ%]*(?:\/[A-Za-z]+)?)`;
+export const FROM = String.raw`([+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?)([A-Za-z\u00b5\u03bc%]*(?:\/[A-Za-z]+)?)`;
 const RANGE = new RegExp(String.raw`${FROM}\s*\.\.\s*${NUMBER}(?:\s*:\s*([^\s,()[\]{}]+)(\s*log\b)?)?`);
 const HALF_A_RANGE = /(?<=\d[A-Za-zµμ%/]*)\.\.(?![./\w])|(?<![./\w)])\.\.(?=\d)/;
 const STEPS = /^(\d{1,9})(log)?$/;

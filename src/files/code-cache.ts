@@ -1,0 +1,86 @@
+/**
+ * Loads the chunks of the bundle (`bundle.js`) with V8's code cache, so that a command compiles them only once.
+ *
+ * Node 20 has this cache only for scripts, so chunks are CommonJS. The cache lies beside the bundle, because it is code
+ * and needs the same protection. If that folder cannot be written, commands just start more slowly.
+ */
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+
+const require = createRequire(import.meta.url);
+// An import of `node:fs` would load its streams and promises too.
+const fs: typeof import('node:fs') = require('node:fs');
+const { Script }: typeof import('node:vm') = require('node:vm');
+
+const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
+const CACHE = fileURLToPath(new URL('../cache/', import.meta.url));
+/** From this exit code on, a command has ended before it has run its usual code. */
+const EXIT_EARLY = 64;
+
+const loaded = new Map<string, unknown>();
+/** Compiled chunks, by the name of their file in the cache. */
+const scripts = new Map<string, import('node:vm').Script>();
+let folder: string | undefined;
+let isComplete = true;
+
+/**
+ * Reads the cache from now on. If a chunk is missing in it, all loaded chunks are saved at exit, with the functions that
+ * have run so far.
+ *
+ * @param name of the entry; commands and threads run different functions
+ */
+export function useCache(name: string): void {
+  if (folder !== undefined) return;
+  folder = `${CACHE}${process.version}-${process.arch}-${name}`;
+  process.once('exit', (code) => {
+    if (!isComplete && code < EXIT_EARLY) save(folder!);
+  });
+}
+
+/**
+ * Evaluates a chunk, and returns its exports.
+ *
+ * @param packages ES modules that it needs, by name, because it cannot import them itself
+ */
+export function evaluate(chunk: string, packages: Readonly<Record<string, unknown>> = {}): unknown {
+  const filename = `${BUNDLE}${chunk}`;
+  // V8 only checks that the source has the same length.
+  const key = `${chunk}-${fs.statSync(filename).mtimeMs}`;
+  const source = `(function (exports, require, importModule, moduleUrl) {${fs.readFileSync(filename, 'utf8')}\n})`;
+  const script = new Script(source, { filename, ...cached(key) });
+  if (script.cachedDataRejected !== false) isComplete = false;
+  scripts.set(key, script);
+  const exports = {};
+  loaded.set(`./${chunk}`, exports); // chunks may require each other
+  const needed = (name: string) => packages[name] ?? load(name);
+  // In a script from the cache, `import()` throws.
+  script.runInThisContext()(exports, needed, (name: string) => import(name), import.meta.url);
+  return { ...exports }; // plain properties are faster than getters
+}
+
+function load(name: string): unknown {
+  if (!loaded.has(name)) loaded.set(name, name.startsWith('./') ? evaluate(name.slice(2)) : require(name));
+  return loaded.get(name);
+}
+
+function cached(key: string): { readonly cachedData?: Buffer } {
+  try {
+    return folder === undefined ? {} : { cachedData: fs.readFileSync(`${folder}/${key}`) };
+  } catch {
+    return {};
+  }
+}
+
+function save(to: string): void {
+  // Renaming is atomic, so other processes never read half a file.
+  const draft = `${to}/draft-${process.pid}-${process.hrtime.bigint()}`;
+  try {
+    fs.mkdirSync(to, { recursive: true });
+    for (const [key, script] of scripts) {
+      fs.writeFileSync(draft, script.createCachedData());
+      fs.renameSync(draft, `${to}/${key}`);
+    }
+  } catch {
+    // The folder is read-only, or the disk is full.
+  }
+}
