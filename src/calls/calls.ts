@@ -5,10 +5,9 @@
  * deadline, fallback, attempts with backoff and budget, hedging, breaker, limit, timeout, balancing. Outcomes are
  * values; simulated failures never throw.
  */
-import { type Duration, type Instant, MILLISECOND } from '../kernel/time.js';
-import { type Message, type NodeId, READS, type Reply } from '../model/message.js';
+import type { Duration, Instant } from '../kernel/time.js';
+import type { Message, NodeId, Reply } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
-import { pauseOf } from './backoff.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
 import { joined, wasAsked } from './fallback.js';
@@ -25,10 +24,9 @@ import {
 } from './operation.js';
 import type { CallsPort } from './port.js';
 import { choose, requestOf } from './request.js';
+import { pauseBeforeRetry, REST } from './retry.js';
 import { Waiting } from './waiting.js';
 
-/** Pause after a redirect without a target, or after all members refused: there may be an election. */
-const REST: Duration = 10 * MILLISECOND;
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
 const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
@@ -38,8 +36,6 @@ export const TIMEOUT = 'timeout';
 /** Kinds of messages between engines: an attempt is no longer needed; work on one has begun. */
 export const CANCEL = 'cancel call';
 export const BEGUN = 'call begun';
-/** The error of a node that is down. */
-export const REFUSED = 'connection refused';
 
 export class Calls {
   private readonly waiting = new Waiting();
@@ -300,17 +296,10 @@ export class Calls {
     this.fallBack(operation, { ...weakest, tokens });
   }
 
-  private again(operation: Operation, { status, from, error }: Answer, afterTimeout: boolean): boolean {
-    const { edge, policy, tries, question } = operation;
-    const { retry, attempts, backoff } = policy;
-    const isSafe = status === 'fail' || (retry === 'safe' && READS.includes(question.ask.f));
-    if (tries >= attempts || (retry !== 'any' && !isSafe)) return false;
-    let pause = pauseOf(backoff, tries, operation.pause, () => edge.uniform());
-    // Pauses if all members have refused, or if the attempt was never sent, because all members share the breaker and
-    // the pool. In any other case at least a nanosecond, so that virtual time advances.
-    const neverLeft = !afterTimeout && from === undefined;
-    const isRoundOver = error === REFUSED && tries % edge.members.length === 0;
-    if (pause === 0) pause = neverLeft || isRoundOver ? REST : afterTimeout ? 0 : 1;
+  private again(operation: Operation, answer: Answer, afterTimeout: boolean): boolean {
+    const { edge } = operation;
+    const pause = pauseBeforeRetry(operation, answer, afterTimeout);
+    if (pause === undefined) return false;
     if (this.inTime(edge, pause) >= operation.until) return false;
     const paid = edge.budget === undefined ? 0 : edge.budget.take(afterTimeout);
     if (paid === undefined) return false;
