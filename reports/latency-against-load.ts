@@ -18,7 +18,7 @@ import {
   subjectName,
   subjectsOf,
 } from './sweep-times.js';
-import { about, axisOf, parameterTitle, type Variant, variantsOf, variantTitle } from './sweep-variants.js';
+import { about, axisOf, parameterTitle, type Variant, variantsOf, variantTitle, pointsDone } from './sweep-variants.js';
 import { curvePanel, type SweptPanel, type SweptRow } from './swept-panel.js';
 import { LEVELS, SERIES } from './theme.js';
 import { latencyOf, raised } from './unanswered.js';
@@ -108,7 +108,7 @@ function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPane
   const { variants, variantsAll, subject, levels } = view;
   const rows = panels.flatMap((panel) => panel.rows);
   const lost = result.points.reduce((sum, point) => sum + point.lost.length, 0);
-  const undone = result.pointsAll - result.points.length;
+  const undone = result.pointsAll - pointsDone(result);
   const points = variants.flatMap((variant) => variant.points);
   const few = levels.flatMap((level) => {
     const { length } = points.filter(({ point }) => rowAt(point, subject, level)?.missing === 'too few');

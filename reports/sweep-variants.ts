@@ -112,3 +112,6 @@ export function parameterTitle({ label, unit }: Named): string {
   if (unit === null || unit === 'count' || unit === 'ratio') return label;
   return `${label} (${unit === '1/s' ? 'per s' : unit})`;
 }
+
+/** Number of points that were run, listed or not. */
+export const pointsDone = ({ points, unlisted }: SweepResult): number => points.length + (unlisted?.points ?? 0);

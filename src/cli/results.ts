@@ -3,14 +3,14 @@ import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';
 import { pasteable } from '../files/pasteable.js';
-import { pointTo, writeFile } from '../files/read-write.js';
+import { type Content, pointTo, writeFile } from '../files/read-write.js';
 import { historyEdn, historyJsonl } from '../observe/record-history.js';
 import type { Report } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
 
 /** Contents of files, by path in the folder. */
-export type Contents = Map<string, string | Uint8Array>;
+export type Contents = Map<string, Content>;
 
 /** Keys of the result's `files`, and the paths that they name if written. */
 const NAMED: readonly (readonly [string, string])[] = [

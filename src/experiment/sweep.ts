@@ -2,9 +2,10 @@
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Provenance, SweepParameter, SweepPoint, SweepResult } from '../observe/sweep.js';
-import { worst } from '../observe/verdict.js';
+import { type Verdict, worst } from '../observe/verdict.js';
 import type { SweptPath } from '../scenario/read/sweep.js';
 import { sweptNumbers } from '../scenario/swept-number.js';
+import { indexOf, listedPoints, sizeOf } from './sweep/grid.js';
 import { scalabilityOf } from './sweep/scalability.js';
 
 /** The parameters as in results. */
@@ -15,14 +16,6 @@ export function parametersOf(swept: readonly SweptPath[]): readonly SweepParamet
     const label = labels[i]!;
     return { path, label, unit, values: values.map((text, k) => ({ text, number: numbers[k]! })) };
   });
-}
-
-/** All combinations; the last parameter changes fastest. */
-export function gridOf(parameters: readonly SweepParameter[]): readonly (readonly number[])[] {
-  return parameters.reduce<readonly (readonly number[])[]>(
-    (points, { values }) => points.flatMap((at) => values.map((_, i) => [...at, i])),
-    [[]],
-  );
 }
 
 /** Describes a point by the parameters that vary: `servers 2, users arrivals poisson(100/s)`. */
@@ -69,27 +62,46 @@ export interface SweepParts extends Omit<Provenance, 'seeds'>, Pick<SweepResult,
   /** All seeds that a point may use, in order. */
   readonly seeds: readonly string[];
   readonly parameters: readonly SweepParameter[];
-  /** Completed points, in any order. */
-  readonly points: readonly SweepPoint[];
+  /** Completed points, in the order of the grid. */
+  readonly points: Iterable<SweepPoint>;
   /** Client groups with a closed loop, whose number is the concurrency. */
   readonly closed?: readonly string[];
   readonly limits?: SweepResult['limits'];
 }
 
+/** Maximum number of points that are not listed, but named with their reasons. */
+const FAILING_MAX = 100;
+
 /** If points are missing, the verdict is at best unknown. */
 export function sweepResult(parts: SweepParts): SweepResult {
   const { scenario, question, version, file, parameters, rerun } = parts;
-  const grid = gridOf(parameters);
-  const ordinal = new Map(grid.map((at, i) => [JSON.stringify(at), i]));
-  const points = parts.points.toSorted(
-    (a, b) => ordinal.get(JSON.stringify(a.at))! - ordinal.get(JSON.stringify(b.at))!,
-  );
-  invariant(
-    points.every(({ at }) => ordinal.has(JSON.stringify(at))),
-    'every point is one of the grid',
-  );
-  const used = new Set(points.flatMap(({ seeds }) => seeds));
-  const missing = points.length < grid.length ? (['unknown'] as const) : [];
+  const listed = new Set(listedPoints(parameters));
+  const points: SweepPoint[] = [];
+  const unlisted = { points: 0, runs: 0, invalid: 0, unknown: 0 };
+  const failing: Pick<SweepPoint, 'at' | 'reasons'>[] = [];
+  const digests: string[] = [];
+  const [used, verdicts] = [new Set<string>(), new Set<Verdict>()];
+  let last = -1;
+  for (const point of parts.points) {
+    const { at, verdict, reasons, seeds, digest } = point;
+    const index = indexOf(parameters, at);
+    invariant(index > last, 'points come in the order of the grid');
+    last = index;
+    digests.push(digest);
+    verdicts.add(verdict);
+    for (const seed of seeds) used.add(seed);
+    if (listed.has(index)) {
+      points.push(point);
+      continue;
+    }
+    unlisted.points += 1;
+    unlisted.runs += seeds.length;
+    if (verdict === 'valid') continue;
+    unlisted[verdict] += 1;
+    if (failing.length < FAILING_MAX) failing.push({ at, reasons });
+  }
+  const pointsAll = sizeOf(parameters);
+  if (digests.length < pointsAll) verdicts.add('unknown');
   return {
     kind: 'sweep',
     scenario,
@@ -99,9 +111,10 @@ export function sweepResult(parts: SweepParts): SweepResult {
     file,
     parameters,
     points,
-    pointsAll: grid.length,
-    verdict: worst([...points.map(({ verdict }) => verdict), ...missing]),
-    digest: combineDigests(points.map(({ digest }) => digest)),
+    pointsAll,
+    ...(unlisted.points > 0 && { unlisted: { ...unlisted, failing } }),
+    verdict: worst([...verdicts]),
+    digest: combineDigests(digests),
     scalability: scalabilityOf(parameters, points, parts.closed ?? []),
     ...(parts.limits && { limits: parts.limits }),
     rerun,

@@ -1,5 +1,6 @@
 /** Reads and writes files named by users, with errors that say what to do. */
 import {
+  appendFileSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -35,14 +36,33 @@ export function readBytes(path: string, limit: number): Buffer {
   }
 }
 
+/** A text may come in parts. */
+export type Content = string | Uint8Array | Iterable<string>;
+
 /** Writes a file, and creates its folders. */
-export function writeFile(path: string, content: string | Uint8Array): void {
+export function writeFile(path: string, content: Content): void {
   try {
     makeFolder(dirname(path));
-    writeFileSync(path, content);
+    if (typeof content === 'string' || content instanceof Uint8Array) writeFileSync(path, content);
+    else writeParts(path, content);
   } catch (error) {
     throw new UsageError(`${path}: cannot be written: ${reason(error)}`);
   }
+}
+
+/** Number of characters that are written at once. */
+const BLOCK = 2 ** 16;
+
+function writeParts(path: string, parts: Iterable<string>): void {
+  writeFileSync(path, '');
+  let block = '';
+  for (const part of parts) {
+    block += part;
+    if (block.length < BLOCK) continue;
+    appendFileSync(path, block);
+    block = '';
+  }
+  appendFileSync(path, block);
 }
 
 /** Creates a folder if necessary and checks that it is writable, before a long run starts. */

@@ -7,7 +7,7 @@ import { invariant } from '../kernel/invariant.js';
 import { UsageError } from '../kernel/thrown.js';
 import { readDocument } from '../language/document.js';
 import { formatProblems } from '../scenario/format-problems.js';
-import { parseScenario } from '../scenario/parse.js';
+import { parseScenario, prepare } from '../scenario/parse.js';
 import { type Setting, textAt } from '../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../scenario/source.js';
 import { type LoadedModels, loadModels } from './model-files.js';
@@ -25,17 +25,15 @@ export function openScenario(file: string): ScenarioFile {
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'words'>>();
+  const prepared = new WeakMap<LoadedModels['words'], ReturnType<typeof prepare>>();
+  const wordFiles = modulesIn(wordPaths(text), dirname(file));
   const readFile = (path: string) => {
     if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path)));
     return data.get(path);
   };
   const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
     const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
-    const inFolder = (paths: readonly string[]) => modulesIn(paths, dirname(file));
-    return {
-      own: inFolder(modelPaths(texts.join('\n'))),
-      words: inFolder(wordPaths(text)),
-    };
+    return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), words: wordFiles };
   };
   const knownModels = (modelFiles: ModelFiles) => {
     const models = known.get(JSON.stringify(modelFiles));
@@ -47,7 +45,9 @@ export function openScenario(file: string): ScenarioFile {
     modelFiles: ModelFiles,
     settings: readonly Setting[],
   ): LoadedScenario => {
-    const parsed = parseScenario(text, { file, models, words, readFile, charts: chartNames, settings });
+    const options = { file, models, words, readFile, charts: chartNames, settings };
+    if (!prepared.has(words)) prepared.set(words, prepare(text, options));
+    const parsed = parseScenario(text, options, prepared.get(words));
     if (!parsed.ok) throw new UsageError(formatProblems(parsed.problems, text));
     const { scenario, sweep, hunt } = parsed;
     return { scenario, models, modelFiles, words, sweep, hunting: hunt };
@@ -99,6 +99,7 @@ const modelPaths = (text: string): readonly string[] =>
 
 /** Finds paths in the section `words`. */
 function wordPaths(text: string): readonly string[] {
+  if (!text.includes('words')) return [];
   const read = readDocument(text);
   const root = read.ok && read.root.kind === 'map' ? read.root.entries : [];
   const words = root.find(({ key }) => key === 'words')?.value;

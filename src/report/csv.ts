@@ -7,6 +7,7 @@ import {
   comparedRow,
   type SizingResult,
   type SweepParameter,
+  type SweepPoint,
   type SweepResult,
   sizingStep,
 } from '../observe/sweep.js';
@@ -26,28 +27,29 @@ export const rowsCsv = csvOf<Row>(COLUMNS);
 export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 
 /** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */
-export function sweepCsv({ parameters, points }: SweepResult): string {
-  const lines = points.flatMap(({ at, verdict, rows }) => {
+export const sweepCsv = ({ parameters, points }: SweepResult): string => [...sweepLines(parameters, points)].join('');
+
+/** The same in parts, point by point, because the whole may not fit into memory. */
+export function* sweepLines(parameters: readonly SweepParameter[], points: Iterable<SweepPoint>): Iterable<string> {
+  yield line([...parameters.map(columnOf), 'verdict', ...COLUMNS]);
+  for (const { at, verdict, rows } of points) {
     const values = parameters
       .map(({ values: all }, i) => all[at[i] ?? -1])
       .map((it) => it?.number ?? it?.text);
-    return rows.map((each) => [...values, verdict, ...COLUMNS.map((column) => each[column])]);
-  });
-  return table([...parameters.map(columnOf), 'verdict', ...COLUMNS], lines);
+    yield rows.map((each) => line([...values, verdict, ...COLUMNS.map((column) => each[column])])).join('');
+  }
 }
 
 const JUDGED = ['claim', 'finding', 'seed', 'against', 'runs', 'judged', 'observed'] as const;
 
 /** Judged claims at every point; `against`: number of runs that violate it, or have no verdict. */
-export function judgedCsv({ parameters, points }: SweepResult): string {
-  const lines = points.flatMap(({ at, seeds: runs, judged }) => {
+export function* judgedLines(parameters: readonly SweepParameter[], points: Iterable<SweepPoint>): Iterable<string> {
+  yield line([...parameters.map(columnOf), ...JUDGED]);
+  for (const { at, seeds: runs, judged } of points) {
     const values = parameters.map(({ values: all }, i) => all[at[i] ?? -1]?.text);
-    return judged.map(({ text, finding, seeds, judged: count, observed }) => [
-      ...values,
-      ...[text, finding, seeds[0], seeds.length, runs.length, count, observed],
-    ]);
-  });
-  return table([...parameters.map(columnOf), ...JUDGED], lines);
+    for (const { text, finding, seeds, judged: count, observed } of judged)
+      yield line([...values, text, finding, seeds[0], seeds.length, runs.length, count, observed]);
+  }
 }
 
 /** The value itself is the first column, named after the parameter. */
@@ -97,11 +99,13 @@ export function huntCsv({ conditions, faults, failures, seeds }: HuntResult): st
 type Field = string | number | boolean | null | undefined;
 
 function table(titles: readonly string[], lines: readonly (readonly Field[])[]): string {
-  return `${[titles, ...lines].map((line) => line.map(field).join(',')).join('\n')}\n`;
+  return [titles, ...lines].map(line).join('');
 }
+
+const line = (fields: readonly Field[]): string => `${fields.map(field).join(',')}\n`;
 
 /** A cell, quoted if necessary. */
 function field(value: Field): string {
-  const text = value === null || value === undefined ? '' : String(value);
-  return /[",\n\r]/.test(text) ? `"${text.replace(/"/g, '""')}"` : text;
+  if (typeof value !== 'string') return String(value ?? '');
+  return /[",\n\r]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value;
 }

@@ -1,6 +1,6 @@
 /** The page for a sweep: question, verdict, findings, charts, and one line per point. */
 import { findings, sweepCharts } from '../../reports/index.js';
-import { parameterTitle, settingsText, valueText, varyingParameters } from '../../reports/sweep-variants.js';
+import { parameterTitle, pointsDone, settingsText, valueText, varyingParameters } from '../../reports/sweep-variants.js';
 import { counted } from '../../reports/words.js';
 import type { SweepPoint, SweepResult } from '../observe/sweep.js';
 import type { Verdict } from '../observe/verdict.js';
@@ -48,6 +48,7 @@ export function composeSweep(result: SweepResult, drawn: Drawn): Page {
     blocks: [
       ...question(result, fixedSettings(result)),
       verdict(result),
+      ...(result.unlisted === undefined ? [] : [coarser(result)]),
       ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
       ...judged,
       ...chartBlocks(drawn),
@@ -65,6 +66,9 @@ export function composeSweep(result: SweepResult, drawn: Drawn): Page {
 /** Terminal output of `foretell sweep`. */
 export const sweepSummary = printed(composeSweep);
 
+const coarser = ({ points }: SweepResult): Block =>
+  paragraph(`Findings, charts and tables use a coarser grid of ${counted(points.length, 'point')}; rows.csv has all points.`);
+
 /** Settings that are the same at all points: `duration=10s`. */
 const fixedSettings = ({ parameters }: SweepResult): readonly string[] =>
   parameters.flatMap(({ path, values }) => (values.length === 1 ? [`${path}=${values[0]!.text}`] : []));
@@ -76,10 +80,10 @@ function namingParameters(result: SweepResult): readonly number[] {
 }
 
 function verdict(result: SweepResult): Block {
-  const { points, pointsAll } = result;
-  const runs = points.reduce((sum, { seeds }) => sum + seeds.length, 0);
-  const done = `${counted(points.length, 'point')} of ${pointsAll}, ${counted(runs, 'run')}`;
-  const at = (verdict: Verdict) => points.filter((point) => point.verdict === verdict).length;
+  const { points, pointsAll, unlisted } = result;
+  const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
+  const done = `${counted(pointsDone(result), 'point')} of ${pointsAll}, ${counted(runs, 'run')}`;
+  const at = (verdict: Exclude<Verdict, 'valid'>) => points.filter((point) => point.verdict === verdict).length + (unlisted?.[verdict] ?? 0);
   const unknown = `no verdict on ${counted(at('unknown'), 'point')}`;
   const texts = {
     valid: `No expectation failed at ${done}.`,
@@ -91,7 +95,7 @@ function verdict(result: SweepResult): Block {
 
 /** All problems, including lost runs, each with the points where it occurred; the first of each point come first. */
 function reasons(result: SweepResult): readonly string[] {
-  const failing = result.points.filter((point) => point.reasons.length > 0);
+  const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter((point) => point.reasons.length > 0);
   const firsts = new Set(failing.map((point) => point.reasons[0]!));
   const all = new Set([...firsts, ...failing.flatMap((point) => point.reasons)]);
   const [reasonsMax, placesMax] =
@@ -100,11 +104,12 @@ function reasons(result: SweepResult): readonly string[] {
     const places = failing
       .filter((point) => point.reasons.includes(reason))
       .map(({ at }) => settingsText(result, namingParameters(result), at, true));
-    const more = places.length > placesMax ? `; and ${counted(places.length - placesMax, 'more point')}` : '';
+    const and = result.unlisted === undefined ? 'and' : 'and at least';
+    const more = places.length > placesMax ? `; ${and} ${counted(places.length - placesMax, 'more point')}` : '';
     return `${reason}; at ${places.slice(0, placesMax).join('; ')}${more}`;
   });
   const more = all.size - texts.length;
-  const undone = result.pointsAll - result.points.length;
+  const undone = result.pointsAll - pointsDone(result);
   const were = undone === 1 ? 'was' : 'were';
   return [
     ...(undone > 0 ? [`${counted(undone, 'point')} of ${result.pointsAll} ${were} not done`] : []),

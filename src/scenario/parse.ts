@@ -59,10 +59,15 @@ export type ParseResult =
 /** Maximum number of problems returned. */
 const MOST_PROBLEMS = 100;
 
+/** The part of parsing that settings do not change, and most of its cost. A sweep does it once for all points. */
+export function prepare(text: string, { readFile, words = {} }: Pick<ParseOptions, 'readFile' | 'words'>) {
+  const outside = { readFile, words };
+  return { document: readDocument(text), outside, fields: allFields(outside) };
+}
+
 /** Parses a scenario. Problems are sorted by position, those of settings last. */
-export function parseScenario(text: string, options: ParseOptions): ParseResult {
+export function parseScenario(text: string, options: ParseOptions, { document, outside, fields } = prepare(text, options)): ParseResult {
   const { file, settings = [] } = options;
-  const document = readDocument(text);
   if (!document.ok) {
     const problems = document.problems.map((problem) => ({ ...problem, path: '' }));
     return { ok: false, problems: located(text, [], file, problems) };
@@ -70,8 +75,7 @@ export function parseScenario(text: string, options: ParseOptions): ParseResult 
   const { root, problems, placed } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
   const found: PathProblem[] = [];
-  const outside = { readFile: options.readFile, words: options.words ?? {} };
-  const context = { ...createParseContext(outside, found), fields: allFields(outside) };
+  const context = { ...createParseContext(outside, found), fields };
   const scenario = readScenario(context, root, options);
   const sound = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.

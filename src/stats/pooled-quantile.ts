@@ -13,7 +13,8 @@
  */
 import { invariant } from '../kernel/invariant.js';
 import { CONFIDENCE, type Interval } from './interval.js';
-import { skewedInterval } from './skewness.js';
+import { skewedLimits } from './skewness.js';
+import { studentQuantile } from './student.js';
 
 /** For one run: the number of values above some value, and of all values. */
 export interface Tail {
@@ -37,14 +38,17 @@ export function pooledQuantileInterval(
   const last = candidates.length - 1;
   if (last < 0) return undefined;
   const beyond = 1 - q;
-  const shares = (index: number) => shareInterval(tailsAt(candidates[index]!), confidence);
-  if (shares(last) === undefined) return undefined;
+  const runsAt = (index: number) => tailsAt(candidates[index]!).filter(({ count }) => count > 0);
+  const n = runsAt(last).length;
+  if (n < 2) return undefined;
+  const t = studentQuantile((1 + confidence) / 2, n - 1);
+  const shares = (index: number) => shareInterval(runsAt(index), t);
   // The share above falls from one candidate to the next; outwards from where it passes 1 - q.
   let middle = firstIndex(last, (index) => pooledShare(tailsAt(candidates[index]!)) <= beyond);
   let low = middle;
-  while (low > 0 && shares(low - 1)!.low <= beyond) low--;
+  while (low > 0 && shares(low - 1).low <= beyond) low--;
   // A candidate is too high if too few values reach it, that is, lie above the previous one.
-  while (middle <= last && shares(middle)!.high >= beyond) middle++;
+  while (middle <= last && shares(middle).high >= beyond) middle++;
   if (middle > last) return undefined;
   // If no value lies above it, it is accepted only if it is frequent itself, such as a timeout.
   const reaching = middle === 0 ? 1 : pooledShare(tailsAt(candidates[middle - 1]!));
@@ -52,16 +56,14 @@ export function pooledQuantileInterval(
   return { low: candidates[low]!, high: candidates[middle]! };
 }
 
-/** The share of values above, as a ratio of sums over runs; `undefined` with fewer than two non-empty runs. */
-function shareInterval(tails: readonly Tail[], confidence: number): Interval | undefined {
-  const runs = tails.filter(({ count }) => count > 0);
-  if (runs.length < 2) return undefined;
+/** The share of values above, as a ratio of sums over runs that are not empty. */
+function shareInterval(runs: readonly Tail[], t: number): Interval {
   const share = pooledShare(runs);
   const size = runs.reduce((sum, { count }) => sum + count, 0) / runs.length;
-  return skewedInterval(
+  return skewedLimits(
     share,
     runs.map(({ above, count }) => (above - share * count) / size),
-    confidence,
+    t,
   );
 }
 

@@ -32,9 +32,14 @@ export function skewedInterval(
   invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
   const n = deviations.length;
   invariant(n >= 2, 'a spread takes two values');
+  return skewedLimits(estimate, deviations, studentQuantile((1 + confidence) / 2, n - 1), inflation);
+}
+
+/** {@link skewedInterval} with a known quantile `t` of Student's distribution, which is slow to compute. */
+export function skewedLimits(estimate: number, deviations: readonly number[], t: number, inflation = 1): Interval {
+  const n = deviations.length;
   const squares = deviations.reduce((sum, x) => sum + x * x, 0);
   const error = Math.sqrt((inflation * squares) / (n - 1) / n);
-  const t = studentQuantile((1 + confidence) / 2, n - 1);
   const skew = skewOf(deviations);
   return {
     low: Math.min(estimate, estimate - error * limit(t, skew)),

@@ -11,7 +11,7 @@ import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { formatCount } from '../../observe/format.js';
 import type { SweepPoint, SweepResult } from '../../observe/sweep.js';
-import { judgedCsv, sweepCsv } from '../../report/csv.js';
+import { judgedLines, sweepLines } from '../../report/csv.js';
 import { sweepSummary } from '../../report/sweep-page.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { EXIT, exitOf } from '../exit.js';
@@ -31,20 +31,21 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const place = { home: homeOf(options.out, file), name: `sweep-${hashOf(partsOf(source, plan, options))}` };
   const { resume = false } = options;
   const stored = join(place.home, place.name, 'points.jsonl');
-  const store = openStore<SweepPoint>(stored, resume, (value) => isPoint(value, plan));
+  const store = openStore(stored, resume, plan.parameters);
   if (store.dropped) process.stderr.write(`${file}: the last point was not stored whole; it runs again\n`);
-  const [before, all] = [store.kept.length, formatCount(plan.points.length, 'point')];
+  const [before, all] = [store.size, formatCount(plan.size, 'point')];
   if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} done before\n`);
   const result = await withRunner(options, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;
-  await keepAndPrint(result, place, () => contentsOf(result, options), sweepSummary, options);
-  return result.points.length < result.pointsAll ? EXIT.interrupted : exitOf([result.verdict]);
+  await keepAndPrint(result, place, () => contentsOf(result, store, options), sweepSummary, options);
+  return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
 }
 
-function contentsOf(result: SweepResult, options: OutputOptions): Promise<Contents> {
-  const contents: Contents = new Map([['rows.csv', sweepCsv(result)]]);
-  if (result.points.some(({ judged }) => judged.length > 0)) contents.set('judged.csv', judgedCsv(result));
-  return withReport(contents, options, ({ renderSweep }) => renderSweep(result, options));
+async function contentsOf(result: SweepResult, all: Iterable<SweepPoint>, options: OutputOptions): Promise<Contents> {
+  const { parameters, points } = result;
+  const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));
+  if (points.some(({ judged }) => judged.length > 0)) contents.set('judged.csv', judgedLines(parameters, all));
+  return contents.set('rows.csv', sweepLines(parameters, all));
 }
 
 /** Everything that the results of the points depend on. */
@@ -53,14 +54,3 @@ const partsOf = (
   { swept, seeds }: SweepPlan,
   { untilCi, shuffleTies }: SweepOptions,
 ) => [version(), source.sources(), swept, seeds, untilCi ?? null, shuffleTies ?? false];
-
-function isPoint(value: unknown, { parameters }: SweepPlan): boolean {
-  const { at, rows, seeds } = (value ?? {}) as Partial<SweepPoint>;
-  return (
-    Array.isArray(rows) &&
-    Array.isArray(seeds) &&
-    Array.isArray(at) &&
-    at.length === parameters.length &&
-    at.every((index, i) => parameters[i]!.values[index as number] !== undefined)
-  );
-}

@@ -90,7 +90,7 @@ const REACHING_MIN = 4;
  * which says nothing about how frequent bursts are.
  */
 function reachedByMany(
-  candidates: Float64Array,
+  candidates: readonly number[],
   tailsAt: (value: number) => readonly Tail[],
   quantile: number,
 ): boolean {
@@ -139,14 +139,14 @@ function together(a: readonly Histogram[], b: readonly Histogram[]): readonly Hi
 
 /** Ascending values, and how many lie at or below each. */
 interface Cumulated {
-  readonly values: Float64Array;
-  readonly counts: Float64Array;
+  readonly values: readonly number[];
+  readonly counts: readonly number[];
 }
 
 interface Merged {
   /** Upper ends of all buckets of the merged runs, and their lower ends. */
-  readonly candidates: Float64Array;
-  readonly lows: Float64Array;
+  readonly candidates: readonly number[];
+  readonly lows: readonly number[];
   readonly runs: readonly Cumulated[];
 }
 
@@ -155,14 +155,14 @@ function cumulate(histograms: readonly Histogram[]): Merged {
   for (const histogram of histograms) mergeHistogram(merged, histogram);
   // A run's minimum and maximum narrow its own buckets; the merged buckets determine the boundaries.
   const pooled = bucketsOf(merged);
-  const candidates = Float64Array.from(pooled, ({ high }) => high);
-  const lows = Float64Array.from(pooled, ({ low }) => low);
+  const candidates = pooled.map(({ high }) => high);
+  const lows = pooled.map(({ low }) => low);
   const runs = histograms.map((histogram): Cumulated => {
     const buckets = bucketsOf(histogram);
     let below = 0;
     return {
-      values: Float64Array.from(buckets, ({ low }) => low),
-      counts: Float64Array.from(buckets, ({ count }) => {
+      values: buckets.map(({ low }) => low),
+      counts: buckets.map(({ count }) => {
         below += count;
         return below;
       }),

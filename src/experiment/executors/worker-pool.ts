@@ -3,7 +3,7 @@
  *
  * worker-threads-pool starts one thread per `acquire` and swallows errors, so each thread is acquired once and kept,
  * and we listen for errors ourselves. Never acquires more than `max` threads, because that would wait for a thread to
- * end (`maxWaiting: 0` means no limit). Threads are terminated one by one, because `destroy` uses a deprecated call.
+ * end (`maxWaiting: 0` means no limit). Threads are ended one by one, because `destroy` uses a deprecated call.
  */
 import type { Worker } from 'node:worker_threads';
 import Pool from 'worker-threads-pool';
@@ -97,6 +97,12 @@ function createThread(worker: Worker): Thread {
         ready = point;
       });
     },
-    end: () => worker.terminate(),
+    // A thread that is terminated does not save its code cache.
+    end: () =>
+      new Promise((resolve) => {
+        if (died !== undefined) resolve(died);
+        settle = resolve;
+        worker.postMessage('end');
+      }),
   };
 }

@@ -22,7 +22,9 @@ const port = parentPort;
 const options = workerData as RunOptions;
 let ready: Point | undefined;
 
-port.on('message', async ({ seed, point }: Ask) => {
+port.on('message', async (ask: Ask | 'end') => {
+  if (ask === 'end') process.exit(); // ends only this thread
+  const { seed, point } = ask;
   try {
     if (point !== undefined) {
       const { models, words, problems } = await loadModels(point.modelFiles);

@@ -1,4 +1,7 @@
-/** Plans a sweep: parses the scenario of each point before the first run, so that errors are reported at once. */
+/**
+ * Plans a sweep: parses the scenario of each point before the first run, so that errors are reported at once. Of a grid
+ * that does not fit into memory, it parses each value and the points that the result lists.
+ */
 import { UsageError } from '../../kernel/thrown.js';
 import { formatCount } from '../../observe/format.js';
 import type { SweepParameter, SweepPoint } from '../../observe/sweep.js';
@@ -6,8 +9,9 @@ import type { SweptPath } from '../../scenario/read/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
-import { gridOf, parametersOf } from '../sweep.js';
+import { parametersOf } from '../sweep.js';
 import { type SeedOptions, seedsAsked } from '../until-ci.js';
+import { listedPoints, placeOf, sizeOf } from './grid.js';
 
 export interface SweepAsked extends SeedOptions {
   /** Swept parameters from the command line; those of the file if there are none. */
@@ -21,7 +25,10 @@ export interface SweepPlan {
   readonly set: readonly string[];
   readonly swept: readonly SweptPath[];
   readonly parameters: readonly SweepParameter[];
-  readonly points: readonly PlannedPoint[];
+  /** Number of points. */
+  readonly size: number;
+  /** Throws a `UsageError` if the point's values do not fit together. */
+  point(index: number): Promise<PlannedPoint>;
   /** All seeds that a point may use. */
   readonly seeds: readonly string[];
   readonly untilCi: number | undefined;
@@ -33,7 +40,7 @@ export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
 }
 
 /** Maximum number of points in a grid. */
-const POINTS_MAX = 10_000;
+const POINTS_MAX = 10_000_000;
 
 /** @param given `asked.set`, parsed */
 export async function planSweep(
@@ -48,7 +55,7 @@ export async function planSweep(
     throw new UsageError(
       `${file}: nothing to sweep: say what with --set, such as --set nodes.db.count=3,5,7, or in a section sweep`,
     );
-  const size = swept.reduce((product, { values }) => product * values.length, 1);
+  const size = sizeOf(swept);
   if (size > POINTS_MAX) {
     const factors = swept.map(({ values }) => values.length).join(' x ');
     throw new UsageError(
@@ -57,13 +64,16 @@ export async function planSweep(
   }
   await checkValues(source, given);
   const parameters = parametersOf(swept);
-  const points: PlannedPoint[] = [];
-  for (const at of gridOf(parameters)) {
+  const parse = async (index: number): Promise<PlannedPoint> => {
+    const at = placeOf(swept, index);
     const settings = swept.map(({ path, values }, i) => ({ path, value: values[at[i]!]! }));
-    points.push({ at, settings, loaded: await source.load(settings) });
-  }
+    return { at, settings, loaded: await source.load(settings) };
+  };
+  const parsed = new Map<number, PlannedPoint>();
+  for (const index of listedPoints(swept)) parsed.set(index, await parse(index));
+  const point = async (index: number) => parsed.get(index) ?? parse(index);
   const { untilCi, set = [] } = asked;
-  return { file, scenario, set, swept, parameters, points, seeds: seedsAsked(asked, scenario), untilCi };
+  return { file, scenario, set, swept, parameters, size, point, seeds: seedsAsked(asked, scenario), untilCi };
 }
 
 /** Checks each value alone, so that a wrong one is reported once and not for every point. */

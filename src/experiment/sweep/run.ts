@@ -10,81 +10,82 @@ import { flagsText, quoted, runCommand, settingText } from '../seeds.js';
 import { describePoint, sweepResult } from '../sweep.js';
 import { theoryOf } from '../theory.js';
 import { precisionNote, seedsText } from '../until-ci.js';
+import { POINTS_HELD } from './grid.js';
 import type { PlannedPoint, SweepPlan } from './plan.js';
 import { createPointRuns, type PointRuns } from './point.js';
 
 interface GridPoint extends Point, Omit<PlannedPoint, 'loaded'> {}
 
-/** Completed points from earlier, and where to save new ones. */
-interface Store {
-  readonly kept: readonly SweepPoint[];
+/** The completed points, including those from before `--resume`. Iterates in the order of the grid. */
+export interface PointStore extends Iterable<SweepPoint> {
+  readonly size: number;
+  has(index: number): boolean;
   add(point: SweepPoint): void;
 }
 
 /** `undefined` if it was interrupted before the first point was complete. */
-export async function runSweep(
-  plan: SweepPlan,
-  store: Store,
+export async function runSweep(plan: SweepPlan, store: PointStore, runner: Runner): Promise<SweepResult | undefined> {
+  const { file, parameters, size, seeds } = plan;
+  for (let index = 0; index < size && !runner.stopped; ) {
+    const batch: GridPoint[] = [];
+    for (; index < size && batch.length < POINTS_HELD; index++) {
+      if (store.has(index)) continue;
+      const { loaded, ...point } = await plan.point(index);
+      batch.push({ ...loaded, ...point, name: `${file}: ${describePoint(parameters, point.at)}` });
+    }
+    if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
+  }
+  if (store.size < size) runner.tell(`interrupted after ${store.size} of ${formatCount(size, 'point')}; --resume goes on`);
+  return store.size === 0 ? undefined : resultOf(plan, store, runner);
+}
+
+async function runPoints(
+  points: readonly GridPoint[],
+  { file, size, seeds, untilCi }: SweepPlan,
+  store: PointStore,
   runner: Runner,
-): Promise<SweepResult | undefined> {
-  const { file, parameters, points, seeds, untilCi } = plan;
-  const known = new Set(store.kept.map(({ at }) => `${at}`));
-  const open = points
-    .filter(({ at }) => !known.has(`${at}`))
-    .map(({ loaded, ...point }): GridPoint => {
-      return { ...loaded, ...point, name: `${file}: ${describePoint(parameters, point.at)}` };
-    });
-  const warm = await warmedUp(open, seeds, runner);
-  const done = [...store.kept];
-  const running = new Map<Point, PointRuns>();
-  const start = (point: GridPoint) => {
-    const { scenario, models, settings } = point;
+): Promise<void> {
+  const open = new Set(points);
+  const start = ({ scenario, models, settings }: GridPoint): PointRuns => {
     const flags = { settings: settings.map(settingText), shuffleTies: runner.options.shuffleTies ?? false };
     const replay = (seed: string) => runCommand(file, seed, 1, flags);
     const theory = theoryOf(scenario, models, ROW_QUANTILES);
-    running.set(point, createPointRuns(scenario, { version: runner.version, untilCi, theory, replay }));
+    return createPointRuns(scenario, { version: runner.version, untilCi, theory, replay });
   };
   const jobs = function* (): Generator<Job<GridPoint>, void, void> {
-    for (const point of warm) {
-      start(point);
-      for (const seed of seeds) if (running.has(point)) yield { point, seed };
-    }
+    for (const point of points) for (const seed of seeds) if (open.has(point)) yield { point, seed };
   };
   const work = {
     label: file,
     jobs: jobs(),
-    runs: open.length * seeds.length,
+    runs: (size - store.size) * seeds.length,
     atMost: untilCi !== undefined,
-    before: () => `${done.length} of ${points.length} points, `,
+    before: () => `${store.size} of ${size} points, `,
   };
+  /** Outcomes come in order, so one point is aggregated at a time. */
+  let runs: PointRuns | undefined;
   for await (const { outcome, job } of runAll('finished', work, runner)) {
     const { point } = job;
-    const runs = running.get(point);
-    if (runs === undefined) continue; // started before the point was complete
+    if (!open.has(point)) continue; // started before the point was complete
+    runs ??= start(point);
     if (!runs.take(outcome) && runs.done < seeds.length) continue;
-    running.delete(point);
-    const result = runs.result(point.at);
-    done.push(result);
-    store.add(result);
+    open.delete(point);
+    store.add(runs.result(point.at));
     const { precision } = runs;
     if (untilCi !== undefined && precision !== undefined && !precision.met)
       runner.tell(precisionNote(point.name, runs.done, untilCi, precision));
+    runs = undefined;
   }
-  if (runner.stopped && done.length < points.length)
-    runner.tell(
-      `interrupted after ${done.length} of ${formatCount(points.length, 'point')}; --resume goes on`,
-    );
-  return done.length === 0 ? undefined : resultOf(plan, done, runner);
 }
 
-function resultOf(
-  { file, scenario, set, parameters, points: all, seeds, untilCi }: SweepPlan,
-  points: readonly SweepPoint[],
+async function resultOf(
+  { file, scenario, set, parameters, point, seeds, untilCi }: SweepPlan,
+  points: PointStore,
   { version, options }: Runner,
-): SweepResult {
+): Promise<SweepResult> {
   const flags = flagsText({ settings: set, shuffleTies: options.shuffleTies ?? false });
   const rerun = `foretell sweep ${quoted(file)}${flags}${seedsText(seeds, untilCi)}`;
-  const clients = all[0]?.loaded.scenario.clients ?? [];
+  const { clients } = (await point(0)).loaded.scenario;
   const closed = clients.filter(({ arrivals }) => arrivals.kind === 'closed').map(({ name }) => name);
   const { name: title, question } = scenario;
   const limits = limitsOf(scenario);
