@@ -1,24 +1,71 @@
 /** The queue between a command and its workers: BullMQ on Redis, loaded only if it is used. */
+import { setTimeout } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { buildDigest } from '../files/build.js';
 import { UsageError } from '../kernel/thrown.js';
-import { buildDigest } from './build.js';
 
 export interface Fleet {
   readonly bull: typeof import('bullmq');
-  readonly connection: { readonly url: string; readonly maxRetriesPerRequest: null };
+  /** Reconnects for ever; commands wait meanwhile. */
+  readonly connection: Redis;
+  /** The address without its password, for messages. */
+  readonly address: string;
+  readonly build: string;
   /** Name of the queue. It contains the build, so that different builds never work together. */
   readonly name: string;
 }
 
-export async function connect(url: string): Promise<Fleet> {
-  if (!/^rediss?:\/\//.test(url))
-    throw new UsageError(`the queue is named by its address, such as redis://localhost:6379, not "${url}"`);
-  const bull = await import('bullmq').catch(() => {
-    throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
-  });
-  // No limit of retries: a Redis that restarts is waited for.
-  return { bull, connection: { url, maxRetriesPerRequest: null }, name: `foretell-${buildDigest()}` };
+export interface SeenWorker {
+  readonly build: string;
+  readonly threads: number;
 }
 
-/** How workers are named in the queue, so that senders can count threads. Redis refuses names with spaces. */
-export const workerName = (threads: number): string => `threads-${threads}`;
-export const threadsOf = (name: string): number => Number(/threads-(\d+)$/.exec(name)?.[1] ?? 0);
+/** Time between attempts to connect, ms. */
+const RETRY_MS = 250;
+
+/**
+ * Throws a `UsageError` if Redis refuses the password, or does not answer within `patienceMs`.
+ *
+ * @param tell prints a line each time that the connection is lost
+ */
+export async function connect(url: string, tell: (line: string) => void, patienceMs: number): Promise<Fleet> {
+  const address = url.replace(/(^|\/\/)(?!.*:\/\/).*@/, '$1…@');
+  if (!/^rediss?:\/\//.test(url) || !URL.canParse(url))
+    throw new UsageError(`the queue is named by its address, such as redis://localhost:6379, not "${address}"`);
+  const [bull, io] = await Promise.all([import('bullmq'), import('ioredis')]).catch(() => {
+    throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
+  });
+  const connection = new io.Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
+  let problem = '';
+  const isRefused = () => /NOAUTH|WRONGPASS/.test(problem);
+  connection.on('ready', () => {
+    problem = '';
+  });
+  connection.on('error', ({ message, code }: NodeJS.ErrnoException) => {
+    const isNew = problem === '';
+    problem = code ?? message;
+    if (isNew && !isRefused()) tell(`${address}: no connection (${problem}); trying again`);
+  });
+  for (const until = performance.now() + patienceMs; connection.status !== 'ready'; await setTimeout(5)) {
+    if (!isRefused() && performance.now() < until) continue;
+    connection.disconnect();
+    throw new UsageError(
+      isRefused()
+        ? `${address}: the password is wrong or missing; give it as in redis://:password@host:6379`
+        : `${address}: no Redis answers there (${problem || 'timeout'})`,
+    );
+  }
+  const build = buildDigest();
+  return { bull, connection, address, build, name: `foretell-${build}` };
+}
+
+/** BullMQ puts it into the name of the worker's connection, where senders of all builds see it. */
+export const workerName = ({ build, threads }: SeenWorker): string => `foretell-${build}-threads-${threads}`;
+
+/** The workers of all builds that are connected to the same database. */
+export async function workersAt(connection: Redis): Promise<readonly SeenWorker[]> {
+  const clients = String(await connection.client('LIST'));
+  return [...clients.matchAll(/foretell-([0-9a-f]{12})-threads-(\d{1,3}) .* db=(\d+)/g)]
+    .filter(([, , , db]) => Number(db) === (connection.options.db ?? 0))
+    .map(([, build, threads]) => ({ build: build!, threads: Number(threads) }));
+}

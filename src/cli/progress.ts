@@ -1,0 +1,50 @@
+/** The line of progress on a terminal. */
+import { basename } from 'node:path';
+import type { Progress, Runner } from '../experiment/runs.js';
+import { formatCount } from '../observe/format.js';
+
+type Shown = Parameters<Runner['progress']>[0];
+
+const EVERY_MS = 100;
+const SHOW_AFTER_MS = 300;
+export const WIPE = '\r\u001b[K';
+
+/**
+ * Silent in a pipe, and for short work.
+ *
+ * @param workers their current number, if the runs go to a fleet
+ */
+export function createProgress(work: Shown, workers: () => number | undefined): Progress {
+  const { stderr } = process;
+  if (stderr.isTTY !== true) return { update() {}, end() {} };
+  const began = performance.now();
+  let last = 0;
+  return {
+    update(done, before = '') {
+      const now = performance.now();
+      if (now - began < SHOW_AFTER_MS || now - last < EVERY_MS) return;
+      last = now;
+      const line = `${basename(work.label)}: ${before}${progressText(work, done, now - began, workers())}`;
+      // A line that wraps cannot be wiped.
+      stderr.write(`${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
+    },
+    end: () => void stderr.write(WIPE),
+  };
+}
+
+/** `120 of 500 runs, 2 workers, 40.0/s, 10 s left` */
+export function progressText({ runs, atMost = false, limitMs = Infinity }: Shown, done: number, ms: number, workers?: number): string {
+  const most = atMost ? 'at most ' : '';
+  const leftMs = Math.min((((runs ?? Infinity) - done) * ms) / done, Math.max(0, limitMs - ms));
+  return [
+    `${done}${runs === undefined ? '' : ` of ${most}${runs}`} runs`,
+    ...(workers === undefined ? [] : [formatCount(workers, 'worker')]),
+    `${((done / ms) * 1000).toFixed(1)}/s`,
+    ...(Number.isFinite(leftMs) ? [`${most}${timeText(leftMs / 1000)} left`] : []),
+  ].join(', ');
+}
+
+function timeText(seconds: number): string {
+  if (seconds < 120) return `${seconds.toFixed(0)} s`;
+  return seconds < 7200 ? `${(seconds / 60).toFixed(0)} min` : `${(seconds / 3600).toFixed(1)} h`;
+}
