@@ -18,7 +18,15 @@ import {
   subjectName,
   subjectsOf,
 } from './sweep-times.js';
-import { about, axisOf, parameterTitle, type Variant, variantsOf, variantTitle, pointsDone } from './sweep-variants.js';
+import {
+  about,
+  axisOf,
+  parameterTitle,
+  pointsDone,
+  type Variant,
+  variantsOf,
+  variantTitle,
+} from './sweep-variants.js';
 import { curvePanel, type SweptPanel, type SweptRow } from './swept-panel.js';
 import { LEVELS, SERIES } from './theme.js';
 import { latencyOf, raised } from './unanswered.js';

@@ -114,4 +114,5 @@ export function parameterTitle({ label, unit }: Named): string {
 }
 
 /** Number of points that were run, listed or not. */
-export const pointsDone = ({ points, unlisted }: SweepResult): number => points.length + (unlisted?.points ?? 0);
+export const pointsDone = ({ points, unlisted }: SweepResult): number =>
+  points.length + (unlisted?.points ?? 0);

@@ -13,7 +13,7 @@ import { rolldown } from 'rolldown';
 const FOLDER = 'dist/bundle';
 
 /** Not packed: native code, files that are found by their path, and packages of the user's. */
-const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'fast-check', 'vitest'];
+const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'fast-check', 'ioredis', 'vitest'];
 
 /** The licences of all packages in the bundle go along. */
 const licences = {
@@ -34,7 +34,11 @@ const licences = {
 const importsByLoader = {
   name: 'imports by the loader',
   renderChunk: (code) =>
-    parse(code)[0].reduceRight((text, { importStart }) => `${text.slice(0, importStart)}importModule${text.slice(importStart + 'import'.length)}`, code),
+    parse(code)[0].reduceRight(
+      (text, { importStart }) =>
+        `${text.slice(0, importStart)}importModule${text.slice(importStart + 'import'.length)}`,
+      code,
+    ),
 };
 
 /** The ES module of an entry. */
@@ -43,7 +47,8 @@ function entryOf({ name, fileName, exports }) {
   const start = `${loader}\nuseCache('${name}');`;
   if (name === 'cli') return `#!/usr/bin/env node\n${start}\nawait evaluate('${fileName}').finished;\n`;
   if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
-  const [imports, packages] = name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];
+  const [imports, packages] =
+    name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];
   return `${imports}${loader}\nexport const { ${exports.join(', ')} } = evaluate('${fileName}'${packages});\n`;
 }
 

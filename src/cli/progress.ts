@@ -33,7 +33,12 @@ export function createProgress(work: Shown, workers: () => number | undefined): 
 }
 
 /** `120 of 500 runs, 2 workers, 40.0/s, 10 s left` */
-export function progressText({ runs, atMost = false, limitMs = Infinity }: Shown, done: number, ms: number, workers?: number): string {
+export function progressText(
+  { runs, atMost = false, limitMs = Infinity }: Shown,
+  done: number,
+  ms: number,
+  workers?: number,
+): string {
   const most = atMost ? 'at most ' : '';
   const leftMs = Math.min((((runs ?? Infinity) - done) * ms) / done, Math.max(0, limitMs - ms));
   return [

@@ -4,12 +4,12 @@
  * The first Ctrl-C completes the current runs and keeps the results; the second one exits at once.
  */
 import { availableParallelism } from 'node:os';
-import { basename } from 'node:path';
 import { createInProcess } from '../experiment/executors/in-process.js';
 import type { RunOptions } from '../experiment/run-one.js';
-import type { Executor, Progress, Runner } from '../experiment/runs.js';
+import type { Executor, Runner } from '../experiment/runs.js';
 import { version } from '../files/version.js';
 import { EXIT } from './exit.js';
+import { createProgress, WIPE } from './progress.js';
 
 export interface RunnerOptions extends RunOptions {
   /** Number of concurrent runs; default one per core, or 1 if there are too few runs to start threads. */
@@ -56,7 +56,8 @@ export async function withRunner<T>(
       async executor(runs = Infinity) {
         if (on !== undefined) {
           const { createFleet } = await import('../fleet/sender.js');
-          others ??= await createFleet(on, options, tell);
+          const { openQueue } = await import('../fleet/queue.js');
+          others ??= createFleet(await openQueue(on, tell), options);
           return others;
         }
         const atOnce = jobs ?? (runs < RUNS_WORTH_THREADS ? 1 : availableParallelism());
@@ -65,7 +66,7 @@ export async function withRunner<T>(
         others ??= createWorkerPool(options, atOnce);
         return others;
       },
-      progress: createProgress,
+      progress: (work) => createProgress(work, () => others?.workers),
       tell,
       within(ms) {
         const until = performance.now() + ms;
@@ -77,28 +78,4 @@ export async function withRunner<T>(
     process.off('SIGINT', onInterrupt);
     process.off('exit', onExit);
   }
-}
-
-const EVERY_MS = 100;
-const SHOW_AFTER_MS = 300;
-const WIPE = '\r\u001b[K';
-
-/** Shows the number of runs, the rate, and the time left. Silent in a pipe, and for short work. */
-function createProgress({ label, runs, atMost = false }: Parameters<Runner['progress']>[0]): Progress {
-  const { stderr } = process;
-  if (stderr.isTTY !== true) return { update() {}, end() {} };
-  const began = performance.now();
-  let last = 0;
-  return {
-    update(done, before = '') {
-      const now = performance.now();
-      if (now - began < SHOW_AFTER_MS || now - last < EVERY_MS) return;
-      last = now;
-      const perSecond = (done / (now - began)) * 1000;
-      const left = runs === undefined || atMost ? '' : `, ${((runs - done) / perSecond).toFixed(0)} s left`;
-      const of = runs === undefined ? '' : ` of ${atMost ? 'at most ' : ''}${runs}`;
-      stderr.write(`${WIPE}${basename(label)}: ${before}${done}${of} runs, ${perSecond.toFixed(1)}/s${left}`);
-    },
-    end: () => void stderr.write(WIPE),
-  };
 }

@@ -63,7 +63,9 @@ export function openStore(path: string, resume: boolean, parameters: readonly Sw
           if (length === 0) continue;
           const point = pointIn(read(file, offsets[index]!, length), parameters);
           if (point === undefined || indexOf(parameters, point.at) !== index)
-            throw new UsageError(`${path}: changed meanwhile; does the same sweep run twice? Give each its own --out`);
+            throw new UsageError(
+              `${path}: changed meanwhile; does the same sweep run twice? Give each its own --out`,
+            );
           yield point;
         }
       } finally {
@@ -97,7 +99,8 @@ function pointIn(line: Buffer, parameters: readonly SweepParameter[]): SweepPoin
   try {
     const point = JSON.parse(line.toString()) as SweepPoint;
     const { at, rows, seeds } = point;
-    const isInGrid = at.length === parameters.length && at.every((index, i) => parameters[i]!.values[index] !== undefined);
+    const isInGrid =
+      at.length === parameters.length && at.every((index, i) => parameters[i]!.values[index] !== undefined);
     return isInGrid && Array.isArray(rows) && Array.isArray(seeds) ? point : undefined;
   } catch {
     return undefined;

@@ -4,6 +4,8 @@
  * Failures are grouped by signature.
  */
 import type { Expectation } from '../expectations/index.js';
+import { sumDigests } from '../kernel/digest.js';
+import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import { conditionName } from '../observe/format.js';
 import type { HuntResult, Minimal } from '../observe/hunt.js';
@@ -11,7 +13,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { type CaseOutcome, isClaim } from './hunt/case.js';
 import type { OwnTime } from './hunt/own-times.js';
 import { type Counted, createTotals } from './hunt/totals.js';
-import { digestOfCases, huntResult, requiredOf } from './hunt/verdict.js';
+import { digestOfCase, huntResult, requiredOf } from './hunt/verdict.js';
 import type { LostRun } from './run-one.js';
 import type { Models } from './simulate.js';
 
@@ -45,6 +47,15 @@ export type Surroundings = Pick<
   readonly minimals: ReadonlyMap<string, Minimal>;
 };
 
+/** The state of a hunt after its first seeds, as JSON. */
+export interface Checkpoint {
+  readonly done: number;
+  readonly digest: string;
+  readonly counted: Counted;
+  /** The seeds of each kind of failure. */
+  readonly failed: readonly (readonly string[])[];
+}
+
 export interface Hunt {
   /** Adds the next outcome, in the order of seeds. Returns true if no more are needed. */
   take(outcome: CaseOutcome | LostRun): boolean;
@@ -52,22 +63,25 @@ export interface Hunt {
   readonly found: readonly Found[];
   /** Digest of all cases so far. */
   readonly digest: string;
+  checkpoint(): Checkpoint;
+  /** Goes on from a checkpoint; call it first. `run` repeats the first seed of each failure. */
+  restore(checkpoint: Checkpoint, run: (seed: string) => CaseOutcome): void;
   result(around: Surroundings): HuntResult;
 }
 
 export function createHunt(scenario: Scenario, { all, required, ownTimes }: HuntOptions): Hunt {
-  const cases: { seed: string; digest: string | undefined }[] = [];
+  let [done, digest] = [0, sumDigests([])];
   const found: Found[] = [];
   const totals = createTotals();
   return {
     take(outcome) {
       const { seed } = outcome;
+      done += 1;
+      digest = sumDigests([digest, digestOfCase(seed, outcome.kind === 'lost' ? '' : outcome.digest)]);
       if (outcome.kind === 'lost') {
-        cases.push({ seed, digest: undefined });
         totals.add({ ...NOTHING, outlasted: ownTimes.map(() => 0), unknown: [{ seed, why: outcome.why }] });
         return false;
       }
-      cases.push({ seed, digest: outcome.digest });
       totals.add(countedIn(outcome, ownTimes));
       const [failure] = outcome.failures;
       const known = found.find(({ signature }) => signature === failure?.signature);
@@ -76,11 +90,22 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       return found.length > 0 && !all;
     },
     get done() {
-      return cases.length;
+      return done;
     },
     found,
     get digest() {
-      return digestOfCases(cases);
+      return digest;
+    },
+    checkpoint: () => ({ done, digest, counted: totals.sum(), failed: found.map(({ seeds }) => seeds) }),
+    restore(checkpoint, run) {
+      ({ done, digest } = checkpoint);
+      totals.add(checkpoint.counted);
+      for (const seeds of checkpoint.failed) {
+        const [failure] = run(seeds[0]!).failures;
+        if (failure === undefined)
+          throw new UsageError(`seed ${seeds[0]} does not fail as it did before; hunt without --resume`);
+        found.push({ ...failure, seeds: [...seeds] });
+      }
     },
     result({ first, asked, minimals, ...surroundings }) {
       const { outlasted, ...counted } = totals.sum();
@@ -89,8 +114,8 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       const { name, question } = scenario;
       return huntResult({
         ...{ scenario: name, question, ...surroundings, ...counted },
-        seeds: { first, done: cases.length, asked },
-        digest: digestOfCases(cases),
+        seeds: { first, done, asked },
+        digest,
         failures: found.map(({ signature, explanation, seeds }) => ({
           ...{ signature, explanation, seeds: [...seeds] },
           minimal: minimals.get(signature) ?? null,

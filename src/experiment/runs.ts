@@ -10,6 +10,7 @@
  * progress are dropped.
  */
 import { invariant } from '../kernel/invariant.js';
+import { UsageError } from '../kernel/thrown.js';
 import type { CaseOutcome } from './hunt/case.js';
 import type { FinishedRun, LostRun, PilotRun, Point, RunOptions } from './run-one.js';
 
@@ -21,12 +22,21 @@ export interface Job<P extends Point = Point> {
 
 export type Outcome = FinishedRun | LostRun | PilotRun | CaseOutcome;
 
+/** Why a run is lost that the executor has dropped. */
+export const DROPPED = 'not needed';
+
 /** Executes runs in this thread, in others or on other machines. The same job always has the same outcome. */
 export interface Executor {
   /** Maximum number of concurrent runs; may change. */
   readonly atOnce: number;
-  /** Rejects only for bugs in Foretell; a run that crashes its thread has the outcome `lost`. */
-  run(job: Job): Promise<Outcome>;
+  /** Number of workers, if it is a fleet. */
+  readonly workers?: number;
+  /**
+   * Rejects for bugs in Foretell and for workers that cannot be used; a run that crashes its thread has the outcome `lost`.
+   *
+   * @param isOver true after Ctrl-C or the time limit; a fleet without workers then drops its runs
+   */
+  run(job: Job, isOver?: () => boolean): Promise<Outcome>;
   /** Ends all runs in progress, because nobody needs them. Without it they are completed. */
   drop?(): void;
   end(): Promise<void>;
@@ -42,7 +52,7 @@ export interface Runner {
   /** @param runs expected number; `undefined` if unknown */
   executor(runs: number | undefined): Promise<Executor>;
   /** Shows progress until `end` is called. */
-  progress(work: Pick<Work, 'label' | 'runs' | 'atMost'>): Progress;
+  progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
   /** Prints a line on stderr. */
   tell(line: string): void;
   /** Starts a time limit; the returned function tells whether it is not over yet. */
@@ -63,6 +73,8 @@ export interface Work<P extends Point = Point> {
   /** Expected or maximum number of runs; `undefined` if unknown. */
   readonly runs: number | undefined;
   readonly atMost?: boolean;
+  /** No run starts after so many milliseconds. */
+  readonly limitMs?: number | undefined;
   /** Text before the number of runs. */
   readonly before?: () => string;
 }
@@ -87,6 +99,8 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   // With one run at a time, waits for the reader first, who may stop.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
   const progress = runner.progress(work);
+  const inTime = runner.within(work.limitMs ?? Infinity);
+  const isOver = () => runner.stopped || !inTime();
   const source = jobs[Symbol.iterator]();
   /** Started jobs in order; completed ones wait here for their turn. */
   const begun: { readonly job: Job<P>; readonly outcome: Promise<Outcome> }[] = [];
@@ -94,7 +108,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   let done = 0;
   let enough = false;
   const begin = () => {
-    while (!enough && !runner.stopped && underWay < executor.atOnce && begun.length < aheadMax()) {
+    while (!enough && !isOver() && underWay < executor.atOnce && begun.length < aheadMax()) {
       const next = source.next();
       if (next.done === true) return;
       underWay += 1;
@@ -105,7 +119,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   };
   const carryOut = async (job: Job<P>): Promise<Outcome> => {
     try {
-      return await executor.run(job);
+      return await executor.run(job, isOver);
     } catch (error) {
       enough = true; // the reader has stopped
       throw withJob(job, error);
@@ -120,6 +134,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       const [{ job, outcome: promised }] = begun as [(typeof begun)[number]];
       const outcome = await promised;
       begun.shift();
+      if (outcome.kind === 'lost' && outcome.why === DROPPED) return;
       if (outcome.kind === 'lost') runner.tell(`${job.point.name}: seed ${job.seed} is lost: ${outcome.why}`);
       invariant(isOf(outcome, kind), `${outcome.kind} is what was asked for`);
       yield { outcome, job };
@@ -139,6 +154,7 @@ const isOf = <K extends Outcome['kind']>(outcome: Outcome, kind: K): outcome is 
 function withJob({ point, seed }: Job, error: unknown): Error {
   const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
   const where = `${point.name}: seed ${seed}`;
+  if (error instanceof UsageError) return new UsageError(`${where}: ${message}`);
   const named = new Error(`${where}: ${message}`, { cause: error });
   named.stack = `${where}: ${stack ?? `${name}: ${message}`}`;
   return named;

@@ -31,7 +31,9 @@ const RETRY_MS = 250;
 export async function connect(url: string, tell: (line: string) => void, patienceMs: number): Promise<Fleet> {
   const address = url.replace(/(^|\/\/)(?!.*:\/\/).*@/, '$1…@');
   if (!/^rediss?:\/\//.test(url) || !URL.canParse(url))
-    throw new UsageError(`the queue is named by its address, such as redis://localhost:6379, not "${address}"`);
+    throw new UsageError(
+      `the queue is named by its address, such as redis://localhost:6379, not "${address}"`,
+    );
   const [bull, io] = await Promise.all([import('bullmq'), import('ioredis')]).catch(() => {
     throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
   });

@@ -1,4 +1,4 @@
-# A hunt over ten million seeds in 100 parts, without a queue. Afterwards: foretell merge results/*
+# A hunt over ten million seeds in 100 parts, without a queue. Afterwards: foretell merge results/*/raft-hunt/latest
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,7 +1,7 @@
 /**
  * The user's own models and words, which travel to the workers by content, with all that they import by relative paths.
  *
- * What they import from packages must be installed beside the worker; `foretell` itself always is.
+ * What they import from packages must be installed in the worker's working directory; `foretell` itself always is.
  */
 import { createHash } from 'node:crypto';
 import {
@@ -67,15 +67,17 @@ function commonFolder(files: readonly string[]): string {
 export function createModuleFolder(): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-models-')));
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
-  mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(packageFolder(), join(folder, 'node_modules/foretell'), 'junction');
+  // Node looks for a package in the inner folder first.
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  mkdirSync(join(folder, 'sent/node_modules'), { recursive: true });
+  symlinkSync(packageFolder(), join(folder, 'sent/node_modules/foretell'), 'junction');
   return folder;
 }
 
 /** Writes the modules below that folder, once for each content, and returns where they are. */
 export function unpackModules({ own, words, texts }: Modules, folder: string): ModelFiles {
   const hash = createHash('sha256').update(JSON.stringify(texts)).digest('hex');
-  const place = join(folder, hash);
+  const place = join(folder, 'sent', hash);
   for (const [file, text] of existsSync(place) ? [] : Object.entries(texts)) {
     const path = inside(place, file);
     mkdirSync(dirname(path), { recursive: true });

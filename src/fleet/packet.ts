@@ -1,13 +1,15 @@
 /**
  * What travels through the queue: chunks of runs to the workers, and their outcomes back.
  *
- * Texts by `devalue`, which keeps Maps, typed arrays and `Infinity`, and whose parser executes nothing. Whatever comes
- * from the queue is checked before it is used.
+ * Texts by `devalue`, which keeps Maps, typed arrays and `Infinity`, and whose parser executes nothing. They are
+ * compressed, because histograms are mostly zeros. Whatever comes from the queue is checked before it is used.
  */
+import { deflateSync, inflateSync } from 'node:zlib';
 import { parse, stringify } from 'devalue';
 import { z } from 'zod';
 import type { Point, RunOptions } from '../experiment/run-one.js';
 import type { Outcome } from '../experiment/runs.js';
+import { UsageError } from '../kernel/thrown.js';
 import type { Modules } from './modules.js';
 
 /** A scenario with what it loads from outside. */
@@ -28,6 +30,9 @@ export interface Outcomes {
   /** How long the worker took, ms. */
   readonly took: number;
 }
+
+/** Limit for a packet after decompression. */
+const BYTES_MAX = 2 ** 28;
 
 const plain = z.record(z.string(), z.unknown());
 
@@ -50,28 +55,61 @@ const chunk = z.strictObject({
   runs: z.array(z.strictObject({ point: z.int().min(0), seed: z.string() })).min(1),
 });
 
-const outcomes = z.strictObject({
-  outcomes: z.array(z.looseObject({ kind: z.enum(['finished', 'pilot', 'case', 'lost']), seed: z.string() })),
-  took: z.number().min(0),
-});
+const plains = z.array(z.object({}));
+const map = z.instanceof(Map);
+const ofRun = { digest: z.string().regex(/^[0-9a-f]{16}$/), events: z.int().min(0), faults: plains };
+const ofKind = <S extends z.ZodRawShape>(kind: Outcome['kind'], shape: S) =>
+  z.object({ kind: z.literal(kind), seed: z.string(), ...shape });
 
-export const packChunk = (data: Chunk): string => stringify(data);
-export const packOutcomes = (data: Outcomes): string => stringify(data);
+const outcome = z.discriminatedUnion('kind', [
+  ofKind('lost', { why: z.string() }),
+  ofKind('pilot', { pilot: z.object({ series: map }) }),
+  ofKind('finished', {
+    summary: z.object({
+      ...ofRun,
+      metrics: z.object({ clients: map, stations: map }),
+      judgements: plains,
+      judged: plains,
+    }),
+  }),
+  ofKind('case', {
+    ...ofRun,
+    operations: z.int().min(0),
+    failures: z.array(z.object({ signature: z.string(), explanation: z.string(), expect: plains })),
+    claims: z.array(z.object({ claim: z.string(), judged: z.number() })),
+    conditions: plains,
+  }),
+]);
 
-/** Throws an error that names what does not fit. */
-export const unpackChunk = (text: unknown): Chunk => unpack(chunk, text) as unknown as Chunk;
+const outcomes = z.strictObject({ outcomes: z.array(outcome), took: z.number().min(0) });
 
-/** The same, also if these are not the outcomes of these seeds. */
-export function unpackOutcomes(text: unknown, seeds: readonly string[]): Outcomes {
-  const found = unpack(outcomes, text);
+const pack = (data: unknown): string => deflateSync(stringify(data), { level: 1 }).toString('base64');
+export const packChunk = (data: Chunk): string => pack(data);
+export const packOutcomes = (data: Outcomes): string => pack(data);
+
+/** Throws a `UsageError` that names what does not fit. */
+export const unpackChunk = (text: unknown): Chunk => unpack<Chunk>(chunk, text).data;
+
+/** The same, also if these are not the outcomes of these seeds. `bytes`: their size without compression. */
+export function unpackOutcomes(
+  text: unknown,
+  seeds: readonly string[],
+): Outcomes & { readonly bytes: number } {
+  const { data, bytes } = unpack<Outcomes>(outcomes, text);
   const fits =
-    found.outcomes.length === seeds.length && found.outcomes.every(({ seed }, i) => seed === seeds[i]);
-  if (!fits) throw new Error('the queue returned outcomes of other seeds');
-  return found as unknown as Outcomes;
+    data.outcomes.length === seeds.length && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
+  if (!fits) throw new UsageError('the queue returned outcomes of other seeds');
+  return { ...data, bytes };
 }
 
-function unpack<T extends z.ZodType>(schema: T, text: unknown): z.output<T> {
-  const found = schema.safeParse(typeof text === 'string' ? parse(text) : text);
-  if (found.success) return found.data;
-  throw new Error(`the queue holds something that Foretell did not write: ${z.prettifyError(found.error)}`);
+function unpack<T>(schema: z.ZodType, text: unknown): { readonly data: T; readonly bytes: number } {
+  try {
+    const bytes = inflateSync(Buffer.from(z.string().parse(text), 'base64'), { maxOutputLength: BYTES_MAX });
+    const data = parse(bytes.toString());
+    schema.parse(data); // its copy has other keys, in another order
+    return { data, bytes: bytes.length };
+  } catch (error) {
+    const why = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
+    throw new UsageError(`the queue holds something that Foretell did not write: ${why}`);
+  }
 }

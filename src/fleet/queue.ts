@@ -47,7 +47,8 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
     told = line;
   };
 
-  const add = (jobId: string, data: string) => queue.add('runs', data, { jobId, removeOnComplete: KEPT, removeOnFail: KEPT });
+  const add = (jobId: string, data: string) =>
+    queue.add('runs', data, { jobId, removeOnComplete: KEPT, removeOnFail: KEPT });
   const remove = (id: string): void => {
     if (chunks.delete(id)) queue.remove(id).catch(() => {});
   };
@@ -75,7 +76,10 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
   };
   const watch = async () => {
     while (!closing.signal.aborted)
-      await look().catch(({ message }: Error) => closing.signal.aborted || tellOnce(`${fleet.address}: ${message}; trying again`));
+      await look().catch(
+        ({ message }: Error) =>
+          closing.signal.aborted || tellOnce(`${fleet.address}: ${message}; trying again`),
+      );
   };
   tellOnce(missingWorkers(fleet, seen));
   void watch();
@@ -118,7 +122,9 @@ async function firstWorkers(fleet: Fleet): Promise<readonly SeenWorker[]> {
     }
   } catch (error) {
     fleet.connection.disconnect();
-    throw error instanceof UsageError ? error : new UsageError(`${fleet.address}: ${(error as Error).message}`);
+    throw error instanceof UsageError
+      ? error
+      : new UsageError(`${fleet.address}: ${(error as Error).message}`);
   }
 }
 

@@ -44,7 +44,11 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   /** Of one run of the last chunk. */
   let cost = { ms: CHUNK_MS, bytes: 1 };
 
-  const threads = () => Math.max(1, queue.workers.reduce((sum, worker) => sum + worker.threads, 0));
+  const threads = () =>
+    Math.max(
+      1,
+      queue.workers.reduce((sum, worker) => sum + worker.threads, 0),
+    );
   const size = () => Math.ceil(Math.min(CHUNK_MS / cost.ms, CHUNK_BYTES / cost.bytes));
   const all = () => [...[...sent].flat(), ...suspects, ...pending];
   const lose = ({ job: { seed }, resolve }: Waiting, why: string) => resolve({ kind: 'lost', seed, why });
@@ -75,7 +79,10 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   };
 
   const accept = (chunk: Chunk, result: unknown): void => {
-    const { outcomes, took, bytes } = unpackOutcomes(result, chunk.map(({ job }) => job.seed));
+    const { outcomes, took, bytes } = unpackOutcomes(
+      result,
+      chunk.map(({ job }) => job.seed),
+    );
     cost = { ms: took / chunk.length, bytes: bytes / chunk.length };
     for (const [i, { resolve }] of chunk.entries()) resolve(outcomes[i]!);
   };

@@ -1,7 +1,5 @@
 /** Takes chunks of runs from the queue, and executes them in threads of its own. */
-import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
-import { stringify } from 'devalue';
 import { createWorkerPool } from '../experiment/executors/worker-pool.js';
 import type { Point, RunOptions } from '../experiment/run-one.js';
 import type { Executor, Outcome } from '../experiment/runs.js';
@@ -21,20 +19,26 @@ export interface WorkerOptions {
 }
 
 export interface FleetWorker {
+  /** Name of its queue, which contains the build. */
+  readonly queue: string;
   /** Completes the chunks in progress, and ends. */
   end(): Promise<void>;
 }
 
-/** @param done called after each chunk with its number of runs */
+/**
+ * Waits for Redis as long as it takes.
+ *
+ * @param done called after each chunk with its number of runs
+ * @param tell prints a line about the connection
+ */
 export async function startWorker(
   { redis, jobs, lock }: WorkerOptions,
   done: (runs: number) => void,
+  tell: (line: string) => void,
 ): Promise<FleetWorker> {
-  const { bull, connection, name } = await connect(redis);
+  const { bull, connection, name, build } = await connect(redis, tell, Infinity);
   const folder = createModuleFolder();
   const pools = new Map<string, Executor>();
-  /** Threads receive a point only once, if it is the same object. */
-  let last: { readonly hash: string; readonly point: Point } | undefined;
 
   const poolFor = (options: RunOptions): Executor => {
     const key = JSON.stringify(options);
@@ -43,21 +47,18 @@ export async function startWorker(
     return pool;
   };
 
-  const known = (sent: SentPoint): Point => {
-    const hash = createHash('sha256').update(stringify(sent)).digest('hex');
-    if (last?.hash !== hash) {
-      const { modules, ...point } = sent;
-      last = { hash, point: { ...point, models: new Map(), modelFiles: unpackModules(modules, folder) } };
-    }
-    return last.point;
-  };
+  const unpack = ({ modules, ...point }: SentPoint): Point => ({
+    ...point,
+    models: new Map(),
+    modelFiles: unpackModules(modules, folder),
+  });
 
   const worker = new bull.Worker(
     name,
     async ({ data }) => {
       const began = performance.now();
       const { options, points, runs } = unpackChunk(data);
-      const ready = points.map(known);
+      const ready = points.map(unpack);
       const pool = poolFor(options);
       const outcomes: Outcome[] = [];
       for (const { point, seed } of runs) outcomes.push(await pool.run({ point: ready[point]!, seed }));
@@ -66,7 +67,7 @@ export async function startWorker(
     },
     {
       connection,
-      name: workerName(jobs),
+      name: workerName({ build, threads: jobs }),
       concurrency: jobs,
       lockDuration: lock,
       stalledInterval: lock,
@@ -74,8 +75,10 @@ export async function startWorker(
   );
   worker.on('error', () => {}); // it reconnects
   return {
+    queue: name,
     async end() {
-      await worker.close();
+      await worker.close(connection.status !== 'ready');
+      connection.disconnect();
       await Promise.all([...pools.values()].map((pool) => pool.end()));
       rmSync(folder, { recursive: true });
     },

@@ -76,13 +76,16 @@ export const sweepResult = record('What foretell sweep prints.', {
   parameters: list('The swept parameters, in order.', sweepParameter),
   points: list('Points in the order of the grid, the last parameter varying fastest, as far as run.', point),
   pointsAll: count('Number of points of the whole grid.'),
-  unlisted: record('Above 10,000 points, points lists a coarser grid. The others are in points.jsonl and rows.csv.', {
-    points: count('Number of points that were run, but are not listed.'),
-    runs: count('Number of their runs.'),
-    invalid: count('How many of these points are invalid.'),
-    unknown: count('How many have no verdict.'),
-    failing: list('The first 100 that are not valid.', record('A point.', { at: point.shape.at, reasons })),
-  }).exactOptional(),
+  unlisted: record(
+    'Above 10,000 points, points lists a coarser grid. The others are in points.jsonl and rows.csv.',
+    {
+      points: count('Number of points that were run, but are not listed.'),
+      runs: count('Number of their runs.'),
+      invalid: count('How many of these points are invalid.'),
+      unknown: count('How many have no verdict.'),
+      failing: list('The first 100 that are not valid.', record('A point.', { at: point.shape.at, reasons })),
+    },
+  ).exactOptional(),
   verdict,
   digest: digest('Digest of all points.'),
   scalability: list(

@@ -27,10 +27,14 @@ export const rowsCsv = csvOf<Row>(COLUMNS);
 export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 
 /** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */
-export const sweepCsv = ({ parameters, points }: SweepResult): string => [...sweepLines(parameters, points)].join('');
+export const sweepCsv = ({ parameters, points }: SweepResult): string =>
+  [...sweepLines(parameters, points)].join('');
 
 /** The same in parts, point by point, because the whole may not fit into memory. */
-export function* sweepLines(parameters: readonly SweepParameter[], points: Iterable<SweepPoint>): Iterable<string> {
+export function* sweepLines(
+  parameters: readonly SweepParameter[],
+  points: Iterable<SweepPoint>,
+): Iterable<string> {
   yield line([...parameters.map(columnOf), 'verdict', ...COLUMNS]);
   for (const { at, verdict, rows } of points) {
     const values = parameters
@@ -43,7 +47,10 @@ export function* sweepLines(parameters: readonly SweepParameter[], points: Itera
 const JUDGED = ['claim', 'finding', 'seed', 'against', 'runs', 'judged', 'observed'] as const;
 
 /** Judged claims at every point; `against`: number of runs that violate it, or have no verdict. */
-export function* judgedLines(parameters: readonly SweepParameter[], points: Iterable<SweepPoint>): Iterable<string> {
+export function* judgedLines(
+  parameters: readonly SweepParameter[],
+  points: Iterable<SweepPoint>,
+): Iterable<string> {
   yield line([...parameters.map(columnOf), ...JUDGED]);
   for (const { at, seeds: runs, judged } of points) {
     const values = parameters.map(({ values: all }, i) => all[at[i] ?? -1]?.text);

@@ -1,6 +1,12 @@
 /** The page for a sweep: question, verdict, findings, charts, and one line per point. */
 import { findings, sweepCharts } from '../../reports/index.js';
-import { parameterTitle, pointsDone, settingsText, valueText, varyingParameters } from '../../reports/sweep-variants.js';
+import {
+  parameterTitle,
+  pointsDone,
+  settingsText,
+  valueText,
+  varyingParameters,
+} from '../../reports/sweep-variants.js';
 import { counted } from '../../reports/words.js';
 import type { SweepPoint, SweepResult } from '../observe/sweep.js';
 import type { Verdict } from '../observe/verdict.js';
@@ -67,7 +73,9 @@ export function composeSweep(result: SweepResult, drawn: Drawn): Page {
 export const sweepSummary = printed(composeSweep);
 
 const coarser = ({ points }: SweepResult): Block =>
-  paragraph(`Findings, charts and tables use a coarser grid of ${counted(points.length, 'point')}; rows.csv has all points.`);
+  paragraph(
+    `Findings, charts and tables use a coarser grid of ${counted(points.length, 'point')}; rows.csv has all points.`,
+  );
 
 /** Settings that are the same at all points: `duration=10s`. */
 const fixedSettings = ({ parameters }: SweepResult): readonly string[] =>
@@ -83,7 +91,8 @@ function verdict(result: SweepResult): Block {
   const { points, pointsAll, unlisted } = result;
   const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
   const done = `${counted(pointsDone(result), 'point')} of ${pointsAll}, ${counted(runs, 'run')}`;
-  const at = (verdict: Exclude<Verdict, 'valid'>) => points.filter((point) => point.verdict === verdict).length + (unlisted?.[verdict] ?? 0);
+  const at = (verdict: Exclude<Verdict, 'valid'>) =>
+    points.filter((point) => point.verdict === verdict).length + (unlisted?.[verdict] ?? 0);
   const unknown = `no verdict on ${counted(at('unknown'), 'point')}`;
   const texts = {
     valid: `No expectation failed at ${done}.`,
@@ -95,7 +104,9 @@ function verdict(result: SweepResult): Block {
 
 /** All problems, including lost runs, each with the points where it occurred; the first of each point come first. */
 function reasons(result: SweepResult): readonly string[] {
-  const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter((point) => point.reasons.length > 0);
+  const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter(
+    (point) => point.reasons.length > 0,
+  );
   const firsts = new Set(failing.map((point) => point.reasons[0]!));
   const all = new Set([...firsts, ...failing.flatMap((point) => point.reasons)]);
   const [reasonsMax, placesMax] =
@@ -105,7 +116,8 @@ function reasons(result: SweepResult): readonly string[] {
       .filter((point) => point.reasons.includes(reason))
       .map(({ at }) => settingsText(result, namingParameters(result), at, true));
     const and = result.unlisted === undefined ? 'and' : 'and at least';
-    const more = places.length > placesMax ? `; ${and} ${counted(places.length - placesMax, 'more point')}` : '';
+    const more =
+      places.length > placesMax ? `; ${and} ${counted(places.length - placesMax, 'more point')}` : '';
     return `${reason}; at ${places.slice(0, placesMax).join('; ')}${more}`;
   });
   const more = all.size - texts.length;

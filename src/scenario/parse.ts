@@ -66,7 +66,11 @@ export function prepare(text: string, { readFile, words = {} }: Pick<ParseOption
 }
 
 /** Parses a scenario. Problems are sorted by position, those of settings last. */
-export function parseScenario(text: string, options: ParseOptions, { document, outside, fields } = prepare(text, options)): ParseResult {
+export function parseScenario(
+  text: string,
+  options: ParseOptions,
+  { document, outside, fields } = prepare(text, options),
+): ParseResult {
   const { file, settings = [] } = options;
   if (!document.ok) {
     const problems = document.problems.map((problem) => ({ ...problem, path: '' }));

@@ -36,7 +36,12 @@ export function skewedInterval(
 }
 
 /** {@link skewedInterval} with a known quantile `t` of Student's distribution, which is slow to compute. */
-export function skewedLimits(estimate: number, deviations: readonly number[], t: number, inflation = 1): Interval {
+export function skewedLimits(
+  estimate: number,
+  deviations: readonly number[],
+  t: number,
+  inflation = 1,
+): Interval {
   const n = deviations.length;
   const squares = deviations.reduce((sum, x) => sum + x * x, 0);
   const error = Math.sqrt((inflation * squares) / (n - 1) / n);

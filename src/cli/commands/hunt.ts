@@ -15,6 +15,7 @@ import { huntSummary } from '../../report/hunt-page.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
+import { openCheckpoints } from '../hunt/checkpoint.js';
 import { type FailureOptions, reportFailures } from '../hunt/failures.js';
 import { replayCorpus } from '../hunt/regressions.js';
 import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
@@ -51,7 +52,9 @@ async function huntFile(
   const home = homeOf(options.out, file);
   tryFolder(home);
   const regressions = await replayCorpus(file, loaded, options.corpus, runner);
-  const hunted = await runHunt(source, loaded, { ...options, settings }, regressions, runner);
+  const hunted = await runHunt(source, loaded, { ...options, settings }, regressions, runner, (all) =>
+    openCheckpoints(home, options.resume === true, all),
+  );
   const { search, parts } = hunted;
   const { shard, seed = loaded.scenario.seed } = options;
   const part = shard === undefined ? '' : `-shard-${shard.index}-of-${shard.of}`;

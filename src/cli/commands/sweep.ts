@@ -41,10 +41,15 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
 }
 
-async function contentsOf(result: SweepResult, all: Iterable<SweepPoint>, options: OutputOptions): Promise<Contents> {
+async function contentsOf(
+  result: SweepResult,
+  all: Iterable<SweepPoint>,
+  options: OutputOptions,
+): Promise<Contents> {
   const { parameters, points } = result;
   const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));
-  if (points.some(({ judged }) => judged.length > 0)) contents.set('judged.csv', judgedLines(parameters, all));
+  if (points.some(({ judged }) => judged.length > 0))
+    contents.set('judged.csv', judgedLines(parameters, all));
   return contents.set('rows.csv', sweepLines(parameters, all));
 }
 

@@ -16,10 +16,16 @@ export async function worker({
   lock = LOCK_MS,
 }: WorkerCommandOptions): Promise<number> {
   let runs = 0;
-  const started = await startWorker({ redis, jobs, lock }, (done) => {
-    runs += done;
-  });
-  process.stderr.write(`waiting for runs, with ${jobs} thread${jobs === 1 ? '' : 's'}; Ctrl-C ends it\n`);
+  const started = await startWorker(
+    { redis, jobs, lock },
+    (done) => {
+      runs += done;
+    },
+    (line) => process.stderr.write(`${line}\n`),
+  );
+  process.stderr.write(
+    `waiting for runs in the queue ${started.queue}, with ${jobs} thread${jobs === 1 ? '' : 's'}; Ctrl-C ends it\n`,
+  );
   await new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
   });

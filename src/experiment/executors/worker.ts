@@ -28,7 +28,7 @@ port.on('message', async (ask: Ask | 'end') => {
   try {
     if (point !== undefined) {
       const { models, words, problems } = await loadModels(point.modelFiles);
-      invariant(problems.length === 0, `the models loaded before, but now: ${problems.join('; ')}`);
+      if (problems.length > 0) throw new Error(problems.join('; '));
       ready = { ...withWords(point, words), models };
     }
     invariant(ready !== undefined, 'the first seed comes with its scenario');

@@ -1,14 +1,17 @@
 /** Runs a hunt: one case for each seed. */
+import { UsageError } from '../../kernel/thrown.js';
+import { formatCount } from '../../observe/format.js';
 import type { HuntResult, Minimal } from '../../observe/hunt.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, Models, ScenarioFile } from '../../scenario/source.js';
-import { createHunt, type Hunt } from '../hunt.js';
+import { type Checkpoint, createHunt, type Hunt } from '../hunt.js';
 import type { Point, RunOptions } from '../run-one.js';
 import { type Job, type Runner, runAll } from '../runs.js';
 import { flagsText, quoted, settingText, shardOf } from '../seeds.js';
+import { runCase } from './case.js';
 import { readableOf } from './draw/values.js';
-import { type Cases, createCases } from './draw.js';
+import { type Cases, createCases, drawScenario } from './draw.js';
 import { distinctTimes } from './own-times.js';
 
 export interface HuntAsked extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
@@ -24,6 +27,14 @@ export interface HuntAsked extends Partial<Pick<Hunting, 'faults' | 'progress'>>
   readonly require?: boolean;
   readonly shard?: Shard;
   readonly settings: readonly Setting[];
+  readonly resume?: boolean;
+}
+
+export interface Checkpoints {
+  /** Where to go on from. */
+  readonly kept: Checkpoint | undefined;
+  /** Called after each seed and at the end; saves now and then. */
+  save(hunt: Hunt, isLast: boolean): void;
 }
 
 export interface Shard {
@@ -49,13 +60,17 @@ export interface Hunted {
 const SEEDS_DEFAULT = 1000;
 const SEEDS_MAX = 1_000_000_000;
 
-/** @param loaded the scenario file with settings applied */
+/**
+ * @param loaded the scenario file with settings applied
+ * @param checkpointsOf takes everything that determines the outcomes and their order
+ */
 export async function runHunt(
   source: ScenarioFile,
   loaded: LoadedScenario,
   asked: HuntAsked,
   regressions: HuntResult['regressions'],
   runner: Runner,
+  checkpointsOf: (parts: readonly unknown[]) => Checkpoints,
 ): Promise<Hunted> {
   const { file } = source;
   const { scenario, models } = loaded;
@@ -67,16 +82,26 @@ export async function runHunt(
   const first = asked.seed ?? scenario.seed;
   const count = asked.seeds ?? (asked.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
   const seeds = shardOf(first, count, shard?.index, shard?.of);
-  const inTime = runner.within(asked.for ?? Infinity);
+  const parts = [asked.settings, cases.hunting, required, runner.options.shuffleTies ?? false];
+  const { kept, save } = checkpointsOf([source.sources(), ...parts, first, all, shard]);
+  if (kept)
+    search.restore(kept, (seed) => runCase(drawScenario(cases, models, seed), models, runner.options));
+  const before = `${file}: ${formatCount(search.done, 'seed')} done before`;
+  if (search.done > seeds.length)
+    throw new UsageError(`${before}; ask for more with --seeds, or hunt without --resume`);
+  if (asked.resume) runner.tell(before);
   const point: Point = { ...loaded, name: file, cases };
   const jobs = function* (): Generator<Job, void, void> {
-    for (let i = 0; i < seeds.length && inTime(); i++) yield { point, seed: seeds.at(i)! };
+    for (let i = search.done; i < seeds.length; i++) yield { point, seed: seeds.at(i)! };
   };
-  const runs = asked.for === undefined ? seeds.length : undefined;
-  const isBack = regressions.some(({ verdict }) => verdict === 'invalid');
-  if (all || !isBack)
-    for await (const { outcome } of runAll('case', { label: file, jobs: jobs(), runs, atMost: !all }, runner))
-      if (search.take(outcome)) break;
+  const runs = count === SEEDS_MAX ? undefined : seeds.length - search.done;
+  const work = { label: file, jobs: jobs(), runs, atMost: !all, limitMs: asked.for };
+  const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'invalid');
+  for await (const { outcome } of all || !hasFailed ? runAll('case', work, runner) : []) {
+    if (search.take(outcome)) break;
+    save(search, false);
+  }
+  save(search, true);
   // A hunt that stops at its first failure is complete.
   const interrupted = runner.stopped && (all || search.found.length === 0);
   const rerun = rerunOf(file, first, count, asked, runner.options);
@@ -86,7 +111,7 @@ export async function runHunt(
     cases,
     search,
     rerun,
-    parts: [asked.settings, cases.hunting, required, runner.options.shuffleTies ?? false],
+    parts,
     result: (minimals, hash) =>
       search.result({
         ...{ version: runner.version, file, regressions, rerun, files: {}, first, minimals, source: hash },

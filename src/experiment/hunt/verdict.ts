@@ -1,7 +1,7 @@
 /** The verdict of a hunt with its reasons, whether it ran in one process or in parts. */
 
 import { groupedBy } from '../../kernel/collect.js';
-import { createDigest, sumDigests } from '../../kernel/digest.js';
+import { createDigest } from '../../kernel/digest.js';
 import { conditionName, formatCount } from '../../observe/format.js';
 import type { ConditionCoverage, HuntResult } from '../../observe/hunt.js';
 import { type Verdict, worst } from '../../observe/verdict.js';
@@ -59,18 +59,13 @@ const unjudged = ({ unknown }: Added): readonly string[] =>
     ([why, runs]) => `not judged: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );
 
-/** Digest of all runs, independent of their order; lost runs have none. */
-export const digestOfCases = (
-  cases: readonly { readonly seed: string; readonly digest: string | undefined }[],
-): string =>
-  sumDigests(
-    cases.map(({ seed, digest }) => {
-      const mixed = createDigest();
-      mixed.text(seed);
-      mixed.text(digest ?? '');
-      return mixed.hex();
-    }),
-  );
+/** What a run adds to the hunt's digest, which is a sum. The `digest` of a lost run is empty. */
+export function digestOfCase(seed: string, digest: string): string {
+  const mixed = createDigest();
+  mixed.text(seed);
+  mixed.text(digest);
+  return mixed.hex();
+}
 
 /**
  * Number of runs in which each condition was reached; during a kind of fault, if named so: `db: a vote is lost during

@@ -24,7 +24,11 @@ export interface PointStore extends Iterable<SweepPoint> {
 }
 
 /** `undefined` if it was interrupted before the first point was complete. */
-export async function runSweep(plan: SweepPlan, store: PointStore, runner: Runner): Promise<SweepResult | undefined> {
+export async function runSweep(
+  plan: SweepPlan,
+  store: PointStore,
+  runner: Runner,
+): Promise<SweepResult | undefined> {
   const { file, parameters, size, seeds } = plan;
   for (let index = 0; index < size && !runner.stopped; ) {
     const batch: GridPoint[] = [];
@@ -35,7 +39,8 @@ export async function runSweep(plan: SweepPlan, store: PointStore, runner: Runne
     }
     if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
   }
-  if (store.size < size) runner.tell(`interrupted after ${store.size} of ${formatCount(size, 'point')}; --resume goes on`);
+  if (store.size < size)
+    runner.tell(`interrupted after ${store.size} of ${formatCount(size, 'point')}; --resume goes on`);
   return store.size === 0 ? undefined : resultOf(plan, store, runner);
 }
 

@@ -1,0 +1,42 @@
+/**
+ * Two workers against `--jobs 2`, by the clock: they may take 1.15 times as long, and must give the same bytes.
+ *
+ *     npm run build && node dist/bench/fleet.js [turns]
+ *
+ * Needs `redis-server` and two idle cores. Redis, the workers and the sender share them. Each turn has new workers, so
+ * that their threads start and warm up within the measured time, like those of `--jobs`.
+ */
+import { execFileSync } from 'node:child_process';
+import { CLI, withFleet } from './fleet/local.js';
+import { median } from './measure.js';
+
+const TARGET = 1.15;
+const WORK = [
+  ['sweep', 'scenarios/queueing/hockey-stick.yaml'],
+  ['hunt', 'scenarios/consensus/raft-hunt.yaml', '--seeds', '1500'],
+];
+const turns = Number(process.argv[2] ?? 2);
+
+function timed(args: readonly string[]): { readonly seconds: number; readonly result: string } {
+  const began = performance.now();
+  const result = execFileSync(process.execPath, [CLI, ...args, '--json', '--no-report'], {
+    encoding: 'utf8',
+    maxBuffer: 1e9,
+  });
+  return { seconds: (performance.now() - began) / 1000, result };
+}
+
+for (const args of WORK) {
+  const ratios: number[] = [];
+  console.log(args.join(' '));
+  for (let turn = 0; turn < turns; turn++)
+    await withFleet(({ url, folder }) => {
+      const threads = timed([...args, '--out', folder, '--jobs', '2']);
+      const fleet = timed([...args, '--out', folder, '--on', url]);
+      if (fleet.result !== threads.result) throw new Error('the results differ');
+      ratios.push(fleet.seconds / threads.seconds);
+      console.log(`  --jobs 2 ${threads.seconds.toFixed(1)} s, two workers ${fleet.seconds.toFixed(1)} s`);
+    });
+  console.log(`  ratio ${median(ratios).toFixed(2)}, at most ${TARGET} is wanted; the same bytes`);
+  if (median(ratios) > TARGET) process.exitCode = 1;
+}
