@@ -3,9 +3,9 @@
  *
  *     npm run build && node dist/bench/million.js [points to run] [thousands of points in all]
  *
- * Two workers run 25,000 of the points. One of them is paused again and again, so that later outcomes wait for its chunk.
- * The other points are stored beforehand, as copies of a real one and out of order, and `--resume` reads them. The command
- * then writes the result, the rows and the report of all. Needs `redis-server`, some minutes and 8 GB of disk.
+ * Two workers run 12,000 of the points. One of them is paused again and again, so that later outcomes wait for its chunk.
+ * The other points are stored beforehand and out of order, as copies of a real one with its clients' rows, and `--resume`
+ * reads them. The command then writes the result, the report and all rows. Needs `redis-server`, minutes and 3 GB of disk.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,10 +13,10 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { writeFile } from '../src/files/read-write.js';
-import type { SweepResult } from '../src/observe/sweep.js';
+import type { SweepPoint, SweepResult } from '../src/observe/sweep.js';
 import { CLI, withFleet } from './fleet/local.js';
 
-const [toRun = 25_000, thousands = 1000] = process.argv.slice(2).map(Number);
+const [toRun = 12_000, thousands = 1000] = process.argv.slice(2).map(Number);
 const POINTS = thousands * 1000;
 /** A prime: its multiples visit all points, out of order. */
 const STRIDE = 618_041;
@@ -37,7 +37,9 @@ const NOTE_PEAK = `data:text/javascript,${encodeURIComponent(`
 `)}`;
 
 function* copiesOf(line: string): Iterable<string> {
-  const rest = line.slice(line.indexOf(']'));
+  const point: SweepPoint = JSON.parse(line);
+  const copy = JSON.stringify({ ...point, rows: point.rows.filter(({ of }) => of === 'app') });
+  const rest = copy.slice(copy.indexOf(']'));
   for (let i = toRun; i < POINTS; i++) {
     const index = (i * STRIDE) % POINTS;
     yield `{"at":[${Math.floor(index / 1000)},${index % 1000}${rest}\n`;

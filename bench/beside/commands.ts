@@ -1,5 +1,5 @@
 /** Whole commands that are compared: from start to end, with all that is loaded and compiled on the way. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ interface CommandRow {
   readonly target: number;
   readonly scenario: string;
   readonly args: readonly string[];
-  /** The processor's time, or that on the clock where threads share the work. */
+  /** The processor's time on one core, or that on the clock where threads share the work. */
   readonly by: 'processor' | 'clock';
 }
 
@@ -34,15 +34,15 @@ sweep:
 export const COMMANDS: Readonly<Record<string, CommandRow>> = {
   start: {
     unit: 'run of 1 s',
-    target: 0.6,
+    target: 0.4,
     scenario: SECOND_OF_QUEUE,
     args: ['run', '--no-report'],
     by: 'processor',
   },
-  report: { unit: 'and report', target: 0.65, scenario: SECOND_OF_QUEUE, args: ['run'], by: 'processor' },
+  report: { unit: 'and report', target: 0.5, scenario: SECOND_OF_QUEUE, args: ['run'], by: 'processor' },
   sweep: {
     unit: '200 runs',
-    target: 0.85,
+    target: 0.55,
     scenario: SHORT_RUNS,
     args: ['sweep', '--no-report', '--jobs', '2'],
     by: 'clock',
@@ -58,6 +58,13 @@ const NOTE_USED = `data:text/javascript,${encodeURIComponent(`
   });
 `)}`;
 
+/** The command that pins another one to a core; empty on systems without `taskset`. */
+function pinning(): readonly string[] {
+  const allowed = spawnSync('taskset', ['-cp', String(process.pid)], { encoding: 'utf8' }).stdout;
+  const core = /(\d+)\s*$/.exec(allowed ?? '')?.[1];
+  return core === undefined ? [] : ['taskset', '-c', core];
+}
+
 /** Nanoseconds that the command takes with the build in that folder. */
 export function measureCommand(name: string, folder: string): number {
   const { scenario, args, by } = COMMANDS[name]!;
@@ -66,9 +73,10 @@ export function measureCommand(name: string, folder: string): number {
   writeFileSync(join(cwd, 'scenario.yaml'), scenario);
   const bundled = `${folder}/bundle/cli.js`;
   const cli = existsSync(bundled) ? bundled : `${folder}/src/cli/main.js`;
+  const [program, ...before] = [...(by === 'processor' ? pinning() : []), process.execPath];
   const began = performance.now();
   try {
-    execFileSync(process.execPath, ['--import', NOTE_USED, cli, ...args, 'scenario.yaml'], {
+    execFileSync(program!, [...before, '--import', NOTE_USED, cli, ...args, 'scenario.yaml'], {
       cwd,
       env: { ...process.env, USED_FILE: used },
       stdio: ['ignore', 'ignore', 'inherit'],

@@ -24,7 +24,7 @@ export interface Chunk {
   readonly runs: readonly { readonly point: number; readonly seed: string }[];
 }
 
-/** The outcomes in the order of the runs. */
+/** The outcomes of a chunk's first runs, in order; usually of all. */
 export interface Outcomes {
   readonly outcomes: readonly Outcome[];
   /** How long the worker took, ms. */
@@ -97,7 +97,7 @@ export function unpackOutcomes(
 ): Outcomes & { readonly bytes: number } {
   const { data, bytes } = unpack<Outcomes>(outcomes, text);
   const fits =
-    data.outcomes.length === seeds.length && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
+    data.outcomes.length > 0 && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
   if (!fits) throw new UsageError('the queue returned outcomes of other seeds');
   return { ...data, bytes };
 }

@@ -17,9 +17,9 @@ const CHUNK_MS = 500;
 /** Chunks per thread that are in the queue, so that no thread waits for the sender. */
 const AHEAD = 3;
 /** Limit for the outcomes of all runs in progress, bytes. Twice as many may wait in memory for a late one (`runAll`). */
-const UNDER_WAY_BYTES = 64 * 2 ** 20;
+const UNDER_WAY_BYTES = 36 * 2 ** 20;
 /** Limit for the outcomes of a chunk, bytes. */
-const CHUNK_BYTES = UNDER_WAY_BYTES / 4;
+const CHUNK_BYTES = UNDER_WAY_BYTES / 3;
 /** How often the sender checks whether it waits in vain, ms. */
 const CHECK_EVERY_MS = 250;
 
@@ -83,8 +83,9 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
       result,
       chunk.map(({ job }) => job.seed),
     );
-    cost = { ms: took / chunk.length, bytes: bytes / chunk.length };
-    for (const [i, { resolve }] of chunk.entries()) resolve(outcomes[i]!);
+    cost = { ms: took / outcomes.length, bytes: bytes / outcomes.length };
+    for (const [i, outcome] of outcomes.entries()) chunk[i]!.resolve(outcome);
+    for (let i = outcomes.length; i < chunk.length; i += size()) void send(chunk.slice(i, i + size()));
   };
 
   const again = (chunk: Chunk): void => {
@@ -107,7 +108,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   return {
     get atOnce() {
       const fitting = Math.floor(UNDER_WAY_BYTES / cost.bytes);
-      return Math.max(threads(), Math.min(fitting, threads() * AHEAD * size()));
+      return Math.max(2 * threads(), Math.min(fitting, threads() * AHEAD * size()));
     },
     get workers() {
       return queue.workers.length;

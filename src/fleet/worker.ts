@@ -9,6 +9,8 @@ import { packOutcomes, type SentPoint, unpackChunk } from './packet.js';
 
 /** Default of {@link WorkerOptions.lock}. */
 export const LOCK_MS = 30_000;
+/** If runs take much longer than the sender has expected, it gets the rest of the chunk back. */
+const CHUNK_MS_MAX = 2000;
 
 export interface WorkerOptions {
   readonly redis: string;
@@ -61,8 +63,11 @@ export async function startWorker(
       const ready = points.map(unpack);
       const pool = poolFor(options);
       const outcomes: Outcome[] = [];
-      for (const { point, seed } of runs) outcomes.push(await pool.run({ point: ready[point]!, seed }));
-      done(runs.length);
+      for (const { point, seed } of runs) {
+outcomes.push(await pool.run({ point: ready[point]!, seed }));
+if (performance.now() - began > CHUNK_MS_MAX) break;
+}
+      done(outcomes.length);
       return packOutcomes({ outcomes, took: performance.now() - began });
     },
     {

@@ -21,9 +21,11 @@ export function formatNumber(value: number, digits: number = DIGITS): string {
   const whole = Math.trunc(size).toString().length;
   const decimals = size < 1 ? leadingZeros(size) + digits : Math.max(0, digits - whole);
   const [head, tail] = value.toFixed(Math.min(decimals, 100)).split('.');
-  const grouped = head!.replace(/\B(?=(\d{3})+$)/g, ',');
+  const grouped = inThousands(head!);
   return tail === undefined ? grouped : `${grouped}.${tail}`;
 }
+
+const inThousands = (digits: string): string => digits.replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Formats a duration in ns, which may be fractional: `850 ns`, `2.10 ms`, `31.2 s`, `15.8 h`. */
 export function formatDuration(ns: Duration, digits: number = DIGITS): string {
@@ -54,7 +56,7 @@ export function formatRate(perS: number, digits: number = DIGITS): string {
 
 /** Formats a count, optionally with a noun: `4,820`, `1 run`, `20 runs`. */
 export function formatCount(count: number, noun?: string): string {
-  const number = formatNumber(count, DIGITS_MAX).replace(/\.0+$/, '');
+  const number = Number.isSafeInteger(count) ? inThousands(String(count)) : formatNumber(count, DIGITS_MAX).replace(/\.0+$/, '');
   return noun === undefined ? number : `${number} ${count === 1 ? noun : `${noun}s`}`;
 }
 

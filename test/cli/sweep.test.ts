@@ -237,7 +237,7 @@ test('mistakes are told in words, with exit code 64', async () => {
     ['sweep', 'queue.yaml', '--set', 'clients.users.arrivals=poison(1/s..8/s:8)'],
     ['sweep', 'queue.yaml', '--set', 'seed=1,2'],
     ['sweep', 'queue.yaml', '--set', 'duration=1s', '--set', 'duration=2s'],
-    ['sweep', 'queue.yaml', '--set', 'duration=1s..9s:200', '--set', 'warmUp=1ms..9ms:200'],
+    ['sweep', 'queue.yaml', '--set', 'duration=1s..9s:200', '--set', 'warmUp=1ms..9ms:200', '--set', 'network.latency=1ms..9ms:300'],
     ['sweep', 'queue.yaml', '--until-ci', '0'],
     ['run', 'queue.yaml', '--set', 'nodes.server.count=0'],
     ['compare', 'queue.yaml'],

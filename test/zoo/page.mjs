@@ -110,3 +110,9 @@ that may find it: a rule of the monitor, or an expectation such as \`linearizabl
 budget) have defaults. What no history shows is found by a test: \`test\` is the file, and \`foundBy\` lists the tests of
 which one must fail. Then \`npm run zoo -- --only WORDS\`.
 `;
+
+/** The last section of the page. `raft.mjs` writes it, and `zoo.mjs` keeps it. */
+const CLEAN_SEEDS = '\n## Clean seeds\n\n';
+export const cleanSeedsIn = (page) => page.split(CLEAN_SEEDS)[1]?.trimEnd();
+export const withCleanSeeds = (page, section) =>
+  section === undefined ? page : `${page.split(CLEAN_SEEDS)[0]}${CLEAN_SEEDS}${section}\n`;
