@@ -4,7 +4,9 @@ import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';
 import { pasteable } from '../files/pasteable.js';
 import { type Content, pointTo, writeFile } from '../files/read-write.js';
-import { historyEdn, historyJsonl } from '../observe/record-history.js';
+import { writeEdnHistory } from '../observe/edn.js';
+import { writeJsonlHistory } from '../observe/jsonl.js';
+import { recordEvents } from '../observe/record-history.js';
 import type { Report } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -113,8 +115,9 @@ export async function contentsOf(
 ): Promise<Contents> {
   const contents: Contents = new Map();
   if (clients.some(({ history }) => history)) {
-    contents.set('history.jsonl', historyJsonl(record));
-    contents.set('history.edn', historyEdn(record));
+    const events = recordEvents(record);
+    contents.set('history.jsonl', writeJsonlHistory(events));
+    contents.set('history.edn', writeEdnHistory(events));
   }
   const chosen = { ...options, ...(charts.length > 0 && { charts }) };
   return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));

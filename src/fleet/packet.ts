@@ -1,11 +1,11 @@
 /**
  * What travels through the queue: chunks of runs to the workers, and their outcomes back.
  *
- * Texts by `devalue`, which keeps Maps, typed arrays and `Infinity`, and whose parser executes nothing. They are
- * compressed, because histograms are mostly zeros. Whatever comes from the queue is checked before it is used.
+ * In the format of structured clones, as between threads, whose parser executes nothing. Compressed, because histograms
+ * are mostly zeros. Whatever comes from the queue is checked before it is used.
  */
-import { deflateSync, inflateSync } from 'node:zlib';
-import { parse, stringify } from 'devalue';
+import { deserialize, serialize } from 'node:v8';
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import { z } from 'zod';
 import type { Point, RunOptions } from '../experiment/run-one.js';
 import type { Outcome } from '../experiment/runs.js';
@@ -32,7 +32,8 @@ export interface Outcomes {
 }
 
 /** Limit for a packet after decompression. */
-const BYTES_MAX = 2 ** 28;
+const BYTES_MAX = 2 ** 30;
+const FAST = { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } };
 
 const plain = z.record(z.string(), z.unknown());
 
@@ -83,7 +84,7 @@ const outcome = z.discriminatedUnion('kind', [
 
 const outcomes = z.strictObject({ outcomes: z.array(outcome), took: z.number().min(0) });
 
-const pack = (data: unknown): string => deflateSync(stringify(data), { level: 1 }).toString('base64');
+const pack = (data: unknown): string => brotliCompressSync(serialize(data), FAST).toString('base64');
 export const packChunk = (data: Chunk): string => pack(data);
 export const packOutcomes = (data: Outcomes): string => pack(data);
 
@@ -104,8 +105,8 @@ export function unpackOutcomes(
 
 function unpack<T>(schema: z.ZodType, text: unknown): { readonly data: T; readonly bytes: number } {
   try {
-    const bytes = inflateSync(Buffer.from(z.string().parse(text), 'base64'), { maxOutputLength: BYTES_MAX });
-    const data = parse(bytes.toString());
+    const bytes = brotliDecompressSync(Buffer.from(z.string().parse(text), 'base64'), { maxOutputLength: BYTES_MAX });
+    const data = deserialize(bytes);
     schema.parse(data); // its copy has other keys, in another order
     return { data, bytes: bytes.length };
   } catch (error) {

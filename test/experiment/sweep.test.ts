@@ -2,8 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import type { RunOutcome } from '../../src/experiment/run-one.js';
 import { summarise } from '../../src/experiment/summary.js';
+import { indexOf, listedPoints, placeOf } from '../../src/experiment/sweep/grid.js';
+import { sweepSummary } from '../../src/report/sweep-page.js';
 import { createPointRuns } from '../../src/experiment/sweep/point.js';
-import { describePoint, gridOf, labelsOf, parametersOf, sweepResult } from '../../src/experiment/sweep.js';
+import { describePoint,  labelsOf, parametersOf, sweepResult } from '../../src/experiment/sweep.js';
 import type { SweepPoint } from '../../src/observe/sweep.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
@@ -45,7 +47,7 @@ const parameters = parametersOf([
 ]);
 
 test('the last parameter of a grid changes fastest', () => {
-  const grid = gridOf(parameters);
+  const grid = listedPoints(parameters).map((index) => placeOf(parameters, index));
   expect(grid.map((at) => at.join(''))).toEqual(['000', '010', '020', '100', '110', '120']);
   expect(describePoint(parameters, grid[4]!)).toBe('servers 2, users arrivals poisson(2/s)');
   expect(parameters.map(({ label, unit }) => [label, unit])).toEqual([
@@ -70,18 +72,33 @@ const point = (
   rows: [],
 });
 
-test('points are put in order; those that were not done leave the verdict unknown at best', () => {
+test('points that were not done leave the verdict unknown at best', () => {
   const parts = { scenario: 's', question: '?', version: '0', file: 's.yaml', rerun: '', parameters };
   const seeds = ['1', '2', '3'];
-  const grid = gridOf(parameters);
+  const grid = listedPoints(parameters).map((index) => placeOf(parameters, index));
   const all = grid.map((at, i) => point(at, 'valid', i === 0 ? ['1', '2'] : ['1']));
-  const whole = sweepResult({ ...parts, seeds, points: all.toReversed() });
+  const whole = sweepResult({ ...parts, seeds, points: all });
   expect(whole).toMatchObject({ verdict: 'valid', pointsAll: 6, points: all, seeds: ['1', '2'] });
-  expect(whole).toEqual(sweepResult({ ...parts, seeds, points: all }));
+  expect(() => sweepResult({ ...parts, seeds, points: all.toReversed() })).toThrow(/order/);
   expect(sweepResult({ ...parts, seeds, points: all.slice(1) }).verdict).toBe('unknown');
-  const bad = [...all.slice(1), point([0, 0, 0], 'invalid', [])];
+  const bad = [point([0, 0, 0], 'invalid', []), ...all.slice(1)];
   expect(sweepResult({ ...parts, seeds, points: bad }).verdict).toBe('invalid');
   expect(sweepResult({ ...parts, seeds, points: bad }).digest).toBe(whole.digest);
+});
+
+test('a large sweep lists a coarser grid, and judges all points', () => {
+  const values = Array.from({ length: 101 }, (_, i) => `${i + 1}`);
+  const large = parametersOf(['a', 'b'].map((path) => ({ path, values })));
+  const points = Array.from({ length: 101 * 101 }, (_, i) => point(placeOf(large, i), 'valid', ['1']));
+  points[indexOf(large, [1, 2])] = { ...point([1, 2], 'invalid', ['1']), reasons: ['too slow'] };
+  const parts = { scenario: 's', question: '?', version: '0', file: 's.yaml', rerun: '', seeds: ['1'] };
+  const result = sweepResult({ ...parts, parameters: large, points });
+  expect([0, 31, 1023].map((i) => result.points[i]!.at.join())).toEqual(['0,0', '0,100', '100,100']);
+  expect(result).toMatchObject({ verdict: 'invalid', unlisted: { points: 10_201 - 1024, invalid: 1 } });
+  const text = sweepSummary(result, { width: 200, color: false });
+  expect(text).toContain('failed at 1 point; done: 10,201 points');
+  expect(text).toMatch(/too slow; at a.2, b.3/);
+  expect(text).toContain('coarser grid of 1,024 points');
 });
 
 describe('a point', () => {

@@ -31,6 +31,11 @@ test.each([
   expect(() => unpackChunk(text)).toThrow();
 });
 
+test.each(['finished', 'case', 'pilot', 'lost'])('an outcome %s without its content is refused', (kind) => {
+  const text = packOutcomes({ outcomes: [{ kind, seed: '1' } as never], took: 1 });
+  expect(() => unpackOutcomes(text, ['1'])).toThrow(/Foretell did not write/);
+});
+
 test('outcomes of other seeds are refused', () => {
   const outcomes = [{ kind: 'lost', seed: '1', why: 'x' }] as const;
   expect(() => unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['2'])).toThrow(/other seeds/);
