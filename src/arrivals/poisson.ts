@@ -1,5 +1,5 @@
 /** Poisson arrivals: independent exponential gaps, as many independent users cause them. */
-import { log1p } from '../kernel/math.js';
+import { Exponentials } from '../kernel/exponentials.js';
 import { SECOND } from '../kernel/time.js';
 import { andThen, quantityOf } from '../language/arguments.js';
 import { ok } from '../language/expression.js';
@@ -22,7 +22,7 @@ export const poisson: SingleProcess<Poisson> = {
     andThen(quantityOf(argument, 'rate', { positive: true }), (rate) => ok({ kind: 'poisson', rate })),
   print: ({ rate }) => notation('rate', rate),
   next({ rate }, draw) {
-    const mean = SECOND / rate;
-    return (previous) => previous + Math.round(-log1p(-draw()) * mean);
+    const gaps = new Exponentials(SECOND / rate, () => draw);
+    return (previous) => previous + gaps.next();
   },
 };

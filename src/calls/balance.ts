@@ -164,7 +164,7 @@ function inTurn(members: readonly NodeId[], place: number): Balancer {
   const leaders = new Map<string, NodeId>();
   let turn = place;
   return {
-    pick: ({ f }) => leaders.get(f) ?? members[turn++ % members.length]!,
+    pick: ({ f }) => (leaders.size === 0 ? undefined : leaders.get(f)) ?? members[turn++ % members.length]!,
     next: (member) => after(members, member),
     named: (member, { f }) => void leaders.set(f, member),
     avoid(member) {

@@ -5,6 +5,7 @@
  * deadline, fallback, attempts with backoff and budget, hedging, breaker, limit, timeout, balancing. Outcomes are
  * values; simulated failures never throw.
  */
+import type { Kernel } from '../kernel/kernel.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Message, NodeId, Reply } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
@@ -39,11 +40,13 @@ export const BEGUN = 'call begun';
 
 export class Calls {
   private readonly waiting = new Waiting();
+  private readonly kernel: Kernel;
   private nextId = 1;
   private readonly event: { readonly due: number; readonly go: number };
 
   constructor(private readonly port: CallsPort) {
     const { kernel } = port;
+    this.kernel = kernel;
     this.event = {
       due: kernel.handler((_asker, _, edge) => this.run(edge as Edge, () => this.due(edge as Edge))),
       go: kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go)),
@@ -70,7 +73,7 @@ export class Calls {
 
   /** Schedules a check of the edge's timeouts at that instant. */
   arm(edge: Edge, at: Instant): void {
-    this.port.kernel.post(at, this.event.due, edge.asker, 0, edge);
+    this.kernel.post(at, this.event.due, edge.asker, 0, edge);
   }
 
   /** Handles a reply. Late ones, whose attempt is over, are ignored. */
@@ -120,14 +123,13 @@ export class Calls {
     operation.tries++;
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
-    if (why !== undefined)
-      this.later(operation.edge, 0, () => this.ended(operation, nothing('fail', why), false));
+    if (why !== undefined) this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
   }
 
   /** Starts an attempt; returns the reason if that is impossible. */
   private begin(operation: Operation): string | undefined {
     const { edge, policy } = operation;
-    const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.port.kernel.now);
+    const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.kernel.now);
     if (period === undefined) return `the circuit to ${edge.group} is open`;
     const attempt = new Attempt(operation, period);
     const place = edge.pool?.enter(attempt);
@@ -137,27 +139,28 @@ export class Calls {
     }
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
-    else if (policy.limit.kind === 'pool')
-      this.laterAt(edge, Math.min(operation.until, this.inTime(edge, policy.limit.patience)), () => {
-        if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} came free`);
-      });
+    else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
     return undefined;
+  }
+
+  private waitForPool(attempt: Attempt, patience: Duration): void {
+    const { edge, until } = attempt.operation;
+    this.laterAt(edge, Math.min(until, this.inTime(edge, patience)), () => {
+      if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} came free`);
+    });
   }
 
   private send(attempt: Attempt): void {
     const { operation } = attempt;
     const { edge, policy, until, tries } = operation;
-    const { now } = this.port.kernel;
+    const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
-    if (!edge.timeouts.add(attempt))
-      this.laterAt(edge, attempt.endsAt, () => {
-        if (!attempt.over) this.timedOut(attempt);
-      });
+    if (!edge.timeouts.add(attempt)) this.laterAt(edge, attempt.endsAt, this.timedOut.bind(this, attempt));
     this.transmit(attempt, choose(operation));
     const { hedge } = edge;
     const delay = hedge !== undefined && operation.hedges < hedge.most ? hedge.delay() : undefined;
-    if (delay !== undefined) this.later(edge, delay, () => this.hedge(operation, tries));
+    if (delay !== undefined) this.later(edge, delay, this.hedge.bind(this, operation, tries));
   }
 
   private transmit(attempt: Attempt, to: NodeId): void {
@@ -170,7 +173,7 @@ export class Calls {
     this.waiting.add(attempt);
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
-    const left = isPassed ? this.port.onClock(edge.asker, until - this.port.kernel.now) : undefined;
+    const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
     this.port.send(edge.asker, to, requestOf(edge, question, id, policy, left));
   }
 
@@ -190,7 +193,7 @@ export class Calls {
     const { edge, policy } = attempt.operation;
     const { balancer, members } = edge;
     this.waiting.remove(attempt);
-    balancer.ended?.(attempt.to, undefined, this.port.kernel.now);
+    balancer.ended?.(attempt.to, undefined, this.kernel.now);
     if (news !== undefined) balancer.learned?.(news);
     if (++attempt.hops > HOPS_MAX) return;
     // A corrupted reply may name a node that does not exist or is not a server.
@@ -211,14 +214,14 @@ export class Calls {
   private answered(attempt: Attempt, answer: Answer): void {
     const { operation, period, to, sentAt } = attempt;
     const { edge, policy } = operation;
-    const { now } = this.port.kernel;
+    const { now } = this.kernel;
     const latency = now - sentAt;
     const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
     edge.breaker?.ended(period, !isSlow, now);
     edge.hedge?.answered(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
-    // Ignores nodes that the request was only forwarded to.
-    if (edge.members.includes(to)) edge.balancer.prefer?.(to);
+    // A redirect may lead to a node that is no member.
+    if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
     this.close(attempt, latency);
     this.finish(operation, answer);
   }
@@ -228,7 +231,7 @@ export class Calls {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
     const seen = !afterTimeout || policy.breaker.kind === 'none' || policy.breaker.timeouts;
-    if (seen) edge.breaker?.ended(period, false, this.port.kernel.now);
+    if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
     this.close(attempt, undefined);
@@ -236,6 +239,7 @@ export class Calls {
   }
 
   private timedOut(attempt: Attempt): void {
+    if (attempt.over) return;
     this.takeBack(attempt);
     this.failed(attempt, nothing('unknown', TIMEOUT), true);
   }
@@ -275,7 +279,7 @@ export class Calls {
     const { operation, to } = attempt;
     const { edge } = operation;
     attempt.over = true;
-    if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.port.kernel.now);
+    if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.kernel.now);
     remove(operation, attempt);
     let next = edge.pool?.leave();
     for (; next !== undefined && this.isLate(next.operation); next = edge.pool?.leave())
@@ -332,7 +336,7 @@ export class Calls {
 
   private finish(operation: Operation, answer: Answer): void {
     operation.over = true;
-    if (operation.last !== undefined) for (const attempt of underWay(operation)) this.withdraw(attempt);
+    if (operation.last !== undefined) this.abandon(operation);
     operation.answered(answer, operation);
   }
 
@@ -343,19 +347,18 @@ export class Calls {
    * ends the operation.
    */
   private isLate({ until }: Operation): boolean {
-    return this.port.kernel.now >= until;
+    return this.kernel.now >= until;
   }
 
   private due(edge: Edge): void {
-    const { now } = this.port.kernel;
+    const { now } = this.kernel;
     for (let late = edge.timeouts.due(now); late !== undefined; late = edge.timeouts.due(now))
       this.timedOut(late);
   }
 
   /** The instant after `duration` on the caller's clock. */
   private inTime(edge: Edge, duration: Duration): Instant {
-    const { kernel, inVirtualTime } = this.port;
-    return duration === Infinity ? Infinity : kernel.now + inVirtualTime(edge.asker, duration);
+    return this.kernel.now + edge.clock.inVirtualTime(duration);
   }
 
   private later(edge: Edge, duration: Duration, go: () => void): void {
@@ -364,7 +367,7 @@ export class Calls {
 
   private laterAt(edge: Edge, at: Instant, go: () => void): void {
     const step: Step = { edge, go };
-    this.port.kernel.post(at, this.event.go, edge.asker, 0, step);
+    this.kernel.post(at, this.event.go, edge.asker, 0, step);
   }
 
   /** Runs a function in the context of the caller, unless it has crashed. */

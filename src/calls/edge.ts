@@ -4,9 +4,10 @@
  * Kept in the caller's memory, so that a crash clears it.
  */
 import type { Stream } from '../kernel/random.js';
+import type { Duration } from '../kernel/time.js';
 import type { NodeId } from '../model/message.js';
 import type { Router } from '../model/model.js';
-import type { Policy } from '../model/policy.js';
+import type { Callee, Policy } from '../model/policy.js';
 import { type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
@@ -17,8 +18,16 @@ import { createPool, type Pool } from './limit.js';
 import type { Attempt } from './operation.js';
 import { Timeouts } from './timeouts.js';
 
+/** Converts durations between the caller's clock and virtual time. */
+interface Clock {
+  inVirtualTime(duration: Duration): Duration;
+  onClock(duration: Duration): Duration;
+}
+
 export interface EdgePort {
   readonly asker: NodeId;
+  readonly clock: Clock;
+  readonly callee: Callee;
   /** Index of the caller in its group, from 0. */
   readonly place: number;
   /** Node group of the callee; of the first member, if there are several. */
@@ -33,6 +42,8 @@ export interface EdgePort {
 
 export class Edge {
   readonly asker: NodeId;
+  readonly clock: Clock;
+  readonly callee: Callee;
   readonly group: string;
   readonly members: readonly NodeId[];
   /** Distinguishes calls to this callee from those to others, for their identities. */
@@ -45,7 +56,7 @@ export class Edge {
   readonly timeouts: Timeouts;
   /** False after the caller has crashed. */
   alive = true;
-  private stream: Stream | undefined;
+  private stream: Stream | undefined = undefined;
   private readonly base: Policy;
   private given: Partial<Policy> | undefined;
   private merged: Policy;
@@ -59,10 +70,12 @@ export class Edge {
     private readonly stated: Partial<Policy>,
     given: Partial<Policy> | undefined,
   ) {
-    this.base = { ...POLICY_DEFAULTS, ...stated };
-    const policy = { ...this.base, ...given, ...stated };
+    this.base = complete(undefined, stated);
+    const policy = given === undefined ? this.base : complete(given, stated);
     const { asker, group, members, place, router } = port;
     this.asker = asker;
+    this.clock = port.clock;
+    this.callee = port.callee;
     this.group = group;
     this.members = members;
     this.step = hashOf(group);
@@ -86,9 +99,13 @@ export class Edge {
   with(given: Partial<Policy> | undefined): Policy {
     if (given === undefined) return this.base;
     if (given !== this.given) {
-      this.merged = { ...this.base, ...given, ...this.stated };
+      this.merged = complete(given, this.stated);
       this.given = given;
     }
     return this.merged;
   }
 }
+
+/** Without a spread, which gives each policy its own hidden class and so makes every access slow. */
+const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): Policy =>
+  Object.assign({}, POLICY_DEFAULTS, given, stated);

@@ -1,16 +1,11 @@
 /** What the engine for calls needs from the world. */
 import type { Kernel } from '../kernel/kernel.js';
-import type { Duration } from '../kernel/time.js';
 import type { Message, NodeId } from '../model/message.js';
 import type { Edge } from './edge.js';
 
 export interface CallsPort {
   readonly kernel: Kernel;
   readonly send: (from: NodeId, to: NodeId, message: Message) => void;
-  /** Converts a duration on the node's clock to virtual time. */
-  readonly inVirtualTime: (node: NodeId, duration: Duration) => Duration;
-  /** Converts a duration in virtual time to the node's clock. */
-  readonly onClock: (node: NodeId, duration: Duration) => Duration;
   /** Runs a function in the context of a node: now, or when its pause ends. */
   readonly run: (node: NodeId, run: () => void) => void;
   /** Increments a counter of the node: `retries`, `hedges`. */

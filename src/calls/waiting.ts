@@ -15,19 +15,19 @@ export class Waiting {
 
   add(attempt: Attempt): void {
     this.size++;
-    const slot = attempt.id % SLOTS;
+    const slot = attempt.id & (SLOTS - 1);
     if (this.slots[slot] === undefined) this.slots[slot] = attempt;
     else this.others.set(attempt.id, attempt);
   }
 
   find(id: number): Attempt | undefined {
-    const attempt = this.slots[id % SLOTS];
+    const attempt = this.slots[id & (SLOTS - 1)];
     return attempt?.id === id ? attempt : this.others.get(id);
   }
 
   /** False if it was no longer waiting. */
   remove({ id }: Attempt): boolean {
-    const slot = id % SLOTS;
+    const slot = id & (SLOTS - 1);
     if (this.slots[slot]?.id === id) this.slots[slot] = undefined;
     else if (!this.others.delete(id)) return false;
     this.size--;

@@ -15,14 +15,15 @@ import type { EventWatch } from '../kernel/watched.js';
 import type { NodeId } from '../model/message.js';
 import { conditionsOf } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
-import { createLiveMetrics, type Observed } from '../observe/metrics.js';
+import { LiveMetrics } from '../observe/live-metrics.js';
+import { emptyMetrics } from '../observe/metrics.js';
 import type { RunRecord, ViolationRecord } from '../observe/run-record.js';
 import { createStationRecorders } from '../observe/station/recorder.js';
 import { auditProblems, type StationAudit, type StationMetrics, stationKey } from '../observe/station.js';
 import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
-import { createPassingRecorder, createRecorder } from '../workload/recorder.js';
+import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import { createOrders } from '../world/orders.js';
 import type { WatchFor } from '../world/resource/watch.js';
@@ -79,7 +80,8 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const world: World = buildWorld(scenario, models, { ...options, trace, watch, steps });
   const positions = { next: 0 };
   let sessions = 0;
-  const live = createLiveMetrics(scenario, (from) => faults.activeSince(from));
+  const live = emptyMetrics(scenario);
+  const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const clients = scenario.clients.map((group) => {
     const { name } = group;
     const { digest } = world.kernel;
@@ -87,17 +89,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     const recorder =
       group.history && watcher === undefined
         ? createRecorder(name, positions, digest)
-        : createPassingRecorder(name, positions, digest, {
-            over(operation) {
-              live.record(name, operation, world.kernel.now);
-              if (operation.outcome === 'ok') watcher?.ended(name, latencyOf(operation), world.kernel.now);
-            },
-            ...(watcher && {
-              began: (intendedAt) => {
-                if (watcher.began(intendedAt)) world.giveUp(ENOUGH);
-              },
-            }),
-          });
+        : new PassingRecorder(name, positions, digest, watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world));
     // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
     // constant.
     const until = group.until >= scenario.duration ? Infinity : group.until;
@@ -264,8 +256,20 @@ function watched(watchFor: WatchFor, watcher: Watcher | undefined, world: () => 
 
 const ENOUGH = 'the watcher has seen enough';
 
-const latencyOf = ({ completedAt, intendedAt, invokedAt }: Observed): Duration =>
-  (completedAt ?? 0) - (intendedAt ?? invokedAt);
+/** Reports the operations of a client group to the watcher too. */
+function watchedClients(live: Watch, name: string, watcher: Watcher | undefined, world: World): Watch {
+  if (watcher === undefined) return live;
+  return {
+    began(intendedAt) {
+      if (watcher.began(intendedAt)) world.giveUp(ENOUGH);
+    },
+    ok(f, from, now) {
+      live.ok(f, from, now);
+      watcher.ended(name, now - from, now);
+    },
+    other: (operation, now) => live.other(operation, now),
+  };
+}
 
 /**
  * Whether stations measure each operation separately: if clients send several kinds, or a claim names one. This costs

@@ -66,8 +66,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   });
   return {
     records: (runEnd) => plan.map((each) => recordOf(world, each, runEnd)),
-    activeSince: (from) =>
-      plan.some((each) => each.startedAt !== undefined && recordOf(world, each, kernel.now).to >= from),
+    activeSince: (from) => plan.some(({ active, endedAt = Infinity }) => active !== undefined && endedAt >= from),
   };
 }
 

@@ -21,6 +21,8 @@ const scratchWords = new Int32Array(scratchDouble.buffer);
 export class Digest {
   private lane1 = 0x243f6a88;
   private lane2 = 0x13198a2e;
+  private lastName = '';
+  private lastHash = 0;
 
   /** Adds a 32-bit integer. */
   word(x: number): void {
@@ -51,6 +53,27 @@ export class Digest {
   text(s: string): void {
     this.word(s.length);
     for (let i = 0; i < s.length; i++) this.word(s.charCodeAt(i));
+  }
+
+  /** Adds a string that is often the same as the last one, such as the name of an operation, as one word. */
+  name(s: string): void {
+    if (s !== this.lastName) this.hashName(s);
+    this.word(this.lastHash);
+  }
+
+  private hashName(s: string): void {
+    let hash = s.length;
+    for (let i = 0; i < s.length; i++) hash = Math.imul(hash ^ s.charCodeAt(i), LANE_1);
+    this.lastName = s;
+    this.lastHash = hash;
+  }
+
+  /** Adds a JSON value; null and natural numbers, which most are, as one word. */
+  value(value: Json | undefined): void {
+    if (value === null) this.word(1);
+    // Negative, unlike the first word of `json`.
+    else if (typeof value === 'number' && (value & 0x7fffffff) === value) this.word(~value);
+    else this.json(value);
   }
 
   /** Adds a JSON value by its structure. The order of object keys matters. */

@@ -76,6 +76,12 @@ export class Kernel {
   private cells = new Int32Array(FIRST_CAPACITY * CELLS);
   private readonly payload: unknown[] = [];
 
+  /** An event that runs next, at this instant, without passing through the queue; `CANCELLED` if there is none. */
+  private nextWhat = CANCELLED;
+  private nextA = 0;
+  private nextB = 0;
+  private nextPayload: unknown = undefined;
+
   constructor(options: KernelOptions) {
     this.queue = options.queue;
     this.digesting = options.digest ?? true;
@@ -111,6 +117,18 @@ export class Kernel {
     this.place(at, handler, a, b, payload);
   }
 
+  /** Like `post` for the present instant, in the same order, but skips the queue if no other event comes first. */
+  postNow(handler: number, a: number, b: number, payload: unknown): void {
+    if (this.nextWhat !== CANCELLED || this.shuffle !== undefined || this.queue.mayHaveUntil(this.now)) {
+      this.place(this.now, handler, a, b, payload);
+      return;
+    }
+    this.nextWhat = handler;
+    this.nextA = a;
+    this.nextB = b;
+    this.nextPayload = payload;
+  }
+
   /** Adds an event to the queue; returns its slot. */
   protected place(at: Instant, handler: number, a: number, b: number, payload: unknown): number {
     this.checkInstant(at);
@@ -133,7 +151,7 @@ export class Kernel {
 
   /** Cancels an event; harmless if it has already run or was cancelled. */
   cancel(handle: Handle): void {
-    const slot = handle % MAX_PENDING;
+    const slot = handle & (MAX_PENDING - 1);
     const { cells } = this;
     if (cells[slot * CELLS + USES] !== (handle - slot) / MAX_PENDING) return;
     cells[slot * CELLS + WHAT] = CANCELLED;
@@ -176,33 +194,11 @@ export class Kernel {
    * after `done`, `now` is `until`. After `maxEvents` events it always returns `event limit`, even if none is left.
    */
   run(until: Instant, maxEvents = Number.POSITIVE_INFINITY): 'done' | 'stopped' | 'event limit' {
-    const { queue, handlers, digesting, digest } = this;
     invariant(until >= this.now, 'virtual time does not go back');
     if (maxEvents <= 0) return 'event limit';
     const lastEvent = this.events + maxEvents;
     this.stopping = false;
-    for (let item = queue.popUntil(until); item >= 0; item = queue.popUntil(until)) {
-      const slot = item >> 1;
-      if ((item & 1) === 1) {
-        if (!this.timerDue(slot)) continue;
-      } else if (this.cells[slot * CELLS + WHAT] === CANCELLED) {
-        this.release(slot);
-        continue;
-      }
-      this.now = queue.at;
-      this.events++;
-      if ((item & 1) === 1) this.fireTimer(slot);
-      else {
-        const { cells } = this;
-        const cell = slot * CELLS;
-        const what = cells[cell + WHAT]!;
-        const a = cells[cell + A]!;
-        const b = cells[cell + B]!;
-        const payload = this.payload[slot];
-        this.release(slot);
-        if (digesting) digest.event(this.now, what, a, b);
-        handlers[what]!(a, b, payload);
-      }
+    while (this.step(until)) {
       if (this.stopping) return 'stopped';
       if (this.events >= lastEvent) return 'event limit';
     }
@@ -210,9 +206,37 @@ export class Kernel {
     return 'done';
   }
 
+  /** Takes the next entry and runs its event, unless that was cancelled or moved. False if none is due by `until`. */
+  private step(until: Instant): boolean {
+    let { nextWhat: what, nextA: a, nextB: b, nextPayload: payload } = this;
+    if (what !== CANCELLED) this.nextWhat = CANCELLED;
+    else {
+      const { queue, cells } = this;
+      const item = queue.popUntil(until);
+      if (item < 0) return false;
+      const slot = item >> 1;
+      if ((item & 1) === 1) {
+        if (this.timerDue(slot)) this.fireTimer(slot);
+        return true;
+      }
+      const cell = slot * CELLS;
+      what = cells[cell + WHAT]!;
+      a = cells[cell + A]!;
+      b = cells[cell + B]!;
+      payload = this.payload[slot];
+      this.release(slot);
+      if (what === CANCELLED) return true;
+      this.now = queue.at;
+    }
+    this.events++;
+    if (this.digesting) this.digest.event(this.now, what, a, b);
+    this.handlers[what]!(a, b, payload);
+    return true;
+  }
+
   /** Number of queue entries: pending events, armed timers, and cancelled entries that are still in the queue. */
   get pending(): number {
-    return this.queue.size;
+    return this.queue.size + (this.nextWhat === CANCELLED ? 0 : 1);
   }
 
   /** Whether the timer fires now. If it was moved to a later time, adds an entry for that. */
@@ -224,6 +248,8 @@ export class Kernel {
   }
 
   protected fireTimer(timer: number): void {
+    this.now = this.queue.at;
+    this.events++;
     const what = this.timers.handlerOf(timer);
     const a = this.timers.aOf(timer);
     const b = this.timers.bOf(timer);

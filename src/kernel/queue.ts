@@ -18,6 +18,8 @@ export interface EventQueue {
    * grows from push to push, but need not: timers that re-arm and shuffled ties push older or arbitrary ones.
    */
   push(at: Instant, seq: number, item: number): void;
+  /** False only if no entry has an instant of at most `limit`. */
+  mayHaveUntil(limit: Instant): boolean;
   /** Removes and returns the item with the least `(at, seq)` if its instant is at most `limit`, else -1. */
   popUntil(limit: Instant): number;
 }

@@ -18,3 +18,6 @@ export const SECOND: Duration = 1_000_000_000;
 
 /** The last instant that a run may reach (2^53 - 1 ns). */
 export const END_OF_TIME: Instant = Number.MAX_SAFE_INTEGER;
+
+/** Rounds to whole ns. `Math.round` has a branch that the processor mispredicts for every other random number. */
+export const wholeNs = (ns: number): Duration => (ns < 2 ** 52 ? Math.floor(ns + 0.5) : ns);

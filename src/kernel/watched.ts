@@ -56,6 +56,10 @@ class WatchedKernel extends Kernel {
     super.setTimer(timer, at);
   }
 
+  override postNow(handler: number, a: number, b: number, payload: unknown): void {
+    this.post(this.now, handler, a, b, payload);
+  }
+
   protected override place(at: Instant, handler: number, a: number, b: number, payload: unknown): number {
     return super.place(at, handler, a, b, new Caused(this.events, payload));
   }

@@ -116,13 +116,6 @@ export interface MetricsRecorder {
   record(client: string, operation: Observed): void;
 }
 
-/** Metrics that are updated while the run continues. */
-export interface LiveMetrics {
-  readonly clients: Metrics['clients'];
-  /** `endedAt`: end of the run, for an operation that was cut off. */
-  record(client: string, operation: Observed, endedAt: Instant): void;
-}
-
 /** Empty metrics, to merge others into. */
 export function emptyMetrics(options: { readonly duration: Instant; readonly warmUp: Instant }): Metrics {
   const { duration, warmUp } = options;
@@ -158,19 +151,8 @@ export function createMetrics(options: MetricsOptions): MetricsRecorder {
   return { metrics, record: (client, operation) => count(metrics, client, operation, during, endedAt) };
 }
 
-/** `faultyDuring`: whether a fault was active at any time from the given instant until now. */
-export function createLiveMetrics(
-  options: { readonly duration: Instant; readonly warmUp: Instant },
-  faultyDuring: (from: Instant, now: Instant) => boolean,
-): LiveMetrics {
-  const metrics = emptyMetrics(options);
-  return {
-    clients: metrics.clients,
-    record: (client, operation, endedAt) => count(metrics, client, operation, faultyDuring, endedAt),
-  };
-}
-
-function count(
+/** Counts an operation. `endedAt`: end of the run, for an operation that was cut off. */
+export function count(
   metrics: Metrics,
   client: string,
   operation: Observed,
@@ -308,7 +290,7 @@ function mergeTally(target: Tally, source: Tally): void {
   target.error ??= source.error;
 }
 
-function entryOf(metrics: Metrics, client: string, operation: string): OperationMetrics {
+export function entryOf(metrics: Metrics, client: string, operation: string): OperationMetrics {
   let operations = metrics.clients.get(client);
   if (operations === undefined) {
     operations = new Map();
@@ -331,7 +313,7 @@ function entriesOf(metrics: Metrics, client: string, operation: string | undefin
   return entry === undefined ? [] : [entry];
 }
 
-function windowAt(entry: OperationMetrics, index: number): Tally {
+export function windowAt(entry: OperationMetrics, index: number): Tally {
   let tally = entry.windows[index];
   if (tally === undefined) {
     tally = createTally();

@@ -19,9 +19,9 @@ import type { ClientGroup } from '../scenario/scenario.js';
 import { compileDraw } from '../world/draw.js';
 import { nodeName } from '../world/node.js';
 import type { World } from '../world/world.js';
-import { createMix, type Mix } from './mix.js';
+import { Mix } from './mix.js';
 import type { Recorder } from './recorder.js';
-import { createSessions, type Session, type Sessions } from './sessions.js';
+import { type Session, Sessions } from './sessions.js';
 
 /** Seeds of `ctx.draw` are unique for this many groups, with this many operations each. */
 const OPERATIONS_MAX = 2 ** 26;
@@ -60,13 +60,16 @@ export function addClients(
   return {
     close: (ended) => driver.close(ended),
     record() {
-      recorder.end();
+      recorder.end(world.kernel.now);
       return recorder.record();
     },
   };
 }
 
 class Driver {
+  /** A copy with one hidden class in all runs. */
+  private readonly group: Pick<ClientGroup, 'name' | 'count' | 'arrivals' | 'from' | 'until' | 'maxOperations' | 'maxInFlight' | 'priority'>;
+  private readonly isClosed: boolean;
   private readonly edges: readonly Edge[];
   private readonly mix: Mix;
   private readonly sessions: Sessions;
@@ -85,17 +88,19 @@ class Driver {
 
   constructor(
     private readonly world: World,
-    private readonly group: ClientGroup,
+    group: ClientGroup,
     private readonly recorder: Recorder,
     allocate: () => number,
   ) {
     const stream = (purpose: string) => world.stream(`workload/${group.name}/${purpose}`);
-    const { name, count, target } = group;
+    const { name, count, target, arrivals, from, until, maxOperations, maxInFlight, priority } = group;
+    this.group = { name, count, arrivals, from, until, maxOperations, maxInFlight, priority };
+    this.isClosed = arrivals.kind === 'closed';
     const { members } = world.addGroup({ name, count, calls: { [target]: policyOf(group) } });
     const targets = world.groups.get(target)!.members;
     this.edges = members.map((id) => world.callers.edge(world.nodes[id]!, targets, undefined));
-    this.mix = createMix(group, stream);
-    this.sessions = createSessions(group.count, allocate);
+    this.mix = new Mix(group, stream);
+    this.sessions = new Sessions(group.count, allocate);
     this.dice = Math.floor(stream('dice')() * OPERATIONS_MAX) * OPERATIONS_MAX;
     const { kernel } = world;
     this.event = {
@@ -183,7 +188,7 @@ class Driver {
     if (ordinal < this.awaitedBelow) this.awaited();
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error);
-    if (outcome === 'ok') this.learn(ask, value);
+    if (outcome === 'ok' && this.mix.compares) this.learn(ask, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
     this.finish(client, session, outcome !== 'info' && outcome !== 'degraded');
   };
@@ -191,7 +196,7 @@ class Driver {
   /** Ends an operation. Its session continues only if the outcome is known. */
   private finish(client: number, session: Session, known: boolean): void {
     if (known) this.sessions.release(client, session);
-    if (this.group.arrivals.kind !== 'closed') return;
+    if (!this.isClosed) return;
     const { kernel } = this.world;
     // At least one nanosecond, so that virtual time advances even without think time.
     kernel.post(kernel.now + Math.max(1, this.thinkTime()), this.event.think, client, 0, undefined);

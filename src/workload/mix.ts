@@ -9,46 +9,53 @@ import { keyPicker } from '../keys/index.js';
 import type { Ask } from '../model/message.js';
 import type { ClientGroup } from '../scenario/scenario.js';
 
-export interface Mix {
-  /** The next operation. */
-  next(): Ask;
-  /** Records the value that a client has read, which the next `cas` on the key will expect. */
-  saw(key: Json, value: Json): void;
-}
-
-export function createMix(group: ClientGroup, stream: (purpose: string) => Stream): Mix {
-  const operation = pickOperation(group.operations, stream('operations'));
-  const key = keyPicker(group.keys, stream('keys'));
-  const lastSeen = new Map<Json, Json>();
-  let written = 0;
-  return {
-    next() {
-      const f = operation();
-      const k = key();
-      return {
-        f,
-        key: k,
-        value: f === 'cas' ? [lastSeen.get(k) ?? null, ++written] : takesValue(f) ? ++written : null,
-      };
-    },
-    saw(k, value) {
-      lastSeen.set(k, value);
-    },
-  };
-}
-
 /** Operations without a value; all others carry a unique one. */
 const WITHOUT_VALUE = ['read', 'get', 'request', 'dequeue', 'generate', 'pop', 'peek', 'acquire', 'release'];
-const takesValue = (f: string): boolean => !WITHOUT_VALUE.includes(f);
 
-function pickOperation(operations: ClientGroup['operations'], draw: Stream): () => string {
-  if (operations.length === 1) return () => operations[0]!.f;
-  return () => {
-    let u = draw();
-    for (const { f, weight } of operations) {
-      if (u < weight) return f;
-      u -= weight;
-    }
-    return operations.at(-1)!.f;
-  };
+interface Kind {
+  readonly f: string;
+  readonly weight: number;
+  readonly value: 'none' | 'new' | 'seen and new';
+}
+
+export class Mix {
+  /** Whether any operation depends on {@link saw}. */
+  readonly compares: boolean;
+  private readonly kinds: readonly Kind[];
+  private readonly draw: Stream;
+  private readonly key: () => number;
+  private readonly lastSeen = new Map<Json, Json>();
+  private written = 0;
+
+  constructor(group: ClientGroup, stream: (purpose: string) => Stream) {
+    this.kinds = group.operations.map(({ f, weight }) => ({
+      f,
+      weight,
+      value: f === 'cas' ? 'seen and new' : WITHOUT_VALUE.includes(f) ? 'none' : 'new',
+    }));
+    this.compares = this.kinds.some(({ f }) => f === 'cas');
+    this.draw = stream('operations');
+    this.key = keyPicker(group.keys, stream('keys'));
+  }
+
+  /** The next operation. */
+  next(): Ask {
+    const { f, value } = this.kinds.length === 1 ? this.kinds[0]! : this.pick();
+    const key = this.key();
+    if (value === 'none') return { f, key, value: null };
+    this.written++;
+    return { f, key, value: value === 'new' ? this.written : [this.lastSeen.get(key) ?? null, this.written] };
+  }
+
+  /** Records the value that a client has read, which the next `cas` on the key will expect. */
+  saw(key: Json, value: Json): void {
+    this.lastSeen.set(key, value);
+  }
+
+  private pick(): Kind {
+    const { kinds } = this;
+    let i = 0;
+    for (let u = this.draw(); i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
+    return kinds[i]!;
+  }
 }

@@ -25,16 +25,18 @@ export interface Recorder {
     error: string | undefined,
   ): void;
   /** The run is over: operations in progress stay open. */
-  end(): void;
+  end(now: Instant): void;
   record(): ClientRecord;
 }
 
-/** Observes operations as they start and end. The object passed to `over` is reused. */
+/** Observes operations as they start and end. */
 export interface Watch {
   /** An operation should have started at this instant. */
   began?(intendedAt: Instant): void;
-  /** An operation ended, or the run did. */
-  over(operation: Observed): void;
+  /** An operation that should have started at `from` ended with `ok`. */
+  ok(f: string, from: Instant, now: Instant): void;
+  /** An operation ended in another way, or the run did. */
+  other(operation: Observed, now: Instant): void;
 }
 
 type Recording = { -readonly [K in keyof Operation]: Operation[K] };
@@ -85,79 +87,82 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
   };
 }
 
-type Passing = { -readonly [K in keyof Observed]-?: Observed[K] };
+/** An operation in progress, or a free place for one. */
+interface Place {
+  readonly id: number;
+  f: string;
+  invokedAt: Instant;
+  intendedAt: Instant;
+  open: boolean;
+  nextFree: Place | undefined;
+}
 
 /** Keeps only operations in progress, so that their total number is not limited by memory. */
-export function createPassingRecorder(
-  name: string,
-  positions: Positions,
-  digest: Digest,
-  watch: Watch,
-): Recorder {
-  /** Operations in progress, by number; numbers are reused. */
-  const places: Passing[] = [];
-  const free: number[] = [];
-  return {
-    invoke(_process, ask, now, intendedAt) {
-      digestAsk(digest, ask);
-      positions.next++;
-      watch.began?.(intendedAt);
-      const id = free.pop() ?? places.length;
-      const place = places[id];
-      if (place === undefined)
-        places.push({
-          f: ask.f,
-          outcome: 'info',
-          no: undefined,
-          degraded: undefined,
-          error: undefined,
-          node: undefined,
-          invokedAt: now,
-          intendedAt,
-          completedAt: undefined,
-        });
-      else {
-        place.f = ask.f;
-        place.outcome = 'info';
-        place.no = undefined;
-        place.degraded = undefined;
-        place.error = undefined;
-        place.node = undefined;
-        place.invokedAt = now;
-        place.intendedAt = intendedAt;
-        place.completedAt = undefined;
-      }
-      return id;
-    },
-    complete(id, told, value, now, node, error) {
-      digestAnswer(digest, told, value);
-      positions.next++;
-      const place = places[id]!;
-      place.outcome = outcomeOf(told);
-      place.no = told === 'no' ? true : undefined;
-      place.degraded = told === 'degraded' ? true : undefined;
-      place.error = error;
-      place.node = node;
-      place.completedAt = now;
-      watch.over(place);
-      free.push(id);
-    },
-    end() {
-      for (const place of places) if (place.completedAt === undefined) watch.over(place);
-    },
-    record: () => ({ name, operations: [] }),
-  };
+export class PassingRecorder implements Recorder {
+  private readonly places: Place[] = [];
+  private free: Place | undefined = undefined;
+
+  constructor(
+    private readonly name: string,
+    private readonly positions: Positions,
+    private readonly digest: Digest,
+    private readonly watch: Watch,
+  ) {}
+
+  invoke(_session: number, ask: Ask, now: Instant, intendedAt: Instant): number {
+    digestAsk(this.digest, ask);
+    this.positions.next++;
+    this.watch.began?.(intendedAt);
+    const place = this.free ?? this.addPlace();
+    this.free = place.nextFree;
+    place.f = ask.f;
+    place.invokedAt = now;
+    place.intendedAt = intendedAt;
+    place.open = true;
+    return place.id;
+  }
+
+  complete(id: number, told: Told, value: Json, now: Instant, node: string | undefined, error: string | undefined): void {
+    digestAnswer(this.digest, told, value);
+    this.positions.next++;
+    const place = this.places[id]!;
+    place.open = false;
+    place.nextFree = this.free;
+    this.free = place;
+    if (told === 'ok') this.watch.ok(place.f, place.intendedAt, now);
+    else this.watch.other(observed(place, told, now, node, error), now);
+  }
+
+  end(now: Instant): void {
+    for (const place of this.places) if (place.open) this.watch.other(observed(place, 'info'), now);
+  }
+
+  record(): ClientRecord {
+    return { name: this.name, operations: [] };
+  }
+
+  private addPlace(): Place {
+    const place = { id: this.places.length, f: '', invokedAt: Infinity, intendedAt: Infinity, open: false, nextFree: undefined };
+    this.places.push(place);
+    return place;
+  }
+}
+
+function observed({ f, invokedAt, intendedAt }: Place, told: Told, completedAt?: Instant, node?: string, error?: string): Observed {
+  const no = told === 'no' || undefined;
+  const degraded = told === 'degraded' || undefined;
+  return { f, outcome: outcomeOf(told), no, degraded, error, node, invokedAt, intendedAt, completedAt };
 }
 
 const outcomeOf = (told: Told): Outcome => (told === 'no' ? 'fail' : told === 'degraded' ? 'info' : told);
 
 function digestAsk(digest: Digest, ask: Ask): void {
-  digest.text(ask.f);
-  digest.json(ask.key);
-  digest.json(ask.value);
+  digest.name(ask.f);
+  digest.value(ask.key);
+  digest.value(ask.value);
 }
 
 function digestAnswer(digest: Digest, told: Told, value: Json): void {
   digest.word(told === 'ok' ? 1 : told === 'info' ? 3 : told === 'degraded' ? 4 : 2);
-  digest.json(value);
+  digest.value(value);
 }

@@ -12,22 +12,32 @@ export interface Session {
   sequence: number;
   /** Tokens from its answers; see `ctx.token`. */
   tokens: Tokens | undefined;
+  nextFree: Session | undefined;
 }
 
-export interface Sessions {
+export class Sessions {
+  /** By client: the session that was released last. */
+  private readonly free: (Session | undefined)[] = [];
+
+  /** Sessions of `clients` client nodes; `allocate` returns new session numbers. */
+  constructor(
+    clients: number,
+    private readonly allocate: () => number,
+  ) {
+    for (let i = 0; i < clients; i++) this.free.push(undefined);
+  }
+
   /** A free session of this client; a new one if all are in use. */
-  take(client: number): Session;
-  /** Makes the session available again. */
-  release(client: number, session: Session): void;
-}
+  take(client: number): Session {
+    const session = this.free[client];
+    if (session === undefined) return { number: this.allocate(), sequence: 0, tokens: undefined, nextFree: undefined };
+    this.free[client] = session.nextFree;
+    return session;
+  }
 
-/** Sessions of `clients` client nodes; `allocate` returns new session numbers. */
-export function createSessions(clients: number, allocate: () => number): Sessions {
-  const free: Session[][] = Array.from({ length: clients }, () => []);
-  return {
-    take: (client) => free[client]!.pop() ?? { number: allocate(), sequence: 0, tokens: undefined },
-    release(client, session) {
-      free[client]!.push(session);
-    },
-  };
+  /** Makes the session available again. */
+  release(client: number, session: Session): void {
+    session.nextFree = this.free[client];
+    this.free[client] = session;
+  }
 }

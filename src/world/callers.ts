@@ -5,12 +5,13 @@
  */
 import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
 import { Edge } from '../calls/edge.js';
-import { type Identity, joinTokens, mix, type Tokens } from '../calls/identity.js';
+import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
 import type { Answer, Operation, Question } from '../calls/operation.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
 import type { Ask, Message, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
+import { handlerOf } from './handlers.js';
 import { type Node, ownSession } from './node.js';
 import type { World } from './world.js';
 
@@ -26,22 +27,23 @@ export class Callers {
     this.calls = new Calls({
       kernel,
       send: (from, to, message) => world.send(from, to, message),
-      inVirtualTime: (node, duration) => nodes[node]!.clock.inVirtualTime(duration),
-      onClock: (node, duration) => nodes[node]!.clock.onClock(duration),
       run: (node, run) => world.callback(nodes[node]!, run),
       count(node, what) {
         const { counters } = nodes[node]!;
         counters.set(what, (counters.get(what) ?? 0) + 1);
       },
-      answers: (node) => nodes[node]?.group.handlers.has('request') === true,
+      answers: (node) => node in nodes && handlerOf(nodes[node]!.group, 'request') !== undefined,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
     });
   }
 
   /** A node's state for a callee, created with the first call. */
   edge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
-    const known = node.edges.get(to);
-    if (known !== undefined) return known;
+    if (node.lastEdge?.callee !== to) node.lastEdge = node.edges.get(to) ?? this.addEdge(node, to, given);
+    return node.lastEdge;
+  }
+
+  private addEdge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
     const { world } = this;
     const members = typeof to === 'number' ? [to] : to;
     const first = world.nodes[members[0]!];
@@ -50,6 +52,8 @@ export class Callers {
     const edge: Edge = new Edge(
       {
         asker: node.id,
+        clock: node.clock,
+        callee: to,
         place: node.id - node.group.members[0]!,
         group,
         members,
@@ -84,12 +88,15 @@ export class Callers {
       edge,
       question,
       (answer) => {
-        if (request !== undefined && answer.tokens !== undefined)
-          this.seen.set(request.id, joinTokens(this.seen.get(request.id), answer.tokens)!);
+        if (request !== undefined) this.keepTokens(request, answer);
         answered(answer);
       },
       policy,
     );
+  }
+
+  private keepTokens({ id }: Request, { tokens }: Answer): void {
+    if (tokens !== undefined) this.seen.set(id, joinTokens(this.seen.get(id), tokens)!);
   }
 
   /** The request with its identity, and the data inherited from the request that caused it. */
@@ -110,17 +117,23 @@ export class Callers {
 
   /** Forwards a request unchanged, and answers it with the callee's answer. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
-    const operation = this.ask(node, to, request, request, request, policy, (answer) => {
-      const { status, value, error, degraded } = answer;
-      this.answer(node, request, status, value, error, undefined, degraded);
-    });
-    if (request.revocable !== undefined) this.mayStop(node, request, () => this.calls.abandon(operation));
+    const question = this.question(request, request, request);
+    const operation = this.calls.ask(this.edge(node, to, policy), question, this.forwarded, policy);
+    if (request.revocable !== undefined) this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }
+
+  private readonly forwarded = (answer: Answer, { edge, question }: Operation): void => {
+    const node = this.world.nodes[edge.asker]!;
+    const request = question.ask as Request;
+    const { status, value, error, degraded } = answer;
+    this.keepTokens(request, answer);
+    this.answer(node, request, status, value, error, undefined, degraded);
+  };
 
   /** Sends a request without waiting for an answer. */
   tell(node: Node, to: Callee, ask: Ask): void {
     const session = ownSession(node.id, node.taken.sessions++);
-    const identity = { session, sequence: 1, dice: mix(session, 1) };
+    const identity = { session, sequence: 1, dice: -session };
     this.calls.tell(this.edge(node, to, undefined), this.question(ask, identity, undefined));
   }
 
@@ -224,5 +237,6 @@ export class Callers {
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
     node.edges.clear();
+    node.lastEdge = undefined;
   }
 }

@@ -9,6 +9,7 @@ import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import { type NodeId, READS, type Request } from '../model/message.js';
 import type { ContentsRecord } from '../observe/run-record.js';
+import { handlerOf } from './handlers.js';
 import type { Group, Node } from './node.js';
 import type { World } from './world.js';
 
@@ -54,15 +55,15 @@ export function createLooks(world: World, group: Group): Looks {
 
 /** Wraps the group's handlers to record when nodes start processing a request that may change something. */
 function noteRequests(world: World, group: Group, asked: { at: Instant }): void {
-  const handler = group.handlers.get('request');
+  const handler = handlerOf(group, 'request');
   if (handler === undefined) return;
-  group.handlers.set('request', {
+  group.handlers[handler.id] = {
     ...handler,
     run(state, message, ctx) {
       if (!READS.includes((message as Request).f)) asked.at = world.kernel.now;
       return handler.run(state, message, ctx);
     },
-  });
+  };
 }
 
 /** Members that should hold a copy, according to the model. */

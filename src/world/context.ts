@@ -4,7 +4,6 @@
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
 import { drawFrom } from '../calls/identity.js';
-import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
@@ -41,8 +40,9 @@ export class NodeContext implements Context<any> {
   params: any = undefined;
   private readonly timers: NamedTimer[] = [];
   private readonly timerOf = new Map<string, number>();
-  private uniform: Stream | undefined;
-  private lastStation: Station | undefined;
+  private uniform: Stream | undefined = undefined;
+  private lastStation: Station | undefined = undefined;
+  private node!: Node;
 
   constructor(
     private readonly world: World,
@@ -52,6 +52,11 @@ export class NodeContext implements Context<any> {
     this.self = id;
     this.members = members;
     this.disk = diskOf(world, id);
+  }
+
+  /** For the world: the node has been added. */
+  attach(): void {
+    this.node = this.world.nodes[this.self]!;
   }
 
   name(node: NodeId): string {
@@ -83,7 +88,7 @@ export class NodeContext implements Context<any> {
   }
 
   degraded(request: Request, value: Json): void {
-    this.world.callers.answer(this.node(), request, 'ok', value, undefined, undefined, true);
+    this.world.callers.answer(this.node, request, 'ok', value, undefined, undefined, true);
   }
 
   no(request: Request, why: string): void {
@@ -108,22 +113,22 @@ export class NodeContext implements Context<any> {
   }
 
   redirect(request: Request, to: NodeId | undefined, news?: Json): void {
-    this.world.callers.answer(this.node(), request, 'redirect', null, undefined, undefined, undefined, {
+    this.world.callers.answer(this.node, request, 'redirect', null, undefined, undefined, undefined, {
       to,
       news,
     });
   }
 
   private reply(request: Request, status: Reply['status'], value: Json, error?: string, token?: Json): void {
-    this.world.callers.answer(this.node(), request, status, value, error, token);
+    this.world.callers.answer(this.node, request, status, value, error, token);
   }
 
   forward(request: Request, to: Callee, policy?: Partial<Policy>): void {
-    this.world.callers.forward(this.node(), request, to, policy);
+    this.world.callers.forward(this.node, request, to, policy);
   }
 
   token({ tokens }: Request): Json | undefined {
-    return tokens?.[this.node().group.name];
+    return tokens?.[this.node.group.name];
   }
 
   draw({ dice }: Request, purpose: string): number {
@@ -132,11 +137,11 @@ export class NodeContext implements Context<any> {
 
   timeLeft({ until }: Request): Duration {
     if (until === undefined) return Infinity;
-    return Math.max(0, this.node().clock.onClock(until - this.world.kernel.now));
+    return Math.max(0, this.node.clock.onClock(until - this.world.kernel.now));
   }
 
   tell(to: Callee, ask: Ask): void {
-    this.world.callers.tell(this.node(), to, ask);
+    this.world.callers.tell(this.node, to, ask);
   }
 
   setTimer(message: Message, after: Duration): void {
@@ -186,6 +191,20 @@ export class NodeContext implements Context<any> {
     options?: ServeOptions<Message>,
   ): Ticket | undefined {
     const done = told && signed(told, this.self);
+    const request = (done as { readonly request?: Request } | undefined)?.request;
+    const { operation, freeze } = this.world;
+    return options === undefined && operation === undefined && !freeze && request?.revocable === undefined
+      ? this.station(resource).serve(service, done, undefined, undefined)
+      : this.serveWith(resource, service, done, options, request);
+  }
+
+  private serveWith(
+    resource: string,
+    service: Duration,
+    done: Message | undefined,
+    options: ServeOptions<Message> | undefined,
+    request: Request | undefined,
+  ): Ticket | undefined {
     const signedToo =
       options && (options.gaveUp || options.started || options.comesBack)
         ? signedIn(options, this.self)
@@ -193,12 +212,11 @@ export class NodeContext implements Context<any> {
     if (this.world.freeze) deepFreeze([done, signedToo?.gaveUp, signedToo?.started]);
     const { operation, callers } = this.world;
     const all = operation === undefined ? signedToo : { class: operation, ...signedToo };
-    const request = (done as { readonly request?: Request } | undefined)?.request;
     if (request?.revocable === undefined) return this.station(resource).serve(service, done, all);
-    const begun = () => callers.begun(this.node(), request);
+    const begun = () => callers.begun(this.node, request);
     const ticket = this.station(resource).serve(service, done, all, begun);
     if (ticket !== undefined)
-      callers.mayStop(this.node(), request, () => this.release(resource, ticket, 'cancelled'));
+      callers.mayStop(this.node, request, () => this.release(resource, ticket, 'cancelled'));
     return ticket;
   }
 
@@ -215,11 +233,11 @@ export class NodeContext implements Context<any> {
   }
 
   wallClock(): Instant {
-    return this.node().clock.wall(this.world.kernel.now);
+    return this.node.clock.wall(this.world.kernel.now);
   }
 
   monotonicClock(): Duration {
-    return this.node().clock.monotonic(this.world.kernel.now);
+    return this.node.clock.monotonic(this.world.kernel.now);
   }
 
   random(): number {
@@ -228,24 +246,24 @@ export class NodeContext implements Context<any> {
   }
 
   persist(value: unknown): void {
-    this.node().persisted = deepCopy(value);
+    this.node.persisted = deepCopy(value);
   }
 
   count(name: string, by = 1): void {
-    const { counters } = this.node();
+    const { counters } = this.node;
     counters.set(name, (counters.get(name) ?? 0) + by);
   }
 
   measure(measure: string, value: number | boolean, options?: FigureOptions): void {
-    this.world.figures.note(this.node().group.name, measure, value, options);
+    this.world.figures.note(this.node.group.name, measure, value, options);
   }
 
   sometimes(condition: string): void {
-    this.world.conditions.reached(this.node().group.name, condition);
+    this.world.conditions.reached(this.node.group.name, condition);
   }
 
   version(key: Json, value: Json, rank: readonly number[]): void {
-    this.world.orders.get(this.node().group.name)?.note(key, value, rank);
+    this.world.orders.get(this.node.group.name)?.note(key, value, rank);
   }
 
   track(name: string, value: number | string): void {
@@ -289,15 +307,9 @@ export class NodeContext implements Context<any> {
   private station(resource: string): Station {
     const { lastStation } = this;
     if (lastStation?.name === resource) return lastStation;
-    const station = this.world.stations.of(this.node(), resource);
+    const station = this.world.stations.of(this.node, resource);
     this.lastStation = station;
     return station;
-  }
-
-  private node(): Node {
-    const node = this.world.nodes[this.self];
-    invariant(node !== undefined, 'a context outlived its node');
-    return node;
   }
 }
 
@@ -308,9 +320,14 @@ export class NodeContext implements Context<any> {
 export function signed(message: Message, from: NodeId): Message {
   const { from: known } = message as { readonly from?: NodeId };
   if (known === from || message.kind === 'request') return message;
-  if (known !== undefined || !Object.isExtensible(message)) return { ...message, from } as Message;
-  (message as { from?: NodeId }).from = from;
-  return message;
+  if (known === undefined)
+    try {
+      (message as { from?: NodeId }).from = from;
+      return message;
+    } catch {
+      // The message is frozen. Asking `Object.isExtensible` first would cost more than sending it.
+    }
+  return { ...message, from } as Message;
 }
 
 const signedIn = (options: ServeOptions<Message>, from: NodeId): ServeOptions<Message> => ({

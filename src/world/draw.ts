@@ -1,7 +1,8 @@
 /** Draws durations from a distribution and a random stream. */
 import { type Distribution, quantile } from '../distributions/index.js';
-import { log } from '../kernel/math.js';
+import { Exponentials } from '../kernel/exponentials.js';
 import type { Stream } from '../kernel/random.js';
+import { wholeNs } from '../kernel/time.js';
 import type { Draw } from '../model/params.js';
 
 /** A compiled distribution, to be used with many streams. */
@@ -20,7 +21,7 @@ export function compileDraw(distribution: Distribution): DrawFactory {
     return { bind: () => () => value, of: () => value, constant: true };
   }
   const inverse = quantile(distribution);
-  const of = (u: number) => Math.max(0, Math.round(inverse(u)));
+  const of = (u: number) => Math.max(0, wholeNs(inverse(u)));
   if (distribution.kind === 'exponential') return { ...exponential(distribution.mean), of };
   return {
     bind(stream) {
@@ -35,18 +36,11 @@ export function compileDraw(distribution: Distribution): DrawFactory {
   };
 }
 
-/**
- * A single closure for exponential distributions, the most frequent draw in queues. Gives the same values as the
- * quantile function.
- */
 function exponential(mean: number): Pick<DrawFactory, 'bind' | 'constant'> {
   return {
     bind(stream) {
-      let bound: Stream | undefined;
-      return () => {
-        bound ??= stream();
-        return Math.round(0 - mean * log(1 - bound()));
-      };
+      const values = new Exponentials(mean, stream);
+      return () => values.next();
     },
     constant: false,
   };

@@ -57,6 +57,7 @@ export function addNodes(world: World, group: Group, options: GroupOptions): voi
       disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
       processes: undefined,
       edges: new Map(),
+      lastEdge: undefined,
       stations: undefined,
       inbox: createInbox(),
       delay: undefined,
@@ -72,6 +73,7 @@ export function addNodes(world: World, group: Group, options: GroupOptions): voi
       persisted: undefined,
       taken: { sessions: 0 },
     });
+    ctx.attach();
     if (hasModel && options.params !== undefined) ctx.params = options.params(id, name);
   });
 }

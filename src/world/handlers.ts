@@ -1,12 +1,18 @@
 /** Finds the handler for a message, and the operation that it belongs to. */
 import type { Message, Request } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
-import type { CompiledHandler } from './node.js';
+import type { CompiledHandler, Group } from './node.js';
 
-export function compileHandlers(model: AnyModel | undefined): Map<string, CompiledHandler> {
-  if (model === undefined) return new Map();
+export function compileHandlers(model: AnyModel | undefined): CompiledHandler[] {
+  if (model === undefined) return [];
   const kinds = Object.entries(model.on as Record<string, CompiledHandler['run']>);
-  return new Map(kinds.map(([kind, run], id) => [kind, { kind, id, run: withHooks(model, run) }]));
+  return kinds.map(([kind, run], id) => ({ kind, id, run: withHooks(model, run) }));
+}
+
+/** Models have few kinds of messages, so a search is faster than a map. */
+export function handlerOf({ handlers }: Group, kind: string): CompiledHandler | undefined {
+  for (let i = 0; i < handlers.length; i++) if (handlers[i]!.kind === kind) return handlers[i];
+  return undefined;
 }
 
 function withHooks({ before, after }: AnyModel, run: CompiledHandler['run']): CompiledHandler['run'] {

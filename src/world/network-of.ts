@@ -1,5 +1,6 @@
 /** Creates the network of a world, with random streams named after nodes, and sizes of messages. */
 import type { Message } from '../model/message.js';
+import { handlerOf } from './handlers.js';
 import { type CompiledLink, type LinkRule, Network } from './network.js';
 import type { Node } from './node.js';
 import type { World } from './world.js';
@@ -33,7 +34,7 @@ export function networkOf(
 
 /** The size that the sender's model states for its own messages; a default for all others. */
 function bytesOf(world: World, from: Node, message: Message): number {
-  const { model, handlers } = from.group;
-  if (model?.bytes === undefined || !handlers.has(message.kind)) return DEFAULT_BYTES;
+  const { model } = from.group;
+  if (model?.bytes === undefined || handlerOf(from.group, message.kind) === undefined) return DEFAULT_BYTES;
   return world.asNode(from, () => model.bytes!(message));
 }

@@ -113,7 +113,8 @@ export class Network {
     this.sent++;
     if (this.always >= 0 && this.rules.length === 0 && this.overrides.length === 0) {
       const { kernel, deliver } = this.port;
-      kernel.post(kernel.now + this.always, deliver, to, from, message);
+      if (this.always === 0) kernel.postNow(deliver, to, from, message);
+      else kernel.post(kernel.now + this.always, deliver, to, from, message);
     } else this.pass(from, to, message);
   }
 

@@ -26,9 +26,7 @@ export interface Group {
   readonly members: readonly NodeId[];
   /** `undefined` for clients, which the workload controls. */
   readonly model: AnyModel | undefined;
-  readonly handlers: Map<string, CompiledHandler>;
-  /** The handler that ran last. */
-  latest: CompiledHandler | undefined;
+  readonly handlers: CompiledHandler[];
   /** Whether its resources measure each operation separately. */
   readonly hasClasses: boolean;
   // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's state
@@ -41,7 +39,7 @@ export interface Group {
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
 }
 
-/** A model's handler, with its number in the digest. */
+/** A model's handler, with its index, which enters the digest. */
 export interface CompiledHandler {
   readonly kind: string;
   readonly id: number;
@@ -70,6 +68,8 @@ export interface Node {
   processes: Processes | undefined;
   /** State for calls, by callee. */
   readonly edges: Map<Callee, Edge>;
+  /** The edge used last, to save the look-up. */
+  lastEdge: Edge | undefined;
   /** Its resources, from its first start on; a crash empties them. */
   stations: readonly Station[] | undefined;
   /** Events that arrived while it was paused or delayed. */

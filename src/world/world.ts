@@ -20,7 +20,7 @@ import { Conditions } from './conditions.js';
 import { describeEvents } from './events.js';
 import { Figures } from './figures.js';
 import { addNodes, type GroupOptions } from './groups.js';
-import { compileHandlers, operationOf, requestOf } from './handlers.js';
+import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
 import type { CompiledLink, LinkRule, Network } from './network.js';
@@ -117,7 +117,7 @@ export class World {
         const node = nodes[id]!;
         if (node.incarnation !== incarnation) return;
         if (node.plain) this.handle(node, id, message as Message);
-        else this.deliver(node, id, message as Message);
+        else this.intercept(node, id, message as Message);
       }),
       timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
       synced: own((node, sync: Sync) => this.synced(node, sync)),
@@ -131,7 +131,7 @@ export class World {
         typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
       tell: (node: Node, done: Done) => {
         const event = typeof done === 'function' ? this.event.callback : this.event.self;
-        kernel.schedule(kernel.now, event, node.id, node.incarnation, done);
+        kernel.postNow(event, node.id, node.incarnation, done);
       },
       stream: (purpose: string) => this.stream(purpose),
       asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
@@ -151,7 +151,6 @@ export class World {
       members,
       model,
       handlers: compileHandlers(model),
-      latest: undefined,
       hasClasses: this.byOperation && model?.resources !== undefined,
       ...monitored(this, name, members, model),
       onCrash: options.disk?.onCrash ?? 'lose',
@@ -234,12 +233,17 @@ export class World {
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
-    else kernel.post(kernel.now, this.event.self, to, this.nodes[to]!.incarnation, message);
+    else kernel.postNow(this.event.self, to, this.nodes[to]!.incarnation, message);
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
     if (node.plain) this.handle(node, from, message);
-    else if (node.mode === 'down') {
+    else this.intercept(node, from, message);
+  }
+
+  /** Delivers to a node under a fault. */
+  private intercept(node: Node, from: NodeId, message: Message): void {
+    if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
       if (message.kind === 'request') this.callers.refuse(node, message as Request, REFUSED);
     } else
@@ -259,13 +263,11 @@ export class World {
   private handle(node: Node, from: NodeId, message: Message): void {
     const { group } = node;
     const { kind } = message;
-    // Caches the last handler, because looking it up costs more than running it.
-    const handler = group.latest?.kind === kind ? group.latest : group.handlers.get(kind);
+    const handler = handlerOf(group, kind);
     if (handler === undefined) {
       this.handleOther(node, from, message);
       return;
     }
-    group.latest = handler;
     this.current = node;
     if (group.hasClasses) this.operation = operationOf(message);
     this.kernel.digest.word(handler.id);
@@ -282,11 +284,12 @@ export class World {
     const { model } = node.group;
     if (node.receive !== undefined) node.receive(from, message, node.id);
     else if (model === undefined) this.callers.receive(node, message);
-    else
-      this.goOn(node, () => {
-        if (!this.callers.receive(node, message))
-          throw new Error(`${model.name} handles no messages of kind ${message.kind}`);
-      });
+    else {
+      this.enter(node);
+      if (!this.callers.receive(node, message))
+        throw new Error(`${model.name} handles no messages of kind ${message.kind}`);
+      this.leave(node);
+    }
   }
 
   /** Starts a handler that is a process. */
@@ -352,9 +355,17 @@ export class World {
   }
 
   private goOn(node: Node, run: () => void): void {
+    this.enter(node);
+    run();
+    this.leave(node);
+  }
+
+  private enter(node: Node): void {
     this.current = node;
     node.group.model?.before?.(node.state, node.ctx);
-    run();
+  }
+
+  private leave(node: Node): void {
     node.group.model?.after?.(node.state, node.ctx);
     this.observe(node);
     this.current = undefined;

@@ -37,6 +37,7 @@ function listQueue(
       push(at, seq, item) {
         entries.push({ at, seq, item, arrival: arrivals++ });
       },
+      mayHaveUntil: () => true,
       popUntil(limit) {
         let least = entries[0];
         for (const entry of entries) if (before(entry, least!, last.at)) least = entry;

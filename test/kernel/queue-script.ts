@@ -128,6 +128,7 @@ export function createSortedQueue(): EventQueue {
         i--;
       entries.splice(i, 0, { at, seq, item });
     },
+    mayHaveUntil: () => true,
     popUntil(limit) {
       const least = entries.at(-1);
       if (least === undefined || least.at > limit) return -1;

@@ -4,7 +4,7 @@ import { pow } from '../../src/kernel/math.js';
 import { createStreams } from '../../src/kernel/random.js';
 import type { Keys } from '../../src/keys/index.js';
 import type { ClientGroup } from '../../src/scenario/scenario.js';
-import { createMix } from '../../src/workload/mix.js';
+import { Mix } from '../../src/workload/mix.js';
 import { chiSquare } from '../kernel/goodness.js';
 import { clientGroup } from '../support/scenario.js';
 
@@ -13,7 +13,7 @@ const DRAWS = 20_000;
 
 const mixOf = (parts: Partial<ClientGroup>) => {
   const streams = createStreams('1');
-  return createMix(clientGroup({ name: 'app', target: 'db', ...parts }), (purpose) => streams.named(purpose));
+  return new Mix(clientGroup({ name: 'app', target: 'db', ...parts }), (purpose) => streams.named(purpose));
 };
 
 function keyCounts(keys: Keys): number[] {

@@ -1,7 +1,7 @@
 /** Sessions: one operation at a time, numbers that nobody else has, nothing kept of those that are dropped. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSessions, type Session } from '../../src/workload/sessions.js';
+import { type Session, Sessions } from '../../src/workload/sessions.js';
 
 test('a session has one operation at a time, and is not used again unless it is released', () => {
   const step = fc.record({
@@ -12,7 +12,7 @@ test('a session has one operation at a time, and is not used again unless it is 
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (script) => {
       let allocated = 0;
-      const sessions = createSessions(3, () => allocated++);
+      const sessions = new Sessions(3, () => allocated++);
       const busy: { client: number; session: Session }[] = [];
       const owner = new Map<number, number>();
       const dropped = new Set<number>();

@@ -18,6 +18,9 @@ import { EntryRun } from './run.js';
  */
 const HEAP_MAX = 64;
 
+/** Up to this many entries are kept sorted in the run: most new events are among the earliest. */
+const FEW = 48;
+
 const NEVER = Number.POSITIVE_INFINITY;
 
 export interface FastEventQueue extends EventQueue {
@@ -46,6 +49,16 @@ class FastQueue implements FastEventQueue {
     else this.pushNear(at, seq, item);
   }
 
+  mayHaveUntil(limit: Instant): boolean {
+    const { run, heap, present } = this;
+    return (
+      present.head !== present.tail ||
+      (run.head !== run.tail && run.at[run.head]! <= limit) ||
+      (heap.size > 0 && heap.at[0]! <= limit) ||
+      this.ladder.frontier <= limit
+    );
+  }
+
   popUntil(limit: Instant): number {
     const { run, heap } = this;
     if (run.head === run.tail && heap.size === 0) this.ladder.refill(run, heap);
@@ -67,7 +80,12 @@ class FastQueue implements FastEventQueue {
   /** Adds an entry before the ladder's frontier. */
   private pushNear(at: Instant, seq: number, item: number): void {
     if (at === this.at && this.present.tryAppend(seq, item)) return;
-    if (this.run.tryAppend(at, seq, item)) return;
+    const { run } = this;
+    if (this.size <= FEW) run.insertFromFront(at, seq, item);
+    else if (!run.tryAppend(at, seq, item)) this.pushToHeap(at, seq, item);
+  }
+
+  private pushToHeap(at: Instant, seq: number, item: number): void {
     const heap = this.heap;
     heap.push(at, seq, item);
     if (heap.size > HEAP_MAX && heap.size > this.run.length >> 2) this.ladder.absorb(this.run, heap);

@@ -33,6 +33,7 @@ export function createReferenceQueue(): EventQueue {
       invariant(at >= last.at && at <= END_OF_TIME, 'an event is pushed between now and the end of time');
       heap.push({ at, seq, item });
     },
+    mayHaveUntil: (limit) => (heap.peek()?.at ?? Infinity) <= limit,
     popUntil(limit) {
       const next = heap.peek();
       if (next === undefined || next.at > limit) return -1;

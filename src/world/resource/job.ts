@@ -60,6 +60,7 @@ export class Job {
   /** Neighbours in a queue that is a linked list. */
   before: Job | undefined = undefined;
   behind: Job | undefined = undefined;
+  nextFree: Job | undefined = undefined;
   /** Index in a queue that is an array. */
   place = 0;
   /** Entry in a heap. */
@@ -80,12 +81,14 @@ export const NONE = -1;
 
 export class Jobs {
   private readonly all: Job[] = [];
-  private readonly free: Job[] = [];
+  private free: Job | undefined = undefined;
 
   constructor(private readonly station: Station) {}
 
   take(): Job {
-    return this.free.pop() ?? this.make();
+    const job = this.free ?? this.make();
+    this.free = job.nextFree;
+    return job;
   }
 
   private make(): Job {
@@ -99,16 +102,17 @@ export class Jobs {
   give(job: Job): void {
     invariant(job.phase !== FREE, 'a job leaves once');
     job.phase = FREE;
-    job.uses = (job.uses + 1) % MAX_USES;
+    job.uses = (job.uses + 1) & (MAX_USES - 1);
     job.event = NONE;
     job.done = undefined;
     if (job.fitted) strip(job);
-    this.free.push(job);
+    job.nextFree = this.free;
+    this.free = job;
   }
 
   /** The job of a ticket, if it is still there. */
   find(ticket: Ticket): Job | undefined {
-    const slot = (ticket - 1) % MAX_JOBS;
+    const slot = (ticket - 1) & (MAX_JOBS - 1);
     const job = this.all[slot];
     return job !== undefined && job.phase !== FREE && job.ticket === ticket ? job : undefined;
   }

@@ -1,0 +1,39 @@
+/**
+ * Exponential durations, the most frequent draw in queues, computed in batches.
+ *
+ * A single draw is one long chain of dependent instructions; in a loop, the processor overlaps them (row `customers` of
+ * `bench/beside.ts`). Batches start small, so that a stream with few draws wastes few.
+ */
+import { log } from './math.js';
+import type { Stream } from './random.js';
+import { type Duration, wholeNs } from './time.js';
+
+const BATCH_MAX = 64;
+
+export class Exponentials {
+  /** The next values, the first one last. */
+  private readonly batch: number[] = [];
+  private left = 0;
+  private uniform: Stream | undefined = undefined;
+
+  /** `mean` in ns. `stream` is called at the first draw; the stream is read ahead. */
+  constructor(
+    private readonly mean: number,
+    private readonly stream: () => Stream,
+  ) {}
+
+  /** The n-th value is the quantile of the stream's n-th number, in whole ns. */
+  next(): Duration {
+    if (this.left === 0) this.refill();
+    return this.batch[--this.left]!;
+  }
+
+  private refill(): void {
+    this.uniform ??= this.stream();
+    const { batch, mean, uniform } = this;
+    if (batch.length < BATCH_MAX) batch.push(Number.NaN);
+    this.left = batch.length;
+    for (let i = batch.length - 1; i >= 0; i--) batch[i] = uniform();
+    for (let i = 0; i < batch.length; i++) batch[i] = wholeNs(0 - mean * log(1 - batch[i]!));
+  }
+}
