@@ -24,7 +24,7 @@ export class Timeouts {
     while (waiting.first?.over === true) waiting.shift();
     this.latest = attempt.endsAt;
     waiting.push(attempt);
-    if (!this.armed) this.next();
+    if (this.armed === false) this.next();
     return true;
   }
 

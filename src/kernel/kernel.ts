@@ -132,13 +132,7 @@ export class Kernel {
   /** Adds an event to the queue; returns its slot. */
   protected place(at: Instant, handler: number, a: number, b: number, payload: unknown): number {
     this.checkInstant(at);
-    let slot: number;
-    if (this.free > 0) slot = this.freeSlots[--this.free]!;
-    else {
-      if (this.used === this.capacity) this.grow();
-      slot = this.used++;
-      this.payload.push(undefined);
-    }
+    const slot = this.free > 0 ? this.freeSlots[--this.free]! : this.addSlot();
     const { cells } = this;
     const cell = slot * CELLS;
     cells[cell + WHAT] = handler;
@@ -198,7 +192,7 @@ export class Kernel {
     if (maxEvents <= 0) return 'event limit';
     const lastEvent = this.events + maxEvents;
     this.stopping = false;
-    while (this.step(until)) {
+    while (this.step(until) === true) {
       if (this.stopping) return 'stopped';
       if (this.events >= lastEvent) return 'event limit';
     }
@@ -229,7 +223,7 @@ export class Kernel {
       this.now = queue.at;
     }
     this.events++;
-    if (this.digesting) this.digest.event(this.now, what, a, b);
+    if (this.digesting === true) this.digest.event(this.now, what, a, b);
     this.handlers[what]!(a, b, payload);
     return true;
   }
@@ -253,15 +247,18 @@ export class Kernel {
     const what = this.timers.handlerOf(timer);
     const a = this.timers.aOf(timer);
     const b = this.timers.bOf(timer);
-    if (this.digesting) this.digest.event(this.now, what, a, b);
+    if (this.digesting === true) this.digest.event(this.now, what, a, b);
     this.handlers[what]!(a, b, undefined);
   }
 
   private nextSeq(): number {
+    return this.shuffle === undefined ? this.seq++ : this.shuffledSeq(this.shuffle);
+  }
+
+  private shuffledSeq(shuffle: Stream): number {
     const seq = this.seq++;
-    if (this.shuffle === undefined) return seq;
     invariant(seq < SHUFFLE_SHIFT, 'shuffled ties allow 2^32 events');
-    return Math.floor(this.shuffle() * SHUFFLE_RANGE) * SHUFFLE_SHIFT + seq;
+    return Math.floor(shuffle() * SHUFFLE_RANGE) * SHUFFLE_SHIFT + seq;
   }
 
   private release(slot: number): void {
@@ -272,7 +269,17 @@ export class Kernel {
   }
 
   private checkInstant(at: Instant): void {
-    if (!(at >= this.now)) invariant(false, `an event at ${at} is before now (${this.now}) or not a number`);
+    if (!(at >= this.now)) this.refuse(at);
+  }
+
+  private refuse(at: Instant): void {
+    invariant(false, `an event at ${at} is before now (${this.now}) or not a number`);
+  }
+
+  private addSlot(): number {
+    if (this.used === this.capacity) this.grow();
+    this.payload.push(undefined);
+    return this.used++;
   }
 
   private grow(): void {

@@ -83,6 +83,41 @@ export function recordValue(histogram: Histogram, value: number): void {
   else addToSum(totals, value, 0);
 }
 
+/** Records the first `count` values, at most 2^20, like {@link recordValue} but in half the time. */
+export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
+  const { blocks, totals } = histogram;
+  let least = 0x7fffffff;
+  let most = 0;
+  let sum = 0;
+  let counted = 0;
+  for (let i = 0; i < count; i++) {
+    const value = values[i]! | 0;
+    const block = 32 - Math.clz32(value >>> SUB_BITS);
+    const counters = blocks[block];
+    if (value !== values[i] || value < 0 || counters === undefined) {
+      recordValue(histogram, values[i]!);
+      continue;
+    }
+    // Blocks 0 and 1 both have buckets of width 1.
+    counters[(value >>> (32 - Math.clz32(value >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1)]! += 1;
+    if (value < least) least = value;
+    if (value > most) most = value;
+    sum += value;
+    counted++;
+  }
+  if (counted === 0) return;
+  totals[COUNT]! += counted;
+  totals[MIN] = Math.min(totals[MIN]!, least);
+  totals[MAX] = Math.max(totals[MAX]!, most);
+  addToSum(totals, sum, 0);
+}
+
+/** Number of values that recorders collect for one call of {@link recordValues}. */
+export const BATCH = 128;
+
+/** An array for a batch of values; holds unboxed doubles from the start. */
+export const createBatch = (): number[] => new Array<number>(BATCH).fill(Number.NaN);
+
 /** Records an infinite value. */
 export function recordBeyond(histogram: Histogram): void {
   histogram.totals[BEYOND]! += 1;

@@ -1,14 +1,24 @@
-/** Counts the operations of a client group while the run continues, with the same results as from a history. */
+/**
+ * Counts the operations of a client group while the run continues, with the same results as from a history.
+ *
+ * Most operations end with `ok`, outside faults, in the time window in which they started. These are counted in batches.
+ */
 import type { Instant } from '../kernel/time.js';
-import { recordValue } from './histogram.js';
+import { BATCH, createBatch, recordValues } from './histogram.js';
 import { count, entryOf, type Metrics, type Observed, type OperationMetrics, windowAt } from './metrics.js';
 import { windowOf } from './windows.js';
 
+/** Latencies of the operations of one name that are not yet in the metrics. */
+interface Batch {
+  readonly f: string;
+  readonly entry: OperationMetrics;
+  readonly latencies: number[];
+  size: number;
+}
+
 export class LiveMetrics {
-  /** The operation that was counted last, to save the look-up. */
-  private f = '';
-  private entry: OperationMetrics | undefined = undefined;
-  /** The time window in which the last operation ended. */
+  private readonly batches: Batch[] = [];
+  /** The time window of the batches. */
   private window = 0;
   private windowFrom = -Infinity;
   private windowUntil = -Infinity;
@@ -20,23 +30,15 @@ export class LiveMetrics {
     private readonly faultySince: ((from: Instant) => boolean) | undefined,
   ) {}
 
-  /** An operation that should have started at `from` ended with `ok`. Most start and end in one window. */
+  /** An operation that should have started at `from` ended with `ok`. */
   ok(f: string, from: Instant, now: Instant): void {
-    if (from < this.windowFrom || now >= this.windowUntil) {
-      this.acrossWindows(f, from, now);
+    if (from < this.windowFrom || now >= this.windowUntil || this.faultySince?.(from) === true) {
+      this.okAlone(f, from, now);
       return;
     }
-    if (this.entry === undefined || f !== this.f) {
-      this.entry = entryOf(this.metrics, this.client, f);
-      this.f = f;
-    }
-    const { entry } = this;
-    const tally = this.faultySince?.(from) ? entry.during : entry.outside;
-    const window = windowAt(entry, this.window);
-    tally.ok++;
-    window.ok++;
-    recordValue(tally.latency, now - from);
-    recordValue(window.latency, now - from);
+    const batch = this.batchOf(f);
+    batch.latencies[batch.size] = now - from;
+    if (++batch.size === BATCH) this.flush();
   }
 
   /** Counts any operation. */
@@ -44,12 +46,35 @@ export class LiveMetrics {
     count(this.metrics, this.client, operation, this.faultySince ?? never, now);
   }
 
-  private acrossWindows(f: string, from: Instant, now: Instant): void {
+  /** Brings the metrics up to date. */
+  flush(): void {
+    for (const batch of this.batches) {
+      const { entry, latencies, size } = batch;
+      if (size === 0) continue;
+      batch.size = 0;
+      for (const tally of [entry.outside, windowAt(entry, this.window)]) {
+        tally.ok += size;
+        recordValues(tally.latency, latencies, size);
+      }
+    }
+  }
+
+  private okAlone(f: string, from: Instant, now: Instant): void {
+    this.other({ f, outcome: 'ok', invokedAt: from, completedAt: now }, now);
+    if (now < this.windowUntil) return;
+    this.flush();
     const { step, warmUp, duration } = this.metrics;
     this.window = windowOf(this.metrics, now);
     this.windowFrom = Math.max(warmUp, this.window * step);
     this.windowUntil = Math.min(duration, (this.window + 1) * step);
-    this.other({ f, outcome: 'ok', invokedAt: from, completedAt: now }, now);
+  }
+
+  private batchOf(f: string): Batch {
+    const { batches } = this;
+    for (let i = 0; i < batches.length; i++) if (batches[i]!.f === f) return batches[i]!;
+    const batch = { f, entry: entryOf(this.metrics, this.client, f), latencies: createBatch(), size: 0 };
+    batches.push(batch);
+    return batch;
   }
 }
 

@@ -37,6 +37,8 @@ export interface Watch {
   ok(f: string, from: Instant, now: Instant): void;
   /** An operation ended in another way, or the run did. */
   other(operation: Observed, now: Instant): void;
+  /** The last operation has been reported. */
+  flush(): void;
 }
 
 type Recording = { -readonly [K in keyof Operation]: Operation[K] };
@@ -122,7 +124,14 @@ export class PassingRecorder implements Recorder {
     return place.id;
   }
 
-  complete(id: number, told: Told, value: Json, now: Instant, node: string | undefined, error: string | undefined): void {
+  complete(
+    id: number,
+    told: Told,
+    value: Json,
+    now: Instant,
+    node: string | undefined,
+    error: string | undefined,
+  ): void {
     digestAnswer(this.digest, told, value);
     this.positions.next++;
     const place = this.places[id]!;
@@ -135,6 +144,7 @@ export class PassingRecorder implements Recorder {
 
   end(now: Instant): void {
     for (const place of this.places) if (place.open) this.watch.other(observed(place, 'info'), now);
+    this.watch.flush();
   }
 
   record(): ClientRecord {
@@ -142,13 +152,26 @@ export class PassingRecorder implements Recorder {
   }
 
   private addPlace(): Place {
-    const place = { id: this.places.length, f: '', invokedAt: Infinity, intendedAt: Infinity, open: false, nextFree: undefined };
+    const place = {
+      id: this.places.length,
+      f: '',
+      invokedAt: Infinity,
+      intendedAt: Infinity,
+      open: false,
+      nextFree: undefined,
+    };
     this.places.push(place);
     return place;
   }
 }
 
-function observed({ f, invokedAt, intendedAt }: Place, told: Told, completedAt?: Instant, node?: string, error?: string): Observed {
+function observed(
+  { f, invokedAt, intendedAt }: Place,
+  told: Told,
+  completedAt?: Instant,
+  node?: string,
+  error?: string,
+): Observed {
   const no = told === 'no' || undefined;
   const degraded = told === 'degraded' || undefined;
   return { f, outcome: outcomeOf(told), no, degraded, error, node, invokedAt, intendedAt, completedAt };

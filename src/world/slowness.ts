@@ -4,7 +4,7 @@
  * Work time advances like virtual time, but stands still while the node is paused, and is slowed by the factor of
  * active faults. A job is complete when its amount of work time has passed. Timers and clocks are not slowed.
  */
-import type { Duration, Instant } from '../kernel/time.js';
+import { type Duration, type Instant, wholeNs } from '../kernel/time.js';
 import type { Node } from './node.js';
 
 /** A fault that slows a node down. */
@@ -16,11 +16,13 @@ export interface SlowBy {
 }
 
 /** Work time since the node's start. */
-export const workTime = (node: Node, now: Instant): Duration =>
-  node.worked + ((node.mode === 'paused' ? node.pausedAt : now) - node.workedAt) / node.slowness;
+export const workTime = (node: Node, now: Instant): Duration => {
+  const passed = (node.mode === 'paused' ? node.pausedAt : now) - node.workedAt;
+  return node.worked + (node.slowness === 1 ? passed : passed / node.slowness);
+};
 
 /** Duration of some work at the node's current speed, in whole ns of virtual time. */
-export const lengthOfWork = ({ slowness }: Node, work: Duration): Duration => Math.round(work * slowness);
+export const lengthOfWork = ({ slowness }: Node, work: Duration): Duration => wholeNs(work * slowness);
 
 /** Updates the factor after the node's faults have changed. */
 export function setSlowness(node: Node, now: Instant): void {

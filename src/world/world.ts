@@ -116,7 +116,7 @@ export class World {
       self: kernel.handler((id, incarnation, message) => {
         const node = nodes[id]!;
         if (node.incarnation !== incarnation) return;
-        if (node.plain) this.handle(node, id, message as Message);
+        if (node.plain === true) this.handle(node, id, message as Message);
         else this.intercept(node, id, message as Message);
       }),
       timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
@@ -237,7 +237,7 @@ export class World {
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
-    if (node.plain) this.handle(node, from, message);
+    if (node.plain === true) this.handle(node, from, message);
     else this.intercept(node, from, message);
   }
 
@@ -269,14 +269,14 @@ export class World {
       return;
     }
     this.current = node;
-    if (group.hasClasses) this.operation = operationOf(message);
+    if (group.hasClasses === true) this.operation = operationOf(message);
     this.kernel.digest.word(handler.id);
     const received = kind === 'request' ? this.callers.received(node, message as Request) : message;
     const process = handler.run(node.state, received, node.ctx);
     if (process !== undefined) this.begin(node, process as Process, received);
     this.observe(node);
     this.current = undefined;
-    if (group.hasClasses) this.operation = undefined;
+    if (group.hasClasses === true) this.operation = undefined;
   }
 
   /** Handles a message that is not for the model: a reply to a call, or one to a node without a model. */
@@ -325,7 +325,7 @@ export class World {
   private timerFired(node: Node, index: number): void {
     const { ctx } = node;
     const message = ctx.timerMessage(index);
-    if (node.plain) {
+    if (node.plain === true) {
       this.handle(node, node.id, message);
       return;
     }
@@ -350,7 +350,7 @@ export class World {
 
   /** Resumes a process of the node. */
   callback(node: Node, run: () => void): void {
-    if (node.plain) this.goOn(node, run);
+    if (node.plain === true) this.goOn(node, run);
     else this.admit(node, () => this.goOn(node, run));
   }
 

@@ -1,12 +1,12 @@
 /**
  * Records the customers of a run's stations: one recorder for each resource of a group, shared by its nodes.
  *
- * This is the hottest code of a run: it uses typed arrays, and no look-ups or closures. Areas are updated only when
+ * This is the hottest code of a run: it uses no look-ups or closures, and records times in batches. Areas are updated only when
  * something changes.
  */
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { recordValue } from '../histogram.js';
+import { BATCH, createBatch, recordValue, recordValues } from '../histogram.js';
 import {
   createVisits,
   emptyStation,
@@ -16,19 +16,6 @@ import {
   windowAt,
 } from '../station.js';
 import { windowStep } from '../windows.js';
-
-/** Cells of the numbers that change with every event. */
-const AT = 0;
-const WAITING = 1;
-const BUSY = 2;
-const PRESENT = 3;
-/** Areas since the start of the current window. */
-const AREA_WAITING = 4;
-const AREA_BUSY = 5;
-const AREA_PRESENT = 6;
-/** End of the current window; `Infinity` for the last one. */
-const BORDER = 7;
-const CELLS = 8;
 
 export interface StationRecorders {
   /** The recorder of a group's resource; for the world's option `watch`. */
@@ -91,7 +78,20 @@ interface RecorderOptions {
 export class StationRecorder {
   /** Window of the last {@link shift}. */
   window = 0;
-  private readonly cells = new Float64Array(CELLS);
+  /** End of the current window; `Infinity` for the last one. */
+  private border: Instant = Number.POSITIVE_INFINITY;
+  /** Time of the last change, the numbers since then, and their areas since the start of the current window. */
+  private at: Instant = 0;
+  private waiting = 0;
+  private busy = 0;
+  private present = 0;
+  private waitingArea = 0;
+  private busyArea = 0;
+  private presentArea = 0;
+  /** Times of served customers of the current window that are not yet in the metrics. */
+  private readonly waits = createBatch();
+  private readonly sojourns = createBatch();
+  private batched = 0;
   private readonly step: Duration;
   private readonly last: number;
   private readonly metrics: StationMetrics;
@@ -116,7 +116,7 @@ export class StationRecorder {
     this.last = Math.ceil(duration / this.step) - 1;
     this.metrics = emptyStation({ group, resource, nodes, servers: 0 });
     this.current = windowAt(this.metrics, 0);
-    this.cells[BORDER] = this.last === 0 ? Number.POSITIVE_INFINITY : this.step;
+    this.border = this.last === 0 ? Number.POSITIVE_INFINITY : this.step;
   }
 
   join(servers: number): void {
@@ -132,19 +132,12 @@ export class StationRecorder {
   }
 
   shift(waiting: number, busy: number, present: number): void {
-    const { cells } = this;
     const { now } = this.clock;
-    if (now >= cells[BORDER]!) this.advance();
-    const time = now - cells[AT]!;
-    if (time > 0) {
-      cells[AREA_WAITING]! += time * cells[WAITING]!;
-      cells[AREA_BUSY]! += time * cells[BUSY]!;
-      cells[AREA_PRESENT]! += time * cells[PRESENT]!;
-      cells[AT] = now;
-    }
-    cells[WAITING]! += waiting;
-    cells[BUSY]! += busy;
-    cells[PRESENT]! += present;
+    if (now >= this.border) this.advance();
+    this.add(now);
+    this.waiting += waiting;
+    this.busy += busy;
+    this.present += present;
   }
 
   came(): void {
@@ -161,6 +154,40 @@ export class StationRecorder {
   }
 
   left(visit: Visit, why: string | undefined): void {
+    if (
+      why !== undefined ||
+      visit.counted !== true ||
+      this.measuring !== true ||
+      visit.window !== this.window
+    ) {
+      this.leftOtherwise(visit, why);
+      return;
+    }
+    const sojourn = this.clock.now - visit.arrivedAt;
+    this.waits[this.batched] = sojourn - visit.served;
+    this.sojourns[this.batched] = sojourn;
+    if (visit.delayed === true) this.metrics.all.delayed++;
+    if (visit.class !== undefined)
+      record(this.visitsOf(visit.class), visit, true, sojourn - visit.served, sojourn);
+    if (++this.batched === BATCH) this.flush();
+  }
+
+  private flush(): void {
+    const { metrics, current, waits, sojourns, batched } = this;
+    this.batched = 0;
+    metrics.served += batched;
+    metrics.completed += batched;
+    current.customers += batched;
+    for (let i = 0; i < batched; i++) {
+      current.waitSum += waits[i]!;
+      current.sojournSum += sojourns[i]!;
+    }
+    recordValues(metrics.all.wait, waits, batched);
+    recordValues(metrics.all.sojourn, sojourns, batched);
+  }
+
+  /** A customer was not served, came in an earlier window, or came or left outside the measured time. */
+  private leftOtherwise(visit: Visit, why: string | undefined): void {
     if (!visit.counted && visit.arrivedAt >= this.until) return;
     const sojourn = this.clock.now - visit.arrivedAt;
     const wait = sojourn - visit.served;
@@ -196,6 +223,7 @@ export class StationRecorder {
    */
   close(left: () => void): number {
     this.late = left;
+    this.flush();
     const { arrivals, completed, dropped } = this.metrics;
     return [...dropped.values()].reduce((rest, each) => rest - each, arrivals - completed);
   }
@@ -207,36 +235,37 @@ export class StationRecorder {
 
   /** Adds the areas up to now, split at window boundaries. */
   private advance(): void {
-    const { cells } = this;
+    this.flush();
     const { now } = this.clock;
-    while (now >= cells[BORDER]!) {
-      this.add(cells[BORDER]!);
+    while (now >= this.border) {
+      this.add(this.border);
       this.addAreas();
       this.window++;
       this.current = windowAt(this.metrics, this.window);
-      cells[BORDER] = this.window >= this.last ? Number.POSITIVE_INFINITY : (this.window + 1) * this.step;
+      this.border = this.window >= this.last ? Number.POSITIVE_INFINITY : (this.window + 1) * this.step;
     }
     this.add(now);
   }
 
   private add(now: Instant): void {
-    const { cells } = this;
-    const time = now - cells[AT]!;
-    cells[AREA_WAITING]! += time * cells[WAITING]!;
-    cells[AREA_BUSY]! += time * cells[BUSY]!;
-    cells[AREA_PRESENT]! += time * cells[PRESENT]!;
-    cells[AT] = now;
+    const time = now - this.at;
+    this.waitingArea += time * this.waiting;
+    this.busyArea += time * this.busy;
+    this.presentArea += time * this.present;
+    this.at = now;
   }
 
   /** Adds the areas to the window, and to the total if it is measured. */
   private addAreas(): void {
-    const { cells, metrics } = this;
+    const { metrics } = this;
     for (const target of this.measuring ? [this.current, metrics.areas] : [this.current]) {
-      target.waiting += cells[AREA_WAITING]!;
-      target.busy += cells[AREA_BUSY]!;
-      target.present += cells[AREA_PRESENT]!;
+      target.waiting += this.waitingArea;
+      target.busy += this.busyArea;
+      target.present += this.presentArea;
     }
-    cells.fill(0, AREA_WAITING, AREA_PRESENT + 1);
+    this.waitingArea = 0;
+    this.busyArea = 0;
+    this.presentArea = 0;
   }
 
   private visitsOf(of: string): Visits {

@@ -17,9 +17,7 @@ export type StationAudit = RunRecord['audits'][number];
 const AREA = 0;
 /** Sojourn times of customers who arrived and left since then. */
 const SOJOURNS = SUM_CELLS;
-/** Time of the last update of the area. */
-const AT = 2 * SUM_CELLS;
-const CELLS = AT + 1;
+const CELLS = 2 * SUM_CELLS;
 
 export class Counters {
   /** Whether the warm-up is over. */
@@ -32,6 +30,11 @@ export class Counters {
   private busy = 0;
   /** Area under the number of busy servers, since measuring began. */
   private busyArea = 0;
+  /** Time of the last update of the areas. */
+  private at: Instant = 0;
+  /** Parts of the area and of the sojourn times that are not yet in `sums`; exact, because they stay below 2^52. */
+  private area = 0;
+  private sojourns = 0;
   private readonly sums = new Float64Array(CELLS);
   /** Measured time of customers who arrived before measuring began, added when they leave: part of the area only. */
   private readonly early = new Float64Array(SUM_CELLS);
@@ -40,7 +43,10 @@ export class Counters {
 
   begin(): void {
     invariant(!this.measuring, 'the warm-up ends once');
-    this.shift(0);
+    this.at = this.clock.now;
+    this.area = 0;
+    this.busyArea = 0;
+    this.sums.fill(0);
     this.measuring = true;
     this.from = this.clock.now;
   }
@@ -51,30 +57,25 @@ export class Counters {
   }
 
   /** Changes the numbers of customers and of busy servers. */
-  shift(by: number, busy = 0): void {
-    const { sums } = this;
+  shift(by: number, busy: number): void {
     const { now } = this.clock;
-    const time = now - sums[AT]!;
-    if (time > 0) {
-      if (this.measuring) {
-        const area = sums[AREA]! + this.present * time;
-        if (area < EXACT) sums[AREA] = area;
-        else addProduct(sums, AREA, this.present, time);
-        this.busyArea += this.busy * time;
-      }
-      sums[AT] = now;
-    }
+    const time = now - this.at;
+    const area = this.area + this.present * time;
+    if (area < EXACT) this.area = area;
+    else addProduct(this.sums, AREA, this.present, time);
+    this.busyArea += this.busy * time;
+    this.at = now;
     this.present += by;
     this.busy += busy;
   }
 
   /** A customer left, completely `served` or not. */
   left(job: Job, served: boolean): void {
-    if (job.counted) {
-      const sojourns = this.sums[SOJOURNS]! + (this.clock.now - job.arrivedAt);
-      if (sojourns < EXACT) this.sums[SOJOURNS] = sojourns;
+    if (job.counted === true) {
+      const sojourns = this.sojourns + (this.clock.now - job.arrivedAt);
+      if (sojourns < EXACT) this.sojourns = sojourns;
       else addTo(this.sums, SOJOURNS, this.clock.now - job.arrivedAt);
-      if (served) this.completed++;
+      if (served === true) this.completed++;
       else this.dropped++;
     } else if (this.measuring) addTo(this.early, 0, this.clock.now - this.from);
   }
@@ -85,7 +86,10 @@ export class Counters {
     const from = this.measuring ? this.from : now;
     const time = now - from;
     const area = this.sums.slice(AREA, AREA + SUM_CELLS);
-    if (this.measuring) addProduct(area, 0, this.present, now - this.sums[AT]!);
+    addTo(area, 0, this.area);
+    const sojourns = this.sums.slice(SOJOURNS);
+    addTo(sojourns, 0, this.sojourns);
+    if (this.measuring) addProduct(area, 0, this.present, now - this.at);
     const present = time === 0 ? 0 : difference(area, 0, new Float64Array(SUM_CELLS), 0) / time;
     const others = this.early.slice();
     let inSystem = 0;
@@ -96,7 +100,7 @@ export class Counters {
     const left = this.completed + this.dropped;
     const zero = new Float64Array(SUM_CELLS);
     const share = (sum: number) => (time === 0 ? 0 : sum / time);
-    const busyArea = this.measuring ? this.busyArea + this.busy * (now - this.sums[AT]!) : 0;
+    const busyArea = this.measuring ? this.busyArea + this.busy * (now - this.at) : 0;
     return {
       node,
       resource,
@@ -109,7 +113,7 @@ export class Counters {
       present,
       busy: share(busyArea),
       numberInSystem: share(difference(area, 0, others, 0)),
-      lambdaTimesW: share(left === 0 ? 0 : left * (difference(this.sums, SOJOURNS, zero, 0) / left)),
+      lambdaTimesW: share(left === 0 ? 0 : left * (difference(sojourns, 0, zero, 0) / left)),
     };
   }
 }

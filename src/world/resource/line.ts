@@ -54,7 +54,7 @@ class List implements Line {
   }
 
   next(): Job | undefined {
-    const job = this.oldestFirst ? this.first : this.last;
+    const job = this.oldestFirst === true ? this.first : this.last;
     if (job !== undefined) this.leave(job);
     return job;
   }

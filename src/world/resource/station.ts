@@ -7,7 +7,7 @@
 import { invariant } from '../../kernel/invariant.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Duration } from '../../kernel/time.js';
+import { type Duration, wholeNs } from '../../kernel/time.js';
 import type { Occupancy, ServeOptions, Ticket } from '../../model/context.js';
 import type { Message } from '../../model/message.js';
 import type { Resource } from '../../model/model.js';
@@ -101,16 +101,16 @@ export class Station {
     job.done = done;
     job.started = started;
     job.arrivedAt = this.kernel.now;
-    job.work = Math.round(work);
+    job.work = wholeNs(work);
     job.left = job.work;
     job.served = 0;
     job.delayed = this.inService >= this.count;
     job.counted = this.counters.measuring;
-    if (job.counted) {
+    if (job.counted === true) {
       this.counters.arrivals++;
       this.watch.came();
     }
-    if (this.ordered) job.order = this.order++;
+    if (this.ordered === true) job.order = this.order++;
     if (options !== undefined) this.fit(job, options);
     if (full) this.sendAway(job, options!);
     else this.admit(job, options?.patience);
@@ -315,7 +315,7 @@ export class Station {
     invariant(job.phase === SERVING, 'only who is in service is served');
     // Processor sharing may round off half a nanosecond.
     invariant(
-      !this.fullSpeed || this.kernel.now - job.arrivedAt >= job.work - 1,
+      this.fullSpeed === false || this.kernel.now - job.arrivedAt >= job.work - 1,
       'nobody is served faster than their work',
     );
     this.leaveServer(job, undefined);
@@ -358,7 +358,7 @@ export class Station {
   /** Changes the number of retrying jobs, which wait but do not occupy the queue. */
   private changeAway(away: number): void {
     this.watch.shift(away, 0, away);
-    this.counters.shift(away);
+    this.counters.shift(away, 0);
   }
 
   /** Changes the numbers of waiting jobs and of jobs in service. */
