@@ -1,9 +1,10 @@
 import { defineConfig } from 'vitest/config';
+import { compiled } from './support/compiled.js';
 
 /** Only what hangs is stopped: on a busy machine everything takes ten times as long. */
 const HANGS_MS = 3_600_000;
 
-/** Replaces modules for everybody in its thread, or needs them not loaded yet. */
+/** Replaces modules for everybody in its process, or needs them not loaded yet. */
 const ALONE = ['test/report/lazy.test.ts'];
 
 export default defineConfig({
@@ -11,13 +12,14 @@ export default defineConfig({
     root: new URL('..', import.meta.url).pathname,
     testTimeout: HANGS_MS,
     hookTimeout: HANGS_MS,
-    pool: 'threads',
-    maxWorkers: 2,
-    setupFiles: ['test/support/properties.ts'],
+    // Simulations make short-lived objects, so a larger young generation saves collections.
+    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
+    setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts'],
     projects: [
-      // Files share a thread and its modules: to load them anew for each file would take as long as the tests.
+      // Files share a process and its modules: to load them anew for each file would take as long as the tests.
       {
         extends: true,
+        plugins: compiled(),
         test: { name: 'all', include: ['test/**/*.test.ts'], exclude: ALONE, isolate: false },
       },
       { extends: true, test: { name: 'alone', include: ALONE } },

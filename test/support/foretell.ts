@@ -5,6 +5,7 @@
  * Modules of users' models stay loaded. Tests of signals, of pipes and of what ends the process start one of their own.
  */
 import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,8 +26,8 @@ export function foretellIn(folder: string): (...args: readonly string[]) => Done
   spawnSync('mkfifo', [requests, answers]);
   const start = () => spawn('node', [HOST, requests, answers], { cwd: folder, stdio: 'ignore' });
   let host = start();
-  afterAll(() => {
-    host.kill('SIGKILL');
+  afterAll(async () => {
+    if (host.kill('SIGKILL')) await once(host, 'exit');
     rmSync(pipes, { recursive: true });
   });
   return (...args) => {

@@ -16,7 +16,7 @@ export function tested({ file, find, replace, test, foundBy }) {
   const { stdout, stderr } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', ...args], {
     cwd: ROOT,
     encoding: 'utf8',
-    env: { ...env, MUTANT: JSON.stringify({ file, find, replace }) },
+    env: { ...env, SOURCES: '1', MUTANT: JSON.stringify({ file, find, replace }) },
   });
   const at = stdout.indexOf('{"numTotalTestSuites"');
   if (at < 0) throw new Error(`${test} did not run: ${stderr}`);
