@@ -27,13 +27,24 @@ clients:
 
 export const MM1 = queue('server');
 
+const POLICY = `calls: { server: { timeout: 1s, attempts: 3, budget: share(10%), breaker: 'failures(5, open=10s)' } }`;
+
 /** Each request goes through a service that asks under a policy. Only builds that have policies read this. */
 export const THROUGH_SERVICE = queue(
   'service',
   `service:
     model: queueing/dispatcher
     params: { servers: server, policy: round-robin }
-    calls: { server: { timeout: 1s, attempts: 3, budget: share(10%), breaker: 'failures(5, open=10s)' } }`,
+    ${POLICY}`,
+);
+
+/** The same with a service that is written as steps, and holds a thread for each request. */
+export const THROUGH_STEPS = queue(
+  'service',
+  `service:
+    model: service
+    params: { operations: [ call server ] }
+    ${POLICY}`,
 );
 
 /** The same load without clients: waits and sojourns are recorded at the queue. */

@@ -21,6 +21,7 @@ export interface Call {
 /** What a process waits for. */
 export type Wait =
   | { readonly kind: 'sleep'; readonly duration: Duration }
+  | ({ readonly kind: 'call' } & Call)
   /** All calls, or until `need` of them are answered `ok`. */
   | { readonly kind: 'calls'; readonly calls: readonly Call[]; readonly need: number | undefined }
   | {
@@ -40,7 +41,7 @@ export type Wait =
   | { readonly kind: 'share'; readonly key: string; readonly work: () => Process<unknown> };
 
 /**
- * What a `Wait` resumes with: the results of `calls` in order, whether `serve` was admitted, a ticket, the result of
+ * What a `Wait` resumes with: the result of `call`, those of `calls` in order, whether `serve` was admitted, a ticket, the result of
  * shared work, or nothing.
  */
 export type Resumed = unknown;

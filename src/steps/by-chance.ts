@@ -4,6 +4,7 @@ import { join } from '../language/section.js';
 import { SHARE_TOLERANCE } from '../model/params.js';
 import { parseQuantity } from '../model/quantity.js';
 import { notation } from '../model/quantity-format.js';
+import { nothing } from './execution.js';
 import type { Phrase, Step, StepWord } from './step.js';
 
 interface ByChance {
@@ -44,14 +45,16 @@ export const byChance: StepWord<ByChance> = {
   }),
   compile({ ways }, node) {
     const all = ways.map(({ share, steps }) => ({ share, go: node.inOrder(steps) }));
-    return function* (execution) {
-      const round = (execution.rounds.get(node.name) ?? 0) + 1;
-      execution.rounds.set(node.name, round);
+    return (execution) => {
+      execution.rounds.byStep ??= new Map();
+      const round = (execution.rounds.byStep.get(node.name) ?? 0) + 1;
+      execution.rounds.byStep.set(node.name, round);
       let draw = execution.ctx.draw(execution.request, `${node.name}/${round}`);
       for (const { share, go } of all) {
-        if (draw < share) return yield* go(execution);
+        if (draw < share) return go(execution);
         draw -= share;
       }
+      return nothing();
     };
   },
   withParts: ({ kind, ways }, other) => ({

@@ -1,13 +1,12 @@
 /** Compiles steps into what one node runs for each operation. */
 import type { Distribution } from '../distributions/index.js';
 import type { Instant } from '../kernel/time.js';
-import type { Context } from '../model/context.js';
 import type { CallResult, NodeId, Request } from '../model/message.js';
 import type { Draw, StepsByOperation } from '../model/params.js';
 import type { Process } from '../model/process.js';
 import { answerOf, newExecution } from './execution.js';
 import { groupsAsked } from './parts.js';
-import type { OnNode, RunStep, Step } from './step.js';
+import type { Execution, OnNode, RunStep, Step } from './step.js';
 import { insideOf, wordOf } from './words.js';
 
 /** What steps need from their node. */
@@ -34,15 +33,22 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
   const all = new Map(
     operations.map(({ operation, steps }) => [operation, inOrder(steps, operation, port, new Map())]),
   );
-  // biome-ignore lint/suspicious/noExplicitAny: as in StepsByOperation
-  function* doAll(request: Request, ctx: Context<any>): Process<CallResult> {
-    const go = all.get(request.f) ?? all.get(OTHER);
-    if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
-    const execution = newExecution(request, ctx);
-    yield* go(execution);
-    return answerOf(execution);
-  }
-  return Object.assign(doAll, { operations: [...all.keys()] });
+  const other = all.get(OTHER);
+  const run = (request: Request, ctx: Execution['ctx']) =>
+    runOperation(all.get(request.f) ?? other, request, ctx);
+  return Object.assign(run, { operations: [...all.keys()] });
+}
+
+/** Not a closure: the generators of each closure have a hidden class of their own, which makes resuming them slow. */
+function* runOperation(
+  go: RunStep | undefined,
+  request: Request,
+  ctx: Execution['ctx'],
+): Process<CallResult> {
+  if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
+  const execution = newExecution(request, ctx);
+  yield* go(execution);
+  return answerOf(execution);
 }
 
 /** The result when the deadline is over: no further step begins. */
@@ -60,17 +66,26 @@ function inOrder(
     const go = compile(step, onNode(step, operation, port, seen));
     return { testsResult, go, record: isTimed(step) ? port.timeOf(titleOf(step)) : undefined };
   });
-  return function* (execution) {
-    for (const { testsResult, go, record } of all) {
-      if (execution.open && !testsResult) execution.answer = execution.last;
-      else if (execution.answer === undefined && execution.ctx.timeLeft(execution.request) === 0)
-        execution.answer = LATE;
-      if (execution.answer !== undefined) return;
-      const began = port.now();
-      yield* go(execution);
-      record?.(began);
-    }
-  };
+  return (execution) => runInOrder(all, port.now, execution);
+}
+
+interface CompiledStep {
+  readonly testsResult: boolean;
+  readonly go: RunStep;
+  readonly record: ((began: Instant) => void) | undefined;
+}
+
+function* runInOrder(steps: readonly CompiledStep[], now: () => Instant, execution: Execution): Process {
+  for (let i = 0; i < steps.length; i++) {
+    const { testsResult, go, record } = steps[i]!;
+    if (execution.open && !testsResult) execution.answer = execution.last;
+    else if (execution.answer === undefined && execution.ctx.timeLeft(execution.request) === 0)
+      execution.answer = LATE;
+    if (execution.answer !== undefined) return;
+    const began = now();
+    yield* go(execution);
+    record?.(began);
+  }
 }
 
 /** Whether the step takes time as a whole: not if its nested steps do, one after the other. */

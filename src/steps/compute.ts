@@ -20,9 +20,7 @@ export const compute: StepWord<Compute> = {
   print: ({ time }) => ({ args: printDistribution(time) }),
   compile({ time }, node) {
     const draw = node.draw(time);
-    return function* ({ ctx }) {
-      yield* ctx.work('cores', draw());
-    };
+    return ({ ctx }) => ctx.work('cores', draw());
   },
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
 };

@@ -1,11 +1,12 @@
 /** The state of one request while its steps run: results of calls, and the answer. */
 import { type CallResult, doubt, type Request } from '../model/message.js';
+import type { Process } from '../model/process.js';
 import type { Execution } from './step.js';
 
 export const newExecution = (
   request: Request,
   ctx: Execution['ctx'],
-  rounds: Execution['rounds'] = new Map(),
+  rounds: Execution['rounds'] = {},
 ): Execution => ({
   request,
   ctx,
@@ -41,3 +42,6 @@ export function answerOf(execution: Execution): CallResult {
   if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;
   return { ok: false, status: 'unknown', error: doubt(outcome.error) };
 }
+
+/** The process of a step that has nothing to do. */
+export function* nothing(): Process {}

@@ -1,5 +1,6 @@
 /** `if`: steps that run only after a certain result of the last call. */
 import type { CallResult } from '../model/message.js';
+import { nothing } from './execution.js';
 import { stepsIn } from './shared-syntax.js';
 import type { Step, StepWord } from './step.js';
 
@@ -27,10 +28,10 @@ const word = <K extends `if ${string}`>(
   print: ({ steps }, inner) => ({ inside: inner(steps) }),
   compile({ steps }, node) {
     const go = node.inOrder(steps);
-    return function* (execution) {
-      if (execution.last === undefined || !isSo(execution.last)) return;
+    return (execution) => {
+      if (execution.last === undefined || !isSo(execution.last)) return nothing();
       execution.open = false;
-      yield* go(execution);
+      return go(execution);
     };
   },
   withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),

@@ -104,7 +104,7 @@ export interface OnNode {
 }
 
 /** Runs one step for one request. */
-export type RunStep = (execution: Execution) => Process;
+export type RunStep = (execution: Execution) => Process<unknown>;
 
 /** State of one request while its steps run. */
 export interface Execution {
@@ -123,5 +123,5 @@ export interface Execution {
   /** Whether a call has changed something, or may have. */
   changed: boolean;
   /** Number of draws for each random choice so far. */
-  readonly rounds: Map<string, number>;
+  readonly rounds: { byStep?: Map<string, number> };
 }

@@ -20,9 +20,7 @@ export const wait: StepWord<Wait> = {
   print: ({ time }) => ({ args: printDistribution(time) }),
   compile({ time }, node) {
     const draw = node.draw(time);
-    return function* ({ ctx }) {
-      yield* ctx.work('waits', draw());
-    };
+    return ({ ctx }) => ctx.work('waits', draw());
   },
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
 };

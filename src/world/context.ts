@@ -275,8 +275,7 @@ export class NodeContext implements Context<any> {
   }
 
   *call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult> {
-    const results = yield { kind: 'calls', calls: [{ to, ask, policy }], need: undefined };
-    return (results as readonly CallResult[])[0]!;
+    return (yield { kind: 'call', to, ask, policy }) as CallResult;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

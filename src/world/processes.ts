@@ -54,17 +54,21 @@ interface Running {
   readonly branch: number;
   /** Receives the result. */
   readonly ended: ((result: unknown) => void) | undefined;
-  /** Whether it can be stopped, so that it must remember what to release. */
-  readonly canStop: boolean;
-  /** Number of calls so far by callee, to derive identities. */
+  /** What to release when it is stopped; `undefined` if it cannot be stopped. */
+  readonly held: Held | undefined;
+  /** Number of calls so far by callee, to derive identities. The first call needs no map. */
+  firstStep: number | undefined;
   steps: Map<number, number> | undefined;
   /** Number of concurrent processes that it has started. */
   branches: number;
+  over: boolean;
+}
+
+interface Held {
   /** Processes to stop together with it. */
   readonly inner: Running[];
   readonly operations: Operation[];
   readonly tickets: { readonly resource: string; readonly ticket: Ticket }[];
-  over: boolean;
 }
 
 /** A session as clients have them: one call at a time, and not reused after an unknown outcome. */
@@ -96,7 +100,9 @@ export class Processes {
     branch,
     ended,
     canStop,
-  }: Pick<Running, 'process' | 'request' | 'operation' | 'branch' | 'ended' | 'canStop'>): Running {
+  }: Pick<Running, 'process' | 'request' | 'operation' | 'branch' | 'ended'> & {
+    readonly canStop: boolean;
+  }): Running {
     this.running++;
     invariant(this.running <= MAX_PROCESSES, 'more than a million processes on one node');
     // Written without a spread, because it may run for each call.
@@ -106,12 +112,10 @@ export class Processes {
       operation,
       branch,
       ended,
-      canStop,
+      held: canStop ? { inner: [], operations: [], tickets: [] } : undefined,
+      firstStep: undefined,
       steps: undefined,
       branches: 0,
-      inner: [],
-      operations: [],
-      tickets: [],
       over: false,
     };
   }
@@ -135,9 +139,11 @@ export class Processes {
     if (running.over) return;
     running.process.return(undefined);
     this.end(running);
-    for (const inner of running.inner) this.stop(inner);
-    for (const operation of running.operations) if (!operation.over) this.port.abandon(operation);
-    for (const { resource, ticket } of running.tickets) this.port.release(resource, ticket);
+    if (running.held === undefined) return;
+    const { inner, operations, tickets } = running.held;
+    for (const each of inner) this.stop(each);
+    for (const operation of operations) if (!operation.over) this.port.abandon(operation);
+    for (const { resource, ticket } of tickets) this.port.release(resource, ticket);
   }
 
   private wait(running: Running, wait: Wait): void {
@@ -150,6 +156,9 @@ export class Processes {
         return;
       case 'acquire':
         this.acquire(running, wait.resource, wait.options);
+        return;
+      case 'call':
+        this.call(running, wait);
         return;
       case 'calls':
         this.makeCalls(running, wait.calls, wait.need);
@@ -173,7 +182,7 @@ export class Processes {
     const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
     // Resumes in an event of its own, because a process must never run inside another one's step.
     if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
-    else this.holds(running, resource, ticket);
+    else running.held?.tickets.push({ resource, ticket });
   }
 
   private acquire(running: Running, resource: string, options: WorkOptions | undefined): void {
@@ -184,11 +193,7 @@ export class Processes {
       this.resume(running, ticket);
     });
     if (ticket === undefined) this.port.later(0, () => this.resume(running, undefined));
-    else this.holds(running, resource, ticket);
-  }
-
-  private holds({ canStop, tickets }: Running, resource: string, ticket: Ticket): void {
-    if (canStop) tickets.push({ resource, ticket });
+    else running.held?.tickets.push({ resource, ticket });
   }
 
   private onStart({ request }: Running): (() => void) | undefined {
@@ -201,6 +206,7 @@ export class Processes {
   ): WorkOptions | undefined {
     const priority = request?.priority;
     if (operation === undefined && priority === undefined) return given;
+    if (given === undefined && priority === undefined) return { class: operation! };
     return {
       ...(operation !== undefined && { class: operation }),
       ...(priority !== undefined && { priority }),
@@ -210,6 +216,11 @@ export class Processes {
 
   // ---- calls
 
+  private call(running: Running, call: Call): void {
+    const operation = this.makeCall(running, call, (answer) => this.resume(running, resultOf(answer)));
+    running.held?.operations.push(operation);
+  }
+
   private makeCalls(running: Running, calls: readonly Call[], need: number | undefined): void {
     const operations: Operation[] = [];
     const came = this.gather(running, calls.length, need, () => {
@@ -217,7 +228,7 @@ export class Processes {
     });
     for (const [i, call] of calls.entries())
       operations.push(this.makeCall(running, call, (answer) => came(i, resultOf(answer))));
-    if (running.canStop) running.operations.push(...operations);
+    running.held?.operations.push(...operations);
   }
 
   /** Collects several results, and continues when `need` of them are `ok`, or no longer can be. */
@@ -227,7 +238,7 @@ export class Processes {
     need: number | undefined,
     giveUp: () => void,
   ): (i: number, result: CallResult) => void {
-    const results = Array.from({ length: size }, () => UNDER_WAY);
+    const results = new Array<CallResult>(size).fill(UNDER_WAY);
     let open = size;
     let missing = need ?? 0;
     if (size === 0) this.port.later(0, () => this.resume(running, results));
@@ -260,7 +271,11 @@ export class Processes {
   private identityOf(running: Running, request: Request, call: Call): Identity {
     const asked = mix(this.port.step(call), hashOf(call.ask.f));
     const step = running.branch === 0 ? asked : mix(running.branch, asked);
-    running.steps ??= new Map();
+    if (running.firstStep === undefined) {
+      running.firstStep = step;
+      return stepOf(request, step, 1);
+    }
+    running.steps ??= new Map<number, number>().set(running.firstStep, 1);
     const round = (running.steps.get(step) ?? 0) + 1;
     running.steps.set(step, round);
     return stepOf(request, step, round);
@@ -270,7 +285,7 @@ export class Processes {
 
   private together(running: Running, work: readonly Process<CallResult>[], need: number | undefined): void {
     const { request, operation } = running;
-    const canStop = running.canStop || need !== undefined;
+    const canStop = running.held !== undefined || need !== undefined;
     const all: Running[] = [];
     const came = this.gather(running, work.length, need, () => {
       for (const one of all) this.stop(one);
@@ -282,7 +297,7 @@ export class Processes {
       all.push(one);
       this.port.later(0, () => this.resume(one, undefined));
     }
-    if (running.canStop) running.inner.push(...all);
+    running.held?.inner.push(...all);
   }
 
   private share(running: Running, key: string, work: () => Process<unknown>): void {

@@ -188,7 +188,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       const member = members[to];
       if (member?.state === undefined) return;
       handlers
-        .get(message.kind)!
+        .find(({ kind }) => kind === message.kind)!
         .run(member.state, signed(message, from), contexts[to]! as unknown as NodeContext);
       look(to);
     },
