@@ -4,7 +4,7 @@
  * In the format of structured clones, as between threads, whose parser executes nothing. Compressed, because histograms
  * are mostly zeros. Whatever comes from the queue is checked before it is used.
  */
-import { deserialize, serialize } from 'node:v8';
+import { Deserializer, Serializer } from 'node:v8';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import { z } from 'zod';
 import type { Point, RunOptions } from '../experiment/run-one.js';
@@ -84,7 +84,14 @@ const outcome = z.discriminatedUnion('kind', [
 
 const outcomes = z.strictObject({ outcomes: z.array(outcome), took: z.number().min(0) });
 
-const pack = (data: unknown): string => brotliCompressSync(serialize(data), FAST).toString('base64');
+/** After `v8.serialize`, typed arrays would come back as views, and one histogram would keep its whole packet in memory. */
+function pack(data: unknown): string {
+  const writer = new Serializer();
+  writer.writeHeader();
+  writer.writeValue(data);
+  return brotliCompressSync(writer.releaseBuffer(), FAST).toString('base64');
+}
+
 export const packChunk = (data: Chunk): string => pack(data);
 export const packOutcomes = (data: Outcomes): string => pack(data);
 
@@ -97,16 +104,19 @@ export function unpackOutcomes(
   seeds: readonly string[],
 ): Outcomes & { readonly bytes: number } {
   const { data, bytes } = unpack<Outcomes>(outcomes, text);
-  const fits =
-    data.outcomes.length > 0 && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
+  const fits = data.outcomes.length > 0 && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
   if (!fits) throw new UsageError('the queue returned outcomes of other seeds');
   return { ...data, bytes };
 }
 
 function unpack<T>(schema: z.ZodType, text: unknown): { readonly data: T; readonly bytes: number } {
   try {
-    const bytes = brotliDecompressSync(Buffer.from(z.string().parse(text), 'base64'), { maxOutputLength: BYTES_MAX });
-    const data = deserialize(bytes);
+    const bytes = brotliDecompressSync(Buffer.from(z.string().parse(text), 'base64'), {
+      maxOutputLength: BYTES_MAX,
+    });
+    const reader = new Deserializer(bytes);
+    reader.readHeader();
+    const data = reader.readValue();
     schema.parse(data); // its copy has other keys, in another order
     return { data, bytes: bytes.length };
   } catch (error) {

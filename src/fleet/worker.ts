@@ -64,9 +64,9 @@ export async function startWorker(
       const pool = poolFor(options);
       const outcomes: Outcome[] = [];
       for (const { point, seed } of runs) {
-outcomes.push(await pool.run({ point: ready[point]!, seed }));
-if (performance.now() - began > CHUNK_MS_MAX) break;
-}
+        outcomes.push(await pool.run({ point: ready[point]!, seed }));
+        if (performance.now() - began > CHUNK_MS_MAX) break;
+      }
       done(outcomes.length);
       return packOutcomes({ outcomes, took: performance.now() - began });
     },

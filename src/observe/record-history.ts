@@ -36,12 +36,22 @@ function eventsOf(client: string, op: Operation): Placed[] {
   const keyed = (value: Json): Json => (op.key === undefined ? value : [op.key, value]);
   const { process, f } = op;
   const invoke: Placed = {
-    event: { index: 0, process, f, type: 'invoke', value: keyed(op.input), time: op.invokedAt, extra: { client } },
+    event: {
+      index: 0,
+      process,
+      f,
+      type: 'invoke',
+      value: keyed(op.input),
+      time: op.invokedAt,
+      extra: { client },
+    },
     position: op.start,
   };
   if (op.completedAt === undefined) return [invoke];
   const complete: HistoryEvent = {
-    index: 0, process, f,
+    index: 0,
+    process,
+    f,
     type: op.outcome,
     value: keyed(op.outcome === 'ok' ? completedValue(op) : op.input),
     time: op.completedAt,

@@ -28,7 +28,8 @@ function cacheOf(entry: string): readonly string[] {
   return readdirSync(own).map((name) => join(own, name));
 }
 
-const chunksOf = (entry: string) => cacheOf(entry).map((path) => join(folder, 'dist/bundle', /[^/\\]+\.cjs/.exec(path)![0]));
+const chunksOf = (entry: string) =>
+  cacheOf(entry).map((path) => join(folder, 'dist/bundle', /[^/\\]+\.cjs/.exec(path)![0]));
 
 /** A comment with its path precedes each module of a chunk. */
 const modulesOf = (entry: string, pattern: RegExp): readonly string[] =>
@@ -39,8 +40,12 @@ const modulesOf = (entry: string, pattern: RegExp): readonly string[] =>
 test('a run loads no other command and no renderer, a thread no command at all; a second run finds all in the cache', () => {
   const run = () => foretell('run', 'a.yaml', '--no-report', '--jobs', '2');
   const first = run();
-  expect(modulesOf('cli', /cli\/commands|vega|fleet|report\/(html|markdown|render)|hunt\/shrink/)).toEqual(['dist/src/cli/commands/run.js']);
-  expect(modulesOf('worker', /executors|commander|\/cli\/|\/reports?\//)).toEqual(['dist/src/experiment/executors/worker.js']);
+  expect(modulesOf('cli', /cli\/commands|vega|fleet|report\/(html|markdown|render)|hunt\/shrink/)).toEqual([
+    'dist/src/cli/commands/run.js',
+  ]);
+  expect(modulesOf('worker', /executors|commander|\/cli\/|\/reports?\//)).toEqual([
+    'dist/src/experiment/executors/worker.js',
+  ]);
   const written = () => ['cli', 'worker'].flatMap(cacheOf).map((path) => statSync(path).mtimeMs);
   const before = written();
   expect(run()).toBe(first);
@@ -49,14 +54,17 @@ test('a run loads no other command and no renderer, a thread no command at all; 
 
 test('the help loads no parser, model or command', () => {
   foretell('--help');
-  expect(modulesOf('cli', /program|cli\/commands|zod|yaml|models|world/)).toEqual(['dist/src/cli/program.js']);
+  expect(modulesOf('cli', /program|cli\/commands|zod|yaml|models|world/)).toEqual([
+    'dist/src/cli/program.js',
+  ]);
 });
 
 test('a cache that is cut short, out of date or not writable does no harm', () => {
   const help = foretell('--help');
   for (const path of cacheOf('cli')) writeFileSync(path, readFileSync(path).subarray(0, 200));
   expect(foretell('--help')).toBe(help);
-  for (const path of chunksOf('cli')) writeFileSync(path, readFileSync(path, 'utf8').replace('Simulates', 'SIMULATES'));
+  for (const path of chunksOf('cli'))
+    writeFileSync(path, readFileSync(path, 'utf8').replace('Simulates', 'SIMULATES'));
   expect(foretell('--help')).toContain('SIMULATES');
   rmSync(CACHE, { recursive: true });
   writeFileSync(CACHE, 'no folder');

@@ -10,9 +10,11 @@ import type { SweepPoint } from '../../src/observe/sweep.js';
 const folder = mkdtempSync(join(tmpdir(), 'foretell-store-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const path = join(folder, 'points.jsonl');
-const open = (resume: boolean) => openStore(path, resume, parametersOf([{ path: 'a', values: ['1', '2', '3', '4'] }]));
+const open = (resume: boolean) =>
+  openStore(path, resume, parametersOf([{ path: 'a', values: ['1', '2', '3', '4'] }]));
 /** Longer than a block that is read, with characters of two bytes. */
-const point = (i: number) => ({ at: [i], rows: [], seeds: [], reasons: ['µ'.repeat(600_000)] }) as unknown as SweepPoint;
+const point = (i: number) =>
+  ({ at: [i], rows: [], seeds: [], reasons: ['µ'.repeat(600_000)] }) as unknown as SweepPoint;
 
 test('points come back in the order of the grid, without damaged lines', () => {
   const first = open(false);

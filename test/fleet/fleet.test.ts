@@ -1,243 +1,155 @@
 /**
- * Runs on two workers that are killed again and again: the same result as on one core.
+ * Workers, Redis and the sender are killed on the way: the same bytes as on one core.
  *
  * Needs `redis-server`; without it these tests are skipped, which CI does not allow.
  */
-import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { hasRedis, localFleet, ROOT, until } from './processes.js';
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const CLI = join(ROOT, 'dist/bundle/cli.js');
-const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
-const folder = mkdtempSync(join(tmpdir(), 'foretell-fleet-'));
-const running = new Set<ChildProcess>();
-const SWEEP = `
-duration: 100ms
+const modelWith = (imports: string, init: string) => `
+import { defineModel } from 'foretell/model';
+${imports}
+export const own = defineModel({
+  name: 'own', about: 'Answers.', source: 'this test', leavesOut: 'the rest', params: {},
+  init(_, ctx) { ${init} },
+  on: { request: (state, request, ctx) => ctx.ok(request, state.answer) },
+});`;
+
+const FILES = {
+  'queue.yaml': `
+duration: 20ms
 nodes: { server: { model: queueing/station, params: { service: exponential(1ms) } } }
 clients: { app: { target: server, arrivals: poisson(500/s), operations: { request: 100% }, history: false } }
-sweep: { clients.app.arrivals: poisson(100/s..900/s:500) }
-`;
-const STALE = `
-duration: 500ms
-nodes: { db: { model: consensus/raft, count: 3, params: { reads: stale } } }
-clients:
-  app: { count: 3, target: db, arrivals: constant(60/s), operations: { read: 60%, write: 40% }, keys: uniform(2) }
-expect: [ linearizable(app), invariant(db) ]
-hunt: { faults: 1..2 }
-`;
-let redis = '';
-let port = 0;
-
-beforeAll(async () => {
-  if (!hasRedis) return;
-  mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(ROOT, join(folder, 'node_modules/foretell'));
-  write('package.json', '{ "type": "module" }');
-  port = await freePort();
-  redis = `redis://127.0.0.1:${port}`;
-  startRedis();
-});
-
-afterAll(() => {
-  for (const child of running) child.kill('SIGKILL');
-  rmSync(folder, { recursive: true, force: true });
-});
-
-/** What is acknowledged is on disk. */
-const startRedis = (): ChildProcess =>
-  start('redis-server', [
-    ...['--port', String(port), '--dir', folder, '--save', ''],
-    ...['--appendonly', 'yes', '--appendfsync', 'always'],
-  ]);
+sweep: { clients.app.arrivals: poisson(100/s..900/s:500) }`,
+  'stale.yaml': `
+duration: 20ms
+nodes: { db: { model: replication/leaderless, count: 2, params: { replicas: 2, r: 1, w: 1 } } }
+clients: { app: { count: 2, target: db, arrivals: constant(250/s), operations: { read: 60%, write: 40% } } }
+expect: [ linearizable(app) ]
+hunt: { faults: 1, workload: false }`,
+  'own.yaml': `
+duration: 100ms
+runs: 4
+nodes: { db: { model: ./own.mjs } }
+clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% } } }`,
+  'own.mjs': modelWith("import { answer } from './answer.mjs';", 'return { answer };'),
+  'answer.mjs': "export { answer } from 'installed/answer.mjs';",
+  'node_modules/installed/answer.mjs': 'export const answer = 42;',
+  'deadly.mjs': modelWith(
+    '',
+    "if (ctx.random() < 0.25) process.kill(process.pid, 'SIGKILL'); return { answer: 1 };",
+  ),
+};
 
 test('CI has a Redis', () => {
   expect(hasRedis || process.env.CI === undefined).toBe(true);
 });
 
-describe.skipIf(!hasRedis)('workers that are killed at random', () => {
-  test('a sweep of 500 points', async () => {
-    await same(['sweep', write('sweep.yaml', SWEEP)]);
-  });
-
-  test('a hunt over 5,000 seeds, which finds the same failures', async () => {
-    await same(['hunt', write('hunt.yaml', STALE), '--seeds', '5000', '--all', '--no-shrink']);
-  });
-});
-
-describe.skipIf(!hasRedis)('what else may die', () => {
-  test('the queue, which starts again with what it had', async () => {
-    const file = write('restart.yaml', SWEEP);
-    const alone = await foretell(['sweep', file, '--jobs', '1']);
-    const worker = startWorker();
-    const together = foretell(['sweep', file, '--on', redis]);
-    await setTimeout(2500);
-    const [server] = [...running].filter(({ spawnfile }) => spawnfile === 'redis-server');
-    server!.kill('SIGKILL');
-    await setTimeout(500);
+describe.skipIf(!hasRedis)('a fleet', () => {
+  test.each([
+    ['sweep queue.yaml', /points\.jsonl$/, '"pointsAll":500'],
+    [
+      'hunt stale.yaml --seeds 5000 --all --no-shrink',
+      /checkpoint.*json$/,
+      '"signature":"linearizable(app)"',
+    ],
+  ])('%s: workers die at random, Redis restarts, the sender dies and resumes', async (line, saved, part) => {
+    const { folder, url, foretell, worker, redis, startRedis, active } = await localFleet(FILES);
+    const args = line.split(' ');
+    const alone = await foretell(...args, '--jobs', '1').ended;
+    expect(alone.stdout, alone.stderr).toContain(part);
+    const out = join(folder, 'out');
+    rmSync(out, { recursive: true });
+    const workers = [worker(), worker()];
+    /** Kills both, so that one at least dies with a chunk. */
+    const killWorkers = async () => {
+      await until(active);
+      for (const each of workers.splice(0)) await setTimeout(50 * Math.random()).then(() => each.kill());
+    };
+    const first = foretell(...args, '--on', url);
+    await killWorkers();
+    await redis.kill();
     startRedis();
-    expect(await together).toEqual(alone);
-    worker.kill('SIGKILL');
+    workers.push(worker(), worker());
+    const files = () => readdirSync(out, { recursive: true, encoding: 'utf8' });
+    await until(() => files().some((name) => saved.test(name) && readFileSync(join(out, name)).length > 0));
+    expect((await first.kill()).stdout).toBe('');
+    const second = foretell(...args, '--on', url, '--resume');
+    await until(() => second.output.stderr);
+    await setTimeout(1000 * Math.random());
+    await workers[0]!.kill();
+    const { code, stdout, stderr } = await second.ended;
+    expect(stderr).toMatch(/: [1-9].* done before/);
+    expect([code, stdout]).toEqual([alone.code, alone.stdout]);
   });
 
-  test('a worker, each time that it runs one seed: that one is named', async () => {
-    write(
-      'deadly.js',
-      `
-import { defineModel } from 'foretell/model';
-export const deadly = defineModel({
-  name: 'deadly', about: 'Ends the process now and then.', source: 'this test', leavesOut: 'the rest', params: {},
-  init(_, ctx) {
-    if (ctx.random() < 0.25) process.kill(process.pid, 'SIGKILL');
-    return {};
-  },
-  on: { request: (state, request, ctx) => ctx.ok(request, 1) },
-});
-`,
-    );
-    const file = write(
-      'deadly.yaml',
-      `
-duration: 100ms
-runs: 12
-nodes: { db: { model: ./deadly.js } }
-clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% } } }
-`,
-    );
-    const workers = restartAgainAndAgain();
-    const result = (await foretell(['run', file, '--on', redis])) as Result;
-    workers.end();
-    expect(result.verdict).toBe('unknown');
-    expect(result.reasons.join()).toMatch(/its worker died each time/);
-    // Others than the deadly seeds were counted.
-    expect(result.rows.length).toBeGreaterThan(0);
-  });
-});
-
-interface Result {
-  readonly verdict: string;
-  readonly reasons: readonly string[];
-  readonly rows: readonly unknown[];
-}
-
-describe.skipIf(!hasRedis)('a worker that lives', () => {
-  test('models of one’s own travel with the runs, with what they import', async () => {
-    write('answer.js', 'export const answer = 42;');
-    write(
-      'own.js',
-      `
-import { defineModel } from 'foretell/model';
-import { answer } from './answer.js';
-export const own = defineModel({
-  name: 'own', about: 'Answers.', source: 'this test', leavesOut: 'the rest', params: {},
-  init: () => ({}),
-  on: { request: (state, request, ctx) => ctx.ok(request, answer) },
-});
-`,
-    );
-    const file = write(
-      'own.yaml',
-      `
-duration: 1s
-runs: 4
-nodes: { db: { model: ./own.js } }
-clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% } } }
-`,
-    );
-    const alone = await foretell(['run', file, '--jobs', '1']);
-    const worker = startWorker();
-    expect(await foretell(['run', file, '--on', redis])).toEqual(alone);
-    worker.kill('SIGKILL');
-  });
-});
-
-/** Runs the command on one core and in the fleet, and compares what they print. */
-async function same(args: readonly string[]): Promise<void> {
-  const alone = await foretell([...args, '--jobs', '1', '--out', 'alone']);
-  const workers = killAgainAndAgain(2);
-  const together = await foretell([...args, '--on', redis, '--out', 'alone']).finally(() => workers.end());
-  expect(together).toEqual(alone);
-  expect(await workers.killed).toBeGreaterThan(0);
-}
-
-/** Keeps so many workers alive, and kills one of them every second or so. */
-function killAgainAndAgain(count: number): { readonly killed: Promise<number>; end(): void } {
-  let over = false;
-  const killed = (async () => {
-    const workers = Array.from({ length: count }, () => startWorker());
-    let kills = 0;
-    for (; !over; await setTimeout(700 + 600 * Math.random())) {
-      if (kills > 0 || workers.every(({ exitCode }) => exitCode === null)) {
-        const nth = kills % count;
-        await setTimeout(1500);
-        workers[nth]!.kill('SIGKILL');
-        workers[nth] = startWorker();
-        kills++;
-      }
+  test('compare, size, and run with a model of one’s own and what it imports', async () => {
+    const { url, foretell, worker } = await localFleet(FILES);
+    const one = worker();
+    for (const line of [
+      'run own.yaml --set warmUp=mser-5',
+      'compare own.yaml --set network.latency=5ms',
+      'size own.yaml --vary nodes.db.count=1..2 --slo mean(app)<1s',
+    ]) {
+      const alone = await foretell(...line.split(' '), '--jobs', '1').ended;
+      expect(alone.stdout, alone.stderr).toContain('"verdict"');
+      expect((await foretell(...line.split(' '), '--on', url).ended).stdout).toBe(alone.stdout);
     }
-    for (const worker of workers) worker.kill('SIGKILL');
-    return kills;
-  })();
-  return {
-    killed,
-    end() {
-      over = true;
-    },
-  };
-}
-
-/** Keeps one worker alive that ends itself. */
-function restartAgainAndAgain(): { end(): void } {
-  let over = false;
-  const next = () => {
-    if (!over) startWorker().on('exit', next);
-  };
-  next();
-  return {
-    end() {
-      over = true;
-      for (const child of running) if (child.spawnfile !== 'redis-server') child.kill('SIGKILL');
-    },
-  };
-}
-
-const startWorker = (): ChildProcess =>
-  start(process.execPath, [CLI, 'worker', '--redis', redis, '--jobs', '1', '--lock', '1s']);
-
-function start(command: string, args: readonly string[]): ChildProcess {
-  const child = spawn(command, args, { stdio: 'ignore' });
-  running.add(child);
-  child.on('exit', () => running.delete(child));
-  return child;
-}
-
-async function foretell(args: readonly string[]): Promise<unknown> {
-  const all = [CLI, ...args, '--json', '--no-report'];
-  const options = { cwd: folder, maxBuffer: 1e9 };
-  // A hunt that finds something ends with 1.
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, all, options).catch(
-    (error) => error,
-  );
-  if (stdout === '') throw new Error(stderr);
-  return JSON.parse(stdout);
-}
-
-function write(name: string, text: string): string {
-  const file = join(folder, name);
-  writeFileSync(file, text);
-  return file;
-}
-
-const freePort = (): Promise<number> =>
-  new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => resolve(port));
+    expect(await one.kill('SIGTERM')).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/\n\d\d+ runs/),
     });
   });
+
+  test('chunks that Redis has lost are sent again', async () => {
+    const { url, foretell, worker, redis, startRedis, active } = await localFleet(FILES);
+    const [first, sender] = [worker(), foretell('run', 'own.yaml', '--on', url)];
+    await until(active);
+    await Promise.all([first.kill(), redis.kill()]);
+    startRedis(false);
+    worker();
+    expect(JSON.parse((await sender.ended).stdout).seeds).toEqual(['1', '2', '3', '4']);
+  });
+
+  test('a seed that kills its worker each time is named', async () => {
+    const { url, foretell, worker } = await localFleet(FILES);
+    const { ended } = foretell('run', 'own.yaml', '--set', 'nodes.db.model=./deadly.mjs', '--on', url);
+    while ((await Promise.race([ended, worker().ended])).code === null);
+    const { verdict, reasons, seeds } = JSON.parse((await ended).stdout);
+    expect(verdict).toBe('unknown');
+    expect(reasons.join()).toMatch(/its worker died each time \(seeds? \d/);
+    expect(seeds.length).toBeGreaterThan(0);
+  });
+
+  test('workers of another build and a wrong password are refused', async () => {
+    const { folder, url, foretell, worker } = await localFleet(FILES);
+    const other = join(folder, 'other');
+    for (const part of ['package.json', 'dist/bundle'])
+      cpSync(join(ROOT, part), join(other, part), { recursive: true });
+    symlinkSync(join(ROOT, 'node_modules'), join(other, 'node_modules'));
+    appendFileSync(join(other, 'dist/bundle/worker.js'), '\n');
+    const { output } = worker(join(other, 'dist/bundle/cli.js'));
+    await until(() => output.stderr);
+    for (const [address, message] of [
+      [url.replace('secret', 'secrets'), /the password is wrong/],
+      [url, /the workers have another build of Foretell \(\w{12}\) than this command \(\w{12}\)/],
+    ] as const) {
+      const { code, stderr } = await foretell('run', 'own.yaml', '--on', address).ended;
+      expect([code, stderr]).toEqual([64, expect.stringMatching(message)]);
+      expect(stderr).not.toContain('secret');
+    }
+  });
+
+  test('a hunt reports at its time limit, and after Ctrl-C, although workers and Redis are gone', async () => {
+    const { url, foretell, redis } = await localFleet(FILES);
+    const hunts = ['1s', '8h'].map((time) => foretell('hunt', 'stale.yaml', '--for', time, '--on', url));
+    await until(() => hunts.every(({ output }) => output.stderr.includes('waiting for workers')));
+    await redis.kill();
+    const stdout = expect.stringContaining('no seed was run');
+    expect(await hunts[0]!.ended).toMatchObject({ code: 2, stdout });
+    expect(await hunts[1]!.kill('SIGINT')).toMatchObject({ code: 130, stdout });
+  });
+});

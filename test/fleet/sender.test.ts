@@ -13,7 +13,12 @@ const point = { name: 'x', scenario: {}, modelFiles: { own: [], words: [] } } as
 /** Each run has taken 10 ms. */
 function done(seeds: readonly string[], bytes = 0): Reply {
   const pilot = { series: new Map(), reachedAt: 0 };
-  const outcomes = seeds.map((seed) => ({ kind: 'pilot' as const, seed, pilot, ballast: new Uint8Array(bytes) }));
+  const outcomes = seeds.map((seed) => ({
+    kind: 'pilot' as const,
+    seed,
+    pilot,
+    ballast: new Uint8Array(bytes),
+  }));
   return { kind: 'done', result: packOutcomes({ outcomes, took: 10 * seeds.length }) };
 }
 
@@ -23,7 +28,9 @@ async function run(runs: number, answer: (seeds: readonly string[]) => Promise<R
   const fleet = createFleet(queue, { queue: 'fast', shuffleTies: false });
   onTestFinished(() => fleet.end());
   const jobs = Array.from({ length: runs }, (_, i) => ({ point, seed: `${i}` }));
-  const outcomes = (await listOf(runAll('pilot', { label: '', jobs, runs }, runnerOf(fleet)))).map(({ outcome }) => outcome);
+  const outcomes = (await listOf(runAll('pilot', { label: '', jobs, runs }, runnerOf(fleet)))).map(
+    ({ outcome }) => outcome,
+  );
   expect(outcomes.map(({ seed }) => seed)).toEqual(jobs.map(({ seed }) => seed));
   return outcomes;
 }

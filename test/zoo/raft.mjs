@@ -24,8 +24,18 @@ const PAGE = 'test/zoo/README.md';
 const CORPUS = `${OUT}/corpus`;
 
 const type = 'string';
-const { for: time, write, ...passed } = parseArgs({
-  options: { seeds: { type, default: '1000000' }, for: { type }, jobs: { type }, on: { type }, write: { type: 'boolean' } },
+const {
+  for: time,
+  write,
+  ...passed
+} = parseArgs({
+  options: {
+    seeds: { type, default: '1000000' },
+    for: { type },
+    jobs: { type },
+    on: { type },
+    write: { type: 'boolean' },
+  },
 }).values;
 
 let until = time === undefined ? Infinity : performance.now() + milliseconds('--for')(time);
@@ -37,7 +47,8 @@ process.on('SIGINT', () => {
 mkdirSync(CORPUS, { recursive: true });
 const files = readdirSync(FOLDER).filter((name) => name.startsWith('raft-hunt'));
 const results = [];
-for (const [i, file] of files.entries()) results.push(await hunt(file, (until - performance.now()) / (files.length - i)));
+for (const [i, file] of files.entries())
+  results.push(await hunt(file, (until - performance.now()) / (files.length - i)));
 
 const table = [
   `Raft as it is, hunted from seed 1 on by \`npm run zoo:raft\` with version ${results[0].version}.`,
@@ -62,7 +73,9 @@ async function hunt(file, ms) {
     ...Object.entries(passed).flatMap(([name, value]) => [`--${name}`, value]),
     ...(ms === Infinity ? [] : ['--for', ms > 0 ? `${Math.ceil(ms)}ms` : '1ns']),
   ];
-  const child = spawn(process.execPath, ['dist/bundle/cli.js', ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, ['dist/bundle/cli.js', ...args], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const json = await text(child.stdout);
   if (json !== '') return JSON.parse(json);
   // It was interrupted while it started, or it has printed an error.
@@ -72,7 +85,10 @@ async function hunt(file, ms) {
 function rowOf(name, hunts) {
   const sum = (numbersOf) => hunts.flatMap(numbersOf).reduce((all, each) => all + each, 0);
   const failed = sum(({ failures }) => failures.map(({ seeds }) => seeds.length));
-  const unjudged = sum(({ failures, unknown }) => unknown.filter(({ seed }) => !failures.some(({ seeds }) => seeds.includes(seed))).length);
+  const unjudged = sum(
+    ({ failures, unknown }) =>
+      unknown.filter(({ seed }) => !failures.some(({ seeds }) => seeds.includes(seed))).length,
+  );
   const counts = [
     sum(({ seeds }) => seeds.done) - failed - unjudged,
     failed,

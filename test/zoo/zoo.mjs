@@ -23,7 +23,7 @@ import { openScenario } from '../../dist/src/files/scenario-file.js';
 import { campaign } from './campaign.mjs';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
 import { loadMutant, loadParts } from './mutant.mjs';
-import { headText, pageText, rowText, summaryOf, cleanSeedsIn, withCleanSeeds } from './page.mjs';
+import { cleanSeedsIn, headText, pageText, rowText, summaryOf, withCleanSeeds } from './page.mjs';
 import { tested } from './tested.mjs';
 
 const { values: options, positionals } = parseArgs({
@@ -94,7 +94,10 @@ async function huntAll() {
   if (rare > 0) process.stdout.write(`${rare} that may take more than ${SEEDS_MAX} seeds are left out\n`);
   if (whole && !options.quick && bad === 0) {
     const path = fileURLToPath(new URL('README.md', import.meta.url));
-    writeFileSync(path, withCleanSeeds(pageText(mutants, inOrder, CAMPAIGNS), cleanSeedsIn(readFileSync(path, 'utf8'))));
+    writeFileSync(
+      path,
+      withCleanSeeds(pageText(mutants, inOrder, CAMPAIGNS), cleanSeedsIn(readFileSync(path, 'utf8'))),
+    );
   }
   process.exitCode = bad === 0 ? 0 : 1;
 }
