@@ -29,7 +29,7 @@ duration: 20ms
 nodes: { db: { model: replication/leaderless, count: 2, params: { replicas: 2, r: 1, w: 1 } } }
 clients: { app: { count: 2, target: db, arrivals: constant(250/s), operations: { read: 60%, write: 40% } } }
 expect: [ linearizable(app) ]
-hunt: { faults: 1, workload: false }`,
+hunt: { faults: 1, workload: as-is }`,
   'own.yaml': `
 duration: 100ms
 runs: 4
