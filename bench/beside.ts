@@ -13,24 +13,24 @@ import { parseArgs } from 'node:util';
 import { quantileInterval } from '../src/stats/ranks.js';
 import { buildOf } from './beside/build.js';
 import { COMMANDS, measureCommand } from './beside/commands.js';
-import { measure, ROWS, type Side } from './beside/rows.js';
+import { measure, ROWS } from './beside/rows.js';
 import { median } from './measure.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const COMMIT = 'e1379b4';
 const ALL = { ...ROWS, ...COMMANDS };
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     turns: { type: 'string', default: '9' },
-    commit: { type: 'string', default: 'e1379b4' },
-    /** Measures one row here, with the build in that folder, and prints the figure: `--old dist`. */
-    old: { type: 'string' },
-    new: { type: 'string' },
+    commit: { type: 'string' },
+    /** Measures one row here, with the build in that folder, and prints the figure: `--build dist`. */
+    build: { type: 'string' },
   },
 });
 
-const COLUMNS = [8, 12, 10, 10, 7, 15, 7, 7];
+const COLUMNS = [9, 12, 10, 10, 7, 15, 7, 7];
 const print = (...cells: readonly string[]) =>
   console.log(
     cells.map((cell, i) => (i < 2 ? cell.padEnd(COLUMNS[i]!) : cell.padStart(COLUMNS[i]!))).join(' '),
@@ -43,14 +43,13 @@ function time(ns: number): string {
 }
 
 /** Returns whether the row is over its target for certain. */
-function compare(name: string, builds: Readonly<Record<Side, string>>, turns: number): boolean {
-  const took = (side: Side) =>
+function compare(name: string, turns: number): boolean {
+  const old = buildOf(values.commit ?? ROWS[name]?.commit ?? COMMIT, ROOT);
+  const took = (build: string) =>
     name in COMMANDS
-      ? measureCommand(name, builds[side])
-      : Number(
-          execFileSync(process.execPath, [fileURLToPath(import.meta.url), name, `--${side}`, builds[side]]),
-        );
-  const pairs = Array.from({ length: turns }, () => ({ old: took('old'), new: took('new') }));
+      ? measureCommand(name, build)
+      : Number(execFileSync(process.execPath, [fileURLToPath(import.meta.url), name, '--build', build]));
+  const pairs = Array.from({ length: turns }, () => ({ old: took(old), new: took(`${ROOT}/dist`) }));
   const ratios = pairs.map((pair) => pair.new / pair.old).toSorted((a, b) => a - b);
   const interval = quantileInterval(ratios, 0.5);
   const { unit, target } = ALL[name]!;
@@ -75,12 +74,10 @@ function main(): void {
   if (unknown !== undefined) throw new Error(`no row ${unknown}; there are ${Object.keys(ALL).join(', ')}`);
   const turns = Number(values.turns);
   if (!(turns >= 1)) throw new Error('--turns is a number from 1');
-  const builds = { old: buildOf(values.commit, ROOT), new: `${ROOT}/dist` };
   print('row', 'time for a', 'old', 'new', 'ratio', 'interval', 'target', '');
-  const over = names.filter((name) => compare(name, builds, turns));
+  const over = names.filter((name) => compare(name, turns));
   process.exitCode = over.length > 0 ? 1 : 0;
 }
 
-if (values.old !== undefined) console.log(await measure(positionals[0]!, 'old', values.old));
-else if (values.new !== undefined) console.log(await measure(positionals[0]!, 'new', values.new));
+if (values.build !== undefined) console.log(await measure(positionals[0]!, values.build));
 else main();

@@ -2,19 +2,27 @@
 import { pathToFileURL } from 'node:url';
 import { type Atom, generate, registerAtom } from '../histories.js';
 import { usedMs } from '../measure.js';
-import { CUSTOMERS, HUNT, MM1, RAFT, RAFT_SECONDS, REQUESTS, THROUGH_SERVICE } from './scenarios.js';
-
-/** Whose code does the work: this checkout's, or that of the commit which it is compared with. */
-export type Side = 'old' | 'new';
+import {
+  CUSTOMERS,
+  HUNT,
+  MM1,
+  RAFT,
+  RAFT_SECONDS,
+  REQUESTS,
+  THROUGH_SERVICE,
+  THROUGH_STEPS,
+} from './scenarios.js';
 
 interface Row {
   /** What a time is told for. */
   readonly unit: string;
   /** The new build may take so many times as long. */
   readonly target: number;
+  /** The commit that it is compared with, if not the usual one. */
+  readonly commit?: string;
   /** Rounds of work, after a quarter as many to warm up. */
   readonly rounds: number;
-  readonly prepare: (build: Build, side: Side) => Work;
+  readonly prepare: (build: Build) => Work;
 }
 
 /** Does one round, and returns how many units that were. */
@@ -45,16 +53,19 @@ async function load(folder: string): Promise<Build> {
   return Object.assign({}, ...(await Promise.all(modules)));
 }
 
+/** The last commit before services were made faster; older ones have no policies. */
+const FIRST_SERVICES = '826b7e9';
+
 export const ROWS: Readonly<Record<string, Row>> = {
   mm1: {
     unit: 'request',
-    target: 1.05,
+    target: 0.35,
     rounds: 6,
     prepare: (build) => simulating(build, MM1, REQUESTS),
   },
   customers: {
     unit: 'customer',
-    target: 1.2,
+    target: 1 / 1.6,
     rounds: 6,
     prepare: (build) => simulating(build, CUSTOMERS, REQUESTS),
   },
@@ -98,11 +109,19 @@ export const ROWS: Readonly<Record<string, Row>> = {
     prepare: (build) =>
       judging(build.checkLinearizable, build.register(), 50, registerAtom('distinct', false)),
   },
-  calls: {
+  service: {
     unit: 'request',
-    target: 2.5,
+    target: 0.5,
+    commit: FIRST_SERVICES,
+    rounds: 3,
+    prepare: (build) => simulating(build, THROUGH_STEPS, REQUESTS),
+  },
+  forward: {
+    unit: 'request',
+    target: 0.5,
+    commit: FIRST_SERVICES,
     rounds: 6,
-    prepare: (build, side) => simulating(build, side === 'old' ? MM1 : THROUGH_SERVICE, REQUESTS),
+    prepare: (build) => simulating(build, THROUGH_SERVICE, REQUESTS),
   },
 };
 
@@ -138,9 +157,9 @@ function simulating(build: Build, text: string, units: number): Work {
 }
 
 /** Nanoseconds of the processor that a build takes for a unit of a row's work. */
-export async function measure(name: string, side: Side, folder: string): Promise<number> {
+export async function measure(name: string, folder: string): Promise<number> {
   const { prepare, rounds } = ROWS[name]!;
-  const work = prepare(await load(folder), side);
+  const work = prepare(await load(folder));
   for (let i = 0; i < Math.round(rounds / 4); i++) work(`warm-up ${i}`);
   const began = usedMs();
   let units = 0;

@@ -7,7 +7,7 @@
  */
 import type { Kernel } from '../kernel/kernel.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Message, NodeId, Reply } from '../model/message.js';
+import type { Ask, Message, NodeId, Reply } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
@@ -24,8 +24,9 @@ import {
   underWay,
 } from './operation.js';
 import type { CallsPort } from './port.js';
-import { choose, requestOf } from './request.js';
+import { choose, oneWayRequest, requestOf } from './request.js';
 import { pauseBeforeRetry, REST } from './retry.js';
+import { Timeouts } from './timeouts.js';
 import { Waiting } from './waiting.js';
 
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
@@ -42,23 +43,26 @@ export class Calls {
   private readonly waiting = new Waiting();
   private readonly kernel: Kernel;
   private nextId = 1;
-  private readonly event: { readonly due: number; readonly go: number };
+  private readonly timeouts: Timeouts;
+  private readonly event: number;
 
   constructor(private readonly port: CallsPort) {
     const { kernel } = port;
     this.kernel = kernel;
-    this.event = {
-      due: kernel.handler((_asker, _, edge) => this.run(edge as Edge, () => this.due(edge as Edge))),
-      go: kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go)),
-    };
-    kernel.describe(this.event.due, { tell: () => 'the oldest call may have timed out' });
-    kernel.describe(this.event.go, { tell: () => 'a call goes on' });
+    this.timeouts = new Timeouts(kernel, this.waiting, (attempt) =>
+      this.run(attempt.operation.edge, () => this.timedOut(attempt)),
+    );
+    this.event = kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go));
+    kernel.describe(this.event, { tell: () => 'a call goes on' });
   }
 
   /** Starts an operation. `answered` is called once, after this function has returned. */
   ask(edge: Edge, question: Question, answered: Operation['answered'], given?: Partial<Policy>): Operation {
     const policy = edge.with(given);
-    const until = Math.min(question.until, this.inTime(edge, policy.deadline));
+    const until =
+      policy.deadline === Infinity
+        ? question.until
+        : Math.min(question.until, this.inTime(edge, policy.deadline));
     const operation = new Operation(edge, policy, question, until, answered);
     edge.budget?.began();
     this.attempt(operation);
@@ -66,14 +70,9 @@ export class Calls {
   }
 
   /** Sends a request without waiting for an answer. */
-  tell(edge: Edge, question: Question): void {
-    const to = edge.balancer.pick(question.ask);
-    this.port.send(edge.asker, to, requestOf(edge, question, this.nextId++));
-  }
-
-  /** Schedules a check of the edge's timeouts at that instant. */
-  arm(edge: Edge, at: Instant): void {
-    this.kernel.post(at, this.event.due, edge.asker, 0, edge);
+  tell(edge: Edge, ask: Ask, session: number): void {
+    const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(ask);
+    this.port.send(edge.asker, to, oneWayRequest(edge, ask, this.nextId++, session));
   }
 
   /** Handles a reply. Late ones, whose attempt is over, are ignored. */
@@ -157,7 +156,6 @@ export class Calls {
     const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
-    if (!edge.timeouts.add(attempt)) this.laterAt(edge, attempt.endsAt, this.timedOut.bind(this, attempt));
     this.transmit(attempt, choose(operation));
     const { hedge } = edge;
     const delay = hedge !== undefined && operation.hedges < hedge.most ? hedge.delay() : undefined;
@@ -172,6 +170,7 @@ export class Calls {
     attempt.to = to;
     operation.asked = to;
     this.waiting.add(attempt);
+    this.timeouts.add(attempt);
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
@@ -196,6 +195,7 @@ export class Calls {
     this.waiting.remove(attempt);
     balancer.ended?.(attempt.to, undefined, this.kernel.now);
     if (news !== undefined) balancer.learned?.(news);
+    this.timeouts.arm(attempt);
     if (++attempt.hops > HOPS_MAX) return;
     // A corrupted reply may name a node that does not exist or is not a server.
     if (to !== undefined && to !== attempt.to && this.port.answers(to)) {
@@ -351,12 +351,6 @@ export class Calls {
     return this.kernel.now >= until;
   }
 
-  private due(edge: Edge): void {
-    const { now } = this.kernel;
-    for (let late = edge.timeouts.due(now); late !== undefined; late = edge.timeouts.due(now))
-      this.timedOut(late);
-  }
-
   /** The instant after `duration` on the caller's clock. */
   private inTime(edge: Edge, duration: Duration): Instant {
     return this.kernel.now + edge.clock.inVirtualTime(duration);
@@ -368,7 +362,7 @@ export class Calls {
 
   private laterAt(edge: Edge, at: Instant, go: () => void): void {
     const step: Step = { edge, go };
-    this.kernel.post(at, this.event.go, edge.asker, 0, step);
+    this.kernel.post(at, this.event, edge.asker, 0, step);
   }
 
   /** Runs a function in the context of the caller, unless it has crashed. */

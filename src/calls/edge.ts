@@ -16,7 +16,6 @@ import { createHedge, type Hedge } from './hedge.js';
 import { hashOf } from './identity.js';
 import { createPool, type Pool } from './limit.js';
 import type { Attempt } from './operation.js';
-import { Timeouts } from './timeouts.js';
 
 /** Converts durations between the caller's clock and virtual time. */
 interface Clock {
@@ -36,8 +35,6 @@ export interface EdgePort {
   /** The edge's own random stream, for jitter and balancing. */
   readonly stream: () => Stream;
   readonly router: () => Router;
-  /** Schedules a check of the timeouts. */
-  readonly arm: (at: number) => void;
 }
 
 export class Edge {
@@ -53,7 +50,6 @@ export class Edge {
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
   readonly pool: Pool<Attempt> | undefined;
-  readonly timeouts: Timeouts;
   /** False after the caller has crashed. */
   alive = true;
   private stream: Stream | undefined = undefined;
@@ -84,7 +80,6 @@ export class Edge {
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
     this.pool = createPool(policy.limit);
-    this.timeouts = new Timeouts(port.arm);
     this.merged = policy;
     this.given = given;
   }

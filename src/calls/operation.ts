@@ -64,6 +64,8 @@ export class Attempt {
   to: NodeId = -1;
   sentAt: Instant = 0;
   endsAt: Instant = 0;
+  /** Whether its timeout has an event. */
+  armed = false;
   hops = 0;
   /** Whether the callee has started to work on it; then there is no other attempt in progress. */
   begun = false;

@@ -1,6 +1,6 @@
 /** Creates the request of an attempt, and chooses its receiver. */
 import type { Duration } from '../kernel/time.js';
-import type { NodeId, Request } from '../model/message.js';
+import type { Ask, NodeId, Request } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
@@ -29,15 +29,15 @@ function chooseAnother(operation: Operation): NodeId {
   return to;
 }
 
-/** `policy` and `left`: for calls that wait for an answer. */
+/** `left`: time until the deadline, if it is passed on. */
 export function requestOf(
   { asker }: Edge,
   question: Question,
   id: number,
-  policy?: Policy,
-  left?: Duration,
+  policy: Policy,
+  left: Duration | undefined,
 ): Request {
-  const { session, sequence, dice } = policy?.idempotencyKeys === false ? stepOf(question, id, 0) : question;
+  const { session, sequence, dice } = policy.idempotencyKeys === false ? stepOf(question, id, 0) : question;
   const { ask, tokens, priority, parent, depth } = question;
   return {
     kind: 'request',
@@ -55,6 +55,26 @@ export function requestOf(
     depth,
     left,
     until: undefined,
-    revocable: policy === undefined || policy.cancel === 'never' ? undefined : policy.cancel,
+    revocable: policy.cancel === 'never' ? undefined : policy.cancel,
   };
 }
+
+/** The only request of a session, whose sender waits for no answer. Has the fields of others, in the same order. */
+export const oneWayRequest = ({ asker }: Edge, ask: Ask, id: number, session: number): Request => ({
+  kind: 'request',
+  from: asker,
+  id,
+  f: ask.f,
+  key: ask.key,
+  value: ask.value,
+  session,
+  sequence: 1,
+  dice: Math.abs(session),
+  tokens: undefined,
+  priority: undefined,
+  parent: undefined,
+  depth: 0,
+  left: undefined,
+  until: undefined,
+  revocable: undefined,
+});

@@ -1,50 +1,64 @@
 /**
- * Timeouts of all attempts on one edge, with a single event for the earliest.
+ * Timeouts of all attempts. Most are answered long before, and never get an event.
  *
- * Most attempts are answered before, and leave the queue without an event.
+ * One timer is set to the earliest timeout of the attempts that were sent since it last fired. When it fires, those of
+ * them that still wait get an event of their own.
  */
-
-import { Fifo } from '../kernel/fifo.js';
+import type { Kernel } from '../kernel/kernel.js';
 import type { Instant } from '../kernel/time.js';
 import type { Attempt } from './operation.js';
+import type { Waiting } from './waiting.js';
 
 export class Timeouts {
-  private readonly waiting = new Fifo<Attempt>();
-  private latest: Instant = 0;
-  private armed = false;
+  private readonly event: number;
+  private readonly timer: number;
+  private earliest: Instant = Infinity;
+  /** Ids of the last attempt that the timer has seen, and of the last one sent. */
+  private seenId = 0;
+  private lastId = 0;
 
-  /** `arm` schedules a call of {@link due}. */
-  constructor(private readonly arm: (at: Instant) => void) {}
-
-  /** Returns false if an earlier attempt in the queue ends later, so that this one needs its own event. */
-  add(attempt: Attempt): boolean {
-    if (attempt.endsAt === Infinity) return true;
-    if (attempt.endsAt < this.latest) return false;
-    const { waiting } = this;
-    while (waiting.first?.over === true) waiting.shift();
-    this.latest = attempt.endsAt;
-    waiting.push(attempt);
-    if (this.armed === false) this.next();
-    return true;
+  /** `expired` is called for an attempt that is not over at its `endsAt`. */
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly waiting: Waiting,
+    private readonly expired: (attempt: Attempt) => void,
+  ) {
+    this.event = kernel.handler((_asker, _, attempt) => {
+      if (!(attempt as Attempt).over) expired(attempt as Attempt);
+    });
+    const sweep = kernel.handler(() => this.sweep());
+    this.timer = kernel.timer(sweep, 0, 0);
+    kernel.describe(this.event, { tell: () => 'a call may have timed out' });
+    kernel.describe(sweep, { tell: () => 'the oldest call may have timed out' });
   }
 
-  /** Returns the next attempt whose timeout is over; `undefined` if there is none. */
-  due(now: Instant): Attempt | undefined {
-    const { waiting } = this;
-    for (let first = waiting.first; first !== undefined; first = waiting.first) {
-      if (!first.over && first.endsAt > now) break;
-      waiting.shift();
-      if (!first.over) return first;
+  /** An attempt has begun to wait for a reply, under a new id. */
+  add(attempt: Attempt): void {
+    this.lastId = attempt.id;
+    if (attempt.endsAt >= this.earliest || attempt.armed) return;
+    this.earliest = attempt.endsAt;
+    this.kernel.setTimer(this.timer, attempt.endsAt);
+  }
+
+  /** Gives an attempt its own event. Needed if it goes on without waiting for a reply. */
+  arm(attempt: Attempt): void {
+    if (attempt.armed) return;
+    attempt.armed = true;
+    this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.asker, 0, attempt);
+  }
+
+  private sweep(): void {
+    const { seenId, lastId, waiting } = this;
+    this.seenId = lastId;
+    this.earliest = Infinity;
+    for (let id = seenId + 1; id <= lastId && waiting.size > 0; id++) {
+      const attempt = waiting.find(id);
+      if (attempt === undefined || attempt.armed) continue;
+      if (attempt.endsAt > this.kernel.now) this.arm(attempt);
+      else {
+        attempt.armed = true;
+        this.expired(attempt);
+      }
     }
-    this.armed = false;
-    this.next();
-    return undefined;
-  }
-
-  private next(): void {
-    const { first } = this.waiting;
-    if (first === undefined) return;
-    this.armed = true;
-    this.arm(first.endsAt);
   }
 }

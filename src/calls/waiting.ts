@@ -22,7 +22,8 @@ export class Waiting {
 
   find(id: number): Attempt | undefined {
     const attempt = this.slots[id & (SLOTS - 1)];
-    return attempt?.id === id ? attempt : this.others.get(id);
+    if (attempt !== undefined && attempt.id === id) return attempt;
+    return this.others.size === 0 ? undefined : this.others.get(id);
   }
 
   /** False if it was no longer waiting. */

@@ -33,22 +33,29 @@ export interface KernelOptions {
   readonly shuffleTies?: Stream | undefined;
 }
 
-const FIRST_CAPACITY = 1024;
 /** Slots have 25 bits, so that slot * 2 + 1 fits in an int32, and slot and generation in a double. */
 const MAX_PENDING = 2 ** 25;
 const CANCELLED = 0;
-/** Cells of a slot, adjacent so that an event touches one cache line. */
-const WHAT = 0;
-const A = 1;
-const B = 2;
-const USES = 3;
-const CELLS = 4;
 /** With shuffled ties, 32 bits are left for the sequence number and 20 for the random number. */
 const SHUFFLE_RANGE = 2 ** 20;
 const SHUFFLE_SHIFT = 2 ** 32;
 
 /** The handle of an event beyond the end of virtual time, which never runs. */
 const NEVER: Handle = 2 ** 26 * MAX_PENDING;
+
+/** A pending event, or a free place for one. */
+export class Slot {
+  what = CANCELLED;
+  a = 0;
+  b = 0;
+  payload: unknown = undefined;
+  /** How often it was used, so that old handles match nothing. */
+  uses = 0;
+  /** Index of the next free slot; -1 if there is none. */
+  nextFree = -1;
+
+  constructor(readonly index: number) {}
+}
 
 /** A class, so that its numbers are unboxed fields. Created by {@link createKernel}; `watched.ts` extends it. */
 export class Kernel {
@@ -68,13 +75,9 @@ export class Kernel {
   private seq = 0;
   private stopping = false;
 
-  private capacity = FIRST_CAPACITY;
-  private used = 0;
+  private readonly slots = [new Slot(0)];
+  /** Index of the first free slot; there always is one. */
   private free = 0;
-  private freeSlots = new Int32Array(FIRST_CAPACITY);
-  /** For each slot: the event's handler and integers, and how often the slot was used. */
-  private cells = new Int32Array(FIRST_CAPACITY * CELLS);
-  private readonly payload: unknown[] = [];
 
   /** An event that runs next, at this instant, without passing through the queue; `CANCELLED` if there is none. */
   private nextWhat = CANCELLED;
@@ -108,7 +111,7 @@ export class Kernel {
   schedule(at: Instant, handler: number, a: number, b: number, payload: unknown): Handle {
     if (at > END_OF_TIME) return NEVER;
     const slot = this.place(at, handler, a, b, payload);
-    return this.cells[slot * CELLS + USES]! * MAX_PENDING + slot;
+    return slot.uses * MAX_PENDING + slot.index;
   }
 
   /** Like `schedule`, but without a handle, which would cost an allocation. */
@@ -130,26 +133,24 @@ export class Kernel {
   }
 
   /** Adds an event to the queue; returns its slot. */
-  protected place(at: Instant, handler: number, a: number, b: number, payload: unknown): number {
+  protected place(at: Instant, handler: number, a: number, b: number, payload: unknown): Slot {
     this.checkInstant(at);
-    const slot = this.free > 0 ? this.freeSlots[--this.free]! : this.addSlot();
-    const { cells } = this;
-    const cell = slot * CELLS;
-    cells[cell + WHAT] = handler;
-    cells[cell + A] = a;
-    cells[cell + B] = b;
-    this.payload[slot] = payload;
-    this.queue.push(at, this.nextSeq(), slot * 2);
+    const slot = this.slots[this.free]!;
+    this.free = slot.nextFree < 0 ? this.addSlot() : slot.nextFree;
+    slot.what = handler;
+    slot.a = a;
+    slot.b = b;
+    slot.payload = payload;
+    this.queue.push(at, this.nextSeq(), slot.index << 1);
     return slot;
   }
 
   /** Cancels an event; harmless if it has already run or was cancelled. */
   cancel(handle: Handle): void {
-    const slot = handle & (MAX_PENDING - 1);
-    const { cells } = this;
-    if (cells[slot * CELLS + USES] !== (handle - slot) / MAX_PENDING) return;
-    cells[slot * CELLS + WHAT] = CANCELLED;
-    this.payload[slot] = undefined;
+    const slot = this.slots[handle & (MAX_PENDING - 1)];
+    if (slot === undefined || slot.uses * MAX_PENDING + slot.index !== handle) return;
+    slot.what = CANCELLED;
+    slot.payload = undefined;
   }
 
   /** Creates a timer that runs `handler(a, b, undefined)`, and can be set and cancelled repeatedly. */
@@ -205,19 +206,16 @@ export class Kernel {
     let { nextWhat: what, nextA: a, nextB: b, nextPayload: payload } = this;
     if (what !== CANCELLED) this.nextWhat = CANCELLED;
     else {
-      const { queue, cells } = this;
+      const { queue } = this;
       const item = queue.popUntil(until);
       if (item < 0) return false;
-      const slot = item >> 1;
+      const index = item >> 1;
       if ((item & 1) === 1) {
-        if (this.timerDue(slot)) this.fireTimer(slot);
+        if (this.timerDue(index)) this.fireTimer(index);
         return true;
       }
-      const cell = slot * CELLS;
-      what = cells[cell + WHAT]!;
-      a = cells[cell + A]!;
-      b = cells[cell + B]!;
-      payload = this.payload[slot];
+      const slot = this.slots[index]!;
+      ({ what, a, b, payload } = slot);
       this.release(slot);
       if (what === CANCELLED) return true;
       this.now = queue.at;
@@ -261,11 +259,11 @@ export class Kernel {
     return Math.floor(shuffle() * SHUFFLE_RANGE) * SHUFFLE_SHIFT + seq;
   }
 
-  private release(slot: number): void {
-    this.payload[slot] = undefined;
-    const uses = slot * CELLS + USES;
-    this.cells[uses] = (this.cells[uses]! + 1) & 0x3ffffff;
-    this.freeSlots[this.free++] = slot;
+  private release(slot: Slot): void {
+    slot.payload = undefined;
+    slot.uses = (slot.uses + 1) & 0x3ffffff;
+    slot.nextFree = this.free;
+    this.free = slot.index;
   }
 
   private checkInstant(at: Instant): void {
@@ -277,24 +275,12 @@ export class Kernel {
   }
 
   private addSlot(): number {
-    if (this.used === this.capacity) this.grow();
-    this.payload.push(undefined);
-    return this.used++;
-  }
-
-  private grow(): void {
-    invariant(this.capacity < MAX_PENDING, `more than ${MAX_PENDING} events pending`);
-    this.capacity *= 2;
-    this.freeSlots = grown(this.freeSlots, this.capacity);
-    this.cells = grown(this.cells, this.capacity * CELLS);
+    const index = this.slots.length;
+    invariant(index < MAX_PENDING, 'at most 2^25 events are pending');
+    this.slots.push(new Slot(index));
+    return index;
   }
 }
 
 /** Creates a kernel at instant 0 without events. */
 export const createKernel = (options: KernelOptions): Kernel => new Kernel(options);
-
-function grown(old: Int32Array<ArrayBuffer>, capacity: number): Int32Array<ArrayBuffer> {
-  const bigger = new Int32Array(capacity);
-  bigger.set(old);
-  return bigger;
-}

@@ -4,7 +4,7 @@
  * Runs the same events with the same digest, but several times slower. A class of its own, so that normal runs have no
  * overhead.
  */
-import { type EventHandler, Kernel, type KernelOptions } from './kernel.js';
+import { type EventHandler, Kernel, type KernelOptions, type Slot } from './kernel.js';
 import type { Instant } from './time.js';
 
 export interface WatchedEvent {
@@ -60,7 +60,7 @@ class WatchedKernel extends Kernel {
     this.post(this.now, handler, a, b, payload);
   }
 
-  protected override place(at: Instant, handler: number, a: number, b: number, payload: unknown): number {
+  protected override place(at: Instant, handler: number, a: number, b: number, payload: unknown): Slot {
     return super.place(at, handler, a, b, new Caused(this.events, payload));
   }
 

@@ -63,7 +63,6 @@ export class Callers {
           invariant(router !== undefined, `whoever asks ${group} can find keys`);
           return router;
         },
-        arm: (at) => this.calls.arm(edge, at),
       },
       node.group.calls[group] ?? {},
       given,
@@ -134,8 +133,7 @@ export class Callers {
   /** Sends a request without waiting for an answer. */
   tell(node: Node, to: Callee, ask: Ask): void {
     const session = ownSession(node.id, node.taken.sessions++);
-    const identity = { session, sequence: 1, dice: -session };
-    this.calls.tell(this.edge(node, to, undefined), this.question(ask, identity, undefined));
+    this.calls.tell(this.edge(node, to, undefined), ask, session);
   }
 
   /** Sends an answer with the tokens received meanwhile. `where`: target of a redirect. */

@@ -65,6 +65,7 @@ export function addNodes(world: World, group: Group, options: GroupOptions): voi
       pausedAt: 0,
       slowBy: [],
       slowness: 1,
+      fullSpeed: true,
       worked: 0,
       workedAt: 0,
       frozen: [],

@@ -58,6 +58,7 @@ export function crash(world: World, node: Node, keep: number): number {
 export function pause(world: World, node: Node): void {
   invariant(node.mode === 'up', 'only a node that is up can be paused');
   setMode(node, 'paused');
+  node.fullSpeed = false;
   node.pausedAt = world.kernel.now;
   world.inboxes.interrupt(node.inbox);
 }

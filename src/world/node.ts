@@ -81,6 +81,8 @@ export interface Node {
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];
   slowness: number;
+  /** Whether it was never paused or slow, so that its work time is virtual time. */
+  fullSpeed: boolean;
   /** Its work time at `workedAt`; see `slowness.ts`. */
   worked: Duration;
   workedAt: Instant;

@@ -16,16 +16,15 @@ export interface SlowBy {
 }
 
 /** Work time since the node's start. */
-export const workTime = (node: Node, now: Instant): Duration => {
-  const passed = (node.mode === 'paused' ? node.pausedAt : now) - node.workedAt;
-  return node.worked + (node.slowness === 1 ? passed : passed / node.slowness);
-};
+export const workTime = (node: Node, now: Instant): Duration =>
+  node.worked + ((node.mode === 'paused' ? node.pausedAt : now) - node.workedAt) / node.slowness;
 
 /** Duration of some work at the node's current speed, in whole ns of virtual time. */
 export const lengthOfWork = ({ slowness }: Node, work: Duration): Duration => wholeNs(work * slowness);
 
 /** Updates the factor after the node's faults have changed. */
 export function setSlowness(node: Node, now: Instant): void {
+  node.fullSpeed = false;
   node.worked = workTime(node, now);
   node.workedAt = node.mode === 'paused' ? node.pausedAt : now;
   // Computed anew, so that it is exactly 1 without faults.

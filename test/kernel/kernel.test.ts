@@ -248,6 +248,8 @@ describe('either queue', () => {
       if (what === 1) kernel.setTimer(timer, kernel.now + delay + twist);
       if (what === 2) kernel.cancelTimer(timer);
       last = kernel.schedule(kernel.now + delay, step, a + 1, what, undefined);
+      if (what === 3 && queue === 'fast') kernel.postNow(step, a + 3, what, undefined);
+      if (what === 3 && queue === 'heap') kernel.post(kernel.now, step, a + 3, what, undefined);
       if (what >= 4) kernel.schedule(kernel.now + 2 * delay, step, a + 2, what, undefined);
     });
     const timer = kernel.timer(step, 1, 1);
@@ -258,7 +260,7 @@ describe('either queue', () => {
     return `${kernel.digest.hex()} ${kernel.events} ${kernel.now}`;
   }
 
-  test('gives the same digest for any program', () => {
+  test('gives the same digest for any program, also where events skip the queue', () => {
     fc.assert(
       fc.property(program, (p) => digestOf(p, 'fast') === digestOf(p, 'heap')),
       { numRuns: 150, seed: 1 },

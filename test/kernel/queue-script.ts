@@ -51,7 +51,7 @@ export const script: fc.Arbitrary<Script> = fc.array(fc.oneof(push, pop), { minL
 export function playScript(queue: EventQueue, steps: Script): number[][] {
   const answers: number[][] = [];
   const popOnce = (limit: number): boolean => {
-    const item = queue.popUntil(limit);
+    const item = queue.mayHaveUntil(limit) ? queue.popUntil(limit) : -1;
     answers.push([item, queue.at, queue.seq, queue.size]);
     return item >= 0;
   };

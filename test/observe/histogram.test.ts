@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -11,6 +12,7 @@ import {
   minOf,
   quantileOf,
   recordValue,
+  recordValues,
   tooFew,
 } from '../../src/observe/histogram.js';
 
@@ -181,4 +183,17 @@ describe('limits', () => {
     expect(wide.blocks.length).toBe(47);
     expect(wide.blocks.every((block) => block?.length === 128)).toBe(true);
   });
+});
+
+test('a batch is recorded like its values one by one', () => {
+  fc.assert(
+    fc.property(values, (list) => {
+      const histogram = createHistogram();
+      recordValues(histogram, [...list, 7], list.length);
+      recordValues(histogram, list, list.length);
+      expect(isDeepStrictEqual(histogram, histogramOf([...list, ...list]))).toBe(true);
+    }),
+    { seed: 1 },
+  );
+  expect(() => recordValues(histogramOf([1]), [1.5], 1)).toThrow('safe integers');
 });

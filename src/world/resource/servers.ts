@@ -59,8 +59,14 @@ class PlainServers implements Servers {
 
   begin(job: Job): void {
     const { kernel, node } = this;
+    if (node.fullSpeed === true) {
+      job.ends = kernel.now + job.left;
+      if (job.left < Infinity)
+        job.event = kernel.schedule(kernel.now + job.left, this.event, node.id, node.incarnation, job);
+      return;
+    }
     job.ends = workTime(node, kernel.now) + job.left;
-    if (job.left < Number.POSITIVE_INFINITY) this.schedule(job, job.left);
+    if (job.left < Infinity) this.schedule(job, job.left);
   }
 
   stop(job: Job): void {
@@ -72,6 +78,7 @@ class PlainServers implements Servers {
 
   comesUp(job: Job): boolean {
     const { node } = this;
+    if (node.fullSpeed === true) return true;
     if (node.mode === 'paused') {
       node.frozen.push(job);
       return false;

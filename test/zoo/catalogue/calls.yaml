@@ -4,8 +4,8 @@ mutants:
     source: 'Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), SOSP 2015, §3'
     file: src/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
-    find: this.ask(node, to, request, request, request, policy,
-    replace: 'this.ask(node, to, request, { ...request, session: 1e9 + request.id }, request, policy,'
+    find: this.question(request, request, request)
+    replace: 'this.question(request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
   - name: a service tells as failed what may have happened
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
@@ -98,7 +98,7 @@ mutants:
     test: test/calls/together.test.ts
     find: |2-
           operation.over = true;
-          if (operation.last !== undefined) for (const attempt of underWay(operation)) this.withdraw(attempt);
+          if (operation.last !== undefined) this.abandon(operation);
           operation.answered(answer, operation);
     replace: |2-
           operation.over = true;

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { quantile } from '../../src/distributions/index.js';
+import { Exponentials } from '../../src/kernel/exponentials.js';
+import { createStreams } from '../../src/kernel/random.js';
+
+test('batches of every size give the values of single draws, in their order', () => {
+  const stream = () => createStreams('1').named('gaps');
+  const batched = new Exponentials(1e6, stream);
+  const uniform = stream();
+  const inverse = quantile({ kind: 'exponential', mean: 1e6 });
+  const draws = (next: () => number) => Array.from({ length: 3000 }, next);
+  expect(draws(() => batched.next())).toEqual(draws(() => Math.round(inverse(uniform()))));
+});
