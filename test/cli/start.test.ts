@@ -40,7 +40,7 @@ const modulesOf = (entry: string, pattern: RegExp): readonly string[] =>
 test('a run loads no other command and no renderer, a thread no command at all; a second run finds all in the cache', () => {
   const run = () => foretell('run', 'a.yaml', '--no-report', '--jobs', '2');
   const first = run();
-  expect(modulesOf('cli', /cli\/commands|vega|fleet|report\/(html|markdown|render)|hunt\/shrink/)).toEqual([
+  expect(modulesOf('cli', /cli\/commands|vega|fleet|report\/(index|render)|hunt\/shrink/)).toEqual([
     'dist/src/cli/commands/run.js',
   ]);
   expect(modulesOf('worker', /executors|commander|\/cli\/|\/reports?\//)).toEqual([
