@@ -1,8 +1,9 @@
 /** The queue between a command and its workers: BullMQ on Redis, loaded only if it is used. */
+import { createRequire } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
-import { buildDigest } from '../files/build.js';
 import { UsageError } from '../kernel/thrown.js';
+import { buildDigest } from './build.js';
 
 export interface Fleet {
   readonly bull: typeof import('bullmq');
@@ -34,9 +35,7 @@ export async function connect(url: string, tell: (line: string) => void, patienc
     throw new UsageError(
       `the queue is named by its address, such as redis://localhost:6379, not "${address}"`,
     );
-  const [bull, io] = await Promise.all([import('bullmq'), import('ioredis')]).catch(() => {
-    throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
-  });
+  const { bull, io } = packages();
   const connection = new io.Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
   let problem = '';
   const isRefused = () => /NOAUTH|WRONGPASS/.test(problem);
@@ -59,6 +58,16 @@ export async function connect(url: string, tell: (line: string) => void, patienc
   }
   const build = buildDigest();
   return { bull, connection, address, build, name: `foretell-${build}` };
+}
+
+/** They are CommonJS, and `import()` takes twice as long. */
+function packages(): { readonly bull: Fleet['bull']; readonly io: typeof import('ioredis') } {
+  const require = createRequire(import.meta.url);
+  try {
+    return { bull: require('bullmq'), io: require('ioredis') };
+  } catch {
+    throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
+  }
 }
 
 /** BullMQ puts it into the name of the worker's connection, where senders of all builds see it. */

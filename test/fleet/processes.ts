@@ -9,8 +9,8 @@ import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
 import { onTestFinished } from 'vitest';
-import { buildDigest } from '../../src/files/build.js';
 import { writeFile } from '../../src/files/read-write.js';
+import { buildDigest } from '../../src/fleet/build.js';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const CLI = join(ROOT, 'dist/bundle/cli.js');

@@ -3,8 +3,8 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Checkpoints } from '../../experiment/hunt/run.js';
 import type { Checkpoint } from '../../experiment/hunt.js';
-import { buildDigest } from '../../files/build.js';
 import { writeFile } from '../../files/read-write.js';
+import { buildDigest } from '../../fleet/build.js';
 import { UsageError } from '../exit.js';
 import { hashOf } from '../results.js';
 
