@@ -105,6 +105,15 @@ export class Calls {
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
   }
 
+  /** The callee has crashed: resets the connections of relayed requests. */
+  reset(from: NodeId): void {
+    if (this.waiting.size === 0) return;
+    const reply = { kind: 'reply', from, ...nothing('unknown', 'connection reset'), connection: 'reset' };
+    for (const { operation, to, id } of this.waiting.all())
+      if (operation.relayed && to === from)
+        this.port.send(from, operation.edge.asker, { ...reply, id } as Reply);
+  }
+
   get underWay(): number {
     return this.waiting.size;
   }

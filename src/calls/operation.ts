@@ -23,7 +23,7 @@ export interface Question extends Identity {
  * The outcome of an operation: a reply, or a substitute without `from` if there was none. With several attempts, the
  * least certain outcome counts.
  */
-export interface Answer extends Pick<Reply, 'value' | 'error' | 'degraded' | 'tokens'> {
+export interface Answer extends Pick<Reply, 'value' | 'error' | 'degraded' | 'tokens' | 'connection'> {
   readonly status: Exclude<Reply['status'], 'redirect'>;
   readonly from?: NodeId | undefined;
 }
@@ -40,6 +40,8 @@ export class Operation {
   paid = 0;
   /** Tokens from failed attempts. */
   tokens: Tokens | undefined = undefined;
+  /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
+  relayed = false;
   /** The member asked last; -1 if none. */
   asked: NodeId = -1;
   /** The operation that this one is a fallback for. */

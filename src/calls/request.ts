@@ -1,12 +1,14 @@
 /** Creates the request of an attempt, and chooses its receiver. */
 import type { Duration } from '../kernel/time.js';
-import type { NodeId, Request } from '../model/message.js';
+import { CONNECT, type NodeId, type Request } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
 import { stepOf } from './identity.js';
 import { type Operation, type Question, underWay } from './operation.js';
 
+/** Kind of the message that opens a connection. */
+export const HANDSHAKE = 'open connection';
 /** Maximum number of choices to find another member. */
 const PICKS_MAX = 8;
 
@@ -36,7 +38,8 @@ export function requestOf(
   const { session, sequence, dice } = policy?.idempotencyKeys === false ? stepOf(question, id, 0) : question;
   const { ask, tokens, priority, parent, depth } = question;
   return {
-    kind: 'request',
+    // A handshake has a kind of its own, so that it reaches no handler.
+    kind: (ask === CONNECT ? HANDSHAKE : 'request') as 'request',
     from: asker,
     id,
     f: ask.f,

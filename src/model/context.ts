@@ -6,7 +6,7 @@
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from './message.js';
+import type { Ask, CallResult, Doubt, Message, NodeId, Relayed, Reply, Request } from './message.js';
 import type {
   ConditionsOf,
   MeasuresOf,
@@ -208,6 +208,11 @@ export interface Context<T extends ModelTypes> {
    * from the first call.
    */
   call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult>;
+  /**
+   * In a process: passes a request on unchanged, as {@link forward} does, but returns the result instead of answering.
+   * For proxies: if the server crashes meanwhile, the connection is reset and the result is `unknown` at once.
+   */
+  relay(request: Request, to: NodeId, policy?: Partial<Policy>): Process<Relayed>;
   /** In a process: makes several calls concurrently and waits for all; results in the same order. */
   callAll(calls: readonly Call[]): Process<readonly CallResult[]>;
   /**

@@ -1,13 +1,25 @@
 /** The API for models: everything that a model may import. */
 
+export { Fifo } from '../kernel/fifo.js';
 export { invariant } from '../kernel/invariant.js';
 export type { Json } from '../kernel/json.js';
-export { log } from '../kernel/math.js';
+export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
-export type { Ask, CallResult, Doubt, Message, NodeId, Received, Reply, Request } from './message.js';
+export type {
+  Ask,
+  CallResult,
+  Doubt,
+  Message,
+  NodeId,
+  Received,
+  Relayed,
+  Reply,
+  Request,
+} from './message.js';
+export { CONNECT, READS } from './message.js';
 export type {
   AdminRequest,
   AnyModel,
@@ -39,6 +51,7 @@ export {
   bandwidth,
   choice,
   count,
+  counts,
   delay,
   delays,
   duration,

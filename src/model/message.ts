@@ -80,6 +80,8 @@ export interface Reply extends Message {
   readonly tokens?: Readonly<Record<string, Json>> | undefined;
   /** Whether the answer is a substitute for the real one. */
   readonly degraded?: true | undefined;
+  /** Set if the node's operating system replies: the node is down, or has crashed with the request. */
+  readonly connection?: 'refused' | 'reset' | undefined;
   /** As in the request. */
   readonly twice?: true | undefined;
 }
@@ -95,6 +97,12 @@ export interface Doubt {
 
 export const doubt = (why: string): Doubt => ({ why, toString: () => why });
 
+/**
+ * A TCP handshake: `ctx.call(node, CONNECT)`. The node's operating system answers, so a paused or failing node accepts,
+ * a crashed one refuses, and one that is cut off is silent.
+ */
+export const CONNECT: Ask = { f: 'connect' };
+
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 
@@ -108,3 +116,6 @@ export type CallResult =
   | { readonly ok: true; readonly value: Json; readonly degraded: boolean }
   | { readonly ok: false; readonly status: 'no' | 'failed'; readonly error: string }
   | { readonly ok: false; readonly status: 'unknown'; readonly error: Doubt };
+
+/** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
+export type Relayed = CallResult & { readonly broken?: 'refused' | 'reset' | 'timeout' | undefined };

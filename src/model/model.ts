@@ -186,6 +186,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** Operations that clients and services may ask for, with descriptions; any if omitted. */
   readonly operations?: Readonly<Record<string, string>>;
   readonly params: P;
+  /** Other defaults, in scenario notation, by the value of the parameter `like`: those of a real program. */
+  readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
   /** Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. */
   readonly checkParams?: (
     params: ParamsOf<P>,

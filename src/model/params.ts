@@ -31,6 +31,7 @@ export type ParamSpec =
       readonly unlimited?: boolean;
       readonly doc: string;
     }
+  | { readonly kind: 'counts'; readonly default: ''; readonly doc: string }
   | { readonly kind: 'flag'; readonly default: boolean; readonly doc: string }
   | {
       readonly kind: 'choice';
@@ -92,6 +93,7 @@ interface ValueOfKind {
   readonly names: readonly string[];
   readonly steps: StepsByOperation;
   readonly durations: readonly Duration[];
+  readonly counts: readonly number[];
 }
 
 /** The values of all parameters as the model sees them. */
@@ -181,6 +183,9 @@ export function count(
 export function count(first: number | string, doc?: string, range: Range = {}): object {
   return doc === undefined ? { kind: 'count', doc: first } : { kind: 'count', default: first, doc, ...range };
 }
+
+/** A list of whole numbers from 0, such as `[5, 1, 1]`; default empty. */
+export const counts = (doc: string) => ({ kind: 'counts', default: '', doc }) as const;
 
 /** A boolean. */
 export const flag = (byDefault: boolean, doc: string) => ({ kind: 'flag', default: byDefault, doc }) as const;

@@ -7,7 +7,7 @@
  */
 import type { Duration } from '../kernel/time.js';
 import type { WorkOptions } from './context.js';
-import type { Ask, CallResult } from './message.js';
+import type { Ask, CallResult, Request } from './message.js';
 import type { Callee, Policy } from './policy.js';
 
 /** One outgoing call. */
@@ -16,6 +16,8 @@ export interface Call {
   readonly ask: Ask;
   /** Overrides of this node's policy for the callee. */
   readonly policy?: Partial<Policy> | undefined;
+  /** Set by `ctx.relay`: the request whose identity the call keeps. */
+  readonly relays?: Request;
 }
 
 /** What a process waits for. */

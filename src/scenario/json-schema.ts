@@ -308,6 +308,10 @@ function paramSchema(spec: ParamSpec): Schema {
       const share = { type: ['string', 'number'], pattern: quantityPattern('ratio') };
       return { description: spec.doc, ...namedValues, additionalProperties: share };
     }
+    case 'counts': {
+      const one = { type: 'integer', minimum: 0 };
+      return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };
+    }
     case 'durations': {
       const one = { type: ['string', 'number'], pattern: quantityPattern('duration') };
       return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };

@@ -103,7 +103,9 @@ const amount = (value: number): string | number => (value === Infinity ? 'unlimi
 function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): Tree {
   const spec: Readonly<Record<string, ParamSpec>> = models.get(group.model)?.params ?? {};
   const params = Object.entries(group.params)
-    .filter(([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited')
+    .filter(
+      ([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited' || 'like' in spec,
+    )
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
   return {
     model: group.model,
@@ -157,6 +159,7 @@ function paramSection(setting: Extract<ParamSetting, object>): Tree {
     return setting.durations.length === 0
       ? undefined
       : setting.durations.map((each) => notation('duration', each));
+  if ('counts' in setting) return unlessEmpty(setting.counts);
   if ('steps' in setting) {
     const [first, ...more] = setting.steps;
     if (first?.operation === OTHER && more.length === 0) return printSteps(first.steps);

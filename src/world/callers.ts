@@ -7,6 +7,8 @@ import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
 import { Edge } from '../calls/edge.js';
 import { type Identity, joinTokens, mix, type Tokens } from '../calls/identity.js';
 import type { Answer, Operation, Question } from '../calls/operation.js';
+import { HANDSHAKE } from '../calls/request.js';
+import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
 import type { Ask, Message, Reply, Request } from '../model/message.js';
@@ -175,6 +177,10 @@ export class Callers {
       case 'reply':
         this.calls.reply(node.id, message as Reply);
         return true;
+      case HANDSHAKE:
+        if (node.mode === 'down') this.refuse(node, message as Request, REFUSED);
+        else this.answer(node, message as Request, 'ok', null);
+        return true;
       case CANCEL:
         this.cancelled(node, (message as Message & { readonly id: number }).id);
         return true;
@@ -188,7 +194,17 @@ export class Callers {
 
   /** Answers a request without a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, { id, from, twice }: Request, error: string): void {
-    const refusal = { kind: 'reply', from: node.id, id, status: 'fail', value: null, error, twice };
+    const connection = error === REFUSED ? 'refused' : undefined;
+    const refusal = {
+      kind: 'reply',
+      from: node.id,
+      id,
+      status: 'fail',
+      value: null,
+      error,
+      twice,
+      connection,
+    };
     this.world.send(node.id, from, refusal);
   }
 
@@ -221,6 +237,7 @@ export class Callers {
   }
 
   crash(node: Node): void {
+    this.calls.reset(node.id);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
     node.edges.clear();

@@ -17,7 +17,7 @@ import type {
   Ticket,
   WorkOptions,
 } from '../model/context.js';
-import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from '../model/message.js';
+import type { Ask, CallResult, Doubt, Message, NodeId, Relayed, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
@@ -259,6 +259,15 @@ export class NodeContext implements Context<any> {
   *call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult> {
     const results = yield { kind: 'calls', calls: [{ to, ask, policy }], need: undefined };
     return (results as readonly CallResult[])[0]!;
+  }
+
+  *relay(request: Request, to: NodeId, policy?: Partial<Policy>): Process<Relayed> {
+    const results = yield {
+      kind: 'calls',
+      calls: [{ to, ask: request, policy, relays: request }],
+      need: undefined,
+    };
+    return (results as readonly Relayed[])[0]!;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

@@ -9,7 +9,7 @@ import type { Answer, Operation } from '../calls/operation.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Duration } from '../kernel/time.js';
 import type { Ticket, WorkOptions } from '../model/context.js';
-import { type CallResult, doubt, type Request } from '../model/message.js';
+import { type CallResult, doubt, type Relayed, type Request } from '../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../model/process.js';
 
 export interface ProcessPort {
@@ -216,7 +216,9 @@ export class Processes {
       for (const other of operations) if (!other.over) this.port.abandon(other);
     });
     for (const [i, call] of calls.entries())
-      operations.push(this.makeCall(running, call, (answer) => came(i, resultOf(answer))));
+      operations.push(
+        this.makeCall(running, call, (answer) => came(i, call.relays ? relayedOf(answer) : resultOf(answer))),
+      );
     if (running.canStop) running.operations.push(...operations);
   }
 
@@ -244,6 +246,11 @@ export class Processes {
   }
 
   private makeCall(running: Running, call: Call, answered: (answer: Answer) => void): Operation {
+    if (call.relays !== undefined) {
+      const operation = this.port.ask(call, call.relays, call.relays, answered);
+      operation.relayed = true;
+      return operation;
+    }
     const { request } = running;
     if (request !== undefined)
       return this.port.ask(call, this.identityOf(running, request, call), request, answered);
@@ -312,4 +319,10 @@ function resultOf({ status, value, error = status, degraded }: Answer): CallResu
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };
   if (status === 'unknown') return { ok: false, status, error: doubt(error) };
   return { ok: false, status: status === 'no' ? status : 'failed', error };
+}
+
+function relayedOf(answer: Answer): Relayed {
+  const timedOut = answer.status === 'unknown' && answer.from === undefined;
+  const broken = timedOut ? 'timeout' : answer.connection;
+  return broken === undefined ? resultOf(answer) : { ...resultOf(answer), broken };
 }

@@ -4,6 +4,7 @@
  * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
  * It contains neither lost messages nor the contents of messages, only their effects.
  */
+import { HANDSHAKE } from '../calls/request.js';
 import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
@@ -239,6 +240,7 @@ export class World {
 
   private deliver(node: Node, from: NodeId, message: Message): void {
     if (node.plain) this.handle(node, from, message);
+    else if (message.kind === HANDSHAKE) this.callers.receive(node, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
       if (message.kind === 'request') this.callers.refuse(node, message as Request, REFUSED);

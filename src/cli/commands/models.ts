@@ -71,6 +71,15 @@ function modelText(model: AnyModel): string {
       ]),
     ),
     listed(
+      'Defaults with like',
+      Object.entries(model.like ?? {}).map(([program, defaults]) => [
+        program,
+        Object.entries(defaults)
+          .map((entry) => entry.join(': '))
+          .join(', '),
+      ]),
+    ),
+    listed(
       'Steps',
       Object.values(params).some(({ kind }) => kind === 'steps')
         ? STEPS.map(({ name: step, about: does, example }) => [step, `${does} Example: ${example}`])
@@ -100,6 +109,8 @@ function kindOf(spec: ParamSpec): string {
       return 'delay, or a section of delays by operation, with other for the rest';
     case 'routes':
       return 'shares by node group';
+    case 'counts':
+      return 'a list of whole numbers';
     case 'durations':
       return 'a duration, or a list of them';
     case 'steps':

@@ -49,13 +49,15 @@ export function readParams(
     unknownKey(context, entry, path, known);
     sound = false;
   }
+  const like = given.get('like')?.value;
+  const defaults = like && model.like?.[String(plain(like))];
   const settings: Record<string, ParamSetting> = {};
   for (const [name, param] of Object.entries(spec)) {
     const value = given.get(name)?.value;
     const stated = value === undefined || isNull(value) ? undefined : value;
     const setting =
       stated === undefined
-        ? defaultOf(param, context, groups)
+        ? defaultOf(param, context, groups, defaults?.[name])
         : readParam(context, param, stated, join(path, name), groups);
     invariant(setting !== undefined || stated !== undefined, `the default of ${model.name} ${name} is valid`);
     if (setting === undefined) sound = false;
@@ -83,9 +85,14 @@ export const settingProblems = (
 ): readonly { readonly param: string; readonly problem: string }[] =>
   (model.checkParams?.(visible(settings)) ?? []).filter((found) => found !== false);
 
-function defaultOf(spec: ParamSpec, outside: Outside, groups: Groups): ParamSetting | undefined {
+function defaultOf(
+  spec: ParamSpec,
+  outside: Outside,
+  groups: Groups,
+  instead?: unknown,
+): ParamSetting | undefined {
   if (isSection(spec)) return defaultSection(spec, outside);
-  const setting = settingOf(spec, spec.default, outside, groups);
+  const setting = settingOf(spec, instead ?? spec.default, outside, groups);
   return setting.ok ? setting.value : undefined;
 }
 
@@ -139,6 +146,13 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
       const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
       const fits = Number.isSafeInteger(given) && Number(given) >= min && Number(given) <= max;
       return fits ? { ok: true, value: Number(given) } : wrong(`a whole number ${range}`);
+    }
+    case 'counts': {
+      const counts = given === '' ? [] : [given].flat();
+      const fits = counts.every((each) => Number.isSafeInteger(each) && Number(each) >= 0);
+      return fits
+        ? { ok: true, value: { counts: counts.map(Number) } }
+        : wrong('whole numbers of at least 0, such as [5, 1, 1]');
     }
     case 'flag':
       return typeof given === 'boolean' ? { ok: true, value: given } : wrong('true or false');
@@ -212,6 +226,7 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     }
     if ('routes' in setting) return setting.routes.map((route) => ({ ...route, members: [] }));
     if ('durations' in setting) return setting.durations;
+    if ('counts' in setting) return setting.counts;
     if ('steps' in setting) return { operations: setting.steps.map(({ operation }) => operation) };
     return 'names' in setting ? setting.names : setting.nodes.map((_, index) => index);
   };
