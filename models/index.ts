@@ -22,6 +22,7 @@ import { leaderFollower } from './replication/leader-follower.js';
 import { leaderless } from './replication/leaderless.js';
 import { multiLeader } from './replication/multi-leader.js';
 import { service } from './services/service.js';
+import { loadBalancer } from './traffic/load-balancer.js';
 
 export {
   chain,
@@ -33,6 +34,7 @@ export {
   hotKeys,
   leaderFollower,
   leaderless,
+  loadBalancer,
   multiLeader,
   placement,
   raft,
@@ -63,6 +65,7 @@ export const builtinModels: readonly AnyModel[] = [
   tenants,
   secondaryIndex,
   service,
+  loadBalancer,
   station,
   source,
   dispatcher,

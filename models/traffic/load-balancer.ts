@@ -1,0 +1,67 @@
+/**
+ * A load balancer: picks a server for each request, watches the health of servers, queues and retries.
+ *
+ * A request keeps its identity, tokens and deadline, so a store behind the balancer keeps its guarantees. Nodes of the
+ * group share nothing, like the workers of nginx without `zone`. README.md describes the parameters.
+ */
+import type { Model, Process, Request } from '../../src/model/index.js';
+import { administer, isCommand } from './load-balancer/admin.js';
+import { closeIfIdle } from './load-balancer/affinity.js';
+import { checkForever, startChecks } from './load-balancer/checks.js';
+import { checkParams, DEFAULTS_LIKE, params, spreadOf } from './load-balancer/params.js';
+import { endEjection } from './load-balancer/passive.js';
+import { proxy } from './load-balancer/proxy.js';
+import { expire } from './load-balancer/queue.js';
+import { rampUp } from './load-balancer/rotation.js';
+import { createJob, createState } from './load-balancer/state.js';
+import type { Ctx, LoadBalancer, State } from './load-balancer/types.js';
+
+export const loadBalancer: Model<LoadBalancer> = {
+  name: 'traffic/load-balancer',
+  about:
+    'A load balancer with health checks, slow start, queues and retries; it can behave like nginx or HAProxy.',
+  source:
+    'measurements and manuals of nginx 1.22.1 and HAProxy 2.6.12; the manual of Envoy for outlier ejection, panic ' +
+    'threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +
+    '12(10), 2001; Mirrokni et al., Consistent Hashing with Bounded Loads, SODA 2018; peak EWMA as in Finagle',
+  leavesOut:
+    'rate limits, TLS, its own CPU time, reloads, ejection by success rate, agent checks; the hash functions of ' +
+    'nginx and HAProxy (keys spread and move alike, but a given key may have another server); cookies that survive ' +
+    'a restart of the balancer or pass between its nodes; servers that close idle connections',
+  params,
+  like: DEFAULTS_LIKE,
+  checkParams,
+  resources: ({ maxRequests, maxConnections, queue }) => ({
+    ...(maxConnections < Infinity && queue !== 'none' && { queue: { servers: Infinity, queueLimit: 0 } }),
+    ...(maxRequests < Infinity && { requests: { servers: maxRequests, queueLimit: Infinity } }),
+  }),
+  queue: { kind: 'front', to: 'servers', spread: spreadOf },
+  init(_durable, ctx) {
+    const state = createState(ctx);
+    startChecks(state, ctx);
+    return state;
+  },
+  on: {
+    request(state, request, ctx) {
+      if (isCommand(request)) return administer(state, request, ctx);
+      if (request.revocable === undefined || ctx.params.abortOnClose) return accept(state, request, ctx);
+      return ctx.after(0, { kind: 'irrevocable', request: { ...request, revocable: undefined } });
+    },
+    irrevocable: (state, { request }, ctx) => accept(state, request, ctx),
+    dequeued(state, { place }, ctx) {
+      const { job } = state.places.get(place)!;
+      state.places.delete(place);
+      return proxy(state, job, ctx);
+    },
+    'queue-timeout': (state, { place }, ctx) => expire(state, place, ctx),
+    check: (state, { server }, ctx) => checkForever(state, state.servers.get(server)!, ctx),
+    'ejection-over': (state, { server }, ctx) => endEjection(state, state.servers.get(server)!, ctx),
+    'slow-start': (state, { server }, ctx) => rampUp(state, state.servers.get(server)!, ctx),
+    idle: (state, { client }, ctx) => closeIfIdle(state, client, ctx),
+  },
+};
+
+function* accept(state: State, request: Request, ctx: Ctx): Process {
+  const ticket = ctx.params.maxRequests < Infinity ? yield* ctx.acquire('requests') : undefined;
+  yield* proxy(state, createJob(request, ticket), ctx);
+}

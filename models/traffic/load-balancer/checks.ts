@@ -1,0 +1,41 @@
+/**
+ * Active health checks.
+ *
+ * A check by request is an ordinary request: it waits in the server's queue, and it is as deep as the steps of its
+ * operation.
+ */
+import { CONNECT, type Process } from '../../../src/model/index.js';
+import { HAPROXY } from './params.js';
+import { update } from './rotation.js';
+import type { Ctx, Server, State } from './types.js';
+
+/** Spreads the first checks over one interval. */
+export function startChecks({ servers }: State, ctx: Ctx): void {
+  const { check, checkInterval } = ctx.params;
+  if (check === 'none') return;
+  for (const [i, server] of [...servers.values()].entries()) {
+    presumeHealthy(server, ctx);
+    ctx.after(Math.floor((i * checkInterval) / servers.size), { kind: 'check', server: server.id });
+  }
+}
+
+/** A new or enabled server gets requests before its first check. HAProxy takes it out if that one check fails. */
+export function presumeHealthy(server: Server, { params }: Ctx): void {
+  server.passing = true;
+  server.streak = params.like === HAPROXY ? params.fall - 1 : 0;
+}
+
+export function* checkForever(state: State, server: Server, ctx: Ctx): Process {
+  const { check, checkOperation, checkInterval, rise, fall } = ctx.params;
+  const ask = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? 'health', key: 'health' };
+  for (; ; yield* ctx.sleep(checkInterval)) {
+    if (server.admin === 'disabled') continue;
+    const result = yield* ctx.call(server.id, ask, state.policies.check);
+    server.streak = result.ok === server.passing ? 0 : server.streak + 1;
+    if (server.streak < (server.passing ? fall : rise)) continue;
+    server.passing = result.ok;
+    server.streak = 0;
+    if (!result.ok) state.checkError = String(result.error);
+    update(state, server, ctx);
+  }
+}

@@ -1,0 +1,68 @@
+/** Chooses where a request goes: to its client's server, or to a priority level and a server of that level. */
+import { boundServer } from './affinity.js';
+import { isDisabled, notePick } from './nginx-failures.js';
+import { HAPROXY, isHash, type Params } from './params.js';
+import { isFull } from './slots.js';
+import type { Ctx, Job, Level, Server, State } from './types.js';
+
+/** A server, which may be full; `any` to wait for the next free one; `undefined` if none is available. */
+type Choice = Server | 'any' | undefined;
+
+export function choose(state: State, job: Job, ctx: Ctx): Choice {
+  const bound = job.tried.length === 0 ? boundServer(state, job.request, ctx) : undefined;
+  if (bound !== undefined) return bound;
+  const { levels } = state;
+  const first = levels.length === 1 ? 0 : drawLevel(levels, ctx);
+  for (let i = 0; i < levels.length; i++) {
+    const level = levels[(first + i) % levels.length]!;
+    if (level.usable === 0) continue;
+    if (ctx.params.like === HAPROXY) return likeHaproxy(state, level, job, ctx);
+    const choice = untried(level, job, ctx);
+    if (choice !== undefined) return choice;
+  }
+  return undefined;
+}
+
+function drawLevel(levels: readonly Level[], ctx: Ctx): number {
+  let draw = ctx.random();
+  for (const [index, { share }] of levels.entries()) {
+    if (draw < share) return index;
+    draw -= share;
+  }
+  return 0;
+}
+
+/** Whether a request waits for the server that was picked, even if another one is free. */
+const waitsForOne = (params: Params): boolean =>
+  params.queue === 'per-server' || (params.queue === 'common' && isHash(params));
+
+function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx): Choice {
+  const eligible = (server: Server) =>
+    server.weight > 0 && !tried.includes(server) && !isDisabled(server, ctx);
+  const server = picker.pick(
+    waitsForOne(ctx.params) ? eligible : (each) => !isFull(each) && eligible(each),
+    request,
+  );
+  if (server === undefined)
+    return ctx.params.queue === 'common' && servers.some(eligible) ? 'any' : undefined;
+  notePick(server, ctx);
+  return server;
+}
+
+/** HAProxy avoids only the server that failed last, and only if there is another one. */
+function likeHaproxy({ queue }: State, { picker }: Level, { request, tried }: Job, { params }: Ctx): Choice {
+  const { balance } = params;
+  // These algorithms take a queue as proof that all servers are full, even if a backup is idle.
+  if (
+    queue.length > 0 &&
+    (balance === 'round-robin' || balance === 'static-round-robin' || balance === 'first')
+  )
+    return 'any';
+  const waits = waitsForOne(params);
+  const ignoresLimits = waits || balance === 'random' || balance === 'power-of-d';
+  const allowed = (server: Server) => server.weight > 0 && (ignoresLimits || !isFull(server));
+  const last = tried.at(-1);
+  const server =
+    picker.pick((each) => each !== last && allowed(each), request) ?? (last && picker.pick(allowed, request));
+  return server === undefined || (isFull(server) && !waits) ? 'any' : server;
+}

@@ -1,0 +1,36 @@
+/**
+ * nginx's `max_fails` and `fail_timeout`, in whole seconds of the wall clock.
+ *
+ * There is no sliding window. Failures are forgotten only by the success of a trial: a request that was picked more than
+ * `failTimeout` after the last failure or trial.
+ */
+import { SECOND } from '../../../src/model/index.js';
+import { NGINX } from './params.js';
+import type { Ctx, Server } from './types.js';
+
+const secondOf = (ctx: Ctx): number => Math.floor(ctx.wallClock() / SECOND);
+
+const isTrialDue = ({ checkedAt }: Server, ctx: Ctx): boolean =>
+  (secondOf(ctx) - checkedAt) * SECOND > ctx.params.failTimeout;
+
+const hasFailed = ({ fails }: Server, { params }: Ctx): boolean => fails > 0 && params.like === NGINX;
+
+export const isDisabled = (server: Server, ctx: Ctx): boolean =>
+  hasFailed(server, ctx) && server.fails >= ctx.params.maxFails && !isTrialDue(server, ctx);
+
+/** Begins a trial if one is due. The server stays disabled for other requests. */
+export function notePick(server: Server, ctx: Ctx): void {
+  if (hasFailed(server, ctx) && isTrialDue(server, ctx)) server.checkedAt = secondOf(ctx);
+}
+
+export function noteSuccess(server: Server): void {
+  if (server.failedAt < server.checkedAt) server.fails = 0;
+}
+
+export function noteFailure(server: Server, ctx: Ctx): void {
+  const { maxFails } = ctx.params;
+  if (++server.fails === maxFails) ctx.count('ejections');
+  server.failedAt = secondOf(ctx);
+  server.checkedAt = server.failedAt;
+  server.penalty = Math.min(server.nominal, server.penalty + Math.floor(server.nominal / maxFails));
+}

@@ -1,0 +1,51 @@
+/** Passive health checks: failed requests eject a server. */
+import { noteFailure, noteSuccess } from './nginx-failures.js';
+import { HAPROXY, NGINX } from './params.js';
+import { update } from './rotation.js';
+import type { Ctx, Failure, Server, State } from './types.js';
+
+/** An ejection lasts at most this many times `failTimeout`. */
+const EJECTIONS_MAX = 10;
+
+/** Notes the end of an attempt. */
+export function observe(
+  state: State,
+  server: Server,
+  failure: Failure | undefined,
+  isRetried: boolean,
+  ctx: Ctx,
+): void {
+  const { like, maxFails } = ctx.params;
+  if (maxFails === 0) return;
+  if (like === NGINX) {
+    // An error that nginx passes on to the client counts as a success. Its only server is never disabled.
+    if (failure === undefined || (failure === 'error' && !isRetried)) noteSuccess(server);
+    else if (state.servers.size > 1) noteFailure(server, ctx);
+  } else if (failure === undefined) server.fails = 0;
+  else if (server.up && ++server.fails >= maxFails) eject(state, server, ctx);
+}
+
+/** HAProxy marks the server down until checks pass. Otherwise it is out for a time that grows if it fails again soon. */
+function eject(state: State, server: Server, ctx: Ctx): void {
+  const { like, failTimeout, maxEjected } = ctx.params;
+  if (like === HAPROXY) {
+    server.passing = false;
+    server.streak = 0;
+  } else {
+    const ejected = [...state.servers.values()].filter((each) => each.ejected).length;
+    if ((ejected + 1) / state.servers.size > maxEjected) return;
+    const hasRecovered = ctx.monotonicClock() - server.returnedAt > server.ejections * failTimeout;
+    server.ejections = hasRecovered ? 1 : Math.min(EJECTIONS_MAX, server.ejections + 1);
+    server.ejected = true;
+    ctx.after(server.ejections * failTimeout, { kind: 'ejection-over', server: server.id });
+  }
+  server.fails = 0;
+  ctx.count('ejections');
+  update(state, server, ctx);
+}
+
+export function endEjection(state: State, server: Server, ctx: Ctx): void {
+  server.ejected = false;
+  server.returnedAt = ctx.monotonicClock();
+  update(state, server, ctx);
+}

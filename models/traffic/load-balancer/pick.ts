@@ -1,0 +1,59 @@
+/** Which algorithm a value of `balance` means, in general and in each program. */
+import type { NodeId, Request } from '../../../src/model/index.js';
+import { type Key, keyOf } from '../../../src/partitioning/index.js';
+import { HAPROXY, NGINX } from './params.js';
+import { haproxyRoundRobin } from './pick/haproxy-round-robin.js';
+import { leastConnections, leastTime, nginxLeastConnections } from './pick/least.js';
+import type { Picker } from './pick/picker.js';
+import { powerOfChoices } from './pick/random.js';
+import { consistentHash, haproxyRandom } from './pick/ring.js';
+import { roundRobin, smoothWeighted } from './pick/round-robin.js';
+import { nginxHash, staticRoundRobin, tableHash } from './pick/table.js';
+import type { Ctx, Server } from './types.js';
+
+/** Points on the ring for each unit of weight. */
+const POINTS = { none: 160, [NGINX]: 160, [HAPROXY]: 16 };
+
+export function createPicker(servers: readonly Server[], ctx: Ctx): Picker<Server> {
+  const { like, balance, choices, decay, loadBound } = ctx.params;
+  const random = () => ctx.random();
+  const key = (request: Request): Key => keyOf(hashedText(request, ctx), 'murmur3-128');
+  switch (balance) {
+    case 'round-robin':
+      if (like === HAPROXY) return haproxyRoundRobin(servers);
+      return like === NGINX ? smoothWeighted(servers) : roundRobin(servers);
+    case 'smooth-weighted':
+      return smoothWeighted(servers);
+    case 'static-round-robin':
+      return staticRoundRobin(servers);
+    case 'first':
+      return { pick: (allowed) => servers.find(allowed) };
+    case 'least-connections':
+      return like === NGINX ? nginxLeastConnections(servers) : leastConnections(servers);
+    case 'least-time':
+      return leastTime(servers, decay, () => ctx.monotonicClock());
+    case 'random':
+    case 'power-of-d':
+      if (like === HAPROXY) return haproxyRandom(servers, POINTS[like], choices, random);
+      return powerOfChoices(
+        servers,
+        balance === 'random' ? 1 : choices,
+        like === NGINX ? 'last' : 'first',
+        random,
+      );
+    case 'hash':
+    case 'ip-hash':
+      return like === NGINX ? nginxHash(servers, key) : tableHash(servers, key, like !== HAPROXY);
+    case 'consistent-hash':
+      return consistentHash(servers, POINTS[like], loadBound, key);
+  }
+}
+
+export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.name(node).split('/')[0]!;
+
+/** nginx's `ip_hash` reads only the /24 network of an address. Here each group of clients is one network. */
+function hashedText({ from, key }: Request, ctx: Ctx): string {
+  const { like, balance, hashBy } = ctx.params;
+  if (balance === 'ip-hash' && like === NGINX) return groupOf(from, ctx);
+  return balance === 'ip-hash' || hashBy === 'client' ? ctx.name(from) : JSON.stringify(key ?? null);
+}

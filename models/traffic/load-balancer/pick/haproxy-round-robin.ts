@@ -1,0 +1,93 @@
+/**
+ * HAProxy's `roundrobin`, written from a description that was checked against measured sequences.
+ *
+ * Picks are numbered within a cycle, and a server is due every (total weight / its weight) picks. It is `fresh` before
+ * its first pick of the cycle, then `running`, and `later` when its next turn lies beyond the cycle.
+ */
+import { type Candidate, type Picker, totalWeight } from './picker.js';
+import { NONE, Ranking } from './ranking.js';
+
+/** Weights are counted in sixteenths, for slow start. */
+export const SCALE = 16;
+
+export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
+  const turns = servers.map(() => ({ due: 0, last: 0, remainder: 0 }));
+  const running = new Ranking(servers.length);
+  let fresh = new Ranking(servers.length);
+  let later = new Ranking(servers.length);
+  let total = SCALE * totalWeight(servers);
+  let cycle = total;
+  let position = total;
+  for (const { index, weight } of servers) if (weight > 0) fresh.set(index, -weight);
+
+  /** Takes the next server of this cycle out of its pool. */
+  function take(): S | undefined {
+    const first = running.first();
+    const unused = fresh.first();
+    if (first !== NONE && (turns[first]!.due <= position || unused === NONE)) {
+      running.remove(first);
+      return servers[first];
+    }
+    if (unused === NONE) return undefined;
+    fresh.remove(unused);
+    turns[unused] = { due: position, last: 0, remainder: 0 };
+    return servers[unused];
+  }
+
+  function beginCycle(): S | undefined {
+    [fresh, later] = [later, fresh];
+    cycle = total;
+    position = total;
+    return take();
+  }
+
+  function advance({ index, weight }: S): void {
+    const turn = turns[index]!;
+    const distance = total + turn.remainder;
+    turn.last = turn.due;
+    turn.due += Math.floor(distance / (SCALE * weight));
+    turn.remainder = distance % (SCALE * weight);
+    position++;
+  }
+
+  function place({ index, weight }: S): void {
+    const turn = turns[index]!;
+    if (turn.due >= cycle + Math.min(cycle, total)) {
+      turn.due -= cycle;
+      later.set(index, -weight);
+    } else running.set(index, 256 * turn.due + Math.floor((4096 + turn.remainder) / SCALE - weight));
+  }
+
+  return {
+    pick(allowed) {
+      // A server that is passed over loses its turn.
+      const passed: S[] = [];
+      let server = take() ?? beginCycle();
+      for (; server !== undefined; server = take() ?? beginCycle()) {
+        advance(server);
+        if (allowed(server)) break;
+        passed.push(server);
+      }
+      if (server !== undefined) place(server);
+      for (const each of passed) place(each);
+      return server;
+    },
+    weightChanged(server, before) {
+      const { index, weight } = server;
+      const turn = turns[index]!;
+      total += SCALE * (weight - before);
+      if (weight > 0 && fresh.has(index)) return fresh.set(index, -weight);
+      if (later.has(index)) turn.due += cycle;
+      for (const pool of [fresh, running, later]) pool.remove(index);
+      if (weight === 0) return;
+      if (before === 0) turn.due = position + Math.floor((total + cycle - position) / (SCALE * weight));
+      else {
+        const step = Math.floor(total / (SCALE * weight));
+        turn.due = Math.min(turn.due, turn.last + step);
+        turn.remainder = 0;
+        if (turn.due < position + 2) turn.due = position + step;
+      }
+      place(server);
+    },
+  };
+}

@@ -1,0 +1,84 @@
+/**
+ * Servers in the order of a key; those with the same key in the order in which they got it.
+ *
+ * Each key has a linked list of its servers. The cost of a change depends on the number of different keys, which is small
+ * for numbers of connections, and not on the number of servers.
+ */
+
+interface Bucket {
+  readonly key: number;
+  head: number;
+  tail: number;
+}
+
+/** No server. */
+export const NONE = -1;
+
+export class Ranking {
+  /** In ascending order of keys; none is empty. */
+  private readonly buckets: Bucket[] = [];
+  private readonly bucketOf: (Bucket | undefined)[];
+  private readonly next: Int32Array;
+  private readonly previous: Int32Array;
+
+  /** For servers with the indices 0 to `size` - 1. */
+  constructor(size: number) {
+    this.bucketOf = new Array(size).fill(undefined);
+    this.next = new Int32Array(size);
+    this.previous = new Int32Array(size);
+  }
+
+  /** The first server that is allowed, or {@link NONE}. */
+  first(allowed?: (index: number) => boolean): number {
+    for (const { head } of this.buckets)
+      for (let index = head; index !== NONE; index = this.next[index]!)
+        if (allowed?.(index) !== false) return index;
+    return NONE;
+  }
+
+  has(index: number): boolean {
+    return this.bucketOf[index] !== undefined;
+  }
+
+  /** Puts a server behind all others with this key. */
+  set(index: number, key: number): void {
+    this.remove(index);
+    const at = this.search(key);
+    if (this.buckets[at]?.key !== key) this.buckets.splice(at, 0, { key, head: NONE, tail: NONE });
+    const bucket = this.buckets[at]!;
+    this.bucketOf[index] = bucket;
+    this.link(bucket, bucket.tail, index);
+    this.link(bucket, index, NONE);
+  }
+
+  remove(index: number): void {
+    const bucket = this.bucketOf[index];
+    if (bucket === undefined) return;
+    this.bucketOf[index] = undefined;
+    this.link(bucket, this.previous[index]!, this.next[index]!);
+    if (bucket.head === NONE) this.buckets.splice(this.search(bucket.key), 1);
+  }
+
+  private link(bucket: Bucket, before: number, after: number): void {
+    if (before === NONE) bucket.head = after;
+    else this.next[before] = after;
+    if (after === NONE) bucket.tail = before;
+    else this.previous[after] = before;
+  }
+
+  private search(key: number): number {
+    return firstWhere(this.buckets.length, (at) => this.buckets[at]!.key >= key);
+  }
+}
+
+/** Binary search: the first index from which a condition holds; `length` if it never does. */
+export function firstWhere(length: number, holds: (index: number) => boolean): number {
+  let low = 0;
+  let high = length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (holds(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

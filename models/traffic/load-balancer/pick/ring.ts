@@ -1,0 +1,85 @@
+/** Algorithms on a hash ring: consistent hashing with bounded loads, and HAProxy's `random`. */
+import type { Request } from '../../../../src/model/index.js';
+import {
+  type Key,
+  layoutOf,
+  member,
+  type Partitioner,
+  partitionerOf,
+} from '../../../../src/partitioning/index.js';
+import { type Candidate, isBusier, type Picker, totalWeight } from './picker.js';
+
+/** The first server on the ring from the key's place that has at most `boundPercent` of its fair share of the load. */
+export function consistentHash<S extends Candidate>(
+  servers: readonly S[],
+  points: number,
+  boundPercent: number,
+  keyOf: (request: Request) => Key,
+): Picker<S> {
+  const { next, weightChanged } = ringOf(servers, points);
+  return {
+    pick(allowed, request) {
+      const key = keyOf(request);
+      if (boundPercent === Infinity) return next(key, allowed);
+      const slots = slotsOf(servers, boundPercent);
+      return (
+        next(key, (server) => allowed(server) && server.load < slots[server.index]!) ?? next(key, allowed)
+      );
+    },
+    weightChanged,
+  };
+}
+
+/** Draws places on the ring, so a server can be drawn twice. A later draw wins unless it is busier. */
+export function haproxyRandom<S extends Candidate>(
+  servers: readonly S[],
+  points: number,
+  draws: number,
+  random: () => number,
+): Picker<S> {
+  const { next, weightChanged } = ringOf(servers, points);
+  return {
+    pick(allowed) {
+      let best: S | undefined;
+      for (let i = 0; i < draws; i++) {
+        const drawn = next({ text: '', high: Math.floor(random() * 2 ** 32), low: 0 }, allowed);
+        if (best === undefined || !isBusier(drawn!, best)) best = drawn;
+      }
+      return best;
+    },
+    weightChanged,
+  };
+}
+
+/** Shares out the slots for the present load and one more request, by weight: whole numbers, at least 1 each. */
+function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly number[] {
+  const slots = Math.ceil((servers.reduce((sum, { load }) => sum + load, 1) * boundPercent) / 100);
+  const total = totalWeight(servers);
+  const upTo = (weight: number) => Math.floor((slots * weight) / total);
+  let sum = 0;
+  return servers.map(({ weight }) => {
+    sum += weight;
+    return Math.max(1, upTo(sum) - upTo(sum - weight));
+  });
+}
+
+/** A server that is out keeps its points and is passed over, so only a new weight needs a new ring. */
+function ringOf<S extends Candidate>(servers: readonly S[], points: number) {
+  let ring: Partitioner | undefined;
+  return {
+    next(key: Key, allowed: (server: S) => boolean): S | undefined {
+      ring ??= partitionerOf(
+        layoutOf(
+          'ring',
+          servers.map(({ name, weight }) => member(name, weight)),
+          { points },
+        ),
+      );
+      for (const index of ring.order(key)) if (allowed(servers[index]!)) return servers[index];
+      return undefined;
+    },
+    weightChanged({ index, weight }: S): void {
+      if (weight > 0 && weight !== ring?.members[index]?.weight) ring = undefined;
+    },
+  };
+}

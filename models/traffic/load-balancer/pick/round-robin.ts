@@ -1,0 +1,46 @@
+/** Round robin with weights: interleaved, or smooth as in nginx. */
+import type { Candidate, Picker } from './picker.js';
+
+/** Visits the servers in order. A server saves up its weight at each visit, and a request costs the largest weight. */
+export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
+  const credits = servers.map(() => 0);
+  let cost: number | undefined;
+  let turn = 0;
+  return {
+    pick(allowed) {
+      if (!servers.some(allowed)) return undefined;
+      cost ??= servers.reduce((most, { weight }) => Math.max(most, weight), 0);
+      for (;;) {
+        const server = servers[turn++ % servers.length]!;
+        if (!allowed(server)) continue;
+        const credit = credits[server.index]! + server.weight;
+        credits[server.index] = credit % cost;
+        if (credit >= cost) return server;
+      }
+    },
+    weightChanged() {
+      cost = undefined;
+    },
+  };
+}
+
+/** Each score grows by its weight; the highest wins, and pays the sum of the weights. A penalty shrinks by 1 per pick. */
+export function smoothWeighted<S extends Candidate>(servers: readonly S[]): Picker<S> {
+  const scores = servers.map(() => 0);
+  return {
+    pick(allowed) {
+      let best: S | undefined;
+      let total = 0;
+      for (const server of servers) {
+        if (!allowed(server)) continue;
+        const weight = Math.max(0, server.weight - server.penalty);
+        scores[server.index]! += weight;
+        total += weight;
+        if (server.penalty > 0) server.penalty--;
+        if (best === undefined || scores[server.index]! > scores[best.index]!) best = server;
+      }
+      if (best !== undefined) scores[best.index]! -= total;
+      return best;
+    },
+  };
+}

@@ -1,0 +1,96 @@
+/** The way of a request through the balancer: a slot at a server, a connection, the answer, and retries. */
+import { CONNECT, type Process, type Relayed } from '../../../src/model/index.js';
+import { bind, disconnect } from './affinity.js';
+import { choose } from './choose.js';
+import { observe } from './passive.js';
+import { enqueue, freeSlot } from './queue.js';
+import { retryOf } from './retry.js';
+import { isFull, leave, reject, takeSlot } from './slots.js';
+import type { Ctx, Failure, Job, Server, State } from './types.js';
+
+/** Runs until the request is answered, queued or cancelled. */
+export function* proxy(state: State, job: Job, ctx: Ctx): Process {
+  const { request } = job;
+  let isQueued = false;
+  try {
+    for (;;) {
+      if (job.server === undefined) isQueued = dispatch(state, job, ctx);
+      const { server } = job;
+      if (server === undefined) return;
+      const failure = yield* attempt(state, job, server, ctx);
+      // The end of the client's deadline says nothing about the server.
+      if (ctx.timeLeft(request) === 0) break;
+      if (failure !== undefined) job.tried.push(server);
+      const retry = failure && retryOf(state, job, server, failure, ctx);
+      observe(state, server, failure, retry !== undefined, ctx);
+      if (retry === undefined) break;
+      ctx.count('retries');
+      if (retry.moves) freeSlot(state, job, ctx);
+      if (retry.pause > 0) yield* ctx.sleep(retry.pause);
+    }
+    ctx.answer(request, job.result!);
+  } finally {
+    freeSlot(state, job, ctx);
+    if (!isQueued) leave(job, ctx);
+  }
+}
+
+/** Gives the job a slot, queues it or rejects it. Returns whether it was queued. */
+function dispatch(state: State, job: Job, ctx: Ctx): boolean {
+  const choice = choose(state, job, ctx);
+  if (choice === undefined) {
+    const why = state.checkError === undefined ? '' : ` (last failed check: ${state.checkError})`;
+    reject(job, `no server is available${why}`, ctx);
+    return false;
+  }
+  if (choice === 'any') return enqueue(state, job, undefined, ctx);
+  if (isFull(choice)) return enqueue(state, job, choice, ctx);
+  takeSlot(state, job, choice, ctx);
+  return false;
+}
+
+/** Sends the request to the server once, and updates `job.result`. */
+function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Failure | undefined> {
+  const { per, connections } = ctx.params;
+  const { request } = job;
+  const began = ctx.monotonicClock();
+  if (per === 'connection') bind(state, request.from, server, ctx);
+  const unsent = connections === 'open' ? undefined : yield* connect(state, server, ctx);
+  const result =
+    unsent === undefined ? yield* ctx.relay(request, server.id, state.policies.request) : UNSENT[unsent];
+  const failure = unsent ?? failureOf(result);
+  const mayHaveHappened = job.result?.ok === false && job.result.status === 'unknown';
+  if (failure === undefined || !mayHaveHappened) job.result = result;
+  state.levels[server.level]!.picker.attemptEnded?.(server, ctx.monotonicClock() - began);
+  if (failure === undefined || failure === 'error') {
+    if (connections === 'keep-alive') server.idleConnections++;
+    if (per === 'cookie') bind(state, request.from, server, ctx);
+  } else {
+    if (failure === 'refused' || failure === 'reset') server.idleConnections = 0;
+    if (per === 'connection') disconnect(state, request.from, server, ctx);
+  }
+  return failure;
+}
+
+const UNSENT = {
+  refused: { ok: false, status: 'failed', error: 'the server refused the connection' },
+  unreachable: { ok: false, status: 'failed', error: 'timeout of the connection to the server' },
+} as const;
+
+/** Takes an idle connection or opens one; returns the reason if that fails. */
+function* connect(state: State, server: Server, ctx: Ctx): Process<keyof typeof UNSENT | undefined> {
+  if (server.idleConnections > 0) {
+    server.idleConnections--;
+    return undefined;
+  }
+  const result = yield* ctx.call(server.id, CONNECT, state.policies.connect);
+  if (result.ok) return undefined;
+  return result.status === 'unknown' ? 'unreachable' : 'refused';
+}
+
+function failureOf(result: Relayed): Failure | undefined {
+  if (result.ok || result.status === 'no') return undefined;
+  // The network duplicated the request, and the server may have got the other copy.
+  if (result.broken === 'refused' && result.status === 'unknown') return 'reset';
+  return result.broken ?? 'error';
+}

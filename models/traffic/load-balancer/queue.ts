@@ -1,0 +1,114 @@
+/**
+ * Requests that wait for a slot, in the common queue or in that of a server.
+ *
+ * A waiting request has no process; the message `dequeued` starts a new one. The resource `queue` measures the wait, and
+ * drops the ticket if the client cancels.
+ */
+import { Fifo } from '../../../src/model/index.js';
+import { isDisabled } from './nginx-failures.js';
+import { HAPROXY } from './params.js';
+import { addRequests, isFull, leave, reject, takeSlot } from './slots.js';
+import type { Ctx, Job, Place, Queue, Server, State } from './types.js';
+
+export const createQueue = (): Queue => ({ length: 0, lines: new Map() });
+
+/** Queues a job for a server, or for any. Rejects it and returns false if there is no room. */
+export function enqueue(state: State, job: Job, server: Server | undefined, ctx: Ctx): boolean {
+  const { like, queueLimit, queueTimeout, connectTimeout } = ctx.params;
+  const { queue } = server ?? state;
+  const { request } = job;
+  if (ctx.params.queue === 'none') {
+    reject(job, 'the server is full', ctx);
+    return false;
+  }
+  if (queue.length >= queueLimit && (like !== HAPROXY || server !== undefined)) {
+    ctx.turnAway('queue', 'queue full');
+    reject(job, 'queue full', ctx);
+    return false;
+  }
+  const number = state.nextPlace++;
+  const ticket = ctx.serve('queue', Infinity, { kind: 'dequeued', request, place: number })!;
+  const place = { number, job, server, since: ctx.monotonicClock(), ticket, waiting: true };
+  const priority = priorityOf(place);
+  if (!queue.lines.has(priority)) queue.lines.set(priority, new Fifo());
+  queue.lines.get(priority)!.push(place);
+  queue.length++;
+  state.places.set(number, place);
+  if (server !== undefined) addRequests(state, server, 1, ctx);
+  const timeout = like === HAPROXY && queueTimeout === Infinity ? connectTimeout : queueTimeout;
+  const patience = Math.min(timeout, ctx.timeLeft(request));
+  if (patience < Infinity) ctx.after(patience, { kind: 'queue-timeout', place: number });
+  return true;
+}
+
+/** Gives the job's slot, if it has one, to the next waiting request. */
+export function freeSlot(state: State, job: Job, ctx: Ctx): void {
+  const { server } = job;
+  if (server === undefined) return;
+  job.server = undefined;
+  server.active--;
+  addRequests(state, server, -1, ctx);
+  if (state.places.size > 0) fillSlots(state, server, ctx);
+}
+
+/** Fills the free slots of a server from its own queue and, if it is in rotation, from the common one. */
+export function fillSlots(state: State, server: Server, ctx: Ctx): void {
+  const takesAny = server.weight > 0 && state.levels[server.level]!.share > 0 && !isDisabled(server, ctx);
+  while (!isFull(server)) {
+    const place = headOf(takesAny ? [server.queue, state.queue] : [server.queue], ctx);
+    if (place === undefined) return;
+    if (resume(state, place, ctx)) takeSlot(state, place.job, server, ctx);
+  }
+}
+
+/** Balances the requests of a queue anew. */
+export function redistribute(state: State, queue: Queue, ctx: Ctx): void {
+  while (queue.length > 0) resume(state, headOf([queue], ctx)!, ctx);
+}
+
+export function expire(state: State, number: number, ctx: Ctx): void {
+  const place = state.places.get(number);
+  if (place?.waiting !== true) return;
+  if (vacate(state, place, 'cancelled', ctx)) reject(place.job, 'timeout in the queue', ctx);
+  drop(state, place, ctx);
+}
+
+/** Lets the job go on; false if its client has cancelled it. */
+function resume(state: State, place: Place, ctx: Ctx): boolean {
+  const isWanted = vacate(state, place, 'finished', ctx);
+  if (isWanted) ctx.after(0, { kind: 'dequeued', request: place.job.request, place: place.number });
+  else drop(state, place, ctx);
+  return isWanted;
+}
+
+function vacate(state: State, place: Place, how: 'finished' | 'cancelled', ctx: Ctx): boolean {
+  const { server, ticket } = place;
+  place.waiting = false;
+  (server ?? state).queue.length--;
+  if (server !== undefined) addRequests(state, server, -1, ctx);
+  return ctx.release('queue', ticket, how);
+}
+
+function drop(state: State, { number, job }: Place, ctx: Ctx): void {
+  state.places.delete(number);
+  leave(job, ctx);
+}
+
+function headOf(queues: readonly Queue[], ctx: Ctx): Place | undefined {
+  let head: Place | undefined;
+  for (const { lines } of queues)
+    for (const line of lines.values()) {
+      while (line.first?.waiting === false) line.shift();
+      if (line.first !== undefined && (head === undefined || isBefore(line.first, head, ctx)))
+        head = line.first;
+    }
+  return head;
+}
+
+function isBefore(a: Place, b: Place, { params }: Ctx): boolean {
+  const steps = priorityOf(a) - priorityOf(b);
+  const behind = steps === 0 ? 0 : a.since - b.since + steps * params.priorityOffset;
+  return (behind || a.number - b.number) < 0;
+}
+
+const priorityOf = ({ job }: Place): number => job.request.priority ?? 0;

@@ -1,0 +1,39 @@
+/** Whether, where and when a failed attempt is retried. */
+import { type Duration, READS, SECOND } from '../../../src/model/index.js';
+import { HAPROXY, isHash, NGINX, type Params } from './params.js';
+import type { Ctx, Failure, Job, Server, State } from './types.js';
+
+interface Retry {
+  /** Whether a server is picked anew; otherwise the request keeps its slot. */
+  readonly moves: boolean;
+  readonly pause: Duration;
+}
+
+const IDEMPOTENT_IN_HTTP = ['head', 'put', 'delete'];
+
+export function retryOf(
+  state: State,
+  { request, tried }: Job,
+  server: Server,
+  failure: Failure,
+  { params }: Ctx,
+): Retry | undefined {
+  if (tried.length >= params.attempts || !isRetried(failure, request.f, params)) return undefined;
+  const pause = failure === 'refused' ? Math.min(SECOND, params.connectTimeout) : 0;
+  if (!params.redispatch) return { moves: false, pause };
+  if (params.like !== HAPROXY)
+    return tried.length < state.servers.size ? { moves: true, pause: 0 } : undefined;
+  // HAProxy gives up the server of a hash or cookie only for the last attempt, or when checks have taken it out.
+  const isBound = isHash(params) || state.bindings.get(request.from)?.server === server;
+  const hasOthers = state.levels[server.level]!.usable > 1;
+  const moves = (hasOthers && !isBound) || tried.length === params.attempts - 1 || !server.up;
+  return { moves, pause: moves && hasOthers ? 0 : pause };
+}
+
+function isRetried(failure: Failure, f: string, params: Params): boolean {
+  if (failure === 'refused' || failure === 'unreachable') return true;
+  const { like, resend, idempotent, retryResets: reset, retryTimeouts: timeout, retryErrors: error } = params;
+  const isIdempotent =
+    READS.includes(f) || idempotent.includes(f) || (like === NGINX && IDEMPOTENT_IN_HTTP.includes(f));
+  return { reset, timeout, error }[failure] && (isIdempotent || resend === 'all');
+}

@@ -1,0 +1,73 @@
+/** Which servers get requests, and with what weight: health, draining, panic, slow start and priority levels. */
+import { type Process, SECOND } from '../../../src/model/index.js';
+import { HAPROXY } from './params.js';
+import { SCALE } from './pick/haproxy-round-robin.js';
+import { fillSlots, redistribute } from './queue.js';
+import { keepsClients } from './slots.js';
+import type { Ctx, Server, State } from './types.js';
+
+/** A slow start raises the weight in this many equal steps; like HAProxy, once a second. */
+const STEPS = 32;
+
+/** Applies a change of the server's health, administrative state or nominal weight. */
+export function update(state: State, server: Server, ctx: Ctx): void {
+  const { like, slowStart, panicBelow, redispatch } = ctx.params;
+  const wasUp = server.up;
+  server.up = server.passing && !server.ejected && server.admin !== 'disabled';
+  const returns = server.up && !wasUp;
+  if (returns && slowStart > 0) {
+    if (server.warming === undefined) ctx.after(0, { kind: 'slow-start', server: server.id });
+    server.warming = 0;
+  }
+  const all = [...state.servers.values()];
+  const enabled = all.filter(({ admin }) => admin === 'enabled');
+  state.panic = enabled.filter(({ up }) => up).length / enabled.length < panicBelow;
+  for (const each of all) reweigh(state, each, ctx);
+  shareOut(state, ctx);
+  for (const each of all) {
+    if (redispatch && !keepsClients(state, each)) redistribute(state, each.queue, ctx);
+    // In HAProxy a backup that takes over, or a server that stops draining, does not look at the queue.
+    if (like !== HAPROXY || (each === server && returns)) fillSlots(state, each, ctx);
+  }
+}
+
+export function* rampUp(state: State, server: Server, ctx: Ctx): Process {
+  const { like, slowStart } = ctx.params;
+  const step = like === HAPROXY ? SECOND : Math.ceil(slowStart / STEPS);
+  while (server.warming !== undefined) {
+    yield* ctx.sleep(step);
+    server.warming = server.warming + step < slowStart ? server.warming + step : undefined;
+    reweigh(state, server, ctx);
+    fillSlots(state, server, ctx);
+  }
+}
+
+/** Divides new requests among the priority levels: each takes what its health allows, and the rest spills over. */
+export function shareOut({ levels }: State, ctx: Ctx): void {
+  let taken = 0;
+  for (const level of levels) {
+    level.usable = level.servers.filter(({ weight }) => weight > 0).length;
+    const capacity = level.usable === 0 ? 0 : level.usable / level.servers.length / ctx.params.spillBelow;
+    level.share = Math.min(1 - taken, capacity);
+    taken += level.share;
+  }
+  if (taken > 0) for (const level of levels) level.share /= taken;
+  ctx.track(
+    'servers in rotation',
+    levels.reduce((sum, { share, usable }) => sum + (share > 0 ? usable : 0), 0),
+  );
+}
+
+function reweigh(state: State, server: Server, ctx: Ctx): void {
+  const { like, slowStart, maxConnections } = ctx.params;
+  const { weight: before, warming } = server;
+  const steps = like === HAPROXY ? SCALE : STEPS;
+  const ramp = warming === undefined ? 1 : (Math.floor((steps * warming) / slowStart) + 1) / steps;
+  server.weight = server.admin === 'enabled' && (server.up || state.panic) ? server.nominal * ramp : 0;
+  if (like === HAPROXY && maxConnections < Infinity)
+    server.limit =
+      warming === undefined
+        ? maxConnections
+        : Math.max(1, Math.floor((maxConnections * warming) / slowStart));
+  if (server.weight !== before) state.levels[server.level]!.picker.weightChanged?.(server, before);
+}

@@ -1,0 +1,35 @@
+/** Counts what each server has to do, and ends requests. */
+import type { Ctx, Job, Server, State } from './types.js';
+
+export const isFull = ({ active, limit }: Server): boolean => active >= limit;
+
+/** Whether clients that are bound to the server still reach it. They do while it drains. */
+export const keepsClients = ({ panic }: State, { up, admin }: Server): boolean =>
+  up || (panic && admin !== 'disabled');
+
+export function addLoad({ levels }: State, server: Server, by: number): void {
+  server.load += by;
+  levels[server.level]!.picker.loadChanged?.(server);
+}
+
+/** Counts requests as load. A balancer of connections does not see them. */
+export function addRequests(state: State, server: Server, by: number, ctx: Ctx): void {
+  if (ctx.params.per !== 'connection') addLoad(state, server, by);
+}
+
+export function takeSlot(state: State, job: Job, server: Server, ctx: Ctx): void {
+  job.server = server;
+  server.active++;
+  addRequests(state, server, 1, ctx);
+}
+
+/** Answers with an error of the balancer, unless an earlier attempt may have taken effect. */
+export function reject({ request, result }: Job, error: string, ctx: Ctx): void {
+  if (result?.ok === false && result.status === 'unknown') ctx.answer(request, result);
+  else ctx.fail(request, error);
+}
+
+/** Makes room for the next request under `maxRequests`. */
+export function leave({ ticket }: Job, ctx: Ctx): void {
+  if (ticket !== undefined) ctx.release('requests', ticket, 'finished');
+}

@@ -1,0 +1,95 @@
+/** The state with which a balancer starts: all servers are healthy. */
+import type { Duration, NodeId, Policy, Request, Ticket } from '../../../src/model/index.js';
+import { createPicker, groupOf } from './pick.js';
+import { createQueue } from './queue.js';
+import { shareOut } from './rotation.js';
+import type { Ctx, Job, Level, Server, State } from './types.js';
+
+export function createState(ctx: Ctx): State {
+  const { connectTimeout, timeout, checkTimeout, checkInterval } = ctx.params;
+  const weights = weightsOf(ctx);
+  const levels = levelsOf(ctx).map((ids, level): Level => {
+    const servers = ids.map((id, index) => createServer(id, level, index, weights.get(id) ?? 1, ctx));
+    return { servers, picker: createPicker(servers, ctx), usable: 0, share: 0 };
+  });
+  const state: State = {
+    servers: new Map(levels.flatMap(({ servers }) => servers.map((server) => [server.id, server]))),
+    levels,
+    queue: createQueue(),
+    places: new Map(),
+    nextPlace: 0,
+    bindings: new Map(),
+    panic: false,
+    checkError: undefined,
+    policies: {
+      connect: policyOf(connectTimeout),
+      request: policyOf(timeout),
+      check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout),
+    },
+  };
+  shareOut(state, ctx);
+  return state;
+}
+
+export const createJob = (request: Request, ticket: Ticket | undefined): Job => ({
+  request,
+  ticket,
+  server: undefined,
+  tried: [],
+  result: undefined,
+});
+
+/** Pinned, so that a redirect does not divert later requests from the server that was picked. */
+const policyOf = (timeout: Duration): Partial<Policy> => ({ timeout, balance: { kind: 'pinned' } });
+
+/** The servers by priority: local ones, the others, then the backups. */
+function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
+  const { servers, local, backup, backups } = ctx.params;
+  const spare =
+    backups === 'all' ? [backup] : backups === 'first' ? backup.map((id) => [id]) : byGroup(backup, ctx);
+  const levels = [local, servers.filter((id) => !backup.includes(id)), ...spare];
+  const seen = new Set<NodeId>();
+  return levels
+    .map((ids) => ids.filter((id) => !seen.has(id) && seen.add(id)))
+    .filter((ids) => ids.length > 0);
+}
+
+function weightsOf(ctx: Ctx): ReadonlyMap<NodeId, number | undefined> {
+  const { servers, backup, weights } = ctx.params;
+  const groups = byGroup(servers, ctx);
+  if (groups.length > 1 && groups.length === weights.length)
+    return new Map(groups.flatMap((ids, i) => ids.map((id) => [id, weights[i]])));
+  return new Map([...new Set([...servers, ...backup])].map((id, i) => [id, weights[i]]));
+}
+
+function byGroup(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])[] {
+  const groups = ids.map((id) => groupOf(id, ctx));
+  return [...new Set(groups)].map((group) => ids.filter((_, i) => groups[i] === group));
+}
+
+const createServer = (id: NodeId, level: number, index: number, weight: number, ctx: Ctx): Server => ({
+  id,
+  level,
+  index,
+  weight,
+  load: 0,
+  active: 0,
+  limit: ctx.params.maxConnections,
+  fails: 0,
+  queue: createQueue(),
+  idleConnections: 0,
+  name: ctx.name(id),
+  configured: weight,
+  nominal: weight,
+  penalty: 0,
+  admin: 'enabled',
+  passing: true,
+  streak: 0,
+  ejected: false,
+  ejections: 0,
+  returnedAt: 0,
+  failedAt: -Infinity,
+  checkedAt: -Infinity,
+  up: true,
+  warming: undefined,
+});
