@@ -8,6 +8,7 @@ import type { Model, Process, Request } from '../../src/model/index.js';
 import { administer, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
 import { checkForever, startChecks } from './load-balancer/checks.js';
+import { measures } from './load-balancer/imbalance.js';
 import { checkParams, DEFAULTS_LIKE, params, spreadOf } from './load-balancer/params.js';
 import { endEjection } from './load-balancer/passive.js';
 import { proxy } from './load-balancer/proxy.js';
@@ -31,6 +32,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   params,
   like: DEFAULTS_LIKE,
   checkParams,
+  measures,
   resources: ({ maxRequests, maxConnections, queue }) => ({
     ...(maxConnections < Infinity && queue !== 'none' && { queue: { servers: Infinity, queueLimit: 0 } }),
     ...(maxRequests < Infinity && { requests: { servers: maxRequests, queueLimit: Infinity } }),

@@ -2,6 +2,7 @@
 import { CONNECT, type Process, type Relayed } from '../../../src/model/index.js';
 import { bind, disconnect } from './affinity.js';
 import { choose } from './choose.js';
+import { noteAttempt } from './imbalance.js';
 import { observe } from './passive.js';
 import { enqueue, freeSlot } from './queue.js';
 import { retryOf } from './retry.js';
@@ -54,6 +55,7 @@ function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Fai
   const { per, connections } = ctx.params;
   const { request } = job;
   const began = ctx.monotonicClock();
+  noteAttempt(state, server, ctx);
   if (per === 'connection') bind(state, request.from, server, ctx);
   const unsent = connections === 'open' ? undefined : yield* connect(state, server, ctx);
   const result =

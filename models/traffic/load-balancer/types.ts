@@ -25,6 +25,8 @@ export interface Server extends Candidate {
   active: number;
   limit: number;
   idleConnections: number;
+  /** Attempts since `imbalance` was last measured. */
+  attempts: number;
   readonly queue: Queue;
   admin: 'enabled' | 'draining' | 'disabled';
   /** The verdict of active checks, and the number of checks in a row that contradict it. */
@@ -101,6 +103,8 @@ export interface State {
   readonly places: Map<number, Place>;
   nextPlace: number;
   readonly bindings: Map<NodeId, Binding>;
+  /** The sum of the servers' `attempts`. */
+  attempts: number;
   panic: boolean;
   /** The error of the last check that took a server out. */
   checkError: string | undefined;
@@ -119,6 +123,7 @@ export interface LoadBalancer {
     | { readonly kind: 'ejection-over'; readonly server: NodeId }
     | { readonly kind: 'slow-start'; readonly server: NodeId }
     | { readonly kind: 'idle'; readonly client: NodeId };
+  measures: 'imbalance';
   /** `queue` and `requests`, each only if the parameters need it. */
   resources: string;
 }

@@ -41,3 +41,34 @@ export const birthDeath = (
 /** Mean of `value` over the states. */
 export const expectation = (p: readonly number[], value: (state: number) => number): number =>
   p.reduce((sum, share, state) => sum + share * value(state), 0);
+
+/** The chain of queue lengths, longest first, in which arrivals (1 per ms) join by place. */
+export function shortest(servers: number, serviceMs: number, join: () => readonly number[]) {
+  const LONGEST = servers === 2 ? 30 : 13;
+  const states: number[][] = [];
+  const build = (prefix: number[]): void => {
+    if (prefix.length === servers) states.push(prefix);
+    else for (let n = 0; n <= (prefix.at(-1) ?? LONGEST); n++) build([...prefix, n]);
+  };
+  build([]);
+  const index = new Map(states.map((state, i) => [state.join(), i]));
+  const moved = (state: readonly number[], place: number, by: number): number | undefined =>
+    index.get(
+      state
+        .map((n, i) => (i === place ? n + by : n))
+        .toSorted((a, b) => b - a)
+        .join(),
+    );
+  const rates = states.map((state) => {
+    const to = new Map<number, number>();
+    const add = (at: number | undefined, rate: number) => {
+      if (at !== undefined && rate > 0) to.set(at, (to.get(at) ?? 0) + rate);
+    };
+    for (const [place, share] of join().entries()) add(moved(state, place, 1), share);
+    for (const [place, n] of state.entries()) if (n > 0) add(moved(state, place, -1), 1 / serviceMs);
+    return to;
+  });
+  const p = stationary(states.length, (from, to) => rates[from]!.get(to) ?? 0);
+  const present = expectation(p, (i) => states[i]!.reduce((sum, n) => sum + n, 0));
+  return { sojournMs: present, present };
+}

@@ -18,6 +18,7 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
   let total = SCALE * totalWeight(servers);
   let cycle = total;
   let position = total;
+  let cycles = 0;
   for (const { index, weight } of servers) if (weight > 0) fresh.set(index, -weight);
 
   /** Takes the next server of this cycle out of its pool. */
@@ -36,6 +37,7 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
 
   function beginCycle(): S | undefined {
     [fresh, later] = [later, fresh];
+    cycles++;
     cycle = total;
     position = total;
     return take();
@@ -60,7 +62,8 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
 
   return {
     pick(allowed) {
-      // A server that is passed over loses its turn.
+      // A server that is passed over loses its turn, but is fresh if a new cycle begins meanwhile.
+      const cyclesBefore = cycles;
       const passed: S[] = [];
       let server = take() ?? beginCycle();
       for (; server !== undefined; server = take() ?? beginCycle()) {
@@ -69,7 +72,9 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
         passed.push(server);
       }
       if (server !== undefined) place(server);
-      for (const each of passed) place(each);
+      for (const each of passed.reverse())
+        if (cycles === cyclesBefore) place(each);
+        else fresh.set(each.index, -each.weight);
       return server;
     },
     weightChanged(server, before) {

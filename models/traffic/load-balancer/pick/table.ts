@@ -16,7 +16,7 @@ export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): Pi
       const table = slots();
       const slot = firstAllowed(table, next < table.length ? next : 0, allowed);
       if (slot === undefined) return undefined;
-      next = (slot + 1) % table.length;
+      next = slot + 1;
       return table[slot];
     },
     weightChanged,

@@ -1,4 +1,5 @@
 /** A balancer in front of servers a, b, c, … on a network without latency, with requests at given times. */
+import { expect } from 'vitest';
 import type { CallResult, Policy, Request } from '../../../src/model/index.js';
 import { run } from '../../calls/running.js';
 import { type Ctx, modelOf } from '../../support/world.js';
@@ -16,6 +17,7 @@ export interface Sent {
   readonly f?: string;
   readonly key?: number;
   readonly client?: number;
+  readonly priority?: number;
   readonly policy?: Partial<Policy>;
 }
 
@@ -81,8 +83,14 @@ export function balance(params: string, requests: readonly Sent[], setup: Setup 
     },
     {
       init(_: unknown, ctx: Ctx) {
-        for (const [n, { at, client = 0 }] of requests.entries())
-          if (ctx.members[client] === ctx.self) ctx.after(Math.round(at * S), { kind: 'send', n });
+        // A call inherits its priority from the request in the message.
+        for (const [n, { at, client = 0, priority }] of requests.entries())
+          if (ctx.members[client] === ctx.self)
+            ctx.after(Math.round(at * S), {
+              kind: 'send',
+              n,
+              request: { id: -n, session: n, sequence: 1, dice: n, priority },
+            });
       },
     },
   );
@@ -104,6 +112,7 @@ faults: [${faults.map((fault) => `{ ${fault} }`).join(', ')}]`,
   return {
     seen,
     checks,
+    imbalance: record.measures[0]!.values,
     paths: paths.join(' '),
     order: paths.join(''),
     times: seen.map(({ took }) => took),
@@ -122,6 +131,27 @@ export const every = (gap: number, count: number, each: Partial<Sent> = {}): Sen
   Array.from({ length: count }, (_, i) => ({ ...each, at: (each.at ?? 0.5) + i * gap }));
 
 export const atOnce = (count: number, each: Partial<Sent> = {}): Sent[] => every(0, count, each);
+
+/** One request for each of the keys from 0. */
+export const keys = (count: number, at = 0.5): Sent[] =>
+  atOnce(count, { at }).map((sent, key) => ({ ...sent, key }));
+
+/** Requests of which `inFlight` are in progress at a time. */
+export const overlapping = (inFlight: number, count: number): Sent[] =>
+  every(0.01, count, { takes: 0.01 * inFlight - 0.005 });
+
+export const countOf = (letter: string, text: string): number => text.split(letter).length - 1;
+
+export function expectWithin(value: number | undefined, least: number, most: number): void {
+  expect(value).toBeGreaterThanOrEqual(least);
+  expect(value).toBeLessThanOrEqual(most);
+}
+
+/** A share of independent draws fits its probability, at a level of 0.001. */
+export function expectShare(share: number, probability: number, draws: number): void {
+  const margin = 3.3 * Math.sqrt((probability * (1 - probability)) / draws);
+  expectWithin(share, probability - margin, probability + margin);
+}
 
 export const command = (at: number, verb: string, server: number): string =>
   `at: ${at}s, ask: lb, f: ${verb}-server, nodes: s/${server}`;
@@ -146,7 +176,7 @@ export function play(params: string, weights: readonly number[], script: string)
     else if (/^[xo]/.test(step))
       faults.push(`at: ${at}s, ${step[0] === 'x' ? 'crash' : 'restart'}: s/${server}`);
   }
-  return balance(`${params}, weights: [${weights}], queueTimeout: 60s`, requests, {
+  return balance(`${params}, weights: [${weights}], queueTimeout: 1h, timeout: 1h`, requests, {
     servers: weights.length,
     faults,
   }).paths;

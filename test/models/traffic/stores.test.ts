@@ -1,0 +1,93 @@
+/** A store keeps its guarantees behind the balancer, whatever its parameters, under the faults of a hunt. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { caseOf } from '../../calls/behind.js';
+import { run, server } from '../../calls/running.js';
+import { effort } from '../../support/effort.js';
+import { models, scenarioOf } from '../../support/small-scenario.js';
+
+const oneOf = fc.constantFrom;
+const options = (param: string) =>
+  oneOf<string>(...models.get('traffic/load-balancer')!.params[param].options);
+const anyParams = fc.record({
+  ...Object.fromEntries(
+    ['like', 'balance', 'per', 'connections', 'queue', 'resend'].map((param) => [param, options(param)]),
+  ),
+  ...Object.fromEntries(
+    ['redispatch', 'retryResets', 'retryTimeouts', 'retryErrors', 'abortOnClose'].map((flag) => [
+      flag,
+      fc.boolean(),
+    ]),
+  ),
+  timeout: oneOf('10ms', '40ms', '200ms'),
+  attempts: oneOf(1, 2, 4),
+  maxConnections: oneOf(1, 3, 'unlimited'),
+  maxRequests: oneOf(4, 'unlimited'),
+  maxFails: oneOf(0, 3),
+  panicBelow: oneOf('0%', '50%'),
+});
+const QUICK = {
+  check: 'connect',
+  checkInterval: '100ms',
+  connectTimeout: '50ms',
+  failTimeout: '200ms',
+  keepAliveTimeout: '100ms',
+};
+
+const behind = (file: string, params: object, cancel = 'never') =>
+  scenarioOf(file, {
+    'nodes.lb': JSON.stringify({
+      model: 'traffic/load-balancer',
+      count: 2,
+      params: { servers: 'db', ...QUICK, ...params },
+    }),
+    'clients.app.target': 'lb',
+    'clients.app.cancel': cancel,
+    maxEvents: '4000000',
+  });
+
+test.each([
+  ['consensus/raft-hunt.yaml', {}],
+  ['replication/leader-tokens-hunt.yaml', {}],
+  ['replication/chain-hunt.yaml', {}],
+  ['replication/leaderless-hunt.yaml', { resend: 'idempotent' }],
+])('%s %o', (file, fixed) => {
+  let judged = 0;
+  const property = fc.property(anyParams, oneOf('never', 'on-answer'), fc.nat(), (params, cancel, seed) => {
+    const { failures, unknown, claims } = caseOf(behind(file, { ...params, ...fixed }, cancel), seed);
+    expect(failures.map(({ signature, explanation }) => `${signature}: ${explanation}`)).toEqual([]);
+    expect(unknown).toBeUndefined();
+    judged += claims[0]!.judged;
+  });
+  fc.assert(property, { numRuns: effort(10, 300), seed: 1 });
+  expect(judged).toBeGreaterThan(0);
+});
+
+test('control: resending writes breaks a store that does not recognise them', () => {
+  const scenario = behind('replication/leaderless-hunt.yaml', {
+    timeout: '20ms',
+    attempts: 4,
+    retryTimeouts: true,
+    resend: 'all',
+  });
+  const fails = (seed: number) => caseOf(scenario, seed).failures[0]?.signature === 'linearizable(app)';
+  expect(Array.from({ length: 100 }, (_, i) => i + 1).some(fails)).toBe(true);
+});
+
+test('identity, token, priority and the time left reach each server', () => {
+  const store = server((request, ctx, nth) => (nth === 2 ? undefined : ctx.ok(request, null, 7)));
+  run(
+    `
+duration: 5s
+nodes:
+  db: { model: store, count: 2 }
+  lb: { model: traffic/load-balancer, params: { servers: db, timeout: 100ms, attempts: 2, retryTimeouts: true } }
+clients:
+  app: { target: lb, arrivals: constant(1/s), operations: { read: 100% }, maxOperations: 2, deadline: 500ms, priority: 3 }`,
+    { store },
+  );
+  const [first, second, retry] = store.got;
+  const kept = { session: first!.session, sequence: 2, tokens: { db: 7 }, priority: 3 };
+  expect(second).toMatchObject({ ...kept, left: 500e6, by: 1 });
+  expect(retry).toMatchObject({ ...kept, left: 400e6, by: 0 });
+});
