@@ -5,8 +5,9 @@
  * deadline, fallback, attempts with backoff and budget, hedging, breaker, limit, timeout, balancing. Outcomes are
  * values; simulated failures never throw.
  */
+import type { Kernel } from '../kernel/kernel.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Message, NodeId, Reply } from '../model/message.js';
+import type { Ask, Message, NodeId, Reply } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
@@ -23,8 +24,9 @@ import {
   underWay,
 } from './operation.js';
 import type { CallsPort } from './port.js';
-import { choose, requestOf } from './request.js';
+import { choose, oneWayRequest, requestOf } from './request.js';
 import { pauseBeforeRetry, REST } from './retry.js';
+import { Timeouts } from './timeouts.js';
 import { Waiting } from './waiting.js';
 
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
@@ -39,23 +41,28 @@ export const BEGUN = 'call begun';
 
 export class Calls {
   private readonly waiting = new Waiting();
+  private readonly kernel: Kernel;
   private nextId = 1;
-  private readonly event: { readonly due: number; readonly go: number };
+  private readonly timeouts: Timeouts;
+  private readonly event: number;
 
   constructor(private readonly port: CallsPort) {
     const { kernel } = port;
-    this.event = {
-      due: kernel.handler((_asker, _, edge) => this.run(edge as Edge, () => this.due(edge as Edge))),
-      go: kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go)),
-    };
-    kernel.describe(this.event.due, { tell: () => 'the oldest call may have timed out' });
-    kernel.describe(this.event.go, { tell: () => 'a call goes on' });
+    this.kernel = kernel;
+    this.timeouts = new Timeouts(kernel, this.waiting, (attempt) =>
+      this.run(attempt.operation.edge, () => this.timedOut(attempt)),
+    );
+    this.event = kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go));
+    kernel.describe(this.event, { tell: () => 'a call goes on' });
   }
 
   /** Starts an operation. `answered` is called once, after this function has returned. */
   ask(edge: Edge, question: Question, answered: Operation['answered'], given?: Partial<Policy>): Operation {
     const policy = edge.with(given);
-    const until = Math.min(question.until, this.inTime(edge, policy.deadline));
+    const until =
+      policy.deadline === Infinity
+        ? question.until
+        : Math.min(question.until, this.inTime(edge, policy.deadline));
     const operation = new Operation(edge, policy, question, until, answered);
     edge.budget?.began();
     this.attempt(operation);
@@ -63,14 +70,9 @@ export class Calls {
   }
 
   /** Sends a request without waiting for an answer. */
-  tell(edge: Edge, question: Question): void {
-    const to = edge.balancer.pick(question.ask);
-    this.port.send(edge.asker, to, requestOf(edge, question, this.nextId++));
-  }
-
-  /** Schedules a check of the edge's timeouts at that instant. */
-  arm(edge: Edge, at: Instant): void {
-    this.port.kernel.post(at, this.event.due, edge.asker, 0, edge);
+  tell(edge: Edge, ask: Ask, session: number): void {
+    const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(ask);
+    this.port.send(edge.asker, to, oneWayRequest(edge, ask, this.nextId++, session));
   }
 
   /** Handles a reply. Late ones, whose attempt is over, are ignored. */
@@ -130,13 +132,13 @@ export class Calls {
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why !== undefined)
-      this.later(operation.edge, 0, () => this.ended(operation, nothing('fail', why), false));
+      this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
   }
 
   /** Starts an attempt; returns the reason if that is impossible. */
   private begin(operation: Operation): string | undefined {
     const { edge, policy } = operation;
-    const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.port.kernel.now);
+    const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.kernel.now);
     if (period === undefined) return `the circuit to ${edge.group} is open`;
     const attempt = new Attempt(operation, period);
     const place = edge.pool?.enter(attempt);
@@ -146,27 +148,27 @@ export class Calls {
     }
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
-    else if (policy.limit.kind === 'pool')
-      this.laterAt(edge, Math.min(operation.until, this.inTime(edge, policy.limit.patience)), () => {
-        if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} came free`);
-      });
+    else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
     return undefined;
+  }
+
+  private waitForPool(attempt: Attempt, patience: Duration): void {
+    const { edge, until } = attempt.operation;
+    this.laterAt(edge, Math.min(until, this.inTime(edge, patience)), () => {
+      if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} came free`);
+    });
   }
 
   private send(attempt: Attempt): void {
     const { operation } = attempt;
     const { edge, policy, until, tries } = operation;
-    const { now } = this.port.kernel;
+    const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
-    if (!edge.timeouts.add(attempt))
-      this.laterAt(edge, attempt.endsAt, () => {
-        if (!attempt.over) this.timedOut(attempt);
-      });
     this.transmit(attempt, choose(operation));
     const { hedge } = edge;
     const delay = hedge !== undefined && operation.hedges < hedge.most ? hedge.delay() : undefined;
-    if (delay !== undefined) this.later(edge, delay, () => this.hedge(operation, tries));
+    if (delay !== undefined) this.later(edge, delay, this.hedge.bind(this, operation, tries));
   }
 
   private transmit(attempt: Attempt, to: NodeId): void {
@@ -177,9 +179,10 @@ export class Calls {
     attempt.to = to;
     operation.asked = to;
     this.waiting.add(attempt);
+    this.timeouts.add(attempt);
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
-    const left = isPassed ? this.port.onClock(edge.asker, until - this.port.kernel.now) : undefined;
+    const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
     this.port.send(edge.asker, to, requestOf(edge, question, id, policy, left));
   }
 
@@ -199,8 +202,9 @@ export class Calls {
     const { edge, policy } = attempt.operation;
     const { balancer, members } = edge;
     this.waiting.remove(attempt);
-    balancer.ended?.(attempt.to, undefined, this.port.kernel.now);
+    balancer.ended?.(attempt.to, undefined, this.kernel.now);
     if (news !== undefined) balancer.learned?.(news);
+    this.timeouts.arm(attempt);
     if (++attempt.hops > HOPS_MAX) return;
     // A corrupted reply may name a node that does not exist or is not a server.
     if (to !== undefined && to !== attempt.to && this.port.answers(to)) {
@@ -220,14 +224,14 @@ export class Calls {
   private answered(attempt: Attempt, answer: Answer): void {
     const { operation, period, to, sentAt } = attempt;
     const { edge, policy } = operation;
-    const { now } = this.port.kernel;
+    const { now } = this.kernel;
     const latency = now - sentAt;
     const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
     edge.breaker?.ended(period, !isSlow, now);
     edge.hedge?.answered(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
-    // Ignores nodes that the request was only forwarded to.
-    if (edge.members.includes(to)) edge.balancer.prefer?.(to);
+    // A redirect may lead to a node that is no member.
+    if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
     this.close(attempt, latency);
     this.finish(operation, answer);
   }
@@ -237,7 +241,7 @@ export class Calls {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
     const seen = !afterTimeout || policy.breaker.kind === 'none' || policy.breaker.timeouts;
-    if (seen) edge.breaker?.ended(period, false, this.port.kernel.now);
+    if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
     this.close(attempt, undefined);
@@ -245,6 +249,7 @@ export class Calls {
   }
 
   private timedOut(attempt: Attempt): void {
+    if (attempt.over) return;
     this.takeBack(attempt);
     this.failed(attempt, nothing('unknown', TIMEOUT), true);
   }
@@ -284,7 +289,7 @@ export class Calls {
     const { operation, to } = attempt;
     const { edge } = operation;
     attempt.over = true;
-    if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.port.kernel.now);
+    if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.kernel.now);
     remove(operation, attempt);
     let next = edge.pool?.leave();
     for (; next !== undefined && this.isLate(next.operation); next = edge.pool?.leave())
@@ -341,7 +346,7 @@ export class Calls {
 
   private finish(operation: Operation, answer: Answer): void {
     operation.over = true;
-    if (operation.last !== undefined) for (const attempt of underWay(operation)) this.withdraw(attempt);
+    if (operation.last !== undefined) this.abandon(operation);
     operation.answered(answer, operation);
   }
 
@@ -352,19 +357,12 @@ export class Calls {
    * ends the operation.
    */
   private isLate({ until }: Operation): boolean {
-    return this.port.kernel.now >= until;
-  }
-
-  private due(edge: Edge): void {
-    const { now } = this.port.kernel;
-    for (let late = edge.timeouts.due(now); late !== undefined; late = edge.timeouts.due(now))
-      this.timedOut(late);
+    return this.kernel.now >= until;
   }
 
   /** The instant after `duration` on the caller's clock. */
   private inTime(edge: Edge, duration: Duration): Instant {
-    const { kernel, inVirtualTime } = this.port;
-    return duration === Infinity ? Infinity : kernel.now + inVirtualTime(edge.asker, duration);
+    return this.kernel.now + edge.clock.inVirtualTime(duration);
   }
 
   private later(edge: Edge, duration: Duration, go: () => void): void {
@@ -373,7 +371,7 @@ export class Calls {
 
   private laterAt(edge: Edge, at: Instant, go: () => void): void {
     const step: Step = { edge, go };
-    this.port.kernel.post(at, this.event.go, edge.asker, 0, step);
+    this.kernel.post(at, this.event, edge.asker, 0, step);
   }
 
   /** Runs a function in the context of the caller, unless it has crashed. */

@@ -16,13 +16,14 @@ export interface Call {
   readonly ask: Ask;
   /** Overrides of this node's policy for the callee. */
   readonly policy?: Partial<Policy> | undefined;
-  /** Set by `ctx.relay`: the request whose identity the call keeps. */
-  readonly relays?: Request;
 }
 
 /** What a process waits for. */
 export type Wait =
   | { readonly kind: 'sleep'; readonly duration: Duration }
+  | ({ readonly kind: 'call' } & Call)
+  /** A call that keeps the identity of the request. */
+  | ({ readonly kind: 'relay'; readonly ask: Request } & Call)
   /** All calls, or until `need` of them are answered `ok`. */
   | { readonly kind: 'calls'; readonly calls: readonly Call[]; readonly need: number | undefined }
   | {
@@ -42,7 +43,7 @@ export type Wait =
   | { readonly kind: 'share'; readonly key: string; readonly work: () => Process<unknown> };
 
 /**
- * What a `Wait` resumes with: the results of `calls` in order, whether `serve` was admitted, a ticket, the result of
+ * What a `Wait` resumes with: the result of `call`, those of `calls` in order, whether `serve` was admitted, a ticket, the result of
  * shared work, or nothing.
  */
 export type Resumed = unknown;
