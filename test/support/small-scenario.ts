@@ -64,6 +64,7 @@ const SMALLER: Readonly<Record<string, Settings>> = {
   'replication/quorum-price.yaml': { duration: '20s', 'clients.app.until': '18s' },
   'replication/quorum-versions.yaml': { duration: '15s' },
   'services/scatter-gather.yaml': { duration: '10s', warmUp: '1s' },
+  'traffic/unequal-servers.yaml': { duration: '30s' },
 };
 
 export function load(file: string, settings: Settings = {}) {

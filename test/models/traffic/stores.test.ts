@@ -1,10 +1,12 @@
 /** A store keeps its guarantees behind the balancer, whatever its parameters, under the faults of a hunt. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { parseScenario } from '../../../src/scenario/parse.js';
 import { caseOf } from '../../calls/behind.js';
 import { run, server } from '../../calls/running.js';
 import { effort } from '../../support/effort.js';
-import { models, scenarioOf } from '../../support/small-scenario.js';
+import { models, textOf } from '../../support/small-scenario.js';
 
 const oneOf = fc.constantFrom;
 const options = (param: string) =>
@@ -34,17 +36,22 @@ const QUICK = {
   keepAliveTimeout: '100ms',
 };
 
-const behind = (file: string, params: object, cancel = 'never') =>
-  scenarioOf(file, {
-    'nodes.lb': JSON.stringify({
-      model: 'traffic/load-balancer',
-      count: 2,
-      params: { servers: 'db', ...QUICK, ...params },
-    }),
-    'clients.app.target': 'lb',
-    'clients.app.cancel': cancel,
-    maxEvents: '4000000',
+function behind(file: string, params: object, cancel = 'never') {
+  const tree = parse(textOf(file));
+  tree.nodes.lb = {
+    model: 'traffic/load-balancer',
+    count: 2,
+    params: { servers: 'db', ...QUICK, ...params },
+  };
+  Object.assign(tree.clients.app, { target: 'lb', cancel });
+  const parsed = parseScenario(JSON.stringify({ ...tree, maxEvents: 4e6 }), {
+    file,
+    models,
+    readFile: () => undefined,
   });
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  return parsed.scenario;
+}
 
 test.each([
   ['consensus/raft-hunt.yaml', {}],

@@ -1,0 +1,40 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Only one request in ten needs the database, but the health check asks it too. When the database is down, all servers
+# fail their checks, and the balancer refuses every request, even for some seconds after the database is back. A shallow
+# check loses only the orders. So does a panic threshold, which ignores checks when most servers fail them.
+#
+#     foretell run scenarios/traffic/deep-health-check.yaml
+#     foretell sweep scenarios/traffic/deep-health-check.yaml
+#
+# EXPECTED: invalid
+name: A deep health check takes every server out
+question: Can customers browse while the database is down, if the health check asks the database?
+duration: 60s
+warmUp: 2s
+nodes:
+  lb:
+    model: traffic/load-balancer
+    params: { servers: shop, check: request }
+  shop:
+    model: service
+    count: 6
+    params:
+      operations:
+        browse: [ compute exponential(5ms) ]
+        order: [ compute exponential(5ms), call db.write ]
+        health: [ call db.read ]
+        ping: [ compute 0.1ms ]
+  db: { model: service, params: { operations: [ wait exponential(3ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  shoppers: { target: lb, arrivals: poisson(200/s), operations: { browse: 90%, order: 10% } }
+faults:
+  - { at: 15s, for: 25s, crash: db }
+expect:
+  - availability(shoppers.browse) > 99.9%
+sweep:
+  check:
+    shallow: { nodes.lb.params.checkOperation: ping }
+    deep: {}
+    deep with a panic threshold: { nodes.lb.params.panicBelow: 50% }

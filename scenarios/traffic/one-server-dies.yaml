@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# A dead server refuses at once, so it always has the fewest connections. Without health checks it attracts most
+# requests, not a third. Checks every 2 s end that after 4 to 6 s, and ejection after five requests. A second attempt
+# hides the rest.
+#
+#     foretell sweep scenarios/traffic/one-server-dies.yaml
+name: One of three servers dies
+question: How many requests fail if one of three servers dies, with and without health checks?
+duration: 60s
+warmUp: 2s
+runs: 3
+nodes:
+  lb:
+    model: traffic/load-balancer
+    params: { servers: api, balance: least-connections, check: connect }
+  api:
+    model: service
+    count: 3
+    params: { threads: 16, operations: [ wait lognormal(p50=100ms, p99=400ms) ] }
+network: { latency: 0.5ms }
+clients:
+  users: { target: lb, arrivals: poisson(100/s), operations: { read: 100% }, timeout: 2s }
+faults:
+  - { at: 15s, for: 30s, crash: api/2 }
+expect:
+  - availability(users) > 88%
+sweep:
+  health:
+    checks: {}
+    no checks: { nodes.lb.params.check: none }
+    no checks, round robin: { nodes.lb.params.check: none, nodes.lb.params.balance: round-robin }
+    checks and ejection: { nodes.lb.params.maxFails: 5 }
+    checks and a retry: { nodes.lb.params.attempts: 2 }
