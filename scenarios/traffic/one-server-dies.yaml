@@ -26,9 +26,9 @@ faults:
 expect:
   - availability(users) > 88%
 sweep:
-  health:
-    checks: {}
-    no checks: { nodes.lb.params.check: none }
-    no checks, round robin: { nodes.lb.params.check: none, nodes.lb.params.balance: round-robin }
-    checks and ejection: { nodes.lb.params.maxFails: 5 }
-    checks and a retry: { nodes.lb.params.attempts: 2 }
+  checks:
+    every 2 s: {}
+    off: { nodes.lb.params.check: none }
+    off with round robin: { nodes.lb.params.check: none, nodes.lb.params.balance: round-robin }
+    with ejection: { nodes.lb.params.maxFails: 5 }
+    with a retry: { nodes.lb.params.attempts: 2 }

@@ -85,7 +85,7 @@ describe('picking', () => {
 
   // Our hash function is another one, so each key is one that meets the servers in the same order on our ring.
   test.each([
-    [150, [1, 1, 1, 1, 1], 'eacebceacaebaecceacaebaecceaca', 1],
+    [150, [1, 1, 1, 1, 1], 'dabcdbacdabdabdbacdabdabdbacda', 146],
     [125, [1, 2, 3, 1], 'bacbcccbbcacbcbcacbcbaccbbcacb', 8],
   ])('a hot key spills along the ring beyond %i percent', (bound, weights, order, key) => {
     const params = `balance: consistent-hash, weights: [${weights}]`;

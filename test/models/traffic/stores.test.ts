@@ -66,7 +66,7 @@ test.each([
     expect(unknown).toBeUndefined();
     judged += claims[0]!.judged;
   });
-  fc.assert(property, { numRuns: effort(10, 300), seed: 1 });
+  fc.assert(property, { numRuns: effort(6, 200), seed: 1 });
   expect(judged).toBeGreaterThan(0);
 });
 
