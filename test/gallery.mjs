@@ -80,7 +80,12 @@ const PICTURES = [
     { 'space-time': 'charged-twice' },
   ],
   ['run', 'services/charged-twice', [], { 'space-time': 'charged-once' }],
-  ['run', 'traffic/one-server-dies', ['--set', 'nodes.lb.params.check=none'], { throughput: 'server-dies-unchecked' }],
+  [
+    'run',
+    'traffic/one-server-dies',
+    ['--set', 'nodes.lb.params.check=none'],
+    { throughput: 'server-dies-unchecked' },
+  ],
   ['run', 'traffic/one-server-dies', [], { throughput: 'server-dies-checked' }],
   ['run', 'traffic/deep-health-check', [], { throughput: 'deep-health-check' }],
   ['sweep', 'traffic/slow-start', [], { 'latency-by-variant': 'slow-start' }],

@@ -63,7 +63,12 @@ export const loadBalancer: Model<LoadBalancer> = {
   },
 };
 
-function* accept(state: State, request: Request, ctx: Ctx): Process {
-  const ticket = ctx.params.maxRequests < Infinity ? yield* ctx.acquire('requests') : undefined;
+const accept = (state: State, request: Request, ctx: Ctx): Process =>
+  ctx.params.maxRequests === Infinity
+    ? proxy(state, createJob(request, undefined), ctx)
+    : waitOutside(state, request, ctx);
+
+function* waitOutside(state: State, request: Request, ctx: Ctx): Process {
+  const ticket = yield* ctx.acquire('requests');
   yield* proxy(state, createJob(request, ticket), ctx);
 }

@@ -166,6 +166,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       sleep: absent,
       call: absent,
       callAll: absent,
+      relay: absent,
       firstOf: absent,
       share: absent,
       together: absent,
