@@ -9,7 +9,7 @@ import { administer, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
 import { checkForever, startChecks } from './load-balancer/checks.js';
 import { measures } from './load-balancer/imbalance.js';
-import { checkParams, DEFAULTS_LIKE, params, spreadOf } from './load-balancer/params.js';
+import { checkParams, DEFAULTS_LIKE, hasLimits, params, spreadOf } from './load-balancer/params.js';
 import { endEjection } from './load-balancer/passive.js';
 import { proxy } from './load-balancer/proxy.js';
 import { expire } from './load-balancer/queue.js';
@@ -33,9 +33,10 @@ export const loadBalancer: Model<LoadBalancer> = {
   like: DEFAULTS_LIKE,
   checkParams,
   measures,
-  resources: ({ maxRequests, maxConnections, queue }) => ({
-    ...(maxConnections < Infinity && queue !== 'none' && { queue: { servers: Infinity, queueLimit: 0 } }),
-    ...(maxRequests < Infinity && { requests: { servers: maxRequests, queueLimit: Infinity } }),
+  // `requests` measures all requests, and `queue` those that wait for a server. Without limits nothing waits here.
+  resources: (given) => ({
+    ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),
+    ...(given.maxConnections < Infinity && { queue: { servers: Infinity, queueLimit: 0 } }),
   }),
   queue: { kind: 'front', to: 'servers', spread: spreadOf },
   init(_durable, ctx) {
@@ -64,11 +65,9 @@ export const loadBalancer: Model<LoadBalancer> = {
 };
 
 const accept = (state: State, request: Request, ctx: Ctx): Process =>
-  ctx.params.maxRequests === Infinity
-    ? proxy(state, createJob(request, undefined), ctx)
-    : waitOutside(state, request, ctx);
+  hasLimits(ctx.params) ? admit(state, request, ctx) : proxy(state, createJob(request, undefined), ctx);
 
-function* waitOutside(state: State, request: Request, ctx: Ctx): Process {
+function* admit(state: State, request: Request, ctx: Ctx): Process {
   const ticket = yield* ctx.acquire('requests');
   yield* proxy(state, createJob(request, ticket), ctx);
 }

@@ -159,6 +159,9 @@ export const DEFAULTS_LIKE = {
   },
 } satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
 
+export const hasLimits = (p: Pick<Params, 'maxConnections' | 'maxRequests'>): boolean =>
+  Math.min(p.maxConnections, p.maxRequests) < Infinity;
+
 /** Algorithms that always give a key the same server. */
 export const isHash = ({ balance }: Params): boolean =>
   balance === 'hash' || balance === 'ip-hash' || balance === 'consistent-hash';
@@ -222,7 +225,7 @@ export function spreadOf(p: SettingsOf<typeof params>) {
     p.check === 'none' &&
     p.attempts === 1 &&
     p.maxFails === 0 &&
-    Math.min(p.maxConnections, p.maxRequests) === Infinity &&
+    !hasLimits(p) &&
     (p.weights as { readonly counts: readonly number[] }).counts.length === 0;
   if (!isPlain) return undefined;
   if (p.balance === 'power-of-d') return { kind: 'shortest', of: p.choices } as const;
