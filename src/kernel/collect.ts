@@ -64,3 +64,9 @@ export function joined(
 
 export const sumOf = <T>(items: readonly T[], figure: (item: T) => number): number =>
   items.reduce((sum, item) => sum + figure(item), 0);
+
+/** Stores a value and returns it: `map.get(key) ?? put(map, key, create())`. */
+export function put<K, V>(map: Map<K, V>, key: K, value: V): V {
+  map.set(key, value);
+  return value;
+}

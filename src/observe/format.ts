@@ -115,3 +115,7 @@ export function formatMissing(
 /** A condition as named in scenarios: `db: a snapshot is installed`. */
 export const conditionName = (of: { readonly group: string; readonly condition: string }): string =>
   `${of.group}: ${of.condition}`;
+
+/** The name of the calls from one group to another: `shop → payments`. */
+export const edgeName = ({ from, to }: { readonly from: string; readonly to: string }): string =>
+  `${from} → ${to}`;

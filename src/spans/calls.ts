@@ -1,0 +1,211 @@
+/** Follows calls and their attempts at the caller, with its pools and breakers. */
+import { TIMEOUT } from '../calls/calls.js';
+import type { Edge } from '../calls/edge.js';
+import type { CallObserver } from '../calls/observer.js';
+import type { Answer, Attempt, Operation } from '../calls/operation.js';
+import { put } from '../kernel/collect.js';
+import type { Node } from '../world/node.js';
+import type { World } from '../world/world.js';
+import { Gauge } from './gauge.js';
+import type { EdgeRecord, Ledger } from './ledger.js';
+import type { Operations } from './operations.js';
+import { addValue, isMeasured } from './series.js';
+import { hasFailed, type Outcome, outcomeOf, Span, stepOf } from './span.js';
+import { timesOf } from './tally.js';
+import type { Visits } from './visits.js';
+
+/** The pool and the breaker of one caller for one callee. */
+interface Guards {
+  readonly node: Node;
+  readonly pool: Gauge | undefined;
+  readonly breaker: Gauge | undefined;
+}
+
+/** A call or an attempt in progress. */
+interface Open {
+  readonly span: Span;
+  readonly guards: Guards | undefined;
+  /** If the callee consists of several groups: the edge to the group that was asked first. */
+  record: EdgeRecord;
+  sent: boolean;
+}
+
+export class CallSpans implements CallObserver {
+  private readonly calls = new Map<Operation, Open>();
+  private readonly attempts = new Map<Attempt, Open>();
+  /** By caller and callee, because a restarted node has new edges. */
+  private readonly guards = new Map<string, Guards>();
+  private readonly guardsByEdge = new WeakMap<Edge, Guards>();
+  private replaced: Span | undefined = undefined;
+
+  constructor(
+    private readonly world: World,
+    private readonly ledger: Ledger,
+    private readonly visits: Visits,
+    private readonly operations: Operations,
+  ) {}
+
+  callBegan(operation: Operation): void {
+    const { asker, group } = operation.edge;
+    const { parent, ask } = operation.question;
+    const node = this.world.nodes[asker]!;
+    const above = this.replaced ?? (parent === undefined ? undefined : this.visits.find(node, parent));
+    const record = this.ledger.edge(node, group);
+    const span = new Span('call', ask.f, node, record.hops.backoff, this.now, above);
+    this.replaced = undefined;
+    this.calls.set(operation, { span, guards: this.guardsOf(operation, node, record), record, sent: false });
+  }
+
+  fallsBack(operation: Operation): void {
+    this.replaced = this.calls.get(operation)?.span;
+  }
+
+  callEnded(operation: Operation, answer?: Answer): void {
+    this.endCall(operation, outcomeAtCaller(answer), answer?.error);
+  }
+
+  shed({ asker, group }: Edge, f: string): void {
+    const node = this.world.nodes[asker]!;
+    const record = this.ledger.edge(node, group);
+    const span = new Span('call', f, node, record.hops.backoff, this.now, undefined);
+    span.end(this.now, 'failed', 'shed by the client');
+    this.countCall(span, record);
+  }
+
+  attemptRefused(operation: Operation, why: string): void {
+    const { span, record } = this.beginAttempt(operation);
+    span.end(this.now, 'failed', why);
+    this.countAttempt(span, record);
+  }
+
+  attemptBegan(attempt: Attempt): void {
+    const { span, guards, record } = put(this.attempts, attempt, this.beginAttempt(attempt.operation));
+    if (guards?.pool === undefined) return;
+    guards.pool.shift(this.now, 1, 0);
+    stepOf(span, record.hops.pool, this.now);
+  }
+
+  attemptSent(attempt: Attempt): void {
+    const open = this.attempts.get(attempt)!;
+    const { span, guards } = open;
+    this.visits.expect(attempt.id, span);
+    if (open.sent) {
+      span.hop = open.record.hops.redirects;
+      return;
+    }
+    const record = this.ledger.edge(span.node, this.world.nodes[attempt.to]!.group.name);
+    const call = this.calls.get(attempt.operation);
+    if (call?.sent === false) sentOver(record, call);
+    sentOver(record, open);
+    guards?.pool?.shift(this.now, -1, 1);
+    span.children[0]?.end(this.now);
+    if (isMeasured(this.ledger.period, span.from)) record.counts.sent++;
+  }
+
+  attemptEnded(attempt: Attempt, answer?: Answer): void {
+    const gauge = this.attempts.get(attempt)?.guards?.breaker;
+    gauge?.shift(this.now, 0, Number(!attempt.operation.edge.breaker!.isClosed()) - gauge.busy);
+    this.endAttempt(attempt, outcomeAtCaller(answer), answer?.error);
+  }
+
+  crashed(crashed: Node): void {
+    this.endAll('cancelled', ({ node }) => node === crashed);
+    for (const { node, breaker } of this.guards.values())
+      if (node === crashed) breaker?.shift(this.now, 0, -breaker.busy);
+  }
+
+  /** The run is over. */
+  close(): void {
+    this.endAll('unfinished', () => true);
+  }
+
+  private get now() {
+    return this.world.kernel.now;
+  }
+
+  private beginAttempt(operation: Operation): Open {
+    const { span: call, guards, record } = this.calls.get(operation)!;
+    const name = operation.last !== undefined ? 'hedge' : operation.tries > 1 ? 'retry' : 'attempt';
+    const span = new Span('attempt', name, call.node, record.hops.network, this.now, call);
+    addValue(record.retrying, this.now, Number(name === 'retry'));
+    if (name !== 'attempt' && isMeasured(this.ledger.period, call.from))
+      record.counts[name === 'retry' ? 'retries' : 'hedges']++;
+    return { span, guards, record, sent: false };
+  }
+
+  private endAttempt(attempt: Attempt, outcome: Outcome, error?: string): void {
+    const open = this.attempts.get(attempt);
+    if (open === undefined) return;
+    const { span, guards, record, sent } = open;
+    const { now } = this;
+    this.attempts.delete(attempt);
+    span.end(now, outcome, error);
+    if (outcome === 'timeout' || outcome === 'unfinished') span.silence = record.hops.silence;
+    guards?.pool?.shift(now, sent ? 0 : -1, sent ? -1 : 0);
+    if (!sent) span.children[0]?.end(now);
+    else if (guards?.pool !== undefined) addValue(record.holding, now, now - attempt.sentAt);
+    this.countAttempt(span, record);
+  }
+
+  private countAttempt(span: Span, { failing, counts }: EdgeRecord): void {
+    const failed = Number(hasFailed(span));
+    addValue(failing, span.to, failed, span.error);
+    if (!isMeasured(this.ledger.period, span.from)) return;
+    counts.attempts++;
+    counts.failed += failed;
+  }
+
+  private endCall(operation: Operation, outcome: Outcome, error?: string): void {
+    const open = this.calls.get(operation);
+    if (open === undefined) return;
+    this.calls.delete(operation);
+    open.span.end(this.now, outcome, error);
+    this.countCall(open.span, open.record);
+  }
+
+  private countCall(span: Span, { calls }: EdgeRecord): void {
+    if (isMeasured(this.ledger.period, span.from)) {
+      calls.began++;
+      calls.add(span, timesOf(span));
+    }
+    if (span.parent === undefined && span.node.group.model === undefined) this.operations.add(span);
+  }
+
+  private endAll(outcome: Outcome, applies: (span: Span) => boolean): void {
+    for (const [attempt, { span }] of this.attempts) if (applies(span)) this.endAttempt(attempt, outcome);
+    for (const [operation, { span }] of this.calls) if (applies(span)) this.endCall(operation, outcome);
+  }
+
+  private guardsOf({ edge, policy: { limit } }: Operation, node: Node, record: EdgeRecord): Guards | undefined {
+    if (edge.pool === undefined && edge.breaker === undefined) return undefined;
+    const known = this.guardsByEdge.get(edge);
+    if (known !== undefined) return known;
+    const gauge = (all: Gauge[], name: string, size: number) => {
+      all.push(new Gauge(node.name, name, size, this.ledger.period));
+      return all.at(-1);
+    };
+    const key = `${node.id}:${edge.members}`;
+    const guards =
+      this.guards.get(key) ??
+      put(this.guards, key, {
+        node,
+        pool: limit.kind === 'pool' ? gauge(record.pools, 'connections', limit.size) : undefined,
+        breaker: edge.breaker && gauge(record.breakers, 'breaker', 1),
+      });
+    this.guardsByEdge.set(edge, guards);
+    return guards;
+  }
+}
+
+function sentOver(record: EdgeRecord, open: Open): void {
+  open.sent = true;
+  open.record = record;
+  open.span.hop = open.span.kind === 'call' ? record.hops.backoff : record.hops.network;
+}
+
+/** A timeout that the callee reports is a failure, not a timeout of this caller. */
+function outcomeAtCaller(answer: Answer | undefined): Outcome {
+  if (answer === undefined) return 'cancelled';
+  const outcome = outcomeOf(answer);
+  return outcome === 'failed' && answer.from === undefined && answer.error === TIMEOUT ? 'timeout' : outcome;
+}

@@ -1,0 +1,76 @@
+/** How much of a limited resource of one node is in use over time: threads, cores, a pool, a breaker. */
+import { sumOf } from '../kernel/collect.js';
+import type { Instant } from '../kernel/time.js';
+import type { ResourceFigures } from '../observe/system.js';
+import { createSeries, type Period, ratio, type Series, windowAt } from './series.js';
+
+export class Gauge {
+  busy = 0;
+  private waiting = 0;
+  /** Integrals over the measured time, in ns. */
+  busyTime = 0;
+  waitingTime = 0;
+  fullTime = 0;
+  waitingMax = 0;
+  /** Sums: the time with everything in use. Peaks: the longest queue. */
+  readonly full: Series;
+  private changedAt: Instant = 0;
+  private fullSince: Instant | undefined = undefined;
+
+  constructor(
+    readonly node: string,
+    readonly name: string,
+    readonly size: number,
+    private readonly period: Period,
+  ) {
+    this.full = createSeries(period);
+  }
+
+  shift(now: Instant, waiting: number, busy: number): void {
+    if (now > this.changedAt) this.advance(Math.min(now, this.period.duration));
+    this.waiting += waiting;
+    this.busy += busy;
+  }
+
+  /** The run is over: each window weighs as much as it lasted. */
+  close(end: Instant): void {
+    this.advance(end);
+    const { full } = this;
+    if (full.windows.length === 0) return;
+    for (let at = 0; at < end; at += full.width) windowAt(full, at)!.weight = Math.min(full.width, end - at);
+  }
+
+  private advance(to: Instant): void {
+    const { changedAt: from, full, waiting, busy, size } = this;
+    const measured = Math.max(0, to - Math.max(from, this.period.warmUp));
+    this.changedAt = to;
+    this.busyTime += measured * Math.min(busy, size);
+    this.waitingTime += measured * waiting;
+    if (measured > 0) this.waitingMax = Math.max(this.waitingMax, waiting);
+    this.fullSince = busy < size ? undefined : (this.fullSince ?? from);
+    if (this.fullSince === undefined) return;
+    this.fullTime += measured;
+    for (let at = from; at < to; ) {
+      const next = Math.min(to, (Math.floor(at / full.width) + 1) * full.width);
+      const window = windowAt(full, at)!;
+      window.sum += next - at;
+      window.peak = Math.max(window.peak, waiting);
+      window.onset ??= this.fullSince;
+      at = next;
+    }
+  }
+}
+
+/** The figures of the same resource on one or more nodes. `time`: the measured time, ns. */
+export function resourceFigures(gauges: readonly Gauge[], time: number): ResourceFigures {
+  const { name, size } = gauges[0]!;
+  const mean = (of: (gauge: Gauge) => number) => ratio(sumOf(gauges, of), time);
+  return {
+    name,
+    size,
+    utilisation: mean((gauge) => gauge.busyTime / gauge.size) / gauges.length,
+    saturation: mean((gauge) => gauge.fullTime) / gauges.length,
+    queue: mean((gauge) => gauge.waitingTime),
+    queueMax: gauges.reduce((most, gauge) => Math.max(most, gauge.waitingMax), 0),
+  };
+}

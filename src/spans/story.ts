@@ -1,0 +1,58 @@
+/** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
+import { greatest } from '../kernel/collect.js';
+import { type Instant, SECOND } from '../kernel/time.js';
+import { formatDuration } from '../observe/format.js';
+import type { StoryEvent } from '../observe/system.js';
+import type { EdgeRecord, GroupRecord } from './ledger.js';
+import type { ClientRecord } from './operations.js';
+import { Detector } from './story/detector.js';
+import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './story/symptoms.js';
+import type { Trigger } from './story/triggers.js';
+
+interface Records {
+  readonly groups: readonly GroupRecord[];
+  readonly edges: readonly EdgeRecord[];
+  readonly clients: readonly ClientRecord[];
+}
+
+/** In order of time. Of simultaneous events, causes come first: triggers, nodes, the deepest edges, clients. */
+export function storyOf(
+  { groups, edges, clients }: Records,
+  triggers: readonly Trigger[],
+  end: Instant,
+): readonly StoryEvent[] {
+  const detector = new Detector(triggers);
+  // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
+  const repeats = ({ from, retrying }: EdgeRecord) => retrying.sum === 0 && clients.some(({ client }) => client === from);
+  const symptoms = [
+    ...groups.flatMap((group) => groupSymptoms(group, detector)),
+    ...edges.toReversed().flatMap((edge) => edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats(edge))),
+    ...clients.flatMap((client) => clientSymptoms(client, detector)),
+  ];
+  return [...triggers, ...symptoms, ...ending(symptoms, triggers, end)]
+    .sort((a, b) => a.from - b.from)
+    .map(({ kind, at, text, from, to }) => ({ time_s: from / SECOND, ...(to < end && { until_s: to / SECOND }), kind, at, text }));
+}
+
+/** Whether the symptoms that followed a trigger have ended. */
+function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end: Instant): Symptom[] {
+  const caused = symptoms.filter(({ from }) => from >= (triggers[0]?.from ?? Infinity));
+  const last = greatest(caused, ({ to }) => to);
+  if (last === undefined) return [];
+  const before = triggers.filter(({ from }) => from <= last.to);
+  const trigger = greatest(before, ({ to }) => to)!;
+  const what = trigger.kind === 'fault' ? 'the fault' : 'the higher load';
+  const since = (at: Instant) =>
+    trigger.to >= end || at < trigger.to
+      ? `while ${what} lasts`
+      : at === trigger.to ? `as ${what} ends` : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
+  if (last.to < end) {
+    const text = `The system is back to normal by itself, ${since(last.to)}.`;
+    return [{ kind: 'recovered', at: last.at, text, from: last.to, to: Infinity }];
+  }
+  const lasting = caused.filter(({ to }) => to >= end);
+  const places = [...new Set(lasting.map(({ at }) => at))].join(', ');
+  const clients = lasting.some(({ kind }) => kind === 'hurt') ? '' : ', but not the clients';
+  const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${places}${clients}.`;
+  return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
+}

@@ -1,0 +1,68 @@
+/** Decides what is worth telling: what differs clearly from the time before the first fault or rise of the load. */
+import { groupedBy } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Gauge } from '../gauge.js';
+import type { Series } from '../series.js';
+import { type Episode, episodesOf, spanning, summaryOf } from './episodes.js';
+import type { Trigger } from './triggers.js';
+
+/** Minimum number of values that say what is usual. */
+const USUAL_MIN = 20;
+/** Shares of failures or retries below this are not told. */
+const SHARE_MIN = 0.005;
+
+export class Detector {
+  constructor(private readonly triggers: readonly Trigger[]) {}
+
+  /** The series before the first trigger; `undefined` without one, or with too few values. */
+  usual(series: Series): ReturnType<typeof summaryOf> | undefined {
+    const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;
+    const summary = summaryOf(series, { first: 0, last });
+    return summary.weight < USUAL_MIN ? undefined : summary;
+  }
+
+  /** When a share is twice as high as usual. If it was high from the start, that is told instead. */
+  frequent(series: Series): readonly Episode[] {
+    const usual = this.usual(series);
+    if (usual === undefined || usual.mean > 0.4) return this.merged(episodesOf(series, SHARE_MIN, 2));
+    // Where failures are usual, a few more in a row are chance.
+    return this.triggered(series, 2 * usual.mean + SHARE_MIN, usual.mean === 0 ? 2 : 8);
+  }
+
+  /** When a mean duration is 1.5 times as long as usual, by more in total than chance explains. */
+  slow(series: Series): readonly Episode[] {
+    const usual = this.usual(series);
+    if (usual === undefined) return [];
+    const perWindow = usual.rate * series.width;
+    return this.triggered(series, 1.5 * usual.mean, Math.max(30, perWindow) * usual.mean);
+  }
+
+  /** When all of a resource is in use most of the time. For a single server that is normal up to 90 %. */
+  full({ full, size }: Gauge): readonly Episode[] {
+    const high = 0.5 + 0.4 / size;
+    const usual = this.usual(full)?.mean;
+    if (usual !== undefined && usual < high) return this.triggered(full, (1 + usual) / 2, full.width / 2);
+    return episodesOf(full, high, 3 * full.width);
+  }
+
+  /** Joins episodes that begin after the same trigger. */
+  merged(episodes: readonly Episode[]): readonly Episode[] {
+    const after = (at: Instant) => this.triggers.findLastIndex(({ from }) => from <= at);
+    return [...groupedBy(episodes, ({ from }) => after(from)).values()].map(spanning);
+  }
+
+  /**
+   * Episodes that begin during a trigger, or within ten windows after it. Any other one is taken for
+   * chance, unless it has ten times the evidence.
+   */
+  private triggered(series: Series, threshold: number, evidence: number): readonly Episode[] {
+    const { width } = series;
+    const strong = episodesOf(series, threshold, 10 * evidence);
+    const episodes = episodesOf(series, threshold, evidence).flatMap((episode) => {
+      const cause = this.triggers.find(({ from, to }) => episode.to > from && episode.from < to + 10 * width);
+      if (cause !== undefined) return [{ ...episode, from: Math.max(episode.from, cause.from) }];
+      return strong.some(({ first }) => first === episode.first) ? [episode] : [];
+    });
+    return this.merged(episodes);
+  }
+}
