@@ -1,0 +1,101 @@
+/** The graph of a system as boxes and arrows with their texts and positions. The layout is dagre's. */
+import { Graph, layout } from '@dagrejs/dagre';
+import { firstToGive } from '../../src/observe/first-to-give.js';
+import { edgeName } from '../../src/observe/format.js';
+import type { EdgeFigures, NodeFigures, System } from '../../src/observe/system.js';
+import { LABEL_SIZE, textWidth, WIDTH } from '../theme.js';
+import { number, seconds, short } from '../words.js';
+import { ms, percent, percentileText } from './words.js';
+
+export const LINE_HEIGHT = 16;
+const NAME_MAX = 32;
+
+/** Pixels from the top left. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** A node, or the label of an edge; `x` and `y` are its centre. */
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+  readonly lines: readonly string[];
+  /** `affected`: the story mentions it; `first`: it gave first. */
+  readonly state: 'normal' | 'affected' | 'first';
+}
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  readonly nodes: readonly Box[];
+  readonly edges: readonly (Box & { readonly points: readonly Point[] })[];
+}
+
+/** From left to right if that fits the page or is narrower, else from top to bottom. */
+export function layoutOf(system: System): Layout {
+  const across = arranged(system, 'LR');
+  if (across.width <= 1.4 * WIDTH) return across;
+  const down = arranged(system, 'TB');
+  return down.width < across.width ? down : across;
+}
+
+function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout {
+  const first = firstToGive(story);
+  const box = (name: string, texts: readonly (string | false)[]) => {
+    const isFirst = first?.at === name;
+    const lines = [...texts, isFirst && `gave first, at ${seconds(first.time_s, 2)}`].filter((text) => text !== false);
+    const isAffected = story.some(({ at, kind }) => at === name && kind !== 'load');
+    return {
+      lines,
+      state: isFirst ? 'first' : isAffected ? 'affected' : 'normal',
+      width: Math.max(...lines.map((line, i) => textWidth(line, LABEL_SIZE) * (i === 0 ? 1.05 : 0.88))) + 16,
+      height: lines.length * LINE_HEIGHT + 12,
+    };
+  };
+  const graph = new Graph().setGraph({ rankdir, nodesep: 24, ranksep: 30, marginx: 4, marginy: 4 });
+  const names = [...new Set(edges.flatMap(({ from, to }) => [from, to]))];
+  // dagre keeps nodes in plain objects, where a group named `constructor` would exist already.
+  const id = (name: string) => `n${names.indexOf(name)}`;
+  for (const name of names) {
+    const node = nodes.find((each) => each.name === name);
+    graph.setNode(id(name), box(name, node === undefined ? [short(name, NAME_MAX), 'clients'] : nodeLines(node)));
+  }
+  for (const edge of edges)
+    graph.setEdge(id(edge.from), id(edge.to), { ...box(edgeName(edge), edgeLines(edge)), labelpos: 'c' });
+  layout(graph);
+  const { width, height } = graph.graph();
+  return {
+    width,
+    height,
+    nodes: graph.nodes().map((name) => graph.node(name)),
+    edges: graph.edges().map((ends) => graph.edge(ends)),
+  };
+}
+
+const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }: NodeFigures) => [
+  `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`,
+  working_ms > 0 && `works ${ms(working_ms)}`,
+  waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
+  ...resources.map((each) => `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`),
+  ...resources.map((each) => each.queue >= 0.5 && `queue ${number(each.queue)}, max ${number(each.queueMax)}`),
+  abandoned >= 0.01 && `${percent(abandoned)} of work wasted`,
+];
+
+function edgeLines(edge: EdgeFigures) {
+  const { rate_per_s, oneWay_per_s, failed, degraded, retriesPerCall, hedgesPerCall, breakerOpen_s, pool } = edge;
+  const passed = oneWay_per_s > 0 && `${number(oneWay_per_s)}/s one way`;
+  if (rate_per_s === 0) return [passed || `${number(edge.attempts_per_s)} attempts/s`];
+  return [
+    `${number(rate_per_s)}/s`,
+    passed,
+    `p50 ${percentileText(edge.p50)}`,
+    `p99 ${percentileText(edge.p99)}`,
+    failed > 0 && `${percent(failed)} fail`,
+    degraded > 0 && `${percent(degraded)} fall back`,
+    retriesPerCall > 0 && `${number(retriesPerCall)} retries/call`,
+    hedgesPerCall > 0 && `${number(hedgesPerCall)} hedges/call`,
+    pool !== undefined && `pool ${percent(pool.utilisation)} busy`,
+    breakerOpen_s !== null && `breaker open ${seconds(breakerOpen_s, 1)}`,
+  ];
+}
