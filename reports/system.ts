@@ -12,16 +12,18 @@ const GRAPHS_MAX = 6;
 /** Named `critical-path`, `hop-by-hop` and `system-graph`; for named variants `system-graph-1` and so on. */
 export function systemCharts(variants: readonly Variant[]): readonly Chart<Source>[] {
   const { name, system } = variants[0]!;
-  const graphs = variants.map((variant, i): Chart<Source> => ({
-    name: name === '' ? 'system-graph' : `system-graph-${i + 1}`,
-    title: 'The system',
-    question: 'Who calls whom, how often, and how well does it go?',
-    howToRead: () =>
-      'A box is a group of nodes: how long a request works and waits there. An arrow shows calls as the caller sees them, with retries and all that happens further down. A percentile is "no answer" if it falls on a failed call. Wasted work is for callers that no longer wait.',
-    needs: 'calls',
-    applies: () => variants.length <= GRAPHS_MAX && variant.system.edges.length > 0,
-    spec: (source) => graphSpec(source, variant),
-  }));
+  const graphs = variants.map(
+    (variant, i): Chart<Source> => ({
+      name: name === '' ? 'system-graph' : `system-graph-${i + 1}`,
+      title: 'The system',
+      question: 'Who calls whom, how often, and how well does it go?',
+      howToRead: () =>
+        'A box is a group of nodes: how long a request works and waits there. An arrow shows calls as the caller sees them, with retries and all that happens further down. A percentile is "no answer" if it falls on a failed call. Wasted work is for callers that no longer wait.',
+      needs: 'calls',
+      applies: () => variants.length <= GRAPHS_MAX && variant.system.edges.length > 0,
+      spec: (source) => graphSpec(source, variant),
+    }),
+  );
   return [
     ...graphs,
     {

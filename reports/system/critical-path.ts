@@ -31,7 +31,11 @@ export function criticalPathSpec(source: Source, variants: readonly Variant[]): 
   const width = BARS / new Set(paths.map(({ among }) => among)).size;
   // The same operations have the same scale in all variants.
   const top = (path: CriticalPath) =>
-    highest(paths.filter((each) => each.among === path.among && whose(each) === whose(path)).map(({ hops }) => hops[0]?.mean_ms ?? 0));
+    highest(
+      paths
+        .filter((each) => each.among === path.among && whose(each) === whose(path))
+        .map(({ hops }) => hops[0]?.mean_ms ?? 0),
+    );
   const slowest = variants[0]!.system.paths.find(({ among }) => among === 'slowest');
   return frame(
     source,
@@ -60,7 +64,9 @@ function panelsOf({ name, system }: Variant, variants: number): readonly Panel[]
 
 /** The hops with the largest share of any path. */
 function hopsOf({ paths }: Panel): CriticalPath['hops'] {
-  const hops = paths.flatMap((path) => path.hops.map((hop) => ({ ...hop, share: hop.mean_ms / path.mean_ms })));
+  const hops = paths.flatMap((path) =>
+    path.hops.map((hop) => ({ ...hop, share: hop.mean_ms / path.mean_ms })),
+  );
   const large = hops.filter(({ share }) => share >= SHARE_MIN).sort((a, b) => b.share - a.share);
   return [...groupedBy(large, ({ hop }) => hop).values()].slice(0, HOPS_MAX).map((same) => same[0]!);
 }
@@ -85,7 +91,10 @@ function panel(of: Panel, { color, width, top }: Scales): Spec {
       y: nameAxis('hop', names, { grid: false, ...labels }),
     };
     return {
-      title: { text: `${AMONG[path.among]} (${number(path.operations)}): ${ms(path.mean_ms)}`, fontWeight: 'normal' },
+      title: {
+        text: `${AMONG[path.among]} (${number(path.operations)}): ${ms(path.mean_ms)}`,
+        fontWeight: 'normal',
+      },
       width,
       height: ROW_HEIGHT * names.length,
       layer: [

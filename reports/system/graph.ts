@@ -22,10 +22,13 @@ const AT = { x: pixels('x'), y: pixels('y') };
 export function graphSpec(source: Source, { name, system }: Variant): Spec {
   const { width, height, nodes, edges } = layoutOf(system);
   const first = firstToGive(system.story);
-  const found = first === undefined ? 'Nothing gave way' : `First to give: ${first.at}, at ${seconds(first.time_s, 2)}`;
+  const found =
+    first === undefined ? 'Nothing gave way' : `First to give: ${first.at}, at ${seconds(first.time_s, 2)}`;
   const lines = edges
     .flatMap(({ points, state }) => [points, arrowhead(points)].map((line) => ({ line, state })))
-    .flatMap(({ line, state }, id) => line.map(({ x, y }, order) => ({ id, order, x, y, stroke: COLORS[state].stroke })));
+    .flatMap(({ line, state }, id) =>
+      line.map(({ x, y }, order) => ({ id, order, x, y, stroke: COLORS[state].stroke })),
+    );
   const boxes = [
     ...nodes.map((box) => ({ ...corners(box, 0), ...COLORS[box.state] })),
     ...edges.map((box) => ({ ...corners(box, 5), stroke: 'white', fill: 'white' })),
@@ -36,17 +39,30 @@ export function graphSpec(source: Source, { name, system }: Variant): Spec {
     ...group(lines, { ...AT, detail: { field: 'id' }, order: { field: 'order' }, stroke: color('stroke') }, [
       { mark: { type: 'line', strokeWidth: 1.8, strokeJoin: 'round' } },
     ]),
-    ...group(boxes, { ...AT, x2: { field: 'x2' }, y2: { field: 'y2' }, fill: color('fill'), stroke: color('stroke') }, [
-      { mark: { type: 'rect', cornerRadius: 6, strokeWidth: 1.8 } },
-    ]),
-    ...group(texts.map((rows) => rows[0]!), label, [{ mark: { type: 'text', fontSize: LABEL_SIZE, fontWeight: 'bold' } }]),
-    ...group(texts.flatMap((rows) => rows.slice(1)), label, [{ mark: { type: 'text', fontSize: LABEL_SIZE } }]),
+    ...group(
+      boxes,
+      { ...AT, x2: { field: 'x2' }, y2: { field: 'y2' }, fill: color('fill'), stroke: color('stroke') },
+      [{ mark: { type: 'rect', cornerRadius: 6, strokeWidth: 1.8 } }],
+    ),
+    ...group(
+      texts.map((rows) => rows[0]!),
+      label,
+      [{ mark: { type: 'text', fontSize: LABEL_SIZE, fontWeight: 'bold' } }],
+    ),
+    ...group(
+      texts.flatMap((rows) => rows.slice(1)),
+      label,
+      [{ mark: { type: 'text', fontSize: LABEL_SIZE } }],
+    ),
   ];
   return frame(
     source,
     {
       title: name === '' ? found : `${name}. ${found}`,
-      subtitle: ['Figures of the whole run; times in boxes are means.', first !== undefined && 'Red: gave first. Orange: also affected.'],
+      subtitle: [
+        'Figures of the whole run; times in boxes are means.',
+        first !== undefined && 'Red: gave first. Orange: also affected.',
+      ],
     },
     { width: Math.max(1.2 * WIDTH, width), height, view: { stroke: null }, layer },
   );
@@ -71,6 +87,9 @@ function arrowhead(points: readonly Point[]): readonly Point[] {
   const [from, tip] = points.slice(-2) as [Point, Point];
   const [dx, dy] = [tip.x - from.x, tip.y - from.y];
   const unit = 4.5 / (Math.sqrt(dx * dx + dy * dy) || 1);
-  const barb = (side: number) => ({ x: tip.x - (2 * dx + side * dy) * unit, y: tip.y - (2 * dy - side * dx) * unit });
+  const barb = (side: number) => ({
+    x: tip.x - (2 * dx + side * dy) * unit,
+    y: tip.y - (2 * dy - side * dx) * unit,
+  });
   return [barb(1), tip, barb(-1)];
 }

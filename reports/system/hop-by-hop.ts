@@ -28,7 +28,10 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
     source,
     {
       title: 'Single operations, hop by hop',
-      subtitle: ['Milliseconds since the start of each operation. In colour: the critical path.', notDrawn(all.length - traces.length, 'more operation')],
+      subtitle: [
+        'Milliseconds since the start of each operation. In colour: the critical path.',
+        notDrawn(all.length - traces.length, 'more operation'),
+      ],
     },
     { vconcat: traces.map((trace) => panel(trace, color)) },
   );
@@ -39,8 +42,14 @@ function rowsOf({ spans }: OperationTrace): readonly Row[] {
   const rows: Row[] = [];
   for (const span of spans) {
     const above = span.parent === undefined ? undefined : rows[span.parent];
-    const isPlain = span.kind === 'attempt' && above?.span.outcome === span.outcome && !spans.some((other) => other !== span && other.parent === span.parent);
-    const row = above && (span.kind === 'step' || isPlain) ? above : { span, depth: (above?.depth ?? -1) + 1, critical: [] };
+    const isPlain =
+      span.kind === 'attempt' &&
+      above?.span.outcome === span.outcome &&
+      !spans.some((other) => other !== span && other.parent === span.parent);
+    const row =
+      above && (span.kind === 'step' || isPlain)
+        ? above
+        : { span, depth: (above?.depth ?? -1) + 1, critical: [] };
     row.critical.push(...span.critical);
     rows.push(row);
   }
@@ -62,18 +71,32 @@ function panel(trace: OperationTrace, color: Spec): Spec {
   });
   const y = { field: 'row', type: 'ordinal', axis: null };
   const between = { y, x: { ...figuresUpTo(end, null, 1), field: 'from_ms' }, x2: { field: 'to_ms' } };
-  const path = rows.flatMap(({ critical }, i) => critical.map((each) => ({ ...bar(each, i), part: PARTS[each.part].label })));
+  const path = rows.flatMap(({ critical }, i) =>
+    critical.map((each) => ({ ...bar(each, i), part: PARTS[each.part].label })),
+  );
   const texts = rows.flatMap(({ span, depth }, row) => [
-    { row, dx: INDENT * Math.min(depth, DEPTH_MAX) - NAMES, text: short(nameOf(span), 44 - Math.min(depth, DEPTH_MAX)), ink: INK.text },
+    {
+      row,
+      dx: INDENT * Math.min(depth, DEPTH_MAX) - NAMES,
+      text: short(nameOf(span), 44 - Math.min(depth, DEPTH_MAX)),
+      ink: INK.text,
+    },
     { row, dx: BARS + 6, text: short(endOf(span), 50), ink: span.error === undefined ? INK.text : FAILING },
   ]);
   const cut = all.length > rows.length ? ` (${rows.length} of ${all.length} rows)` : '';
   return {
-    title: { text: `${capital(listed(roles))}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`, frame: 'bounds' },
+    title: {
+      text: `${capital(listed(roles))}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
+      frame: 'bounds',
+    },
     width: BARS,
     height: ROW_HEIGHT * rows.length,
     layer: [
-      ...group(rows.map(({ span }, i) => bar(span, i)), between, [{ mark: { type: 'bar', color: '#d9dde1', height: 12 } }]),
+      ...group(
+        rows.map(({ span }, i) => bar(span, i)),
+        between,
+        [{ mark: { type: 'bar', color: '#d9dde1', height: 12 } }],
+      ),
       ...group(path, { ...between, color }, [{ mark: { type: 'bar', height: 12 } }]),
       ...group(texts, { y, x: { value: 0 }, text: { field: 'text' } }, [
         { mark: { type: 'text', align: 'left', dx: { expr: 'datum.dx' }, color: { expr: 'datum.ink' } } },

@@ -44,7 +44,9 @@ function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout
   const first = firstToGive(story);
   const box = (name: string, texts: readonly (string | false)[]) => {
     const isFirst = first?.at === name;
-    const lines = [...texts, isFirst && `gave first, at ${seconds(first.time_s, 2)}`].filter((text) => text !== false);
+    const lines = [...texts, isFirst && `gave first, at ${seconds(first.time_s, 2)}`].filter(
+      (text) => text !== false,
+    );
     const isAffected = story.some(({ at, kind }) => at === name && kind !== 'load');
     return {
       lines,
@@ -59,7 +61,10 @@ function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout
   const id = (name: string) => `n${names.indexOf(name)}`;
   for (const name of names) {
     const node = nodes.find((each) => each.name === name);
-    graph.setNode(id(name), box(name, node === undefined ? [short(name, NAME_MAX), 'clients'] : nodeLines(node)));
+    graph.setNode(
+      id(name),
+      box(name, node === undefined ? [short(name, NAME_MAX), 'clients'] : nodeLines(node)),
+    );
   }
   for (const edge of edges)
     graph.setEdge(id(edge.from), id(edge.to), { ...box(edgeName(edge), edgeLines(edge)), labelpos: 'c' });
@@ -68,8 +73,8 @@ function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout
   return {
     width,
     height,
-    nodes: graph.nodes().map((name) => graph.node(name)),
-    edges: graph.edges().map((ends) => graph.edge(ends)),
+    nodes: names.map((name) => graph.node(id(name))),
+    edges: edges.map(({ from, to }) => graph.edge(id(from), id(to))),
   };
 }
 
@@ -78,12 +83,15 @@ const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }
   working_ms > 0 && `works ${ms(working_ms)}`,
   waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
   ...resources.map((each) => `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`),
-  ...resources.map((each) => each.queue >= 0.5 && `queue ${number(each.queue)}, max ${number(each.queueMax)}`),
+  ...resources.map(
+    (each) => each.queue >= 0.5 && `queue ${number(each.queue)}, max ${number(each.queueMax)}`,
+  ),
   abandoned >= 0.01 && `${percent(abandoned)} of work wasted`,
 ];
 
 function edgeLines(edge: EdgeFigures) {
-  const { rate_per_s, oneWay_per_s, failed, degraded, retriesPerCall, hedgesPerCall, breakerOpen_s, pool } = edge;
+  const { rate_per_s, oneWay_per_s, failed, degraded, retriesPerCall, hedgesPerCall, breakerOpen_s, pool } =
+    edge;
   const passed = oneWay_per_s > 0 && `${number(oneWay_per_s)}/s one way`;
   if (rate_per_s === 0) return [passed || `${number(edge.attempts_per_s)} attempts/s`];
   return [

@@ -23,7 +23,12 @@ export const PARTS: Readonly<Record<Part, { readonly label: string; readonly col
 /** The colour scale for rows whose `part` is one of these labels. */
 export function partColors(rows: readonly { readonly part: string }[]): Spec {
   const used = Object.values(PARTS).filter(({ label }) => rows.some(({ part }) => part === label));
-  return byName('part', used.map(({ label }) => label), null, used.map(({ color }) => color));
+  return byName(
+    'part',
+    used.map(({ label }) => label),
+    null,
+    used.map(({ color }) => color),
+  );
 }
 
 export const ms = (value: number): string => quantity(value, 'ms');
@@ -32,7 +37,9 @@ export const ms = (value: number): string => quantity(value, 'ms');
 export const percent = (share: number): string =>
   share > 0 && share < 0.001
     ? '< 0.1 %'
-    : share > 0.99 && share < 1 - 1e-9 ? '> 99 %' : quantity(Number(share.toPrecision(2)), 'ratio');
+    : share > 0.99 && share < 1 - 1e-9
+      ? '> 99 %'
+      : quantity(Number(share.toPrecision(2)), 'ratio');
 
 export const percentileText = ({ value_ms, missing }: Figures['p99']): string =>
   value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no answer';

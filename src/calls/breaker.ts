@@ -44,6 +44,7 @@ export const BREAKERS: readonly Variant[] = [
 export type Period = number;
 
 export interface Breaker {
+  isClosed(): boolean;
   /** Returns the current period if an attempt may begin, else `undefined`. */
   admits(now: Instant): Period | undefined;
   /** An attempt of that period ended. `ok`: the callee answered, and not too slowly. */
@@ -74,6 +75,7 @@ export function createBreaker(data: BreakerData): Breaker | undefined {
     window.clear();
   };
   return {
+    isClosed: () => state === 'closed',
     admits(now) {
       if (state === 'open' && now - opened >= data.open) enter('half-open');
       if (state === 'open') return undefined;

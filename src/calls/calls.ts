@@ -57,6 +57,7 @@ export class Calls {
     const policy = edge.with(given);
     const until = Math.min(question.until, this.inTime(edge, policy.deadline));
     const operation = new Operation(edge, policy, question, until, answered);
+    this.port.spans?.callBegan(operation);
     edge.budget?.began();
     this.attempt(operation);
     return operation;
@@ -95,6 +96,7 @@ export class Calls {
 
   /** The caller is no longer interested in the operation. */
   abandon(operation: Operation): void {
+    this.port.spans?.callEnded(operation);
     operation.over = true;
     for (const attempt of underWay(operation)) this.withdraw(attempt);
   }
@@ -120,8 +122,9 @@ export class Calls {
     operation.tries++;
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
-    if (why !== undefined)
-      this.later(operation.edge, 0, () => this.ended(operation, nothing('fail', why), false));
+    if (why === undefined) return;
+    this.port.spans?.attemptRefused(operation, why);
+    this.later(operation.edge, 0, () => this.ended(operation, nothing('fail', why), false));
   }
 
   /** Starts an attempt; returns the reason if that is impossible. */
@@ -135,6 +138,7 @@ export class Calls {
       edge.breaker?.withdrawn(period);
       return `no connection to ${edge.group} is free`;
     }
+    this.port.spans?.attemptBegan(attempt);
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
     else if (policy.limit.kind === 'pool')
@@ -168,6 +172,7 @@ export class Calls {
     attempt.to = to;
     operation.asked = to;
     this.waiting.add(attempt);
+    this.port.spans?.attemptSent(attempt);
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? this.port.onClock(edge.asker, until - this.port.kernel.now) : undefined;
@@ -219,6 +224,7 @@ export class Calls {
     edge.budget?.succeeded(operation.paid);
     // Ignores nodes that the request was only forwarded to.
     if (edge.members.includes(to)) edge.balancer.prefer?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, latency);
     this.finish(operation, answer);
   }
@@ -231,6 +237,7 @@ export class Calls {
     if (seen) edge.breaker?.ended(period, false, this.port.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, undefined);
     this.ended(operation, answer, afterTimeout);
   }
@@ -244,6 +251,7 @@ export class Calls {
   private lost(attempt: Attempt, why: string): void {
     const { operation, period } = attempt;
     operation.edge.breaker?.withdrawn(period);
+    this.port.spans?.attemptEnded(attempt, nothing('fail', why));
     attempt.over = true;
     remove(operation, attempt);
     this.ended(operation, nothing('fail', why), false);
@@ -253,6 +261,7 @@ export class Calls {
   private withdraw(attempt: Attempt): void {
     const { edge } = attempt.operation;
     edge.breaker?.withdrawn(attempt.period);
+    this.port.spans?.attemptEnded(attempt);
     if (edge.pool?.giveUp(attempt) === true) {
       attempt.over = true;
       remove(attempt.operation, attempt);
@@ -323,6 +332,7 @@ export class Calls {
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {
       const rest = { ...question, until: operation.until };
+      this.port.spans?.fallsBack(operation);
       const other = this.ask(this.port.edge(edge.asker, fallback.group), rest, (substitute) => {
         if (!operation.over) this.finish(operation, joined(answer, substitute));
       });
@@ -333,6 +343,7 @@ export class Calls {
   private finish(operation: Operation, answer: Answer): void {
     operation.over = true;
     if (operation.last !== undefined) for (const attempt of underWay(operation)) this.withdraw(attempt);
+    this.port.spans?.callEnded(operation, answer);
     operation.answered(answer, operation);
   }
 

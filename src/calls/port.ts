@@ -1,11 +1,14 @@
 /** What the engine for calls needs from the world. */
+
 import type { Kernel } from '../kernel/kernel.js';
 import type { Duration } from '../kernel/time.js';
 import type { Message, NodeId } from '../model/message.js';
 import type { Edge } from './edge.js';
+import type { CallObserver } from './observer.js';
 
 export interface CallsPort {
   readonly kernel: Kernel;
+  readonly spans?: CallObserver | undefined;
   readonly send: (from: NodeId, to: NodeId, message: Message) => void;
   /** Converts a duration on the node's clock to virtual time. */
   readonly inVirtualTime: (node: NodeId, duration: Duration) => Duration;

@@ -45,6 +45,7 @@ runs('run')
     several('--set'),
   )
   .addOption(untilCi())
+  .option('--spans', 'write operations of the run shown as OTLP JSON, and as trace events for Perfetto')
   .addOption(junit())
   .action(lazily(async () => (await import('./commands/run.js')).run));
 

@@ -1,4 +1,5 @@
 /** Writes the files of a result to a folder in `out/<scenario>/`. */
+
 import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';
@@ -8,6 +9,8 @@ import { historyEdn, historyJsonl } from '../observe/record-history.js';
 import type { Report } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { otlpJson } from '../spans/otlp.js';
+import { traceEventsJson } from '../spans/trace-events.js';
 
 /** Contents of files, by path in the folder. */
 export type Contents = Map<string, string | Uint8Array>;
@@ -20,6 +23,8 @@ const NAMED: readonly (readonly [string, string])[] = [
   ['judged', 'judged.csv'],
   ['history', 'history.jsonl'],
   ['edn', 'history.edn'],
+  ['otlp', 'spans.otlp.json'],
+  ['perfetto', 'spans.perfetto.json'],
   ['minimal', 'minimal.yaml'],
 ];
 
@@ -108,13 +113,17 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
 /** Files of an experiment: the history of the run that its report shows, and the report if requested. */
 export async function contentsOf(
   { clients, report: charts }: Scenario,
-  { report: data, record }: Experiment,
+  { report: data, record, traces }: Experiment,
   options: OutputOptions,
 ): Promise<Contents> {
   const contents: Contents = new Map();
   if (clients.some(({ history }) => history)) {
     contents.set('history.jsonl', historyJsonl(record));
     contents.set('history.edn', historyEdn(record));
+  }
+  if (traces !== undefined) {
+    contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
+    contents.set('spans.perfetto.json', traceEventsJson(traces));
   }
   const chosen = { ...options, ...(charts.length > 0 && { charts }) };
   return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));

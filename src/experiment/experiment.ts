@@ -4,17 +4,20 @@
  * Runs are added in the order of seeds, so that results are reproducible to the last bit. The run shown in the report
  * is repeated with a trace, and must give the same digest.
  */
+
 import { invariant } from '../kernel/invariant.js';
 import type { ReportData, Result } from '../observe/result.js';
 import type { RunRecord } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
+import type { Follow, Followed } from '../spans/index.js';
 import { CURVE_QUANTILES } from './aggregate/figures.js';
 import { createAggregate } from './aggregate.js';
 import { type Span, secondHalf, windowRows } from './detail/window.js';
 import { detailOf } from './detail.js';
+import { simulateAndFollow } from './follow.js';
 import { cutShort } from './interrupted.js';
 import type { FinishedRun, RunOptions, RunOutcome } from './run-one.js';
-import { type Models, type Simulated, simulate } from './simulate.js';
+import type { Models, Simulated } from './simulate.js';
 import type { RunSummary } from './summary.js';
 import { theoryOf } from './theory.js';
 import { unrepeatable } from './unrepeatable.js';
@@ -27,6 +30,8 @@ export interface ExperimentOptions extends RunOptions {
   readonly file: string;
   /** Settings from the command line, for the same commands. */
   readonly settings?: readonly string[];
+  /** What to observe in the run that is shown. */
+  readonly follow?: Follow | undefined;
 }
 
 export interface Experiment {
@@ -34,6 +39,7 @@ export interface Experiment {
   readonly report: ReportData;
   /** The run shown in the report, with its history. */
   readonly record: RunRecord;
+  readonly traces?: Followed['traces'];
 }
 
 /** Aggregates the outcomes of runs; the caller may stop at any time. */
@@ -80,19 +86,25 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     },
     conclude(interrupted = false) {
       const all = { ...aggregate.result(), ...(settings.length > 0 && { settings }) };
-      const result = interrupted ? cutShort(all, done, seeds.length) : all;
+      const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
       const { seed, why } = aggregate.runToShow();
       const { summary, span } = kept.get(seed)!;
       const { again, shown } = traced(span, (trace) =>
-        simulate(scenario, models, { seed, queue, shuffleTies, ...(trace && { trace }) }),
+        simulateAndFollow(
+          scenario,
+          models,
+          { seed, queue, shuffleTies, ...(trace && { trace }) },
+          options.follow,
+        ),
       );
-      const { record } = again;
+      const { record, system, traces } = again;
+      const result = { ...aggregated, ...(system && { system }) };
       if (record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
       const window = shown && again.trace && windowRows(shown, again.trace, again.names, nodes);
       const { judgements, judged } = summary;
       const flags = { shuffleTies, settings };
       const detail = detailOf(scenario, record, { file, flags, why, judgements, judged, result, window });
-      return { result, report: aggregate.report(result, detail), record };
+      return { result, report: aggregate.report(result, detail), record, traces };
     },
   };
 }
@@ -104,10 +116,10 @@ const NARROWINGS_MAX = 8;
  * Repeats the run with a trace of the window. If the trace exceeds its limit before the end, tries the later half, and
  * so on.
  */
-function traced(
+function traced<Run extends Simulated>(
   span: Span | undefined,
-  run: (trace: Span | undefined) => Simulated,
-): { readonly again: Simulated; readonly shown: Span | undefined } {
+  run: (trace: Span | undefined) => Run,
+): { readonly again: Run; readonly shown: Span | undefined } {
   let shown = span;
   let again = run(shown);
   for (let i = 0; i < NARROWINGS_MAX && shown?.leadsUp && (again.trace?.left ?? 0) > 0; i++) {

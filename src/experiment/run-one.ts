@@ -4,14 +4,17 @@
  * The outcome is plain data that survives a structured clone (including Maps, typed arrays and `Infinity`), so the run
  * may take place in any thread.
  */
+
 import { linearizableObject } from '../check/linearizable-object.js';
 import { invariant } from '../kernel/invariant.js';
+import type { System } from '../observe/system.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
 import { type Span, spanToShow } from './detail/window.js';
+import { simulateAndFollow } from './follow.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { type Cases, drawScenario } from './hunt/draw.js';
-import { type SimulateOptions, simulate } from './simulate.js';
+import type { SimulateOptions } from './simulate.js';
 import { type RunSummary, summarise } from './summary.js';
 import { troubleOf } from './trouble.js';
 import { needsPilots, type Pilot, pilot } from './warm-up.js';
@@ -25,6 +28,8 @@ export interface FinishedRun {
   readonly summary: RunSummary;
   /** The time window to trace if the report shows this run. */
   readonly span: Span | undefined;
+  /** If the run was followed. */
+  readonly system?: System;
 }
 
 /** A run without a result, because it crashed its worker thread. */
@@ -52,16 +57,19 @@ export interface Point {
   readonly modelFiles: ModelFiles;
   /** For a hunt: what to draw each seed's scenario from. */
   readonly cases?: Cases | undefined;
+  /** The seed whose run is followed, if the scenario is a system. */
+  readonly followed?: string | undefined;
 }
 
 /** Runs what the point needs next: a case of a hunt, a pilot run if the warm-up is not known yet, or a measured run. */
 export function runJob(
-  { scenario, models, cases }: Pick<Point, 'scenario' | 'models' | 'cases'>,
+  { scenario, models, cases, followed }: Pick<Point, 'scenario' | 'models' | 'cases' | 'followed'>,
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
   if (cases !== undefined) return runCase(drawScenario(cases, models, seed), models, options);
-  if (!needsPilots(scenario)) return runOne(scenario, models, seed, options);
+  if (!needsPilots(scenario))
+    return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
   return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
 }
 
@@ -71,9 +79,10 @@ export function runOne(
   models: Models,
   seed: string,
   options: RunOptions = {},
+  follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a run counts');
-  const { record } = simulate(scenario, models, { ...options, seed });
+  const { record, system } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const summary = summarise(
     scenario,
     record,
@@ -85,5 +94,6 @@ export function runOne(
     seed,
     summary,
     span: spanToShow(record, [...summary.judgements, ...summary.judged]),
+    ...(system && { system }),
   };
 }

@@ -3,7 +3,7 @@ import { UsageError } from '../kernel/thrown.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
-import { type Collector, createExperiment, type Experiment } from './experiment.js';
+import { type Collector, createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { warmedUp } from './pilots.js';
 import { type PrecisionWatch, watchPrecision } from './precision.js';
 import { type Runner, runAll } from './runs.js';
@@ -11,7 +11,7 @@ import { settingText } from './seeds.js';
 import { theoryOf } from './theory.js';
 import { precisionNote, type SeedOptions, seedsAsked } from './until-ci.js';
 
-export interface ScenarioAsked extends SeedOptions {
+export interface ScenarioAsked extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
   readonly settings?: readonly Setting[];
 }
 
@@ -71,7 +71,14 @@ async function runSeeds(
   const { scenario, models } = point;
   const { version, options } = runner;
   const settings = (asked.settings ?? []).map(settingText);
-  const experiment = createExperiment(scenario, models, { ...options, file, seeds, settings, version });
+  const experiment = createExperiment(scenario, models, {
+    ...options,
+    file,
+    seeds,
+    settings,
+    version,
+    follow: asked.follow,
+  });
   const { untilCi } = asked;
   const watch = untilCi ? watchPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads) : undefined;
   const jobs = seeds.map((seed) => ({ point, seed }));

@@ -3,6 +3,7 @@
  *
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
+
 import { targetsOf } from '../expectations/index.js';
 import { type FaultPlan, scheduleFaults } from '../faults/schedule.js';
 import { greatest, groupedBy } from '../kernel/collect.js';
@@ -24,6 +25,7 @@ import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
 import { createPassingRecorder, createRecorder } from '../workload/recorder.js';
 import { compileLink, type LinkRule } from '../world/network.js';
+import type { Observer } from '../world/observer.js';
 import { createOrders } from '../world/orders.js';
 import type { WatchFor } from '../world/resource/watch.js';
 import { resolve } from '../world/selector.js';
@@ -49,6 +51,8 @@ export interface SimulateOptions {
   readonly watcher?: Watcher;
   /** Called before each event; slows the run down. */
   readonly onEvent?: EventWatch;
+  /** Creates the observer of calls, requests and jobs; see `follow.ts`. */
+  readonly spans?: (world: World) => Observer;
 }
 
 /** Receives operations as they happen. Instants in ns. */
@@ -291,6 +295,7 @@ function buildWorld(
   const world: World = new World({
     seed: options.seed,
     onEvent: options.onEvent,
+    spans: options.spans,
     queue,
     link: compileLink(scenario.network),
     linkRules: linkRules(scenario, () => world),

@@ -11,7 +11,7 @@ import type { Outcome } from '../experiment/runs.js';
 import type { Modules } from './modules.js';
 
 /** A scenario with what it loads from outside. */
-export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases'> {
+export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed'> {
   readonly modules: Modules;
 }
 
@@ -40,6 +40,7 @@ const chunk = z.strictObject({
       name: z.string(),
       scenario: plain,
       cases: plain.optional(),
+      followed: z.string().optional(),
       modules: z.strictObject({
         own: z.array(file),
         words: z.array(file),

@@ -72,11 +72,11 @@ export async function createFleet(
   };
 
   /** What a point loads from outside is read once. */
-  const pack = async ({ name: title, scenario, cases, modelFiles }: Point): Promise<SentPoint> => {
+  const pack = async ({ name: title, scenario, cases, followed, modelFiles }: Point): Promise<SentPoint> => {
     const key = JSON.stringify(modelFiles);
     const packed = modules.get(key) ?? packModules(modelFiles);
     modules.set(key, packed);
-    return { ...withoutWords({ name: title, scenario, cases }), modules: await packed };
+    return { ...withoutWords({ name: title, scenario, cases, followed }), modules: await packed };
   };
 
   const send = async (chunk: readonly Waiting[]): Promise<void> => {

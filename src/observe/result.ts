@@ -4,6 +4,7 @@
  * `--json` prints the first part, which has a published schema; charts are drawn from the second. Plain JSON. Times in
  * charts are seconds of virtual time, latencies are milliseconds.
  */
+
 import type { Json } from '../kernel/json.js';
 import {
   count,
@@ -21,6 +22,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { system } from './system.js';
 
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
@@ -113,6 +115,7 @@ export const result = record('What foretell run and replay print.', {
       idleSeeds: texts('Seeds of the runs in which it had no effect.'),
     }),
   ),
+  system: system.exactOptional(),
   files,
 });
 

@@ -23,6 +23,7 @@ import {
   verdict,
 } from './definition.js';
 import { circumstances, figure, judged, row, steadiness } from './result.js';
+import { system } from './system.js';
 
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
 
@@ -53,6 +54,7 @@ const point = record('A point of the grid.', {
   judged: list('The conditions under judge, in the order of the scenario.', judged),
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
+  system: system.exactOptional(),
 });
 
 const fit = record('X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {
@@ -95,6 +97,7 @@ const side = record('One of the two designs.', {
   settings: texts('Settings from the command line: path=value.'),
   verdict,
   digest: digest('Digest of all its runs.'),
+  system: system.exactOptional(),
 });
 
 const { missing, at_least_ms, answered } = circumstances;

@@ -1,15 +1,5 @@
 /** What one run tells about a system: figures of edges and nodes, critical paths, single operations, and the story. */
-import {
-  count,
-  list,
-  number,
-  numberOrNull,
-  oneOf,
-  record,
-  type TypeOf,
-  text,
-  texts,
-} from './definition.js';
+import { count, list, number, numberOrNull, oneOf, record, type TypeOf, text, texts } from './definition.js';
 
 const part = oneOf(
   'queue: waiting at a node. pool: waiting for a connection. backoff: the pause before a retry. silence: waiting for an answer that no node works on.',
@@ -152,15 +142,18 @@ const event = record('An event.', {
   text: text('In words.'),
 });
 
-export const system = record('One run seen as a system. Figures leave out the warm-up, and have no intervals.', {
-  seed: text('Seed of the run.'),
-  findings: texts('What struck, what gave first, whether the system came back, and where the time goes.'),
-  story: list('In order of time.', event),
-  edges: list('In order of first use.', edge),
-  nodes: list('In the order of the scenario.', node),
-  paths: list('By client group and operation.', path),
-  traces: list('By client group.', trace),
-});
+export const system = record(
+  'One run seen as a system. Figures leave out the warm-up, and have no intervals.',
+  {
+    seed: text('Seed of the run.'),
+    findings: texts('What struck, what gave first, whether the system came back, and where the time goes.'),
+    story: list('In order of time.', event),
+    edges: list('In order of first use.', edge),
+    nodes: list('In the order of the scenario.', node),
+    paths: list('By client group and operation.', path),
+    traces: list('By client group.', trace),
+  },
+);
 
 export type System = TypeOf<typeof system>;
 export type Part = TypeOf<typeof part>;

@@ -1,4 +1,5 @@
 /** Pages for comparisons and sizings: question, answer, charts, figures, and how to repeat them. */
+
 import {
   comparedName,
   comparisonFinding,
@@ -32,6 +33,7 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
+import { systemVariants, variantsOfComparison } from './system-page.js';
 import { printed } from './terminal.js';
 
 const ROWS_MAX = 200;
@@ -52,6 +54,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
       },
       sides(result),
       ...chartBlocks(drawn),
+      ...systemVariants(variantsOfComparison(result), drawn),
       ...comparedTable(result.rows),
       ...reproduce(result, {
         rerun: result.rerun,

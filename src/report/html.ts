@@ -74,6 +74,8 @@ function block(item: Block): string {
       return `<p class="${item.kind}">${escapeHtml(item.text)}</p>`;
     case 'paragraph':
       return `<p>${escapeHtml(item.text)}</p>`;
+    case 'list':
+      return `<ul>${item.texts.map((text) => `<li>${escapeHtml(text)}</li>`).join('')}</ul>`;
     case 'verdict':
       return box(item.verdict, item.text, item.reasons);
     case 'answer':

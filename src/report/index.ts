@@ -3,6 +3,7 @@
  *
  * The same data gives the same bytes. Vega and the PNG renderer are loaded when the first chart is drawn.
  */
+
 import type { Chart } from '../../reports/chart.js';
 import {
   type Choice,
@@ -13,6 +14,8 @@ import {
   sizingCharts,
   sweepCharts,
 } from '../../reports/index.js';
+import type { Variant } from '../../reports/system/words.js';
+import type { Source } from '../../reports/words.js';
 import { comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
 import { writeHtml } from './html.js';
@@ -22,6 +25,7 @@ import type { ChartBlock, Drawn, Page } from './page.js';
 import { printable } from './printable.js';
 import { composePage } from './run-page.js';
 import { composeSweep } from './sweep-page.js';
+import { variantsOfComparison, variantsOfRun, variantsOfSweep } from './system-page.js';
 
 export interface ReportOptions {
   /**
@@ -44,7 +48,12 @@ type Choose<Data> = (data: Data, asked: readonly string[] | undefined) => Choice
 
 /** Renders the charts, pages and tables for one kind of result. Rejects only for bugs in a chart. */
 const reportOf =
-  <Data>(chosen: Choose<Data>, compose: (data: Data, drawn: Drawn) => Page, csv: (data: Data) => string) =>
+  <Data>(
+    chosen: Choose<Data>,
+    compose: (data: Data, drawn: Drawn) => Page,
+    csv: (data: Data) => string,
+    systems?: (data: Data) => readonly [Source, readonly Variant[]],
+  ) =>
   async (result: Data, options: ReportOptions = {}): Promise<Report> => {
     const data = printableData(result);
     const choice = chosen(data, options.charts);
@@ -54,7 +63,8 @@ const reportOf =
       ...choice.empty.map((chart) => `${chart.title}: not drawn, because there are no ${chart.needs}.`),
       ...choice.unknown.map((name) => `There is no chart named ${name}.`),
     ];
-    const page = compose(data, { charts, missing });
+    const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);
+    const page = compose(data, { charts, missing, system });
     files.set('report.html', writeHtml(page));
     files.set(
       'report.md',
@@ -69,10 +79,21 @@ const outOf =
   (data, asked) =>
     choose(charts, data, asked);
 
-export const renderReport = reportOf(chooseCharts, composePage, ({ result }) => rowsCsv(result.rows));
-export const renderSweep = reportOf(outOf(sweepCharts), composeSweep, sweepCsv);
-export const renderComparison = reportOf(outOf(comparisonCharts), composeComparison, ({ rows }) =>
-  comparisonCsv(rows),
+export const renderReport = reportOf(
+  chooseCharts,
+  composePage,
+  ({ result }) => rowsCsv(result.rows),
+  (data) => [data.result, variantsOfRun(data)],
+);
+export const renderSweep = reportOf(outOf(sweepCharts), composeSweep, sweepCsv, (result) => [
+  result,
+  variantsOfSweep(result),
+]);
+export const renderComparison = reportOf(
+  outOf(comparisonCharts),
+  composeComparison,
+  ({ rows }) => comparisonCsv(rows),
+  (result) => [result, variantsOfComparison(result)],
 );
 export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
 /** Each failure has its own report, which the hunt's report links to. */
@@ -102,6 +123,18 @@ async function draw<Data>(
     blocks.push({ kind: 'chart', name, title, question, howToRead: howToRead(data), svg });
   }
   return blocks;
+}
+
+async function drawSystems(
+  { scenario, version }: Source,
+  variants: readonly Variant[],
+  options: ReportOptions,
+  files: Files,
+) {
+  if (variants.length === 0) return [];
+  const { systemCharts } = await import('../../reports/system.js');
+  const source: Source = { scenario, version, seeds: [variants[0]!.system.seed] };
+  return draw(source, choose(systemCharts(variants), source, undefined), options, files);
 }
 
 /** Removes control characters, which neither XML nor HTML allows but names in a scenario may contain. */

@@ -47,6 +47,8 @@ function block(item: Block, chartFile: (name: string) => string): string {
       return `*${escapeMarkdown(item.text)}*`;
     case 'paragraph':
       return escapeMarkdown(item.text);
+    case 'list':
+      return item.texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
     case 'verdict':
       return box(item.verdict, item.text, item.reasons);
     case 'answer':

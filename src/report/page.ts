@@ -25,6 +25,7 @@ type Content =
   | { readonly kind: 'question'; readonly text: string }
   | { readonly kind: 'paragraph'; readonly text: string }
   | { readonly kind: 'note'; readonly text: string }
+  | { readonly kind: 'list'; readonly texts: readonly string[] }
   | {
       readonly kind: 'verdict';
       readonly verdict: Verdict;
@@ -190,6 +191,8 @@ export const titled = (text: string, id: string, blocks: readonly Block[]): Bloc
 
 export interface Drawn {
   readonly charts: readonly ChartBlock[];
+  /** Pictures of a system, which have their own places on the page. */
+  readonly system?: readonly ChartBlock[];
   /** Sentences about charts that are missing, with reasons. */
   readonly missing: readonly string[];
 }

@@ -3,6 +3,7 @@
  *
  * It must explain what happened to readers who do not know the scenario.
  */
+
 import { period } from '../../reports/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../../reports/words.js';
 import { formatCount, formatPlural } from '../observe/format.js';
@@ -29,6 +30,7 @@ import { reproduce } from './reproduce.js';
 import { clientRates } from './stations.js';
 import { tellStory } from './story.js';
 import { summaryTables } from './summary.js';
+import { systemAtAGlance, systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
 
 const FAILING_MAX = 50;
@@ -46,9 +48,11 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       verdict(data),
       ...only('pages', outages(data)),
       ...failure(data),
+      ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
       ...only('pages', whatHappened(data)),
+      ...systemInDetail(data, drawn),
       { kind: 'heading', text: 'Summary', id: 'summary' },
       ...steadiness(data),
       ...summaryTables(data),

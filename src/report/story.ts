@@ -1,9 +1,11 @@
 /** The timeline of one run: faults, changes of leadership, outages, and failing operations. */
+
 import { period } from '../../reports/fault-bands.js';
 import { capital, number, operationText, processName, seconds } from '../../reports/words.js';
 import type { OutageRow, ReportData, RunDetail } from '../observe/result.js';
 import { IN_CHARGE } from '../observe/roles.js';
 import type { StoryLine } from './page.js';
+import { storyLines } from './system-page.js';
 
 const LINES_MAX = 40;
 const OUTAGES_MAX = 10;
@@ -21,7 +23,11 @@ export interface Story {
 export function tellStory(data: ReportData): Story {
   const { detail } = data;
   const [started, ended] = [faults(detail, 'start'), faults(detail, 'end')];
-  const events = [...leaders(detail), ...started, ...ended].sort((a, b) => a.time_s - b.time_s);
+  const system = storyLines(data.result.system?.story.filter(({ kind }) => kind !== 'fault') ?? []);
+  // Of simultaneous lines, the last one here is told first.
+  const events = [...system.reverse(), ...leaders(detail), ...started, ...ended].sort(
+    (a, b) => a.time_s - b.time_s,
+  );
   const byWeight = [...failing(detail), ...outages(detail), ...events];
   const lines = byWeight.slice(0, LINES_MAX).map((line, i) => ({ line, i }));
   lines.sort((a, b) => a.line.time_s - b.line.time_s || b.i - a.i);

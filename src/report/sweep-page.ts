@@ -1,4 +1,5 @@
 /** The page for a sweep: question, verdict, findings, charts, and one line per point. */
+
 import { findings, sweepCharts } from '../../reports/index.js';
 import { parameterTitle, settingsText, valueText, varyingParameters } from '../../reports/sweep-variants.js';
 import { counted } from '../../reports/words.js';
@@ -25,6 +26,7 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { busiestStations, type PointFigures, pointFigures, steadinessNotes } from './sweep-figures.js';
+import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';
 
 /** Maximum number of points that are not collapsed. */
@@ -51,6 +53,7 @@ export function composeSweep(result: SweepResult, drawn: Drawn): Page {
       ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
       ...judged,
       ...chartBlocks(drawn),
+      ...systemVariants(variantsOfSweep(result), drawn),
       ...(judged.length > 0 ? only('pages', points) : points),
       ...only('pages', lost(result)),
       ...reproduce(result, {

@@ -20,10 +20,13 @@ export const variantsOfComparison = ({ a, b }: ComparisonResult) => [
 ];
 export const variantsOfSweep = (result: SweepResult) =>
   result.points.flatMap(({ at, system }) =>
-    system ? followed(settingsText(result, varyingParameters(result), at, true) || result.scenario, system) : [],
+    system
+      ? followed(settingsText(result, varyingParameters(result), at, true) || result.scenario, system)
+      : [],
   );
 
-const picture = ({ system = [] }: Drawn, name: string): Block[] => system.filter((chart) => chart.name === name);
+const picture = ({ system = [] }: Drawn, name: string): Block[] =>
+  system.filter((chart) => chart.name === name);
 
 /** The findings and the graph, for the top of a run's page. */
 export function systemAtAGlance({ result: { system, seeds } }: ReportData, drawn: Drawn): Block[] {
@@ -39,11 +42,21 @@ export function systemAtAGlance({ result: { system, seeds } }: ReportData, drawn
 export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn): Block[] {
   if (system === undefined) return [];
   const members = system.nodes.flatMap((node) => node.members);
-  const each = [...nodeTable(members), ...resourceTable(members, []), note('Of large groups, the nodes in which requests spent the most time.')];
+  const each = [
+    ...nodeTable(members),
+    ...resourceTable(members, []),
+    note('Of large groups, the nodes in which requests spent the most time.'),
+  ];
   return [
-    ...titled('Where the time goes', 'time', [...picture(drawn, 'critical-path'), ...picture(drawn, 'hop-by-hop')]),
+    ...titled('Where the time goes', 'time', [
+      ...picture(drawn, 'critical-path'),
+      ...picture(drawn, 'hop-by-hop'),
+    ]),
     ...titled('Edges and nodes', 'edges', tables(system)),
-    ...only('pages', members.length === 0 ? [] : [{ kind: 'details', summary: 'Node by node', blocks: each }]),
+    ...only(
+      'pages',
+      members.length === 0 ? [] : [{ kind: 'details', summary: 'Node by node', blocks: each }],
+    ),
   ];
 }
 
@@ -61,18 +74,28 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
       longestHop(paths.find(({ among }) => among === 'slowest')),
     ];
   });
-  const details = variants.map(({ name, system }, i): Block => ({
-    kind: 'details',
-    summary: `${name}: story, edges and nodes`,
-    blocks: [
-      { kind: 'story', lines: storyLines(system.story).slice(0, STORY_MAX) },
-      ...(system.story.length > STORY_MAX ? [note(`And ${system.story.length - STORY_MAX} more.`)] : []),
-      ...picture(drawn, `system-graph-${i + 1}`),
-      ...tables(system),
-    ],
-  }));
+  const details = variants.map(
+    ({ name, system }, i): Block => ({
+      kind: 'details',
+      summary: `${name}: story, edges and nodes`,
+      blocks: [
+        { kind: 'story', lines: storyLines(system.story).slice(0, STORY_MAX) },
+        ...(system.story.length > STORY_MAX ? [note(`And ${system.story.length - STORY_MAX} more.`)] : []),
+        ...picture(drawn, `system-graph-${i + 1}`),
+        ...tables(system),
+      ],
+    }),
+  );
   return titled('What gave first, and where the time goes', 'system', [
-    table(['Variant', left('First to give', 9), left('Back to normal', 8, { brief: 'Back' }), left('Longest hop of the slowest 1 %', 1)], rows),
+    table(
+      [
+        'Variant',
+        left('First to give', 9),
+        left('Back to normal', 8, { brief: 'Back' }),
+        left('Longest hop of the slowest 1 %', 1),
+      ],
+      rows,
+    ),
     note(`One run of each variant, with seed ${variants[0]!.system.seed}.`),
     ...only('pages', [...details, ...picture(drawn, 'critical-path')]),
   ]);

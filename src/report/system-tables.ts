@@ -10,11 +10,17 @@ const NONE = '–';
 type Field<Row> = readonly [Column, (row: Row) => string];
 type Served = NodeFigures['members'][number];
 
-const some = (value: number, format: (value: number) => string): string => (value === 0 ? NONE : format(value));
+const some = (value: number, format: (value: number) => string): string =>
+  value === 0 ? NONE : format(value);
 
 function tableOf<Row>(rows: readonly Row[], fields: readonly Field<Row>[]): Block[] {
   const used = fields.filter(([, cell]) => rows.some((row) => cell(row) !== NONE));
-  return capped(table(used.map(([column]) => column), rows.map((row) => used.map(([, cell]) => cell(row)))));
+  return capped(
+    table(
+      used.map(([column]) => column),
+      rows.map((row) => used.map(([, cell]) => cell(row))),
+    ),
+  );
 }
 
 const FIGURES: readonly Field<Figures>[] = [
@@ -38,7 +44,10 @@ export const edgeTable = (edges: readonly EdgeFigures[]): Block[] =>
     [right('one way per s', 9, { brief: 'one way' }), (edge) => some(edge.oneWay_per_s, number)],
     [right('retries per call', 7, { brief: 'retries' }), (edge) => some(edge.retriesPerCall, number)],
     [right('hedges per call', 3, { brief: 'hedges' }), (edge) => some(edge.hedgesPerCall, number)],
-    [right('breaker open', 4, { brief: 'open' }), ({ breakerOpen_s: open }) => (open === null ? NONE : seconds(open, 1))],
+    [
+      right('breaker open', 4, { brief: 'open' }),
+      ({ breakerOpen_s: open }) => (open === null ? NONE : seconds(open, 1)),
+    ],
     ERROR,
   ]);
 
@@ -51,7 +60,10 @@ export const nodeTable = (nodes: readonly Served[]): Block[] =>
   ]);
 
 export function resourceTable(nodes: readonly Served[], edges: readonly EdgeFigures[]): Block[] {
-  const named = (at: string, resource: ResourceFigures) => ({ ...resource, name: `${resource.name} of ${at}` });
+  const named = (at: string, resource: ResourceFigures) => ({
+    ...resource,
+    name: `${resource.name} of ${at}`,
+  });
   const resources = [
     ...nodes.flatMap((node) => node.resources.map((resource) => named(node.name, resource))),
     ...edges.flatMap((edge) => (edge.pool === undefined ? [] : [named(edgeName(edge), edge.pool)])),

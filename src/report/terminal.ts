@@ -97,6 +97,8 @@ function linesOf(block: Block, writing: Writing): readonly string[] {
       return titled('Answer', bullets(block.texts, width), paint);
     case 'warnings':
       return titled('Warnings', bullets(block.texts, width).map(paint.yellow), paint);
+    case 'list':
+      return bullets(block.texts, width);
     case 'paragraph':
       return indented(block.text, width);
     case 'note':

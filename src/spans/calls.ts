@@ -176,7 +176,11 @@ export class CallSpans implements CallObserver {
     for (const [operation, { span }] of this.calls) if (applies(span)) this.endCall(operation, outcome);
   }
 
-  private guardsOf({ edge, policy: { limit } }: Operation, node: Node, record: EdgeRecord): Guards | undefined {
+  private guardsOf(
+    { edge, policy: { limit } }: Operation,
+    node: Node,
+    record: EdgeRecord,
+  ): Guards | undefined {
     if (edge.pool === undefined && edge.breaker === undefined) return undefined;
     const known = this.guardsByEdge.get(edge);
     if (known !== undefined) return known;

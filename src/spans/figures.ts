@@ -32,7 +32,9 @@ export function nodeFigures(group: GroupRecord, nodes: readonly Node[], time: nu
     name,
     ...tally.figures(time),
     abandoned: ratio(tally.abandoned, tally.times.working),
-    resources: [...groupedBy(gauges, (gauge) => gauge.name).values()].map((all) => resourceFigures(all, time)),
+    resources: [...groupedBy(gauges, (gauge) => gauge.name).values()].map((all) =>
+      resourceFigures(all, time),
+    ),
   });
   const idle = new Tally();
   const tallyOf = (node: Node) => group.members.get(node) ?? idle;

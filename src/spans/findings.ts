@@ -10,7 +10,11 @@ const HURT_MAX = 3;
 /** A smaller share of abandoned work is not mentioned. */
 const ABANDONED_MIN = 0.1;
 
-export function findingsOf({ story, paths, nodes }: Pick<System, 'story' | 'paths' | 'nodes'>): readonly string[] {
+export function findingsOf({
+  story,
+  paths,
+  nodes,
+}: Pick<System, 'story' | 'paths' | 'nodes'>): readonly string[] {
   const of = (...kinds: StoryEvent['kind'][]) => story.filter(({ kind }) => kinds.includes(kind));
   const first = firstToGive(story);
   const triggers = of('fault', 'load');
@@ -21,7 +25,8 @@ export function findingsOf({ story, paths, nodes }: Pick<System, 'story' | 'path
   const clients = [...new Set(whole.map(({ client }) => client))].slice(0, CLIENTS_MAX);
   const when = ({ time_s }: StoryEvent) => `${Number(time_s.toFixed(2))} s`;
   return [
-    struck && `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
+    struck &&
+      `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
     first && `First to give, at ${when(first)}: ${first.text}`,
     ...hurt.slice(0, HURT_MAX).map((event) => `From ${when(event)}: ${event.text}`),
     struck && of('hurt').length === 0 && 'Failures and mean latency of the clients show no clear change.',
@@ -29,13 +34,21 @@ export function findingsOf({ story, paths, nodes }: Pick<System, 'story' | 'path
     wasteful &&
       wasteful.abandoned >= ABANDONED_MIN &&
       `${formatRatio(wasteful.abandoned, 2)} of the work of ${wasteful.name} is for callers that no longer wait.`,
-    ...clients.map((name) => whole.filter(({ client }) => client === name).map(pathText).join(' ')),
+    ...clients.map((name) =>
+      whole
+        .filter(({ client }) => client === name)
+        .map(pathText)
+        .join(' '),
+    ),
   ].filter((text) => typeof text === 'string');
 }
 
 function pathText({ client, among, mean_ms, hops: [longest] }: CriticalPath): string {
   const time = formatDuration(mean_ms * MILLISECOND);
-  const most = longest === undefined ? '' : `; ${formatRatio(longest.mean_ms / mean_ms, 2)} is ${longest.hop}`;
+  const most =
+    longest === undefined ? '' : `; ${formatRatio(longest.mean_ms / mean_ms, 2)} is ${longest.hop}`;
   if (among === 'all') return `Operations of ${client} take ${time} on average${most}.`;
-  return among === 'slowest' ? `The slowest 1 % of the answered take ${time}${most}.` : `The unanswered end after ${time}${most}.`;
+  return among === 'slowest'
+    ? `The slowest 1 % of the answered take ${time}${most}.`
+    : `The unanswered end after ${time}${most}.`;
 }

@@ -74,7 +74,9 @@ export class Spans implements Observer {
     const { edges } = ledger;
     const groups = scenario.nodes
       .flatMap(({ name }) => ledger.groups.get(name) ?? [])
-      .filter(({ name, visits }) => visits.began > 0 || edges.some(({ from, to }) => name === from || name === to));
+      .filter(
+        ({ name, visits }) => visits.began > 0 || edges.some(({ from, to }) => name === from || name === to),
+      );
     const clients = scenario.clients.flatMap(({ name }) => this.operations.clients.get(name) ?? []);
     for (const { resources } of groups) for (const gauge of resources) gauge.close(end);
     for (const { pools, breakers } of edges) for (const gauge of [...pools, ...breakers]) gauge.close(end);

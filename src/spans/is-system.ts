@@ -8,8 +8,12 @@ import type { Models } from '../scenario/source.js';
  */
 export function isSystem({ nodes, clients, faults }: Scenario, models: Models): boolean {
   const hasQueues = nodes.some(({ model }) => models.get(model)?.resources !== undefined);
-  return clients.length > 0 && (nodes.length > 1 || (hasQueues && (faults.length > 0 || !clients.every(isPlain))));
+  return (
+    clients.length > 0 && (nodes.length > 1 || (hasQueues && (faults.length > 0 || !clients.every(isPlain))))
+  );
 }
 
 const isPlain = ({ arrivals, attempts, hedge, breaker, limit }: ClientGroup): boolean =>
-  arrivals.kind !== 'profile' && attempts === 1 && [hedge, breaker, limit].every(({ kind }) => kind === 'none');
+  arrivals.kind !== 'profile' &&
+  attempts === 1 &&
+  [hedge, breaker, limit].every(({ kind }) => kind === 'none');

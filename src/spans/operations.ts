@@ -50,8 +50,10 @@ export class Operations {
   add(span: Span): void {
     const { period, clients } = this;
     const { name } = span.node.group;
-    const client: ClientRecord = clients.get(name) ?? put(clients, name, { client: name, operations: new Map() });
-    const record = client.operations.get(span.name) ?? put(client.operations, span.name, this.record(span.name));
+    const client: ClientRecord =
+      clients.get(name) ?? put(clients, name, { client: name, operations: new Map() });
+    const record =
+      client.operations.get(span.name) ?? put(client.operations, span.name, this.record(span.name));
     const took = span.to - span.from;
     const failed = hasFailed(span);
     const degraded = span.outcome === 'degraded';

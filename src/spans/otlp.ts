@@ -18,7 +18,12 @@ const ERROR = 2;
 export function otlpJson(traces: readonly OperationTrace[], digest: string, version: string): string {
   const all = traces.flatMap((trace, i) => spansOf(trace, i + 1, digest));
   const resourceSpans = [...groupedBy(all, ({ node }) => node)].map(([node, own]) => ({
-    resource: { attributes: attributes({ 'service.name': node.slice(0, node.lastIndexOf('/')), 'service.instance.id': node }) },
+    resource: {
+      attributes: attributes({
+        'service.name': node.slice(0, node.lastIndexOf('/')),
+        'service.instance.id': node,
+      }),
+    },
     scopeSpans: [{ scope: { name: 'foretell', version }, spans: own.map(({ span }) => span) }],
   }));
   return `${JSON.stringify({ resourceSpans })}\n`;

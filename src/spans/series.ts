@@ -11,7 +11,8 @@ export interface Period {
   readonly duration: Instant;
 }
 
-export const isMeasured = ({ warmUp, duration }: Period, at: Instant): boolean => at >= warmUp && at < duration;
+export const isMeasured = ({ warmUp, duration }: Period, at: Instant): boolean =>
+  at >= warmUp && at < duration;
 
 export interface Window {
   /** Number of values, or length of time. */

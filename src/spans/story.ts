@@ -23,15 +23,26 @@ export function storyOf(
 ): readonly StoryEvent[] {
   const detector = new Detector(triggers);
   // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
-  const repeats = ({ from, retrying }: EdgeRecord) => retrying.sum === 0 && clients.some(({ client }) => client === from);
+  const repeats = ({ from, retrying }: EdgeRecord) =>
+    retrying.sum === 0 && clients.some(({ client }) => client === from);
   const symptoms = [
     ...groups.flatMap((group) => groupSymptoms(group, detector)),
-    ...edges.toReversed().flatMap((edge) => edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats(edge))),
+    ...edges
+      .toReversed()
+      .flatMap((edge) =>
+        edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats(edge)),
+      ),
     ...clients.flatMap((client) => clientSymptoms(client, detector)),
   ];
   return [...triggers, ...symptoms, ...ending(symptoms, triggers, end)]
     .sort((a, b) => a.from - b.from)
-    .map(({ kind, at, text, from, to }) => ({ time_s: from / SECOND, ...(to < end && { until_s: to / SECOND }), kind, at, text }));
+    .map(({ kind, at, text, from, to }) => ({
+      time_s: from / SECOND,
+      ...(to < end && { until_s: to / SECOND }),
+      kind,
+      at,
+      text,
+    }));
 }
 
 /** Whether the symptoms that followed a trigger have ended. */
@@ -45,7 +56,9 @@ function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end:
   const since = (at: Instant) =>
     trigger.to >= end || at < trigger.to
       ? `while ${what} lasts`
-      : at === trigger.to ? `as ${what} ends` : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
+      : at === trigger.to
+        ? `as ${what} ends`
+        : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
   if (last.to < end) {
     const text = `The system is back to normal by itself, ${since(last.to)}.`;
     return [{ kind: 'recovered', at: last.at, text, from: last.to, to: Infinity }];

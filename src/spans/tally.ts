@@ -85,6 +85,8 @@ export class Tally {
   private percentile(q: number): Figures['p99'] {
     const value = quantileOf(this.latency, q);
     if (value === undefined) return { value_ms: null, missing: 'too few' };
-    return value === Infinity ? { value_ms: null, missing: 'not answered' } : { value_ms: value / MILLISECOND };
+    return value === Infinity
+      ? { value_ms: null, missing: 'not answered' }
+      : { value_ms: value / MILLISECOND };
   }
 }

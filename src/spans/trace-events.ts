@@ -29,7 +29,16 @@ function* eventsOf(traces: readonly OperationTrace[]) {
       else yield { ph: 'M', name: 'thread_name', pid, tid, args: { name: node } };
       placed.push({ tid, to, free: from });
       const label = kind === 'visit' ? `${name} at ${node}` : name;
-      yield { ph: 'X', cat: kind, name: label, pid, tid, ts: from / 1000, dur: (to - from) / 1000, args: { node, outcome, error } };
+      yield {
+        ph: 'X',
+        cat: kind,
+        name: label,
+        pid,
+        tid,
+        ts: from / 1000,
+        dur: (to - from) / 1000,
+        args: { node, outcome, error },
+      };
     }
   }
 }

@@ -16,7 +16,9 @@ export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant
     duration_ms: (Math.min(to, end) - from) / MILLISECOND,
   });
   const critical = new Map<Span, SpanRow['critical'][number][]>();
-  walkPath(root, 'whole', (span, { part }, from, to) => pushTo(critical, span, { part, ...period(from, to) }));
+  walkPath(root, 'whole', (span, { part }, from, to) =>
+    pushTo(critical, span, { part, ...period(from, to) }),
+  );
   const spans: SpanRow[] = [];
   const add = (span: Span, parent?: number): void => {
     const { kind, from, to, outcome, error, omitted } = span;
@@ -43,12 +45,15 @@ export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant
 export function prune(root: Span): Span {
   const critical = new Set<Span>();
   walkPath(root, 'whole', (span) => {
-    for (let each: Span | undefined = span; each && !critical.has(each); each = each.parent) critical.add(each);
+    for (let each: Span | undefined = span; each && !critical.has(each); each = each.parent)
+      critical.add(each);
   });
   const thin = (span: Span): void => {
     const { children } = span;
     if (children.length > WIDE && span.to <= root.to) {
-      span.children = children.filter((child, i) => i < FIRST || child.kind !== 'call' || critical.has(child));
+      span.children = children.filter(
+        (child, i) => i < FIRST || child.kind !== 'call' || critical.has(child),
+      );
       span.omitted += children.length - span.children.length;
     }
     for (const child of span.children) thin(child);

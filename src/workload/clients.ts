@@ -151,6 +151,7 @@ class Driver {
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, ask, now, intendedAt);
     if (this.underWay >= group.maxInFlight) {
+      world.spans?.calls.shed(this.edges[client]!, ask.f);
       recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations under way');
       this.finish(client, session, true);
       return;

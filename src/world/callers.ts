@@ -35,6 +35,7 @@ export class Callers {
       },
       answers: (node) => nodes[node]?.group.handlers.has('request') === true,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
+      spans: world.spans?.calls,
     });
   }
 
@@ -164,6 +165,7 @@ export class Callers {
 
   /** The request as a handler receives it, with its deadline on this node's clock. */
   received(node: Node, request: Request): Request {
+    this.world.spans?.requests.received(node, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
@@ -208,6 +210,7 @@ export class Callers {
     this.seen.delete(id);
     // A forwarded request cannot be cancelled here.
     for (const step of steps) if (step.node === node) step.stop();
+    this.world.spans?.requests.cancelled(node, id);
   }
 
   /** Notifies the sender that work on a request has begun, so that it can cancel the others. */

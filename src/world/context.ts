@@ -194,6 +194,7 @@ export class NodeContext implements Context<any> {
     const { operation, callers } = this.world;
     const all = operation === undefined ? signedToo : { class: operation, ...signedToo };
     const request = (done as { readonly request?: Request } | undefined)?.request;
+    this.world.spans?.requests.serves(this.node(), request);
     if (request?.revocable === undefined) return this.station(resource).serve(service, done, all);
     const begun = () => callers.begun(this.node(), request);
     const ticket = this.station(resource).serve(service, done, all, begun);

@@ -42,6 +42,7 @@ export function crash(world: World, node: Node, keep: number): number {
   node.processes = undefined;
   world.callers.crash(node);
   world.stations.crash(node);
+  world.spans?.crashed(node);
   world.inboxes.clear(node.inbox);
   node.frozen.length = 0;
   const { kept, lost } = node.disk.crash(keep);

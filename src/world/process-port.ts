@@ -4,9 +4,10 @@ import type { ProcessPort } from './processes.js';
 import type { World } from './world.js';
 
 export function processPort(world: World, node: Node): ProcessPort {
-  const { callers, stations } = world;
+  const { callers, stations, spans } = world;
   const { taken, id } = node;
   return {
+    serves: spans && ((request) => spans.requests.serves(node, request)),
     later: (after, run) => world.later(node, after, run),
     ask: ({ to, ask, policy }, identity, request, answered) =>
       callers.ask(node, to, ask, identity, request, policy, answered),

@@ -13,6 +13,8 @@ import { type CallResult, doubt, type Request } from '../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../model/process.js';
 
 export interface ProcessPort {
+  /** Tells an observer which request the next job is for. */
+  readonly serves?: ((request: Request | undefined) => void) | undefined;
   /** Calls `run` after a time on the node's clock, unless the node has crashed. */
   readonly later: (after: Duration, run: () => void) => void;
   /** Makes a call on behalf of a request, or of none. */
@@ -170,6 +172,7 @@ export class Processes {
   ): void {
     const all = this.optionsOf(running, options);
     const done = () => this.resume(running, true);
+    this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
     // Resumes in an event of its own, because a process must never run inside another one's step.
     if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
@@ -179,6 +182,7 @@ export class Processes {
   private acquire(running: Running, resource: string, options: WorkOptions | undefined): void {
     const onStart = this.onStart(running);
     const all = this.optionsOf(running, options);
+    this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, Number.POSITIVE_INFINITY, undefined, all, () => {
       onStart?.();
       this.resume(running, ticket);

@@ -4,6 +4,7 @@
  * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
  * It contains neither lost messages nor the contents of messages, only their effects.
  */
+
 import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
@@ -26,6 +27,7 @@ import { fails, start } from './lifecycle.js';
 import type { CompiledLink, LinkRule, Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
+import type { Observer } from './observer.js';
 import type { Orders } from './orders.js';
 import { processPort } from './process-port.js';
 import { Processes } from './processes.js';
@@ -49,6 +51,7 @@ export interface WorldOptions {
   readonly shuffleTies?: boolean;
   readonly trace?: Trace | undefined;
   readonly onEvent?: EventWatch | undefined;
+  readonly spans?: ((world: World) => Observer) | undefined;
   /** Observes stations; not observed if omitted. */
   readonly watch?: WatchFor | undefined;
   /** Whether jobs without a class are measured by the operation that they belong to. */
@@ -74,6 +77,7 @@ export class World {
   operation: string | undefined = undefined;
   private readonly byOperation: boolean;
   readonly trace: Trace | undefined;
+  readonly spans: Observer | undefined;
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
@@ -99,6 +103,7 @@ export class World {
     this.freeze = options.freeze ?? false;
     this.byOperation = options.byOperation ?? false;
     this.trace = options.trace;
+    this.spans = options.spans?.(this);
     const shuffleTies = options.shuffleTies === true ? this.streams.named('kernel/ties') : undefined;
     const { queue, digest = true, onEvent } = options;
     const settings = { queue, digest, shuffleTies };
@@ -127,6 +132,7 @@ export class World {
     this.inboxes = new Inboxes(kernel, nodes);
     const stations = {
       kernel,
+      spans: this.spans,
       done: (node: Node, done: Done) =>
         typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
       tell: (node: Node, done: Done) => {
@@ -230,6 +236,7 @@ export class World {
   send(from: NodeId, to: NodeId, message: Message): void {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
+    this.spans?.requests.sent(from, to, message);
     if (this.freeze) deepFreeze(message);
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
@@ -238,6 +245,7 @@ export class World {
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
+    if (!node.plain) this.spans?.requests.held(node, message);
     if (node.plain) this.handle(node, from, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);

@@ -1,4 +1,5 @@
 /** `foretell run`: runs scenario files, and shows verdicts, figures and reports. */
+
 import { runScenario, type ScenarioAsked } from '../../experiment/run-scenario.js';
 import type { Runner } from '../../experiment/runs.js';
 import { tryFolder } from '../../files/read-write.js';
@@ -8,12 +9,14 @@ import { suiteOfRun } from '../../report/ci/run-suite.js';
 import { summary } from '../../report/run-page.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
+import { UsageError } from '../exit.js';
 import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
 export interface RunOptions extends ScenarioAsked, OutputOptions, RunnerOptions {
   readonly set?: readonly string[];
+  readonly spans?: boolean;
 }
 
 export interface RunCommandOptions extends RunOptions, CiOptions {}
@@ -37,7 +40,10 @@ export async function runFile(
   const loaded = await source.load(settings);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const ran = await runScenario(source, loaded, { ...options, settings }, runner);
+  if (options.spans && loaded.scenario.clients.length === 0)
+    throw new UsageError(`${file}: --spans follows the operations of clients, and there are no clients`);
+  const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
+  const ran = await runScenario(source, loaded, { ...options, settings, follow }, runner);
   if (ran === undefined) return undefined;
   const { seeds, digest } = ran.result;
   const result = await keepAndPrint(

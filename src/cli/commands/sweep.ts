@@ -20,7 +20,7 @@ import { type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
 
-export interface SweepOptions extends SweepAsked, OutputOptions, RunnerOptions {
+export interface SweepOptions extends Omit<SweepAsked, 'report'>, OutputOptions, RunnerOptions {
   readonly resume?: boolean;
 }
 

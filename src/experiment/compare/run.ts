@@ -17,14 +17,15 @@ export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly
 /** `undefined` if it was interrupted before the first pair was complete. */
 export async function compareScenarios(
   sides: Both<Side>,
-  asked: SeedOptions,
+  asked: SeedOptions & { readonly report?: boolean },
   runner: Runner,
 ): Promise<ComparisonResult | undefined> {
   const { version } = runner;
   const { untilCi } = asked;
   const seeds = seedsAsked(asked, sides[0].loaded.scenario);
+  const followed = asked.report ? seeds[0] : undefined;
   const points = await warmedUp(
-    sides.map(({ file, loaded }, i): Point => ({ ...loaded, name: `${file} (${'AB'[i]})` })),
+    sides.map(({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` })),
     seeds,
     runner,
   );
@@ -37,9 +38,11 @@ export async function compareScenarios(
     runs: all,
     atMost: untilCi !== undefined,
   };
+  const systems: Pick<ComparedSide, 'system'>[] = [];
   let done = 0;
   let first: RunOutcome | undefined;
   for await (const { outcome } of runAll('finished', work, runner)) {
+    if (outcome.kind === 'finished' && outcome.system) systems[done % 2] = { system: outcome.system };
     done += 1;
     const pair = first === undefined ? undefined : ([first, outcome] as const);
     first = pair === undefined ? outcome : undefined;
@@ -67,8 +70,8 @@ export async function compareScenarios(
     question: a!.question,
     version,
     seeds: counted,
-    a: resultOf(sides[0], results[0]),
-    b: resultOf(sides[1], results[1]),
+    a: { ...resultOf(sides[0], results[0]), ...systems[0] },
+    b: { ...resultOf(sides[1], results[1]), ...systems[1] },
     rows,
     ...(short && { notes: [interruptedText(done, all)] }),
     rerun: rerunOf(sides, seeds, asked, runner.options),

@@ -91,8 +91,9 @@ function createThread(worker: Worker): Thread {
       if (died !== undefined) return Promise.resolve(died); // between two runs
       return new Promise((resolve) => {
         settle = resolve;
-        const { name, scenario, modelFiles, cases } = point;
-        const plain = ready === point ? undefined : withoutWords({ name, scenario, modelFiles, cases });
+        const { name, scenario, modelFiles, cases, followed } = point;
+        const plain =
+          ready === point ? undefined : withoutWords({ name, scenario, modelFiles, cases, followed });
         worker.postMessage({ seed, point: plain } satisfies Ask);
         ready = point;
       });

@@ -9,12 +9,19 @@ import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { gridOf, parametersOf } from '../sweep.js';
 import { type SeedOptions, seedsAsked } from '../until-ci.js';
 
+/** Maximum number of points of a sweep whose runs are followed. */
+const FOLLOWED_MAX = 12;
+
 export interface SweepAsked extends SeedOptions {
   /** Swept parameters from the command line; those of the file if there are none. */
   readonly set?: readonly string[];
+  /** Whether a report is wanted, which shows the first run of each point as a system. */
+  readonly report?: boolean;
 }
 
 export interface SweepPlan {
+  /** See `Point`. */
+  readonly followed: string | undefined;
   readonly file: string;
   /** The scenario without swept values. */
   readonly scenario: Scenario;
@@ -63,7 +70,9 @@ export async function planSweep(
     points.push({ at, settings, loaded: await source.load(settings) });
   }
   const { untilCi, set = [] } = asked;
-  return { file, scenario, set, swept, parameters, points, seeds: seedsAsked(asked, scenario), untilCi };
+  const seeds = seedsAsked(asked, scenario);
+  const followed = asked.report && points.length <= FOLLOWED_MAX ? seeds[0] : undefined;
+  return { file, scenario, set, swept, parameters, points, seeds, untilCi, followed };
 }
 
 /** Checks each value alone, so that a wrong one is reported once and not for every point. */

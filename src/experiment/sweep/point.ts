@@ -42,6 +42,7 @@ export function createPointRuns(
   const watch = untilCi === undefined ? undefined : watchPrecision(scenario, untilCi, theory?.loads);
   const lost: LostRun[] = [];
   let finished = 0;
+  let system: SweepPoint['system'];
   return {
     take(outcome) {
       if (outcome.kind === 'lost') {
@@ -51,6 +52,7 @@ export function createPointRuns(
       }
       aggregate.add(outcome.summary);
       finished += 1;
+      system ??= outcome.system;
       watch?.add(outcome.summary);
       return watch?.over ?? false;
     },
@@ -69,7 +71,18 @@ export function createPointRuns(
         const [seed] = each.seeds;
         return each.finding === 'violated' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
-      return { at, verdict, reasons, digest, seeds: counted, lost: lostRuns, judged, rows, steadiness };
+      return {
+        at,
+        verdict,
+        reasons,
+        digest,
+        seeds: counted,
+        lost: lostRuns,
+        judged,
+        rows,
+        steadiness,
+        ...(system && { system }),
+      };
     },
   };
 }

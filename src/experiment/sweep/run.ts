@@ -32,7 +32,12 @@ export async function runSweep(
   const open = points
     .filter(({ at }) => !known.has(`${at}`))
     .map(({ loaded, ...point }): GridPoint => {
-      return { ...loaded, ...point, name: `${file}: ${describePoint(parameters, point.at)}` };
+      return {
+        ...loaded,
+        ...point,
+        followed: plan.followed,
+        name: `${file}: ${describePoint(parameters, point.at)}`,
+      };
     });
   const warm = await warmedUp(open, seeds, runner);
   const done = [...store.kept];

@@ -28,7 +28,9 @@ export interface Episode extends Range {
 /** @param evidence the least total excess of an episode, in the unit of the sums */
 export function episodesOf({ windows, width }: Series, threshold: number, evidence: number): Episode[] {
   const used = windows.flatMap((window, index) =>
-    window !== undefined && window.weight > 0 ? [{ index, excess: window.sum - threshold * window.weight }] : [],
+    window !== undefined && window.weight > 0
+      ? [{ index, excess: window.sum - threshold * window.weight }]
+      : [],
   );
   const episodes: Episode[] = [];
   for (let start = 0; start < used.length; start++) {

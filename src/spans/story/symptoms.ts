@@ -19,12 +19,18 @@ const told = (
   at: string,
   episodes: readonly Episode[],
   text: (episode: Episode) => string,
-): Symptom[] => episodes.map((episode) => ({ kind, at, text: text(episode), from: episode.from, to: episode.to }));
+): Symptom[] =>
+  episodes.map((episode) => ({ kind, at, text: text(episode), from: episode.from, to: episode.to }));
 
 export function groupSymptoms(group: GroupRecord, detector: Detector): Symptom[] {
   const { name, working, resources } = group;
   return [
-    ...told('slow', name, detector.slow(working), (episode) => `The work of ${name} takes ${longer(working, episode, detector)}.`),
+    ...told(
+      'slow',
+      name,
+      detector.slow(working),
+      (episode) => `The work of ${name} takes ${longer(working, episode, detector)}.`,
+    ),
     ...[...groupedBy(resources, (gauge) => gauge.name).values()].flatMap((gauges) =>
       filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector)),
     ),
@@ -42,8 +48,15 @@ export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
       const needed = `${formatNumber((rate * mean) / pools.length)}${pools.length > 1 ? ' in each pool' : ''}`;
       return ` A call holds a connection for ${formatDuration(mean)}, so ${formatRate(rate * SECOND)} need ${needed} on average.`;
     }),
-    ...told('failing', name, detector.frequent(failing), (episode) => share(failing, episode, `the attempts ${name} fail`)),
-    ...told('retries', name, detector.frequent(retrying), (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts ${name} are retries.`),
+    ...told('failing', name, detector.frequent(failing), (episode) =>
+      share(failing, episode, `the attempts ${name} fail`),
+    ),
+    ...told(
+      'retries',
+      name,
+      detector.frequent(retrying),
+      (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts ${name} are retries.`,
+    ),
     ...told('breaker', name, open, (episode) => {
       const shares = breakers.map(({ full }) => summaryOf(full, episode).mean).filter((mean) => mean > 0);
       const where = breakers.length > 1 ? ` (${shares.length} of ${breakers.length})` : '';
@@ -56,8 +69,12 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
   return [...operations.values()].flatMap(({ operation, failing, degraded, latency }) => {
     const who = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
     return [
-      ...told('hurt', client, detector.frequent(failing), (episode) => share(failing, episode, `the ${who} fail`)),
-      ...told('hurt', client, detector.frequent(degraded), (episode) => share(degraded, episode, `the ${who} get a fallback`)),
+      ...told('hurt', client, detector.frequent(failing), (episode) =>
+        share(failing, episode, `the ${who} fail`),
+      ),
+      ...told('hurt', client, detector.frequent(degraded), (episode) =>
+        share(degraded, episode, `the ${who} get a fallback`),
+      ),
       ...told('hurt', client, detector.slow(latency), (episode) => {
         const { cause, causeShare } = summaryOf(latency, episode);
         return `The ${who} take ${longer(latency, episode, detector)}; ${percent(causeShare)} of it is ${cause}.`;
@@ -76,7 +93,12 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (
       .sort((a, b) => b.mean - a.mean);
     const { gauge, mean, peak } = hit[0]!;
     const others = hit.length > 1 ? ` and ${hit.length - 1} more` : '';
-    const where = gauges.length === 1 ? '' : hit.length === gauges.length ? ' on every node' : ` on ${gauge.node}${others}`;
+    const where =
+      gauges.length === 1
+        ? ''
+        : hit.length === gauges.length
+          ? ' on every node'
+          : ` on ${gauge.node}${others}`;
     const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
     return `The ${gauge.name} of ${at} run out${where}: ${all} in use ${percent(mean)} of the time${queue}.${why(episode)}`;
@@ -91,7 +113,10 @@ function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: 
   const wasted = summaryOf(abandoned, episode).mean;
   const instead = rate > 1.2 * usual ? ` instead of ${formatRate(usual * SECOND)}` : '';
   const work = mean > 0 ? ` and take ${formatDuration(mean)} of work each` : '';
-  const use = callee === undefined ? work : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
+  const use =
+    callee === undefined
+      ? work
+      : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
   const waste = wasted < 0.1 ? '' : ` ${percent(wasted)} are served for callers that have given up.`;
   return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${use}.${waste}`;
 }

@@ -21,10 +21,26 @@ export function triggersOf(
 ): readonly Trigger[] {
   const struck = faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
-    .map(({ text, nodes, from, to }): Trigger => ({ kind: 'fault', at: nodes.join(', '), text: `Fault: ${text}.`, from, to }));
+    .map(
+      ({ text, nodes, from, to }): Trigger => ({
+        kind: 'fault',
+        at: nodes.join(', '),
+        text: `Fault: ${text}.`,
+        from,
+        to,
+      }),
+    );
   const joining = clients
     .filter(({ from }) => clients.some((other) => other.from < from))
-    .map(({ name, from, until }): Trigger => ({ kind: 'load', at: name, text: `The load of ${name} begins.`, from, to: until }));
+    .map(
+      ({ name, from, until }): Trigger => ({
+        kind: 'load',
+        at: name,
+        text: `The load of ${name} begins.`,
+        from,
+        to: until,
+      }),
+    );
   return [...struck, ...joining, ...clients.flatMap(peaksOf)]
     .filter(({ from }) => from < end)
     .sort((a, b) => a.from - b.from);

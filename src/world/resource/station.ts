@@ -4,6 +4,7 @@
  * The queue orders waiting jobs, the servers do the work, and counters and watch record the numbers. It accesses the
  * world only through its port.
  */
+
 import { invariant } from '../../kernel/invariant.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
@@ -12,6 +13,7 @@ import type { Occupancy, ServeOptions, Ticket } from '../../model/context.js';
 import type { Message } from '../../model/message.js';
 import type { Resource } from '../../model/model.js';
 import type { Node } from '../node.js';
+import type { JobObserver, Observer } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
 import { Counters, type StationAudit } from './counters.js';
 import { AWAY, type Done, type Job, Jobs, NONE, SERVING, WAITING } from './job.js';
@@ -22,6 +24,7 @@ import type { StationWatch } from './watch.js';
 
 export interface StationPort {
   readonly kernel: Kernel;
+  readonly spans?: Observer | undefined;
   /**
    * Handler number of the station's events. With a job, the node and its incarnation: calls {@link Station.comesUp},
    * unless the node has crashed. Without a job, and with the node and the station's number: calls {@link
@@ -46,6 +49,7 @@ export class Station {
   private readonly line: Line;
   private readonly servers: Servers;
   private readonly orbit: Orbit;
+  private readonly spans: JobObserver | undefined;
   private readonly count: number;
   /** Maximum numbers of jobs in service and in total. */
   private readonly slots: number;
@@ -78,6 +82,7 @@ export class Station {
     this.line = createLine(discipline, () => port.stream(`resource/${node.name}/${name}`));
     this.servers = createServers(port, node, index, spec, discipline);
     this.orbit = new Orbit(port, node);
+    this.spans = port.spans?.station(node, name, spec.servers);
     watch.join(spec.servers);
   }
 
@@ -235,6 +240,7 @@ export class Station {
   private sendAway(job: Job, { comesBack, patience = Number.POSITIVE_INFINITY }: Jobbing): void {
     this.watch.foundNoRoom();
     this.orbit.enter(job, comesBack!, this.kernel.now + patience);
+    this.spans?.waits(job);
     this.changeAway(1);
   }
 
@@ -276,11 +282,13 @@ export class Station {
       this.stopStretch(other);
       other.phase = WAITING;
       this.line.push(other);
+      this.spans?.waits(other);
       this.begin(job);
       return;
     }
     job.phase = WAITING;
     this.line.push(job);
+    this.spans?.waits(job);
     if (patience === undefined) return;
     const until = this.kernel.now + Math.round(patience);
     const { id, incarnation } = this.node;
@@ -297,6 +305,7 @@ export class Station {
     job.phase = SERVING;
     job.begunAt = this.kernel.now;
     this.inService++;
+    this.spans?.began(job);
     if (this.node.slowness !== 1) noteSlowed(this.node);
     if (job.started !== undefined) {
       this.port.tell(this.node, job.started);
@@ -352,6 +361,7 @@ export class Station {
   private depart(job: Job, why: string | undefined): void {
     this.counters.left(job, why === undefined);
     this.watch.left(job, why);
+    this.spans?.left(job, why);
     this.jobs.give(job);
   }
 

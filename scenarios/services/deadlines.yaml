@@ -1,0 +1,39 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# The search can serve 100 requests per second, and for ten seconds it gets 160. Users wait half a second. Without their
+# deadline, the search works through a queue of requests whose users have gone, so that nobody gets an answer until long
+# after the peak. If the deadline is handed down, it skips those requests and recovers with the end of the peak. During
+# the peak it still starts many requests just before their deadlines; a short queue prevents that too.
+#
+#     foretell run scenarios/services/deadlines.yaml
+#     foretell sweep scenarios/services/deadlines.yaml
+#
+# EXPECTED: invalid
+name: Deadlines handed down
+question: How much work is done for users who have gone, and does it help to hand their deadline down?
+duration: 60s
+nodes:
+  gateway:
+    model: service
+    params: { operations: [ compute 1ms, call api ] }
+    calls: { api: { timeout: 30s } }
+  api:
+    model: service
+    params: { operations: [ compute 2ms, call search ] }
+    calls: { search: { timeout: 30s } }
+  search: { model: service, params: { threads: 4, operations: [ compute exponential(40ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  users:
+    target: gateway
+    arrivals: profile(0s 70/s, 15s 70/s, 15s 160/s, 25s 160/s, 25s 70/s)
+    operations: { read: 100% }
+    deadline: 500ms
+    passDeadline: false
+expect:
+  - recovers(users) within 5s
+sweep:
+  deadline:
+    handed down: { clients.users.passDeadline: true }
+    not handed down: {}
+    handed down, short queue: { clients.users.passDeadline: true, nodes.search.params.queue: 20 }

@@ -1,0 +1,39 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# A quote passes eight services, two of them in parallel. Pricing takes the most time on average, so it looks like the
+# one to tune. But the critical path of the slowest 1 % shows the stock service, which is usually quick and sometimes
+# very slow. Making pricing a third faster leaves the p99 over budget; a hedged request to the stock meets it.
+#
+#     foretell run scenarios/services/eight-hops.yaml
+#     foretell sweep scenarios/services/eight-hops.yaml
+#
+# EXPECTED: invalid
+name: 60 ms over eight hops
+question: Do eight hops fit into a budget of 60 ms for 99 % of the requests, and which hop makes the p99?
+duration: 40s
+nodes:
+  edge: { model: service, params: { operations: [ compute 0.5ms, call gateway ] } }
+  gateway: { model: service, params: { operations: [ compute 1ms, call auth, call quotes ] } }
+  auth: { model: service, params: { operations: [ "wait lognormal(p50=2ms, p99=8ms)" ] } }
+  quotes:
+    model: service
+    params:
+      operations:
+        - compute 2ms
+        - together: [ call profile, call stock ]
+        - call pricing
+  profile: { model: service, params: { operations: [ "wait lognormal(p50=4ms, p99=12ms)" ] } }
+  stock: { model: service, count: 3, params: { operations: [ "wait lognormal(p50=2ms, p99=60ms)" ] } }
+  pricing: { model: service, params: { cores: 4, operations: [ call rates, "compute erlang(16, mean=12ms)" ] } }
+  rates: { model: service, params: { operations: [ "wait lognormal(p50=1ms, p99=5ms)" ] } }
+network: { latency: "lognormal(p50=0.25ms, p99=1ms)" }
+clients:
+  users: { target: edge, arrivals: poisson(100/s), operations: { read: 100% } }
+expect:
+  - p99(users) < 60ms
+sweep:
+  change:
+    hedge after 5ms: { nodes.quotes.calls.stock.hedge: after(5ms) }
+    none: {}
+    faster pricing: { nodes.pricing.params.operations: [ call rates, "compute erlang(16, mean=8ms)" ] }
+    hedge after 10ms: { nodes.quotes.calls.stock.hedge: after(10ms) }

@@ -1,0 +1,22 @@
+/** Runs that are followed span by span, to show them as a system. */
+import type { Scenario } from '../scenario/scenario.js';
+import { type Follow, type Followed, Spans } from '../spans/index.js';
+import { isSystem } from '../spans/is-system.js';
+import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
+
+/** Like `simulate`, with the same record. `system` follows only scenarios that are systems; `spans` follows any. */
+export function simulateAndFollow(
+  scenario: Scenario,
+  models: Models,
+  options: SimulateOptions,
+  follow: Follow | undefined,
+): Simulated & Partial<Followed> {
+  if (follow === undefined || (follow === 'system' && !isSystem(scenario, models)))
+    return simulate(scenario, models, options);
+  let observer: Spans | undefined;
+  const run = simulate(scenario, models, {
+    ...options,
+    spans: (world) => (observer = new Spans(world, scenario, follow)),
+  });
+  return { ...run, ...observer!.conclude(run.record) };
+}
