@@ -88,7 +88,7 @@ function panel(of: Panel, { color, width, top }: Scales): Spec {
     const labels = i === 0 ? { minExtent: NAMES, maxExtent: NAMES, labelLimit: NAMES } : { labels: false };
     const at = {
       x: { ...figuresUpTo(top(path), null, width / (width - 115)), field: 'mean_ms', axis: null },
-      y: nameAxis('hop', names, { grid: false, ...labels }),
+      y: nameAxis('hop', names, { grid: false, labelPadding: 6, ...labels }),
     };
     return {
       title: {

@@ -64,7 +64,7 @@ export function graphSpec(source: Source, { name, system }: Variant): Spec {
         first !== undefined && 'Red: gave first. Orange: also affected.',
       ],
     },
-    { width: Math.max(1.2 * WIDTH, width), height, view: { stroke: null }, layer },
+    { width: Math.max(1.1 * WIDTH, width), height, view: { stroke: null }, layer },
   );
 }
 

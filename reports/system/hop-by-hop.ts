@@ -6,7 +6,7 @@ import type { Spec } from '../chart.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
 import { FAILING, INK } from '../theme.js';
-import { atMost, capital, listed, type Source, seconds, short } from '../words.js';
+import { atMost, listed, type Source, seconds, short } from '../words.js';
 import { ms, PARTS, partColors } from './words.js';
 
 const PANELS_MAX = 8;
@@ -86,7 +86,7 @@ function panel(trace: OperationTrace, color: Spec): Spec {
   const cut = all.length > rows.length ? ` (${rows.length} of ${all.length} rows)` : '';
   return {
     title: {
-      text: `${capital(listed(roles))}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
+      text: `The ${listed(roles)}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
       frame: 'bounds',
     },
     width: BARS,

@@ -44,14 +44,15 @@ function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout
   const first = firstToGive(story);
   const box = (name: string, texts: readonly (string | false)[]) => {
     const isFirst = first?.at === name;
-    const lines = [...texts, isFirst && `gave first, at ${seconds(first.time_s, 2)}`].filter(
+const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
+    const lines = [...texts, fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`, isFirst && `gave first, at ${seconds(first.time_s, 2)}`].filter(
       (text) => text !== false,
     );
-    const isAffected = story.some(({ at, kind }) => at === name && kind !== 'load');
+    const isAffected = fault !== undefined || story.some(({ at, kind }) => at === name && kind !== 'load');
     return {
       lines,
       state: isFirst ? 'first' : isAffected ? 'affected' : 'normal',
-      width: Math.max(...lines.map((line, i) => textWidth(line, LABEL_SIZE) * (i === 0 ? 1.05 : 0.88))) + 16,
+      width: Math.max(...lines.map((line, i) => textWidth(line, LABEL_SIZE) * (i === 0 ? 1.05 : 0.92))) + 16,
       height: lines.length * LINE_HEIGHT + 12,
     };
   };

@@ -126,7 +126,7 @@ const trace = record('One operation, hop by hop.', {
 const event = record('An event.', {
   time_s: number('When it began; a state is dated to about 1/240 of the run.'),
   until_s: number('When it ended, for a state that ended before the run did.').exactOptional(),
-  kind: oneOf('full: a resource or pool. failing: the attempts of an edge. hurt: clients notice.', [
+  kind: oneOf('slow: the work of a node. full: a resource or pool. failing: the attempts of an edge. unanswered, degraded, delayed: the operations of clients.', [
     'fault',
     'load',
     'slow',
@@ -134,7 +134,7 @@ const event = record('An event.', {
     'failing',
     'retries',
     'breaker',
-    'hurt',
+    'unanswered','degraded','delayed',
     'recovered',
     'not recovered',
   ]),

@@ -28,7 +28,9 @@ export function tellStory(data: ReportData): Story {
   const events = [...system.reverse(), ...leaders(detail), ...started, ...ended].sort(
     (a, b) => a.time_s - b.time_s,
   );
-  const byWeight = [...failing(detail), ...outages(detail), ...events];
+// The story of a system tells what clients saw, so the longest outage is enough.
+const gaps = outages(detail).slice(0, system.length > 0 ? 1 : undefined);
+  const byWeight = [...failing(detail), ...gaps, ...events];
   const lines = byWeight.slice(0, LINES_MAX).map((line, i) => ({ line, i }));
   lines.sort((a, b) => a.line.time_s - b.line.time_s || b.i - a.i);
   return { lines: lines.map(({ line }) => line), dropped: byWeight.length - lines.length };

@@ -1,12 +1,12 @@
 /** The few sentences that sum up a system's run. */
 import { greatest } from '../kernel/collect.js';
 import { MILLISECOND } from '../kernel/time.js';
-import { firstToGive } from '../observe/first-to-give.js';
+import { firstToGive, OF_CLIENTS } from '../observe/first-to-give.js';
 import { formatDuration, formatRatio } from '../observe/format.js';
 import type { CriticalPath, StoryEvent, System } from '../observe/system.js';
 
 const CLIENTS_MAX = 2;
-const HURT_MAX = 3;
+const HURT_MAX = 2;
 /** A smaller share of abandoned work is not mentioned. */
 const ABANDONED_MIN = 0.1;
 
@@ -19,7 +19,7 @@ export function findingsOf({
   const first = firstToGive(story);
   const triggers = of('fault', 'load');
   const struck = triggers.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? triggers[0];
-  const hurt = of('hurt').filter((event) => event !== first);
+  const hurt = OF_CLIENTS.flatMap((kind) => of(kind));
   const wasteful = greatest(nodes, (node) => node.abandoned * node.working_ms * node.rate_per_s);
   const whole = paths.filter(({ operation }) => operation === 'all');
   const clients = [...new Set(whole.map(({ client }) => client))].slice(0, CLIENTS_MAX);
@@ -28,8 +28,8 @@ export function findingsOf({
     struck &&
       `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
     first && `First to give, at ${when(first)}: ${first.text}`,
-    ...hurt.slice(0, HURT_MAX).map((event) => `From ${when(event)}: ${event.text}`),
-    struck && of('hurt').length === 0 && 'Failures and mean latency of the clients show no clear change.',
+    ...story.filter((event) => event !== first && hurt.slice(0, HURT_MAX).includes(event)).map((event) => `From ${when(event)}: ${event.text}`),
+    struck && hurt.length === 0 && 'Failures and mean latency of the clients show no clear change.',
     of('recovered', 'not recovered')[0]?.text,
     wasteful &&
       wasteful.abandoned >= ABANDONED_MIN &&

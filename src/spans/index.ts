@@ -55,7 +55,7 @@ export class Spans implements Observer {
     const { ledger } = this;
     const gauge = servers === Infinity ? undefined : new Gauge(node.name, resource, servers, ledger.period);
     if (gauge !== undefined) ledger.group(node).resources.push(gauge);
-    const hops = { queue: ledger.hop(node, 'queue', resource), work: ledger.hop(node, 'work', resource) };
+    const hops = { queue: ledger.queue(node, resource), work: ledger.group(node).work };
     return new Jobs(this.world.kernel, this.requests, hops, gauge);
   }
 

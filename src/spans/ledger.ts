@@ -35,12 +35,11 @@ export class Ledger {
     return members.get(node) ?? put(members, node, new Tally());
   }
 
-  /** The hop for waiting or working at a resource of the node's group. */
-  hop(node: Node, part: 'queue' | 'work', resource: string): Hop {
-    const { name: at, hops } = this.group(node);
-    const hop = part === 'queue' ? `queue for ${resource} at ${at}` : `work at ${at} (${resource})`;
-    return hops.get(hop) ?? put(hops, hop, { hop, at, part });
-  }
+/** The hop for waiting at a resource of the node's group. */
+queue(node: Node, resource: string): Hop {
+const { name: at, queues } = this.group(node);
+return queues.get(resource) ?? put(queues, resource, { hop: `queue for ${resource} at ${at}`, at, part: 'queue' });
+}
 }
 
 function edgeRecord(from: string, to: string, period: Period) {
@@ -72,10 +71,10 @@ function edgeRecord(from: string, to: string, period: Period) {
 function groupRecord(name: string, period: Period) {
   return {
     name,
-    /** Time at a node outside its resources and calls, such as replication. */
-    own: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
+    /** Time at a node outside its queues and calls, which includes protocols such as replication. */
+    work: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
-    hops: new Map<string, Hop>(),
+    queues: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),
     visits: new Tally(),
     members: new Map<Node, Tally>(),

@@ -2,7 +2,7 @@
 import { put } from '../kernel/collect.js';
 import type { CriticalPath, OperationTrace } from '../observe/system.js';
 import { walkPath } from './critical-path.js';
-import { bucketOf, countIn, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
+import { enter, countIn, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
 import type { Sample } from './sample.js';
 import {
   addCause,
@@ -63,13 +63,12 @@ export class Operations {
     addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
     addValue(record.latency, at, took);
     const window = windowAt(record.latency, at);
-    const bucket = measured ? bucketOf(failed ? record.unanswered : record.answered, span) : undefined;
+    const bucket = measured ? enter(failed ? record.unanswered : record.answered, span) : undefined;
     walkPath(span, 'whole', (_, hop, from, to) => {
       addCause(window, hop.hop, to - from);
       if (bucket !== undefined) addTo(bucket.hops, hop, to - from);
     });
     if (bucket === undefined) return;
-    bucket.count++;
     if (failed) client.firstFailed ??= span;
     if (client.slowest === undefined || took > client.slowest.to - client.slowest.from) client.slowest = span;
     if (this.sample !== undefined) this.sample.offer(span);

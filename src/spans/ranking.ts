@@ -13,7 +13,7 @@ import type { Hop, Span } from './span.js';
 export interface Bucket {
   /** Lower end of its durations, ns. */
   readonly low: number;
-  readonly example: Span;
+  example: Span;
   readonly hops: Map<Hop, number>;
   count: number;
 }
@@ -21,17 +21,20 @@ export interface Bucket {
 /** Buckets by their lower ends. */
 export type Ranking = Map<number, Bucket>;
 
-/** The bucket of an operation, which becomes its example if it is the first. */
-export function bucketOf(ranking: Ranking, example: Span): Bucket {
+/** Counts an operation. The 1st, 2nd, 4th, … of a bucket becomes its example, because the first is seldom typical. */
+export function enter(ranking: Ranking, example: Span): Bucket {
   const duration = example.to - example.from;
   let width = 1;
   while (duration >= 256 * width) width *= 2;
   const low = Math.floor(duration / width) * width;
-  return ranking.get(low) ?? put(ranking, low, { low, example, hops: new Map(), count: 0 });
+const bucket = ranking.get(low) ?? put(ranking, low, { low, example, hops: new Map(), count: 0 });
+bucket.count++;
+if ((bucket.count & (bucket.count - 1)) === 0) bucket.example = example;
+return bucket;
 }
 
 export const fastestFirst = (rankings: readonly Ranking[]): readonly Bucket[] =>
-  rankings.flatMap((ranking) => [...ranking.values()]).sort((a, b) => a.low - b.low);
+  rankings.flatMap((ranking) => [...ranking.values()]).sort((a, b) => a.low - b.low || a.count - b.count);
 
 export const countIn = (buckets: readonly Bucket[]): number => sumOf(buckets, ({ count }) => count);
 

@@ -1,4 +1,5 @@
 /** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
+import { OF_CLIENTS } from '../observe/first-to-give.js';
 import { greatest } from '../kernel/collect.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import { formatDuration } from '../observe/format.js';
@@ -65,7 +66,7 @@ function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end:
   }
   const lasting = caused.filter(({ to }) => to >= end);
   const places = [...new Set(lasting.map(({ at }) => at))].join(', ');
-  const clients = lasting.some(({ kind }) => kind === 'hurt') ? '' : ', but not the clients';
+  const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind)) ? '' : ', but not the clients';
   const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${places}${clients}.`;
   return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
 }

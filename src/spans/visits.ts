@@ -94,7 +94,7 @@ export class Visits implements RequestObserver {
     const pending = this.pending.get(id) ?? this.expect(id, undefined);
     const way = pending.attempt?.children.at(-1);
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
-    const visit = new Span('visit', f, node, group.own, now, pending.attempt);
+    const visit = new Span('visit', f, node, group.work, now, pending.attempt);
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
     addValue(group.arriving, now, 1);
     if (isMeasured(ledger.period, now)) {

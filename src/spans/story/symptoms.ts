@@ -69,13 +69,13 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
   return [...operations.values()].flatMap(({ operation, failing, degraded, latency }) => {
     const who = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
     return [
-      ...told('hurt', client, detector.frequent(failing), (episode) =>
+      ...told('unanswered', client, detector.frequent(failing), (episode) =>
         share(failing, episode, `the ${who} fail`),
       ),
-      ...told('hurt', client, detector.frequent(degraded), (episode) =>
+      ...told('degraded', client, detector.frequent(degraded), (episode) =>
         share(degraded, episode, `the ${who} get a fallback`),
       ),
-      ...told('hurt', client, detector.slow(latency), (episode) => {
+      ...told('delayed', client, detector.slow(latency), (episode) => {
         const { cause, causeShare } = summaryOf(latency, episode);
         return `The ${who} take ${longer(latency, episode, detector)}; ${percent(causeShare)} of it is ${cause}.`;
       }),
