@@ -44,10 +44,12 @@ function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout
   const first = firstToGive(story);
   const box = (name: string, texts: readonly (string | false)[]) => {
     const isFirst = first?.at === name;
-const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
-    const lines = [...texts, fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`, isFirst && `gave first, at ${seconds(first.time_s, 2)}`].filter(
-      (text) => text !== false,
-    );
+    const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
+    const lines = [
+      ...texts,
+      fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`,
+      isFirst && `gave first, at ${seconds(first.time_s, 2)}`,
+    ].filter((text) => text !== false);
     const isAffected = fault !== undefined || story.some(({ at, kind }) => at === name && kind !== 'load');
     return {
       lines,

@@ -5,7 +5,7 @@ export interface CallObserver {
   callBegan(operation: Operation): void;
   /** The next call to begin is the fallback of this one. */
   fallsBack(operation: Operation): void;
-  /** `answer` is missing if the caller has abandoned the call. */
+  /** `answer` is missing if the caller has abandoned the call. Only the first report counts. */
   callEnded(operation: Operation, answer?: Answer): void;
   /** The breaker or the pool refused an attempt, or its deadline had passed. */
   attemptRefused(operation: Operation, why: string): void;

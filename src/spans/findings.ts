@@ -28,7 +28,9 @@ export function findingsOf({
     struck &&
       `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
     first && `First to give, at ${when(first)}: ${first.text}`,
-    ...story.filter((event) => event !== first && hurt.slice(0, HURT_MAX).includes(event)).map((event) => `From ${when(event)}: ${event.text}`),
+    ...story
+      .filter((event) => event !== first && hurt.slice(0, HURT_MAX).includes(event))
+      .map((event) => `From ${when(event)}: ${event.text}`),
     struck && hurt.length === 0 && 'Failures and mean latency of the clients show no clear change.',
     of('recovered', 'not recovered')[0]?.text,
     wasteful &&

@@ -35,11 +35,14 @@ export class Ledger {
     return members.get(node) ?? put(members, node, new Tally());
   }
 
-/** The hop for waiting at a resource of the node's group. */
-queue(node: Node, resource: string): Hop {
-const { name: at, queues } = this.group(node);
-return queues.get(resource) ?? put(queues, resource, { hop: `queue for ${resource} at ${at}`, at, part: 'queue' });
-}
+  /** The hop for waiting at a resource of the node's group. */
+  queue(node: Node, resource: string): Hop {
+    const { name: at, queues } = this.group(node);
+    return (
+      queues.get(resource) ??
+      put(queues, resource, { hop: `queue for ${resource} at ${at}`, at, part: 'queue' })
+    );
+  }
 }
 
 function edgeRecord(from: string, to: string, period: Period) {

@@ -2,7 +2,7 @@
 import { put } from '../kernel/collect.js';
 import type { CriticalPath, OperationTrace } from '../observe/system.js';
 import { walkPath } from './critical-path.js';
-import { enter, countIn, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
+import { countIn, enter, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
 import type { Sample } from './sample.js';
 import {
   addCause,

@@ -27,10 +27,10 @@ export function enter(ranking: Ranking, example: Span): Bucket {
   let width = 1;
   while (duration >= 256 * width) width *= 2;
   const low = Math.floor(duration / width) * width;
-const bucket = ranking.get(low) ?? put(ranking, low, { low, example, hops: new Map(), count: 0 });
-bucket.count++;
-if ((bucket.count & (bucket.count - 1)) === 0) bucket.example = example;
-return bucket;
+  const bucket = ranking.get(low) ?? put(ranking, low, { low, example, hops: new Map(), count: 0 });
+  bucket.count++;
+  if ((bucket.count & (bucket.count - 1)) === 0) bucket.example = example;
+  return bucket;
 }
 
 export const fastestFirst = (rankings: readonly Ranking[]): readonly Bucket[] =>

@@ -1,7 +1,8 @@
 /** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
-import { OF_CLIENTS } from '../observe/first-to-give.js';
+
 import { greatest } from '../kernel/collect.js';
 import { type Instant, SECOND } from '../kernel/time.js';
+import { OF_CLIENTS } from '../observe/first-to-give.js';
 import { formatDuration } from '../observe/format.js';
 import type { StoryEvent } from '../observe/system.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
