@@ -22,7 +22,7 @@ nodes:
   db: { model: service, params: { cores: 16, operations: [ compute exponential(5ms) ] } }
 network:
   latency: 0.5ms
-  links: [ { between: [ api, db ], latency: 10ms } ]
+  links: [ { from: api, to: db, both: true, latency: 10ms } ]
 clients:
   users:
     target: api

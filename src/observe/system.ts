@@ -139,6 +139,7 @@ const event = record('An event.', {
       'unanswered',
       'degraded',
       'delayed',
+      'unnoticed',
       'recovered',
       'not recovered',
     ],

@@ -19,7 +19,8 @@ export function findingsOf({
   const first = firstToGive(story);
   const triggers = of('fault', 'load');
   const struck = triggers.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? triggers[0];
-  const hurt = OF_CLIENTS.flatMap((kind) => of(kind));
+  const worst = OF_CLIENTS.flatMap((kind) => of(kind)).slice(0, HURT_MAX);
+  const consequences = [of('full')[0], of('breaker')[0], ...worst];
   const wasteful = greatest(nodes, (node) => node.abandoned * node.working_ms * node.rate_per_s);
   const whole = paths.filter(({ operation }) => operation === 'all');
   const clients = [...new Set(whole.map(({ client }) => client))].slice(0, CLIENTS_MAX);
@@ -29,9 +30,9 @@ export function findingsOf({
       `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
     first && `First to give, at ${when(first)}: ${first.text}`,
     ...story
-      .filter((event) => event !== first && hurt.slice(0, HURT_MAX).includes(event))
+      .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
-    struck && hurt.length === 0 && 'Failures and mean latency of the clients show no clear change.',
+    of('unnoticed')[0]?.text,
     of('recovered', 'not recovered')[0]?.text,
     wasteful &&
       wasteful.abandoned >= ABANDONED_MIN &&

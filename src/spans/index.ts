@@ -85,7 +85,10 @@ export class Spans implements Observer {
     const traces = exported?.map((span) => traceOf(span, chosen.get(span) ?? [], endedAt));
     const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
     const seen = {
-      story: storyOf({ edges, groups, clients }, triggersOf(scenario.clients, faults, end), end),
+      story: storyOf({ edges, groups, clients }, triggersOf(scenario.clients, faults, end), {
+        warmUp: scenario.warmUp,
+        duration: end,
+      }),
       edges: edges.map((edge) => edgeFigures(edge, time)),
       nodes: groups.map((group) => nodeFigures(group, membersOf(group.name), time)),
       paths: clients.flatMap(pathsOf),

@@ -21,7 +21,7 @@ export interface Window {
   peak: number;
   /** The first instant with a high value, to order events within a window. */
   onset: Instant | undefined;
-  /** What the sum consists of: errors, or hops. */
+  /** What the sum consists of: errors, or hops, in order of first appearance. */
   causes: Map<string, number> | undefined;
 }
 

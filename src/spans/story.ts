@@ -7,9 +7,16 @@ import { formatDuration } from '../observe/format.js';
 import type { StoryEvent } from '../observe/system.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
 import type { ClientRecord } from './operations.js';
+import type { Period } from './series.js';
 import { Detector } from './story/detector.js';
 import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './story/symptoms.js';
 import type { Trigger } from './story/triggers.js';
+
+const UNNOTICED = {
+  kind: 'unnoticed',
+  at: '',
+  text: 'Clients saw no clear rise in failures, and no lasting rise of their mean latency by half.',
+} as const;
 
 interface Records {
   readonly groups: readonly GroupRecord[];
@@ -21,9 +28,16 @@ interface Records {
 export function storyOf(
   { groups, edges, clients }: Records,
   triggers: readonly Trigger[],
-  end: Instant,
+  { warmUp, duration: end }: Period,
 ): readonly StoryEvent[] {
-  const detector = new Detector(triggers);
+  const latencies = clients.flatMap(({ operations }) =>
+    [...operations.values()].map(({ latency }) => latency),
+  );
+  const detector = new Detector(
+    triggers,
+    warmUp,
+    Math.max(...latencies.map(({ windows }) => windows.length - 1)),
+  );
   // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
   const repeats = ({ from, retrying }: EdgeRecord) =>
     retrying.sum === 0 && clients.some(({ client }) => client === from);
@@ -36,7 +50,10 @@ export function storyOf(
       ),
     ...clients.flatMap((client) => clientSymptoms(client, detector)),
   ];
-  return [...triggers, ...symptoms, ...ending(symptoms, triggers, end)]
+  const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
+  const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
+  const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
+  return [...triggers, ...symptoms, ...unnoticed, ...ending(symptoms, triggers, end)]
     .sort((a, b) => a.from - b.from)
     .map(({ kind, at, text, from, to }) => ({
       time_s: from / SECOND,

@@ -3,28 +3,40 @@ import { groupedBy } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
 import type { Series } from '../series.js';
-import { type Episode, episodesOf, spanning, summaryOf } from './episodes.js';
+import { type Episode, episodesOf, largestExcess, type Range, spanning, summaryOf } from './episodes.js';
 import type { Trigger } from './triggers.js';
 
 /** Minimum number of values that say what is usual. */
 const USUAL_MIN = 20;
 /** Shares of failures or retries below this are not told. */
 const SHARE_MIN = 0.005;
+/** With nothing to compare it with, a resource must be full for as much as this many windows. */
+const FULL_WINDOWS = 20;
 
 export class Detector {
-  constructor(private readonly triggers: readonly Trigger[]) {}
+  /** @param horizon the last window in which an operation ended */
+  constructor(
+    private readonly triggers: readonly Trigger[],
+    private readonly warmUp: Instant,
+    private readonly horizon: number,
+  ) {}
+
+  /** All episodes, except those of the warm-up that precede every trigger. */
+  above(series: Series, threshold: number, evidence: number): readonly Episode[] {
+    const start = Math.min(this.warmUp, this.triggers[0]?.from ?? Infinity);
+    return episodesOf(series, threshold, evidence, this.horizon).filter(({ to }) => to > start);
+  }
 
   /** The series before the first trigger; `undefined` without one, or with too few values. */
   usual(series: Series): ReturnType<typeof summaryOf> | undefined {
-    const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;
-    const summary = summaryOf(series, { first: 0, last });
+    const summary = summaryOf(series, this.calm(series));
     return summary.weight < USUAL_MIN ? undefined : summary;
   }
 
-  /** When a share is twice as high as usual. If it was high from the start, that is told instead. */
+  /** When a share is twice as high as usual. If nothing is usual, or it was always high: when it is notable at all. */
   frequent(series: Series): readonly Episode[] {
     const usual = this.usual(series);
-    if (usual === undefined || usual.mean > 0.4) return this.merged(episodesOf(series, SHARE_MIN, 2));
+    if (usual === undefined || usual.mean > 0.4) return this.merged(this.above(series, SHARE_MIN, 2));
     // Where failures are usual, a few more in a row are chance.
     return this.triggered(series, 2 * usual.mean + SHARE_MIN, usual.mean === 0 ? 2 : 8);
   }
@@ -41,8 +53,14 @@ export class Detector {
   full({ full, size }: Gauge): readonly Episode[] {
     const high = 0.5 + 0.4 / size;
     const usual = this.usual(full)?.mean;
-    if (usual !== undefined && usual < high) return this.triggered(full, (1 + usual) / 2, full.width / 2);
-    return episodesOf(full, high, 3 * full.width);
+    if (usual === undefined || usual >= high)
+      return this.above(full, high, (1 - high) * FULL_WINDOWS * full.width);
+    return this.triggered(full, (1 + usual) / 2, full.width / 2).map((episode) => {
+      // It may have run out late in the window before, and refused requests since then.
+      const onset = full.windows[episode.first - 1]?.onset ?? Infinity;
+      const struck = this.triggers.findLast(({ from }) => from <= episode.from)?.from ?? 0;
+      return onset >= struck && onset < episode.from ? { ...episode, from: onset } : episode;
+    });
   }
 
   /** Joins episodes that begin after the same trigger. */
@@ -51,14 +69,25 @@ export class Detector {
     return [...groupedBy(episodes, ({ from }) => after(from)).values()].map(spanning);
   }
 
+  /** The windows before the first trigger. */
+  private calm(series: Series): Range {
+    const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;
+    // Leaves out the warm-up, but at most half of the time.
+    const first = Math.max(0, Math.floor(Math.min(this.warmUp / series.width, last / 2)));
+    return { first, last };
+  }
+
   /**
    * Episodes that begin during a trigger, or within ten windows after it. Any other one is taken for
    * chance, unless it has ten times the evidence.
    */
-  private triggered(series: Series, threshold: number, evidence: number): readonly Episode[] {
+  private triggered(series: Series, threshold: number, least: number): readonly Episode[] {
     const { width } = series;
-    const strong = episodesOf(series, threshold, 10 * evidence);
-    const episodes = episodesOf(series, threshold, evidence).flatMap((episode) => {
+    // Queues have bursts by chance. An episode must be well beyond the largest one of the calm time.
+    const halfway = (threshold + this.usual(series)!.mean) / 2;
+    const evidence = least + 2 * largestExcess(series, this.calm(series), halfway);
+    const strong = this.above(series, threshold, 10 * evidence);
+    const episodes = this.above(series, threshold, evidence).flatMap((episode) => {
       const cause = this.triggers.find(({ from, to }) => episode.to > from && episode.from < to + 10 * width);
       if (cause !== undefined) return [{ ...episode, from: Math.max(episode.from, cause.from) }];
       return strong.some(({ first }) => first === episode.first) ? [episode] : [];

@@ -25,8 +25,16 @@ export interface Episode extends Range {
   readonly to: Instant;
 }
 
-/** @param evidence the least total excess of an episode, in the unit of the sums */
-export function episodesOf({ windows, width }: Series, threshold: number, evidence: number): Episode[] {
+/**
+ * @param evidence the least total excess of an episode, in the unit of the sums
+ * @param horizon the last window with any load; a series that stops well before it has no lasting episode
+ */
+export function episodesOf(
+  { windows, width }: Series,
+  threshold: number,
+  evidence: number,
+  horizon: number,
+): Episode[] {
   const used = windows.flatMap((window, index) =>
     window !== undefined && window.weight > 0
       ? [{ index, excess: window.sum - threshold * window.weight }]
@@ -42,11 +50,22 @@ export function episodesOf({ windows, width }: Series, threshold: number, eviden
     }
     if (best <= evidence) continue;
     const [first, last] = [used[start]!.index, used[top]!.index];
-    const to = used.length - top <= AFTER_MIN ? Infinity : (last + 1) * width;
+    const lasts = used.length - top <= AFTER_MIN && used.at(-1)!.index >= horizon - QUIET;
+    const to = lasts ? Infinity : (last + 1) * width;
     episodes.push({ first, last, from: windows[first]!.onset ?? first * width, to });
     start = top;
   }
   return episodes;
+}
+
+/** The largest total excess over the threshold of any consecutive windows in a range. */
+export function largestExcess({ windows }: Series, { first, last }: Range, threshold: number): number {
+  let [sum, best] = [0, 0];
+  for (const window of windows.slice(first, last + 1)) {
+    if (window !== undefined) sum = Math.max(0, sum + window.sum - threshold * window.weight);
+    best = Math.max(best, sum);
+  }
+  return best;
 }
 
 /** One episode from the start of the first to the end of the last. */
@@ -67,11 +86,14 @@ export function summaryOf({ windows, width }: Series, { first, last }: Range) {
   const weight = sumOf(within, (window) => window.weight);
   const sum = sumOf(within, (window) => window.sum);
   const explained = sumOf([...causes], ([, size]) => size);
+  const peak = Math.max(0, ...within.map((window) => window.peak));
   return {
     weight,
     mean: ratio(sum, weight),
     rate: ratio(weight, (last + 1 - first) * width),
-    peak: Math.max(0, ...within.map((window) => window.peak)),
+    peak,
+    peakWindow: windows.findLastIndex((window, i) => i <= last && window?.peak === peak),
+    firstCause: [...causes.keys()][0],
     cause,
     causeShare: ratio(amount, explained),
   };

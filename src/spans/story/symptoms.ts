@@ -8,7 +8,7 @@ import type { EdgeRecord, GroupRecord } from '../ledger.js';
 import type { ClientRecord } from '../operations.js';
 import type { Series } from '../series.js';
 import type { Detector } from './detector.js';
-import { type Episode, episodesOf, summaryOf } from './episodes.js';
+import { type Episode, summaryOf } from './episodes.js';
 
 export type Symptom = Pick<StoryEvent, 'kind' | 'at' | 'text'> & Pick<Episode, 'from' | 'to'>;
 
@@ -39,7 +39,7 @@ export function groupSymptoms(group: GroupRecord, detector: Detector): Symptom[]
 
 export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
   const { name, failing, retrying, holding, pools, breakers } = edge;
-  const open = detector.merged(breakers.flatMap(({ full }) => episodesOf(full, 0, 0)));
+  const open = detector.merged(breakers.flatMap(({ full }) => detector.above(full, 0, 0)));
   return [
     ...filled(name, pools, detector, (episode) => {
       const { mean, weight } = summaryOf(holding, episode);
@@ -91,7 +91,7 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (
       .filter(({ episodes }) => episodes.some(({ from, to }) => from < episode.to && to > episode.from))
       .map(({ gauge }) => ({ gauge, ...summaryOf(gauge.full, episode) }))
       .sort((a, b) => b.mean - a.mean);
-    const { gauge, mean, peak } = hit[0]!;
+    const { gauge, mean, peak, peakWindow } = hit[0]!;
     const others = hit.length > 1 ? ` and ${hit.length - 1} more` : '';
     const where =
       gauges.length === 1
@@ -100,8 +100,10 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (
           ? ' on every node'
           : ` on ${gauge.node}${others}`;
     const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
+    // The reason shows while the queue grows, not while it drains.
+    const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
-    return `The ${gauge.name} of ${at} run out${where}: ${all} in use ${percent(mean)} of the time${queue}.${why(episode)}`;
+    return `The ${gauge.name} of ${at} run out${where}: ${all} in use ${percent(mean)} of the time${queue}.${why(growing)}`;
   });
 }
 
@@ -123,7 +125,8 @@ function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: 
 
 /** `12 % of the attempts a → b fail: timeout.` */
 function share(series: Series, episode: Episode, what: string): string {
-  const { mean, cause, causeShare } = summaryOf(series, episode);
+  const { mean, cause, causeShare, firstCause } = summaryOf(series, episode);
+  if (firstCause !== cause) return `${percent(mean)} of ${what}. First: ${firstCause}; most often: ${cause}.`;
   return `${percent(mean)} of ${what}${causeShare < 0.95 ? ', most often' : ''}: ${cause}.`;
 }
 

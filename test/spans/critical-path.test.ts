@@ -1,0 +1,124 @@
+/** Critical paths and figures of systems with constant times, worked out by hand. */
+import { expect, test } from 'vitest';
+import { edgeTo, followed, hopsOf, service, station } from './followed.js';
+
+const calling = (policy: object, steps: unknown[] = ['call b']) => service(steps, { calls: { b: policy } });
+const USERS = { 'network users → a': 2 };
+
+test('of parallel calls only the slowest counts, and of a race only the winner', () => {
+  const leaves = { b: service(['wait 10ms']), c: service(['wait 30ms']) };
+  const all = followed({ a: service(['compute 3ms', { together: ['call c', 'call b'] }]), ...leaves });
+  expect(hopsOf(all)).toEqual({ ...USERS, 'work at a': 3, 'network a → c': 2, 'work at c': 30 });
+  expect(edgeTo(all, 'a')).toMatchObject({ mean_ms: 37, working_ms: 3, calling_ms: 32, network_ms: 2 });
+  const race = followed({ a: service([{ 'first 1 of': ['call b', 'call c'] }]), ...leaves });
+  expect(hopsOf(race)).toEqual({ ...USERS, 'network a → b': 2, 'work at b': 10 });
+  expect(edgeTo(race, 'c').failed).toBe(0);
+  expect(race.nodes.map(({ abandoned }) => abandoned)).toEqual([0, 0, 1]);
+});
+
+test('timeouts are charged to the callee, then come backoff and fallback', () => {
+  const a = calling({ timeout: '10ms', attempts: 2, backoff: 'constant(5ms)', fallback: 'ask(c)' });
+  const seen = followed({ a, b: service(['wait 50ms']), c: service(['wait 4ms']) });
+  expect(hopsOf(seen)).toEqual({
+    ...USERS,
+    'network a → b': 2,
+    'work at b': 18,
+    'backoff a → b': 5,
+    'network a → c': 2,
+    'work at c': 4,
+  });
+  expect(edgeTo(seen, 'b')).toMatchObject({ retriesPerCall: 1, attemptsFailed: 1, degraded: 1, failed: 0 });
+  expect(seen.nodes[1]).toMatchObject({ working_ms: 50, abandoned: 1 });
+});
+
+test('a hedge that wins takes over from the first attempt, which is cancelled', () => {
+  const a = calling({ hedge: 'after(5ms)', balance: 'in-order', cancel: 'on-answer' });
+  const faults = [{ at: '0s', slow: 'b/1', by: 5 }];
+  const seen = followed({ a, b: service(['wait 10ms'], { count: 2 }) }, { from: '50ms' }, { faults });
+  expect(hopsOf(seen)).toEqual({ ...USERS, 'network a → b': 3, 'work at b': 14 });
+  expect(edgeTo(seen, 'b')).toMatchObject({ hedgesPerCall: 1, retriesPerCall: 0, attemptsFailed: 0 });
+  expect(seen.nodes[1]!.members).toMatchObject([
+    { working_ms: 17, abandoned: 1 },
+    { working_ms: 10, abandoned: 0 },
+  ]);
+});
+
+test('waiting for a connection differs from waiting at the callee', () => {
+  const twice = [{ together: ['call b', 'call b'] }];
+  const pooled = followed({ a: calling({ limit: 'pool(1)' }, twice), b: service(['wait 10ms']) });
+  const rest = { ...USERS, 'network a → b': 2, 'work at b': 10 };
+  expect(hopsOf(pooled)).toEqual({ ...rest, 'wait for a connection a → b': 12 });
+  expect(edgeTo(pooled, 'b').pool).toMatchObject({
+    utilisation: expect.closeTo(0.24),
+    queue: expect.closeTo(0.12),
+    queueMax: 1,
+  });
+  const queued = followed({ a: service(twice), b: station({ service: '10ms' }) });
+  expect(hopsOf(queued)).toEqual({ ...rest, 'queue for servers at b': 10 });
+  expect(queued.nodes[1]).toMatchObject({ waiting_ms: 5, working_ms: 10 });
+});
+
+test('requests are followed when they are forwarded to several groups, and passed on', () => {
+  const seen = followed(
+    {
+      a: { model: 'queueing/dispatcher', params: { servers: ['b', 'c'], policy: 'round-robin' } },
+      b: station({ service: '4ms', next: { c: '100%' } }),
+      c: station({ service: '6ms' }),
+    },
+    { maxOperations: 50 },
+  );
+  expect(hopsOf(seen)).toEqual({
+    ...USERS,
+    'network a → b': 1,
+    'network a → c': 1,
+    'network b → c': 0.5,
+    'work at b': 2,
+    'work at c': 6,
+  });
+  expect(
+    seen.edges.map((edge) => `${edge.from} ${edge.to} ${edge.rate_per_s} ${edge.oneWay_per_s}`).sort(),
+  ).toEqual(['a b 2.5 0', 'a c 2.5 0', 'b c 0 2.5', 'users a 5 0']);
+});
+
+test('a crash loses the work in progress and refuses the rest; a pause holds requests', () => {
+  const nodes = { a: calling({ timeout: '80ms' }), b: service(['wait 50ms']) };
+  const crashed = followed(nodes, {}, { faults: [{ at: '1022ms', for: '200ms', crash: 'b' }] });
+  expect(crashed.nodes[1]!.errors).toEqual([
+    { error: 'connection refused', count: 2 },
+    { error: 'crashed', count: 1 },
+  ]);
+  expect(hopsOf(crashed, 'unanswered')['no answer a → b']).toBeCloseTo(59 / 3);
+  expect(crashed.traces.find(({ roles }) => roles.includes('first failed'))!.start_s).toBe(1);
+  const paused = followed(nodes, {}, { faults: [{ at: '990ms', for: '32ms', pause: 'b' }] });
+  expect(hopsOf(paused, 'slowest')).toMatchObject({ 'pause or delay of b': 20, 'work at b': 50 });
+});
+
+test('a breaker is open until a probe succeeds, or its node crashes', () => {
+  const nodes = { a: calling({ breaker: 'failures(1, open=2950ms)' }), b: service(['wait 1ms']) };
+  const open = (...faults: object[]) => edgeTo(followed(nodes, {}, { faults }), 'b').breakerOpen_s;
+  const down = { at: '950ms', for: '100ms', crash: 'b' };
+  expect(open()).toBe(0);
+  expect(open(down)).toBeCloseTo(3);
+  expect(open(down, { at: '2s', for: '1s', crash: 'a' })).toBeCloseTo(1);
+});
+
+test('operations that are shed or never end count as unanswered', () => {
+  const client = { timeout: '1h', maxInFlight: 5, maxOperations: 20 };
+  const seen = followed({ a: service(['wait 30min']) }, client);
+  expect(edgeTo(seen, 'a').errors).toEqual([
+    { error: 'shed by the client', count: 15 },
+    { error: 'no answer', count: 5 },
+  ]);
+});
+
+test('a wide fan-out is shown by its first calls and the critical one, and exported whole', () => {
+  const seen = followed({
+    a: service(['call every b']),
+    b: service(['wait exponential(5ms)'], { count: 30 }),
+  });
+  const { spans } = seen.traces[0]!;
+  expect(spans.filter(({ parent }) => parent === 2).length + spans[2]!.omitted!).toBe(30);
+  const critical = (all: typeof spans) => all.flatMap((span) => span.critical);
+  expect(critical(spans)).toEqual(critical(seen.exported[0]!.spans));
+  expect(seen.exported[0]!.spans.filter(({ parent }) => parent === 2)).toHaveLength(30);
+});

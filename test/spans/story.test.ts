@@ -1,0 +1,92 @@
+/** The story names what gave first and whether it came back, and tells nothing where nothing happened. */
+import { expect, test } from 'vitest';
+import { simulateAndFollow } from '../../src/experiment/follow.js';
+import { firstToGive } from '../../src/observe/first-to-give.js';
+import type { System } from '../../src/observe/system.js';
+import { effort } from '../support/effort.js';
+import { models, type Settings, scenarioOf } from '../support/small-scenario.js';
+import { followed, service, station, users } from './followed.js';
+
+const shipped = (name: string, settings: Settings = {}) =>
+  simulateAndFollow(scenarioOf(`services/${name}.yaml`, settings), models, { seed: '1' }, 'system').system!;
+const kinds = ({ story }: System) => story.map(({ kind }) => kind);
+
+test('a slow dependency takes the threads of its caller, unless a bulkhead runs out first', () => {
+  expect(firstToGive(shipped('slow-dependency').story)!.text).toMatch(
+    /^The threads of site run out.*calling reviews/,
+  );
+  const { story } = shipped('slow-dependency', { protection: 'bulkhead' });
+  expect(firstToGive(story)).toMatchObject({ kind: 'full', at: 'site → reviews' });
+  expect(story.filter(({ text }) => /search|threads/.test(text))).toEqual([]);
+});
+
+test('a pool runs out while all cores are mostly idle', () => {
+  const { story, nodes, paths } = shipped('empty-pool');
+  expect(firstToGive(story)).toMatchObject({ kind: 'full', at: 'api → db' });
+  expect(paths[1]!.hops[0]!.part).toBe('pool');
+  for (const { resources } of nodes) expect(resources[0]!.utilisation).toBeLessThan(0.2);
+});
+
+test('a deadline that is handed down saves most of the wasted work', () => {
+  const wasted = (deadline: string) => shipped('deadlines', { deadline }).nodes[2]!.abandoned;
+  expect(wasted('handed down')).toBeLessThan(wasted('not handed down') / 2);
+});
+
+test('of eight hops, one makes the mean and another the tail', () => {
+  expect(
+    shipped('eight-hops', { duration: '15s' })
+      .paths.slice(0, 2)
+      .map(({ hops }) => hops[0]!.at),
+  ).toEqual(['pricing', 'stock']);
+});
+
+const SERVER = { a: station({ servers: 2, service: 'exponential(20ms)' }) };
+const LOAD = { arrivals: 'poisson(50/s)', timeout: '300ms' };
+
+test('a retry storm outlasts its fault; without retries the system comes back', () => {
+  const rest = { duration: '20s', faults: [{ at: '5s', for: '3s', slow: 'a', by: 5 }] };
+  const storm = kinds(followed(SERVER, { ...LOAD, attempts: 4 }, rest));
+  expect(storm.filter((kind) => kind !== 'slow' && kind !== 'delayed')).toEqual([
+    'fault',
+    'full',
+    'failing',
+    'retries',
+    'unanswered',
+    'not recovered',
+  ]);
+  expect(kinds(followed(SERVER, LOAD, rest)).at(-1)).toBe('recovered');
+});
+
+test('clients that leave during their own peak do not count as still affected', () => {
+  const clients = {
+    users: users(LOAD),
+    crowd: users({ ...LOAD, arrivals: 'poisson(150/s)', from: '5s', until: '7s' }),
+  };
+  const seen = followed(SERVER, {}, { duration: '20s', clients });
+  expect(seen.story).toContainEqual(expect.objectContaining({ kind: 'unanswered', at: 'crowd' }));
+  expect(kinds(seen).at(-1)).toBe('recovered');
+});
+
+test('one overloaded node of four is named, although their mean is low', () => {
+  const { story, nodes } = followed(
+    { a: station({ service: '150ms' }, { count: 4 }) },
+    { balance: 'pinned', timeout: '1min' },
+  );
+  expect(nodes[0]!.resources[0]!.utilisation).toBeLessThan(0.3);
+  expect(firstToGive(story)!.text).toContain('run out on a/1:');
+});
+
+test('a fault without consequences has no symptoms in nine of ten runs', () => {
+  const nodes = { a: service(['compute 0.1ms', 'call b', 'fail 1%']), b: SERVER.a };
+  const faults = [{ at: '20s', for: '5s', slow: 'a', by: 1.1 }];
+  const runs = Array.from({ length: effort(10, 200) }, (_, seed) =>
+    kinds(followed(nodes, LOAD, { duration: '30s', seed, faults })).join(),
+  );
+  expect(runs.filter((told) => told !== 'fault,unnoticed').slice(runs.length / 10)).toEqual([]);
+});
+
+test('without a time to compare with, nothing is called unnoticed', () => {
+  expect(
+    kinds(followed({ a: service(['wait 1ms']) }, {}, { faults: [{ at: '0s', slow: 'a', by: 9 }] })),
+  ).toEqual(['fault']);
+});
