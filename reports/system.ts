@@ -18,7 +18,7 @@ export function systemCharts(variants: readonly Variant[]): readonly Chart<Sourc
       title: 'The system',
       question: 'Who calls whom, how often, and how well does it go?',
       howToRead: () =>
-        'A box is a group of nodes: how long a request works and waits there. An arrow shows calls as the caller sees them, with retries and all that happens further down. A percentile is "no answer" if it falls on a failed call. Wasted work is for callers that no longer wait.',
+        'A box is a group of nodes: how long a request works and waits there. An arrow shows calls as the caller sees them, with retries and all that happens further down. A percentile is "no answer" if it falls on a failed call. Wasted work is for callers that no longer wait. Tail latency: the time of the slowest 1 % of the answered operations.',
       needs: 'calls',
       applies: () => variants.length <= GRAPHS_MAX && variant.system.edges.length > 0,
       spec: (source) => graphSpec(source, variant),

@@ -25,7 +25,7 @@ interface Panel {
 
 export function criticalPathSpec(source: Source, variants: readonly Variant[]): Spec {
   const all = variants.flatMap((variant) => panelsOf(variant, variants.length));
-  const panels = all.slice(0, PANELS_MAX);
+  const panels = [...groupedBy(all, (each) => whose(each.paths[0]!)).values()].flat().slice(0, PANELS_MAX);
   const paths = panels.flatMap((each) => each.paths);
   const color = partColors(panels.flatMap(hopsOf).map(({ part }) => ({ part: PARTS[part].label })));
   const width = BARS / new Set(paths.map(({ among }) => among)).size;
@@ -59,7 +59,7 @@ function panelsOf({ name, system }: Variant, variants: number): readonly Panel[]
   const kinds = all.filter(([who]) => !all.some(([other]) => other.startsWith(`${who}.`)));
   const fits = kinds.length <= Math.min(KINDS_MAX, PANELS_MAX / variants);
   const shown = fits ? kinds : all.filter(([, paths]) => paths[0]!.operation === 'all');
-  return shown.map(([who, paths]) => ({ title: name === '' ? who : `${name}: ${who}`, paths }));
+  return shown.map(([who, paths]) => ({ title: name === '' ? who : `${who}: ${name}`, paths }));
 }
 
 /** The hops with the largest share of any path. */

@@ -23,7 +23,7 @@ export function graphSpec(source: Source, { name, system }: Variant): Spec {
   const { width, height, nodes, edges } = layoutOf(system);
   const first = firstToGive(system.story);
   const found =
-    first === undefined ? 'Nothing gave way' : `First to give: ${first.at}, at ${seconds(first.time_s, 2)}`;
+    first === undefined ? 'Who calls whom' : `First to give: ${first.at}, at ${seconds(first.time_s, 2)}`;
   const lines = edges
     .flatMap(({ points, state }) => [points, arrowhead(points)].map((line) => ({ line, state })))
     .flatMap(({ line, state }, id) =>

@@ -40,13 +40,16 @@ export function layoutOf(system: System): Layout {
   return down.width < across.width ? down : across;
 }
 
-function arranged({ nodes, edges, story }: System, rankdir: 'LR' | 'TB'): Layout {
+function arranged({ nodes, edges, story, paths }: System, rankdir: 'LR' | 'TB'): Layout {
   const first = firstToGive(story);
+  const slowest = paths.find(({ among }) => among === 'slowest');
+  const longest = slowest?.hops[0];
   const box = (name: string, texts: readonly (string | false)[]) => {
     const isFirst = first?.at === name;
     const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
     const lines = [
       ...texts,
+      longest?.at === name && `${percent(longest.mean_ms / slowest!.mean_ms)} of tail latency`,
       fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`,
       isFirst && `gave first, at ${seconds(first.time_s, 2)}`,
     ].filter((text) => text !== false);

@@ -86,13 +86,15 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
       ],
     }),
   );
+  // A terminal has room either for what gave way, or for the hop.
+  const gave = Number(variants.some(({ system }) => firstToGive(system.story)));
   return titled('What gave first, and where the time goes', 'system', [
     table(
       [
         'Variant',
-        left('First to give', 9),
-        left('Back to normal', 8, { brief: 'Back' }),
-        left('Longest hop of the slowest 1 %', 1),
+        left('First to give', gave),
+        left('Back to normal', gave, { brief: 'Back' }),
+        left('Longest hop of the slowest 1 %', 1 - gave),
       ],
       rows,
     ),

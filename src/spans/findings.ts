@@ -28,7 +28,7 @@ export function findingsOf({
   return [
     struck &&
       `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
-    first && `First to give, at ${when(first)}: ${first.text}`,
+    first ? `First to give, at ${when(first)}: ${first.text}` : busiest(nodes),
     ...story
       .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
@@ -44,6 +44,16 @@ export function findingsOf({
         .join(' '),
     ),
   ].filter((text) => typeof text === 'string');
+}
+
+/** The resource that is closest to running out, on any single node. */
+function busiest(groups: System['nodes']): string | undefined {
+  const nodes = groups.flatMap((group) => (group.count > 1 ? group.members : [group]));
+  const all = nodes.flatMap(({ name: at, resources }) => resources.map((each) => ({ ...each, at })));
+  const most = greatest(all, ({ utilisation }) => utilisation);
+  return (
+    most && `The busiest resource of a node: ${most.name} of ${most.at}, ${formatRatio(most.utilisation, 2)}.`
+  );
 }
 
 function pathText({ client, among, mean_ms, hops: [longest] }: CriticalPath): string {

@@ -74,7 +74,7 @@ function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end:
   const what = trigger.kind === 'fault' ? 'the fault' : 'the higher load';
   const since = (at: Instant) =>
     trigger.to >= end || at < trigger.to
-      ? `while ${what} lasts`
+      ? `before ${what} is over`
       : at === trigger.to
         ? `as ${what} ends`
         : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;

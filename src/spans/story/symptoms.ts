@@ -40,6 +40,7 @@ export function groupSymptoms(group: GroupRecord, detector: Detector): Symptom[]
 export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
   const { name, failing, retrying, holding, pools, breakers } = edge;
   const open = detector.merged(breakers.flatMap(({ full }) => detector.above(full, 0, 0)));
+  const closed = breakers.length > 0 && open.length === 0 ? ' The breaker never opens.' : '';
   return [
     ...filled(name, pools, detector, (episode) => {
       const { mean, weight } = summaryOf(holding, episode);
@@ -48,8 +49,11 @@ export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
       const needed = `${formatNumber((rate * mean) / pools.length)}${pools.length > 1 ? ' in each pool' : ''}`;
       return ` A call holds a connection for ${formatDuration(mean)}, so ${formatRate(rate * SECOND)} need ${needed} on average.`;
     }),
-    ...told('failing', name, detector.frequent(failing), (episode) =>
-      share(failing, episode, `the attempts ${name} fail`),
+    ...told(
+      'failing',
+      name,
+      detector.frequent(failing),
+      (episode) => share(failing, episode, `the attempts ${name} fail`) + closed,
     ),
     ...told(
       'retries',
