@@ -88,7 +88,9 @@ const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }
   `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`,
   working_ms > 0 && `works ${ms(working_ms)}`,
   waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
-  ...resources.map((each) => `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`),
+  ...resources.map(
+    (each) => each.size > 0 && `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`,
+  ),
   ...resources.map(
     (each) => each.queue >= 0.5 && `queue ${number(each.queue)}, max ${number(each.queueMax)}`,
   ),

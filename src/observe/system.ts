@@ -2,7 +2,7 @@
 import { count, list, number, numberOrNull, oneOf, record, type TypeOf, text, texts } from './definition.js';
 
 const part = oneOf(
-  'queue: waiting at a node. pool: waiting for a connection. backoff: the pause before a retry. silence: waiting for an answer that no node works on.',
+  'queue: waiting at a node. pool: waiting for a connection. backoff: a pause before an attempt. silence: waiting for an answer that no node works on.',
   ['work', 'queue', 'pool', 'backoff', 'network', 'silence'],
 );
 
@@ -13,7 +13,9 @@ const percentile = (name: string) =>
   });
 
 const figures = {
-  rate_per_s: number('Calls of an edge, without retries; requests that reach a node, with them.'),
+  rate_per_s: number(
+    'Calls of an edge, without the retries of its policy; requests that reach a node, with them.',
+  ),
   failed: number('Share that failed or got no answer, 0..1. Cancelled ones are not failures.'),
   degraded: number('Share that was answered by a fallback, here or further down.'),
   errors: list(
@@ -31,7 +33,7 @@ const figures = {
 
 const resource = record('Threads, cores, servers or connections, if their number is limited.', {
   name: text('Its name in the model, or connections.'),
-  size: count('How many each node has.'),
+  size: count('How many each node has; 0 for a queue that the model keeps itself.'),
   utilisation: number('Mean share in use, 0..1.'),
   saturation: number('Share of the time in which all were in use, as a mean over the nodes.'),
   queue: number('Mean number waiting, at all nodes together.'),
@@ -45,7 +47,7 @@ const edge = record('The calls from one group to another.', {
   oneWay_per_s: number('Requests that are passed on, or sent without waiting for an answer.'),
   attempts_per_s: number('Attempts that were sent, with retries and hedges.'),
   attemptsFailed: number('Share of all attempts that failed, timed out, or were refused by breaker or pool.'),
-  retriesPerCall: number('Mean number of retries.'),
+  retriesPerCall: number('Mean number of retries, including calls that a model repeats after a failure.'),
   hedgesPerCall: number('Mean number of hedged requests.'),
   breakerOpen_s: numberOrNull('Time open or half-open, as a mean over the callers; null without a breaker.'),
   pool: resource.exactOptional(),

@@ -70,8 +70,8 @@ export function resourceTable(nodes: readonly Served[], edges: readonly EdgeFigu
   ];
   return tableOf(resources, [
     [left('Resource'), ({ name }) => name],
-    [right('per node'), ({ size }) => number(size)],
-    [right('busy'), ({ utilisation }) => percent(utilisation)],
+    [right('per node'), ({ size }) => some(size, number)],
+    [right('busy'), ({ utilisation }) => some(utilisation, percent)],
     [right('time with all in use'), ({ saturation }) => percent(saturation)],
     [right('mean queue'), ({ queue }) => number(queue)],
     [right('longest queue'), ({ queueMax }) => number(queueMax)],

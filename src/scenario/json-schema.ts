@@ -4,6 +4,7 @@
  * Uses the parser's field definitions, and the parameters of the given models. Rules that a schema cannot express
  * (existing names, sums of shares) are checked only by the parser.
  */
+
 import { z } from 'zod';
 import { FAULTS } from '../faults/index.js';
 import { timeFields } from '../faults/read.js';
@@ -19,6 +20,7 @@ import { determinismResult } from '../observe/determinism.js';
 import { huntResult } from '../observe/hunt.js';
 import { result } from '../observe/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../observe/sweep.js';
+import { system } from '../observe/system.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, weightField } from './fields.js';
 
@@ -120,6 +122,7 @@ export function scenarioJsonSchema(
       ...expressionSchemas(),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),
       ...Object.fromEntries(Object.entries(RESULTS).map(([name, of]) => [name, published(of)])),
+      system: published(system),
     },
   };
 }
@@ -138,8 +141,13 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   models: modelsResult,
 };
 
+/** Several results contain a system, which is published once. */
 function published(definition: z.ZodType): Schema {
-  const { $schema: _, ...schema } = z.toJSONSchema(definition) as unknown as Schema;
+  const { $schema: _, ...schema } = z.toJSONSchema(definition, {
+    override({ jsonSchema: { properties } }) {
+      if (properties?.system !== undefined) properties.system = { $ref: '#/$defs/system' };
+    },
+  }) as unknown as Schema;
   return schema;
 }
 

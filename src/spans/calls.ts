@@ -10,7 +10,7 @@ import { Gauge } from './gauge.js';
 import type { EdgeRecord, Ledger } from './ledger.js';
 import type { Operations } from './operations.js';
 import { addValue, isMeasured } from './series.js';
-import { hasFailed, type Outcome, outcomeOf, Span, stepOf } from './span.js';
+import { hasFailed, isHandshake, isRepeated, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 import { timesOf } from './tally.js';
 import type { Visits } from './visits.js';
 
@@ -73,9 +73,10 @@ export class CallSpans implements CallObserver {
   }
 
   attemptRefused(operation: Operation, why: string): void {
-    const { span, record } = this.beginAttempt(operation);
-    span.end(this.now, 'failed', why);
-    this.countAttempt(span, record);
+    const open = this.beginAttempt(operation);
+    open.span.end(this.now, 'failed', why);
+    this.readBreaker(operation, open);
+    this.countAttempt(open);
   }
 
   attemptBegan(attempt: Attempt): void {
@@ -99,12 +100,10 @@ export class CallSpans implements CallObserver {
     sentOver(record, open);
     guards?.pool?.shift(this.now, -1, 1);
     span.children[0]?.end(this.now);
-    if (isMeasured(this.ledger.period, span.from)) record.counts.sent++;
   }
 
   attemptEnded(attempt: Attempt, answer?: Answer): void {
-    const gauge = this.attempts.get(attempt)?.guards?.breaker;
-    gauge?.shift(this.now, 0, Number(!attempt.operation.edge.breaker!.isClosed()) - gauge.busy);
+    this.readBreaker(attempt.operation, this.attempts.get(attempt));
     this.endAttempt(attempt, outcomeAtCaller(answer), answer?.error);
   }
 
@@ -123,13 +122,22 @@ export class CallSpans implements CallObserver {
     return this.world.kernel.now;
   }
 
+  private readBreaker({ edge }: Operation, open: Open | undefined): void {
+    const gauge = open?.guards?.breaker;
+    gauge?.shift(this.now, 0, Number(!edge.breaker!.isClosed()) - gauge.busy);
+  }
+
   private beginAttempt(operation: Operation): Open {
     const { span: call, guards, record } = this.calls.get(operation)!;
-    const name = operation.last !== undefined ? 'hedge' : operation.tries > 1 ? 'retry' : 'attempt';
+    const repeated = call.children.length === 0 && isRepeated(call);
+    const name =
+      operation.last !== undefined ? 'hedge' : operation.tries > 1 || repeated ? 'retry' : 'attempt';
     const span = new Span('attempt', name, call.node, record.hops.network, this.now, call);
     addValue(record.retrying, this.now, Number(name === 'retry'));
-    if (name !== 'attempt' && isMeasured(this.ledger.period, call.from))
+    if (name !== 'attempt' && isMeasured(this.ledger.period, call.from)) {
       record.counts[name === 'retry' ? 'retries' : 'hedges']++;
+      if (repeated) record.counts.repeated++;
+    }
     return { span, guards, record, sent: false };
   }
 
@@ -144,14 +152,15 @@ export class CallSpans implements CallObserver {
     guards?.pool?.shift(now, sent ? 0 : -1, sent ? -1 : 0);
     if (!sent) span.children[0]?.end(now);
     else if (guards?.pool !== undefined) addValue(record.holding, now, now - attempt.sentAt);
-    this.countAttempt(span, record);
+    if (!isHandshake(span)) this.countAttempt(open);
   }
 
-  private countAttempt(span: Span, { failing, counts }: EdgeRecord): void {
+  private countAttempt({ span, sent, record: { failing, counts } }: Open): void {
     const failed = Number(hasFailed(span));
     addValue(failing, span.to, failed, span.error);
     if (!isMeasured(this.ledger.period, span.from)) return;
     counts.attempts++;
+    if (sent) counts.sent++;
     counts.failed += failed;
   }
 
@@ -164,7 +173,7 @@ export class CallSpans implements CallObserver {
   }
 
   private countCall(span: Span, { calls }: EdgeRecord): void {
-    if (isMeasured(this.ledger.period, span.from)) {
+    if (isMeasured(this.ledger.period, span.from) && !isHandshake(span)) {
       calls.began++;
       calls.add(span, timesOf(span));
     }

@@ -20,7 +20,7 @@ export function edgeFigures(edge: EdgeRecord, time: number): EdgeFigures {
     oneWay_per_s: ratio(counts.oneWay, time / SECOND),
     attempts_per_s: ratio(counts.sent, time / SECOND),
     attemptsFailed: ratio(counts.failed, counts.attempts),
-    retriesPerCall: ratio(counts.retries, calls.began),
+    retriesPerCall: ratio(counts.retries, Math.max(1, calls.began - counts.repeated)),
     hedgesPerCall: ratio(counts.hedges, calls.began),
     breakerOpen_s: breakers.length === 0 ? null : open / breakers.length,
     ...(pools.length > 0 && { pool: resourceFigures(pools, time) }),

@@ -17,6 +17,7 @@ export class Gauge {
   private changedAt: Instant = 0;
   private fullSince: Instant | undefined = undefined;
 
+  /** @param size 0 for a mere queue, which counts as full while it is not empty */
   constructor(
     readonly node: string,
     readonly name: string,
@@ -47,7 +48,7 @@ export class Gauge {
     this.busyTime += measured * Math.min(busy, size);
     this.waitingTime += measured * waiting;
     if (measured > 0) this.waitingMax = Math.max(this.waitingMax, waiting);
-    this.fullSince = busy < size ? undefined : (this.fullSince ?? from);
+    this.fullSince = busy < size || busy + waiting === 0 ? undefined : (this.fullSince ?? from);
     if (this.fullSince === undefined) return;
     this.fullTime += measured;
     for (let at = from; at < to; ) {
@@ -68,7 +69,7 @@ export function resourceFigures(gauges: readonly Gauge[], time: number): Resourc
   return {
     name,
     size,
-    utilisation: mean((gauge) => gauge.busyTime / gauge.size) / gauges.length,
+    utilisation: mean((gauge) => ratio(gauge.busyTime, gauge.size)) / gauges.length,
     saturation: mean((gauge) => gauge.fullTime) / gauges.length,
     queue: mean((gauge) => gauge.waitingTime),
     queueMax: gauges.reduce((most, gauge) => Math.max(most, gauge.waitingMax), 0),

@@ -31,8 +31,9 @@ export class Jobs implements JobObserver {
   }
 
   began(job: Job): void {
+    if (this.gauge?.size === 0) this.waits(job);
     // Holding a thread is no step: the steps are what the request does meanwhile.
-    this.change(job, 0, 1, job.work === Infinity ? undefined : this.hops.work);
+    else this.change(job, 0, 1, job.work === Infinity ? undefined : this.hops.work);
   }
 
   left(job: Job, why: string | undefined): void {

@@ -60,7 +60,7 @@ function edgeRecord(from: string, to: string, period: Period) {
       silence: hop('no answer', 'silence'),
     },
     calls: new Tally(),
-    counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, hedges: 0 },
+    counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, repeated: 0, hedges: 0 },
     /** One for each caller and callee. */
     pools: [] as Gauge[],
     breakers: [] as Gauge[],

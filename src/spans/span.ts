@@ -65,6 +65,19 @@ export const hasFailed = ({ outcome }: Span): boolean =>
 export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded'>): Outcome =>
   status === 'fail' || status === 'unknown' ? 'failed' : degraded ? 'degraded' : 'ok';
 
+/** Whether a call or an attempt succeeded without reaching a handler: it only opened a connection. */
+export const isHandshake = ({ kind, outcome, children }: Span): boolean =>
+  outcome === 'ok' && (kind === 'call' ? children.every(isHandshake) : children.length === 0);
+
+/** Whether the model makes this call because the same one has just failed, as a load balancer does. */
+export function isRepeated(call: Span): boolean {
+  if (call.parent?.kind !== 'visit') return false;
+  const before = call.parent.children.findLast(
+    (each) => each !== call && each.kind === 'call' && !isHandshake(each),
+  );
+  return before?.name === call.name && before.hop === call.hop && !isOpen(before) && hasFailed(before);
+}
+
 /** Whether a caller anywhere above has stopped waiting for it. */
 export function isAbandoned({ parent }: Span): boolean {
   for (let above = parent; above !== undefined; above = above.parent)

@@ -31,6 +31,12 @@ test('timeouts are charged to the callee, then come backoff and fallback', () =>
   expect(seen.nodes[1]).toMatchObject({ working_ms: 50, abandoned: 1 });
 });
 
+test('a call that the model repeats after a failure is a retry; one after a success is not', () => {
+  const a = service(['call b', { 'if failed': ['call b'] }, 'call b']);
+  expect(edgeTo(followed({ a, b: service(['fail']) }), 'b').retriesPerCall).toBe(1);
+  expect(edgeTo(followed({ a, b: service(['wait 1ms']) }), 'b').retriesPerCall).toBe(0);
+});
+
 test('a hedge that wins takes over from the first attempt, which is cancelled', () => {
   const a = calling({ hedge: 'after(5ms)', balance: 'in-order', cancel: 'on-answer' });
   const faults = [{ at: '0s', slow: 'b/1', by: 5 }];

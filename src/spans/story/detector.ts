@@ -2,7 +2,7 @@
 import { groupedBy } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
-import type { Series } from '../series.js';
+import { ratio, type Series } from '../series.js';
 import { type Episode, episodesOf, largestExcess, type Range, spanning, summaryOf } from './episodes.js';
 import type { Trigger } from './triggers.js';
 
@@ -51,7 +51,7 @@ export class Detector {
 
   /** When all of a resource is in use most of the time. For a single server that is normal up to 90 %. */
   full({ full, size }: Gauge): readonly Episode[] {
-    const high = 0.5 + 0.4 / size;
+    const high = 0.5 + ratio(0.4, size);
     const usual = this.usual(full)?.mean;
     if (usual === undefined || usual >= high)
       return this.above(full, high, (1 - high) * FULL_WINDOWS * full.width);

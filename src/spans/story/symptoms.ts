@@ -107,7 +107,11 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (
     // The reason shows while the queue grows, not while it drains.
     const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
-    return `The ${gauge.name} of ${at} run out${where}: ${all} in use ${percent(mean)} of the time${queue}.${why(growing)}`;
+    const what =
+      gauge.size === 0
+        ? `Requests queue at ${at}${where}`
+        : `The ${gauge.name} of ${at} run out${where}: ${all} in use`;
+    return `${what} ${percent(mean)} of the time${queue}.${why(growing)}`;
   });
 }
 
