@@ -157,7 +157,7 @@ export class CallSpans implements CallObserver {
 
   private countAttempt({ span, sent, record: { failing, counts } }: Open): void {
     const failed = Number(hasFailed(span));
-    addValue(failing, span.to, failed, span.error);
+    if (span.outcome !== 'unfinished') addValue(failing, span.to, failed, span.error);
     if (!isMeasured(this.ledger.period, span.from)) return;
     counts.attempts++;
     if (sent) counts.sent++;

@@ -58,8 +58,11 @@ export class Operations {
     const failed = hasFailed(span);
     const degraded = span.outcome === 'degraded';
     const measured = isMeasured(period, span.from);
-    const at = measured && took > STUCK * period.duration ? Math.min(span.to, period.duration - 1) : span.to;
-    addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
+    const isStuck = measured && took > STUCK * period.duration;
+    const at = isStuck ? Math.min(span.to, period.duration - 1) : span.to;
+    // A run that is stopped early cuts off healthy operations too.
+    if (isStuck || span.outcome !== 'unfinished')
+      addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
     addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
     addValue(record.latency, at, took);
     const window = windowAt(record.latency, at);

@@ -8,11 +8,10 @@
 import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
-import type { EventQueue } from '../kernel/queue.js';
 import { createStreams, type Stream, type Streams } from '../kernel/random.js';
 import { describeThrown } from '../kernel/thrown.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import { createWatchedKernel, type EventWatch } from '../kernel/watched.js';
+import { createWatchedKernel } from '../kernel/watched.js';
 import type { Message, NodeId, Request } from '../model/message.js';
 import type { Process } from '../model/process.js';
 import type { SeriesPoint, ViolationRecord } from '../observe/run-record.js';
@@ -24,39 +23,19 @@ import { addNodes, type GroupOptions } from './groups.js';
 import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
-import type { CompiledLink, LinkRule, Network } from './network.js';
+import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
 import type { Observer } from './observer.js';
+import type { WorldOptions } from './options.js';
 import type { Orders } from './orders.js';
 import { processPort } from './process-port.js';
 import { Processes } from './processes.js';
 import type { Done } from './resource/job.js';
-import type { WatchFor } from './resource/watch.js';
 import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';
 import type { Trace } from './trace.js';
 import { monitored } from './watched.js';
-
-export interface WorldOptions {
-  readonly seed: string;
-  readonly queue: EventQueue;
-  readonly link: CompiledLink;
-  readonly linkRules?: readonly LinkRule[];
-  /** Disabled only in benchmarks. */
-  readonly digest?: boolean;
-  /** Freezes every message and disk record, to detect models that modify them. Slow; used in tests. */
-  readonly freeze?: boolean;
-  /** Runs simultaneous events in a random order, drawn from the seed. */
-  readonly shuffleTies?: boolean;
-  readonly trace?: Trace | undefined;
-  readonly onEvent?: EventWatch | undefined;
-  readonly spans?: ((world: World) => Observer) | undefined;
-  /** Observes stations; not observed if omitted. */
-  readonly watch?: WatchFor | undefined;
-  /** Whether jobs without a class are measured by the operation that they belong to. */
-  readonly byOperation?: boolean;
-}
 
 /** The error of requests that a fault makes fail. */
 const FAILED = 'internal error';

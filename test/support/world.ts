@@ -7,7 +7,8 @@ import type { Link } from '../../src/links/link.js';
 import type { AnyModel, Context, Message, NodeId } from '../../src/model/index.js';
 import type { Selector } from '../../src/selectors/selector.js';
 import { compileLink } from '../../src/world/network.js';
-import { World, type WorldOptions } from '../../src/world/world.js';
+import type { WorldOptions } from '../../src/world/options.js';
+import { World } from '../../src/world/world.js';
 
 export const MS = 1_000_000;
 export const constant = (value: number) => ({ kind: 'constant', value }) as const;
