@@ -49,7 +49,7 @@ export class CallSpans implements CallObserver {
     const { asker, group } = operation.edge;
     const { parent, ask } = operation.question;
     const node = this.world.nodes[asker]!;
-    const above = this.replaced ?? (parent === undefined ? undefined : this.visits.find(node, parent));
+    const above = this.replaced ?? this.visits.causeAt(node, parent);
     const record = this.ledger.edge(node, group);
     const span = new Span('call', ask.f, node, record.hops.backoff, this.now, above);
     this.replaced = undefined;
@@ -169,6 +169,7 @@ export class CallSpans implements CallObserver {
     if (open === undefined) return;
     this.calls.delete(operation);
     open.span.end(this.now, outcome, error);
+    if (open.span.parent?.kind === 'visit') this.visits.resumed(open.span.parent);
     this.countCall(open.span, open.record);
   }
 

@@ -27,6 +27,7 @@ export class Visits implements RequestObserver {
   /** By id of the request. */
   readonly pending = new Map<number, Pending>();
   private latest: Span | undefined = undefined;
+  private latestAt: Instant = 0;
   private sweepAt = SWEEP_FROM;
 
   constructor(
@@ -41,7 +42,7 @@ export class Visits implements RequestObserver {
   }
 
   /** The open visit of a request. It is at another node if that node has passed it on inside a message of its own. */
-  find(node: Node, id: number): Span | undefined {
+  private find(node: Node, id: number): Span | undefined {
     const visits = this.pending.get(id)?.visits;
     if (visits === undefined || visits.length < 2) return visits?.[0];
     return visits.find((visit) => visit.node === node) ?? visits[0];
@@ -63,13 +64,24 @@ export class Visits implements RequestObserver {
 
   received(node: Node, request: Request): void {
     const held = this.pending.get(request.id)?.visits.find((each) => each.node === node && this.take(each));
-    this.latest = held ?? this.arrive(node, request);
+    this.resumed(held ?? this.arrive(node, request));
   }
 
   serves(node: Node, request: Request | undefined): void {
-    const { latest } = this;
-    const isCurrent = latest?.node === node && latest.from === this.world.kernel.now;
-    this.serving = request === undefined ? (isCurrent ? latest : undefined) : this.find(node, request.id);
+    this.serving = this.causeAt(node, request?.id);
+  }
+
+  /** The node's code runs for this visit now. */
+  resumed(visit: Span): void {
+    this.latest = visit;
+    this.latestAt = this.world.kernel.now;
+  }
+
+  /** The visit that a job or a call is for. If the model names no request: the one that it has just been handling. */
+  causeAt(node: Node, id: number | undefined): Span | undefined {
+    if (id !== undefined) return this.find(node, id);
+    const { latest, latestAt } = this;
+    return latest?.node === node && latestAt === this.world.kernel.now && isOpen(latest) ? latest : undefined;
   }
 
   cancelled(node: Node, id: number): void {

@@ -86,6 +86,12 @@ test('requests are followed when they are forwarded to several groups, and passe
   ).toEqual(['a b 2.5 0', 'a c 2.5 0', 'b c 0 2.5', 'users a 5 0']);
 });
 
+test('calls from a model’s own messages belong to the request that it was handling', () => {
+  const a = { model: 'partitioning/secondary-index', params: { shards: 'b', index: 'global', rows: 1 } };
+  const seen = followed({ a, b: station({ service: '5ms' }) }, { operations: { query: '100%' } });
+  expect(hopsOf(seen)).toEqual({ ...USERS, 'network a → b': 4, 'work at b': 10 });
+});
+
 test('a crash loses the work in progress and refuses the rest; a pause holds requests', () => {
   const nodes = { a: calling({ timeout: '80ms' }), b: service(['wait 50ms']) };
   const crashed = followed(nodes, {}, { faults: [{ at: '1022ms', for: '200ms', crash: 'b' }] });

@@ -6,9 +6,10 @@ import { otlpJson } from '../../src/spans/otlp.js';
 import { traceEventsJson } from '../../src/spans/trace-events.js';
 import { followed, service } from './followed.js';
 
-const { ExportTraceServiceRequest: Request } = createRequire(import.meta.url)(
-  '@opentelemetry/otlp-proto-exporter-base/build/src/generated/root.js',
-).opentelemetry.proto.collector.trace.v1;
+const require = createRequire(import.meta.url);
+const { ExportTraceServiceRequest: Request } =
+  require('@opentelemetry/otlp-proto-exporter-base/build/src/generated/root.js').opentelemetry.proto.collector
+    .trace.v1;
 
 const { exported, record } = followed({
   a: service([{ together: ['call b', 'call b'] }], { calls: { b: { timeout: '10ms', attempts: 2 } } }),
