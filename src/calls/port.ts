@@ -1,5 +1,4 @@
 /** What the engine for calls needs from the world. */
-
 import type { Kernel } from '../kernel/kernel.js';
 import type { Message, NodeId } from '../model/message.js';
 import type { Edge } from './edge.js';

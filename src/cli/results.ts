@@ -1,5 +1,4 @@
 /** Writes the files of a result to a folder in `out/<scenario>/`. */
-
 import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';

@@ -4,7 +4,6 @@
  * Runs are added in the order of seeds, so that results are reproducible to the last bit. The run shown in the report
  * is repeated with a trace, and must give the same digest.
  */
-
 import { invariant } from '../kernel/invariant.js';
 import type { ReportData, Result } from '../observe/result.js';
 import type { RunRecord } from '../observe/run-record.js';

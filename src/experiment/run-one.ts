@@ -4,7 +4,6 @@
  * The outcome is plain data that survives a structured clone (including Maps, typed arrays and `Infinity`), so the run
  * may take place in any thread.
  */
-
 import { linearizableObject } from '../check/linearizable-object.js';
 import { invariant } from '../kernel/invariant.js';
 import type { System } from '../observe/system.js';

@@ -3,7 +3,6 @@
  *
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
-
 import { targetsOf } from '../expectations/index.js';
 import { type FaultPlan, scheduleFaults } from '../faults/schedule.js';
 import { greatest, groupedBy } from '../kernel/collect.js';

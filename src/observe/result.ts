@@ -4,7 +4,6 @@
  * `--json` prints the first part, which has a published schema; charts are drawn from the second. Plain JSON. Times in
  * charts are seconds of virtual time, latencies are milliseconds.
  */
-
 import type { Json } from '../kernel/json.js';
 import {
   count,

@@ -1,5 +1,4 @@
 /** Pages for comparisons and sizings: question, answer, charts, figures, and how to repeat them. */
-
 import {
   comparedName,
   comparisonFinding,

@@ -3,7 +3,6 @@
  *
  * The same data gives the same bytes. Vega and the PNG renderer are loaded when the first chart is drawn.
  */
-
 import type { Chart } from '../../reports/chart.js';
 import {
   type Choice,

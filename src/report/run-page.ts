@@ -3,7 +3,6 @@
  *
  * It must explain what happened to readers who do not know the scenario.
  */
-
 import { period } from '../../reports/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../../reports/words.js';
 import { formatCount, formatPlural } from '../observe/format.js';

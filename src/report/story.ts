@@ -1,5 +1,4 @@
 /** The timeline of one run: faults, changes of leadership, outages, and failing operations. */
-
 import { period } from '../../reports/fault-bands.js';
 import { capital, number, operationText, processName, seconds } from '../../reports/words.js';
 import type { OutageRow, ReportData, RunDetail } from '../observe/result.js';

@@ -1,5 +1,4 @@
 /** The page for a sweep: question, verdict, findings, charts, and one line per point. */
-
 import { findings, sweepCharts } from '../../reports/index.js';
 import { parameterTitle, settingsText, valueText, varyingParameters } from '../../reports/sweep-variants.js';
 import { counted } from '../../reports/words.js';

@@ -38,10 +38,8 @@ export class Ledger {
   /** The hop for waiting at a resource of the node's group. */
   queue(node: Node, resource: string): Hop {
     const { name: at, queues } = this.group(node);
-    return (
-      queues.get(resource) ??
-      put(queues, resource, { hop: `queue for ${resource} at ${at}`, at, part: 'queue' })
-    );
+    const hop = resource === 'queue' ? `queue at ${at}` : `queue for ${resource} at ${at}`;
+    return queues.get(resource) ?? put(queues, resource, { hop, at, part: 'queue' });
   }
 }
 

@@ -1,5 +1,4 @@
 /** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
-
 import { greatest } from '../kernel/collect.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import { OF_CLIENTS } from '../observe/first-to-give.js';

@@ -1,5 +1,4 @@
 /** `foretell run`: runs scenario files, and shows verdicts, figures and reports. */
-
 import { runScenario, type ScenarioAsked } from '../../experiment/run-scenario.js';
 import type { Runner } from '../../experiment/runs.js';
 import { tryFolder } from '../../files/read-write.js';

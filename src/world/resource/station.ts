@@ -4,7 +4,6 @@
  * The queue orders waiting jobs, the servers do the work, and counters and watch record the numbers. It accesses the
  * world only through its port.
  */
-
 import { invariant } from '../../kernel/invariant.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
