@@ -151,7 +151,7 @@ const event = record('An event.', {
 });
 
 export const system = record(
-  'One run seen as a system. Figures leave out the warm-up, and have no intervals.',
+  'What foretell run, sweep and compare print about one run of a system. Figures leave out the warm-up, and have no intervals.',
   {
     seed: text('Seed of the run.'),
     findings: texts('What struck, what gave first, whether the system came back, and where the time goes.'),
