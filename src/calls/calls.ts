@@ -64,6 +64,7 @@ export class Calls {
         ? question.until
         : Math.min(question.until, this.inTime(edge, policy.deadline));
     const operation = new Operation(edge, policy, question, until, answered);
+    this.port.spans?.callBegan(operation);
     edge.budget?.began();
     this.attempt(operation);
     return operation;
@@ -97,6 +98,7 @@ export class Calls {
 
   /** The caller is no longer interested in the operation. */
   abandon(operation: Operation): void {
+    this.port.spans?.callEnded(operation);
     operation.over = true;
     for (const attempt of underWay(operation)) this.withdraw(attempt);
   }
@@ -131,8 +133,9 @@ export class Calls {
     operation.tries++;
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
-    if (why !== undefined)
-      this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
+    if (why === undefined) return;
+    this.port.spans?.attemptRefused(operation, why);
+    this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
   }
 
   /** Starts an attempt; returns the reason if that is impossible. */
@@ -146,6 +149,7 @@ export class Calls {
       edge.breaker?.withdrawn(period);
       return `no connection to ${edge.group} is free`;
     }
+    this.port.spans?.attemptBegan(attempt);
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
     else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
@@ -180,6 +184,7 @@ export class Calls {
     operation.asked = to;
     this.waiting.add(attempt);
     this.timeouts.add(attempt);
+    this.port.spans?.attemptSent(attempt);
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
@@ -232,6 +237,7 @@ export class Calls {
     edge.budget?.succeeded(operation.paid);
     // A redirect may lead to a node that is no member.
     if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, latency);
     this.finish(operation, answer);
   }
@@ -244,6 +250,7 @@ export class Calls {
     if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, undefined);
     this.ended(operation, answer, afterTimeout);
   }
@@ -258,6 +265,7 @@ export class Calls {
   private lost(attempt: Attempt, why: string): void {
     const { operation, period } = attempt;
     operation.edge.breaker?.withdrawn(period);
+    this.port.spans?.attemptEnded(attempt, nothing('fail', why));
     attempt.over = true;
     remove(operation, attempt);
     this.ended(operation, nothing('fail', why), false);
@@ -267,6 +275,7 @@ export class Calls {
   private withdraw(attempt: Attempt): void {
     const { edge } = attempt.operation;
     edge.breaker?.withdrawn(attempt.period);
+    this.port.spans?.attemptEnded(attempt);
     if (edge.pool?.giveUp(attempt) === true) {
       attempt.over = true;
       remove(attempt.operation, attempt);
@@ -337,6 +346,7 @@ export class Calls {
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {
       const rest = { ...question, until: operation.until };
+      this.port.spans?.fallsBack(operation);
       const other = this.ask(this.port.edge(edge.asker, fallback.group), rest, (substitute) => {
         if (!operation.over) this.finish(operation, joined(answer, substitute));
       });
@@ -345,6 +355,7 @@ export class Calls {
   }
 
   private finish(operation: Operation, answer: Answer): void {
+    this.port.spans?.callEnded(operation, answer);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
     operation.answered(answer, operation);

@@ -1,0 +1,89 @@
+/** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
+import { greatest } from '../kernel/collect.js';
+import { type Instant, SECOND } from '../kernel/time.js';
+import { OF_CLIENTS } from '../observe/first-to-give.js';
+import { formatDuration } from '../observe/format.js';
+import type { StoryEvent } from '../observe/system.js';
+import type { EdgeRecord, GroupRecord } from './ledger.js';
+import type { ClientRecord } from './operations.js';
+import type { Period } from './series.js';
+import { Detector } from './story/detector.js';
+import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './story/symptoms.js';
+import type { Trigger } from './story/triggers.js';
+
+const UNNOTICED = {
+  kind: 'unnoticed',
+  at: '',
+  text: 'Clients saw no clear rise in failures, and no lasting rise of their mean latency by half.',
+} as const;
+
+interface Records {
+  readonly groups: readonly GroupRecord[];
+  readonly edges: readonly EdgeRecord[];
+  readonly clients: readonly ClientRecord[];
+}
+
+/** In order of time. Of simultaneous events, causes come first: triggers, nodes, the deepest edges, clients. */
+export function storyOf(
+  { groups, edges, clients }: Records,
+  triggers: readonly Trigger[],
+  { warmUp, duration: end }: Period,
+): readonly StoryEvent[] {
+  const latencies = clients.flatMap(({ operations }) =>
+    [...operations.values()].map(({ latency }) => latency),
+  );
+  const detector = new Detector(
+    triggers,
+    warmUp,
+    Math.max(...latencies.map(({ windows }) => windows.length - 1)),
+  );
+  // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
+  const repeats = ({ from, retrying }: EdgeRecord) =>
+    retrying.sum === 0 && clients.some(({ client }) => client === from);
+  const symptoms = [
+    ...groups.flatMap((group) => groupSymptoms(group, detector)),
+    ...edges
+      .toReversed()
+      .flatMap((edge) =>
+        edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats(edge)),
+      ),
+    ...clients.flatMap((client) => clientSymptoms(client, detector)),
+  ];
+  const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
+  const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
+  const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
+  return [...triggers, ...symptoms, ...unnoticed, ...ending(symptoms, triggers, end)]
+    .sort((a, b) => a.from - b.from)
+    .map(({ kind, at, text, from, to }) => ({
+      time_s: from / SECOND,
+      ...(to < end && { until_s: to / SECOND }),
+      kind,
+      at,
+      text,
+    }));
+}
+
+/** Whether the symptoms that followed a trigger have ended. */
+function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end: Instant): Symptom[] {
+  const caused = symptoms.filter(({ from }) => from >= (triggers[0]?.from ?? Infinity));
+  const last = greatest(caused, ({ to }) => to);
+  if (last === undefined) return [];
+  const before = triggers.filter(({ from }) => from <= last.to);
+  const trigger = greatest(before, ({ to }) => to)!;
+  const what = trigger.kind === 'fault' ? 'the fault' : 'the higher load';
+  const since = (at: Instant) =>
+    trigger.to >= end || at < trigger.to
+      ? `before ${what} is over`
+      : at === trigger.to
+        ? `as ${what} ends`
+        : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
+  if (last.to < end) {
+    const text = `The system is back to normal by itself, ${since(last.to)}.`;
+    return [{ kind: 'recovered', at: last.at, text, from: last.to, to: Infinity }];
+  }
+  const lasting = caused.filter(({ to }) => to >= end);
+  const places = [...new Set(lasting.map(({ at }) => at))].join(', ');
+  const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind)) ? '' : ', but not the clients';
+  const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${places}${clients}.`;
+  return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
+}
