@@ -6,36 +6,53 @@
  */
 import type { Attempt } from './operation.js';
 
-const SLOTS = 1024;
+const FIRST_SLOTS = 64;
+/** The array grows to keep at least this many slots for each attempt. */
+const SLOTS_EACH = 4;
+
+const empty = (slots: number) => new Array<Attempt | undefined>(slots).fill(undefined);
 
 export class Waiting {
-  private readonly slots = new Array<Attempt | undefined>(SLOTS).fill(undefined);
+  private slots = empty(FIRST_SLOTS);
   private readonly others = new Map<number, Attempt>();
   size = 0;
 
   add(attempt: Attempt): void {
+    const { slots } = this;
+    const slot = attempt.id & (slots.length - 1);
+    const older = slots[slot];
+    slots[slot] = attempt;
     this.size++;
-    const slot = attempt.id & (SLOTS - 1);
-    if (this.slots[slot] === undefined) this.slots[slot] = attempt;
-    else this.others.set(attempt.id, attempt);
+    if (older !== undefined) this.displace(older);
   }
 
   find(id: number): Attempt | undefined {
-    const attempt = this.slots[id & (SLOTS - 1)];
+    const attempt = this.slots[id & (this.slots.length - 1)];
     if (attempt !== undefined && attempt.id === id) return attempt;
     return this.others.size === 0 ? undefined : this.others.get(id);
   }
 
   /** False if it was no longer waiting. */
-  remove({ id }: Attempt): boolean {
-    const slot = id & (SLOTS - 1);
-    if (this.slots[slot]?.id === id) this.slots[slot] = undefined;
-    else if (!this.others.delete(id)) return false;
+  remove(attempt: Attempt): boolean {
+    const slot = attempt.id & (this.slots.length - 1);
+    if (this.slots[slot] === attempt) this.slots[slot] = undefined;
+    else if (!this.others.delete(attempt.id)) return false;
     this.size--;
     return true;
   }
 
+  private displace(attempt: Attempt): void {
+    this.others.set(attempt.id, attempt);
+    if (this.size * SLOTS_EACH <= this.slots.length) return;
+    const slots = empty(2 * this.slots.length);
+    for (const each of this.slots) if (each !== undefined) slots[each.id & (slots.length - 1)] = each;
+    this.slots = slots;
+  }
+
+  /** In the order of their ids. */
   all(): readonly Attempt[] {
-    return [...this.slots.filter((attempt) => attempt !== undefined), ...this.others.values()];
+    return [...this.slots.filter((attempt) => attempt !== undefined), ...this.others.values()].sort(
+      (a, b) => a.id - b.id,
+    );
   }
 }
