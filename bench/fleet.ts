@@ -8,12 +8,11 @@
  */
 import { execFileSync } from 'node:child_process';
 import { CLI, withFleet } from './fleet/local.js';
-import { median } from './measure.js';
 
 const TARGET = 1.15;
 const WORK = [
-  ['sweep', 'scenarios/queueing/hockey-stick.yaml'],
-  ['hunt', 'scenarios/consensus/raft-hunt.yaml', '--seeds', '1500'],
+  ['sweep', 'scenarios/queueing/hockey-stick.yaml', '--runs', '14'],
+  ['hunt', 'scenarios/consensus/raft-hunt.yaml', '--seeds', '1000'],
 ];
 const turns = Number(process.argv[2] ?? 2);
 
@@ -27,16 +26,16 @@ function timed(args: readonly string[]): { readonly seconds: number; readonly re
 }
 
 for (const args of WORK) {
-  const ratios: number[] = [];
+  let ratio = 0;
   console.log(args.join(' '));
   for (let turn = 0; turn < turns; turn++)
     await withFleet(({ url, folder }) => {
       const threads = timed([...args, '--out', folder, '--jobs', '2']);
       const fleet = timed([...args, '--out', folder, '--on', url]);
       if (fleet.result !== threads.result) throw new Error('the results differ');
-      ratios.push(fleet.seconds / threads.seconds);
+      ratio += fleet.seconds / threads.seconds / turns;
       console.log(`  --jobs 2 ${threads.seconds.toFixed(1)} s, two workers ${fleet.seconds.toFixed(1)} s`);
     });
-  console.log(`  ratio ${median(ratios).toFixed(2)}, at most ${TARGET} is wanted; the same bytes`);
-  if (median(ratios) > TARGET) process.exitCode = 1;
+  console.log(`  mean ratio ${ratio.toFixed(2)}, at most ${TARGET} is wanted; the same bytes`);
+  if (ratio > TARGET) process.exitCode = 1;
 }

@@ -10,6 +10,8 @@ import { recordEvents } from '../observe/record-history.js';
 import type { Report } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { otlpJson } from '../spans/otlp.js';
+import { traceEventsJson } from '../spans/trace-events.js';
 
 /** Contents of files, by path in the folder. */
 export type Contents = Map<string, Content>;
@@ -22,6 +24,8 @@ const NAMED: readonly (readonly [string, string])[] = [
   ['judged', 'judged.csv'],
   ['history', 'history.jsonl'],
   ['edn', 'history.edn'],
+  ['otlp', 'spans.otlp.json'],
+  ['perfetto', 'spans.perfetto.json'],
   ['minimal', 'minimal.yaml'],
 ];
 
@@ -110,7 +114,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
 /** Files of an experiment: the history of the run that its report shows, and the report if requested. */
 export async function contentsOf(
   { clients, report: charts }: Scenario,
-  { report: data, record }: Experiment,
+  { report: data, record, traces }: Experiment,
   options: OutputOptions,
 ): Promise<Contents> {
   const contents: Contents = new Map();
@@ -118,6 +122,10 @@ export async function contentsOf(
     const events = recordEvents(record);
     contents.set('history.jsonl', writeJsonlHistory(events));
     contents.set('history.edn', writeEdnHistory(events));
+  }
+  if (traces !== undefined) {
+    contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
+    contents.set('spans.perfetto.json', traceEventsJson(traces));
   }
   const chosen = { ...options, ...(charts.length > 0 && { charts }) };
   return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));

@@ -13,7 +13,7 @@ import { UsageError } from '../kernel/thrown.js';
 import type { Modules } from './modules.js';
 
 /** A scenario with what it loads from outside. */
-export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases'> {
+export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed'> {
   readonly modules: Modules;
 }
 
@@ -46,6 +46,7 @@ const chunk = z.strictObject({
       name: z.string(),
       scenario: plain,
       cases: plain.optional(),
+      followed: z.string().optional(),
       modules: z.strictObject({
         own: z.array(file),
         words: z.array(file),

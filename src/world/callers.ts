@@ -7,6 +7,8 @@ import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
 import { Edge } from '../calls/edge.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
 import type { Answer, Operation, Question } from '../calls/operation.js';
+import { HANDSHAKE } from '../calls/request.js';
+import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
 import type { Ask, Message, Reply, Request } from '../model/message.js';
@@ -34,6 +36,7 @@ export class Callers {
       },
       answers: (node) => node in nodes && handlerOf(nodes[node]!.group, 'request') !== undefined,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
+      spans: world.spans?.calls,
     });
   }
 
@@ -176,6 +179,7 @@ export class Callers {
 
   /** The request as a handler receives it, with its deadline on this node's clock. */
   received(node: Node, request: Request): Request {
+    this.world.spans?.requests.received(node, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
@@ -186,6 +190,10 @@ export class Callers {
     switch (message.kind) {
       case 'reply':
         this.calls.reply(node.id, message as Reply);
+        return true;
+      case HANDSHAKE:
+        if (node.mode === 'down') this.refuse(node, message as Request, REFUSED);
+        else this.answer(node, message as Request, 'ok', null);
         return true;
       case CANCEL:
         this.cancelled(node, (message as Message & { readonly id: number }).id);
@@ -200,7 +208,17 @@ export class Callers {
 
   /** Answers a request without a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, { id, from, twice }: Request, error: string): void {
-    const refusal = { kind: 'reply', from: node.id, id, status: 'fail', value: null, error, twice };
+    const connection = error === REFUSED ? 'refused' : undefined;
+    const refusal = {
+      kind: 'reply',
+      from: node.id,
+      id,
+      status: 'fail',
+      value: null,
+      error,
+      twice,
+      connection,
+    };
     this.world.send(node.id, from, refusal);
   }
 
@@ -220,6 +238,7 @@ export class Callers {
     this.seen.delete(id);
     // A forwarded request cannot be cancelled here.
     for (const step of steps) if (step.node === node) step.stop();
+    this.world.spans?.requests.cancelled(node, id);
   }
 
   /** Notifies the sender that work on a request has begun, so that it can cancel the others. */
@@ -233,6 +252,7 @@ export class Callers {
   }
 
   crash(node: Node): void {
+    this.calls.reset(node.id);
     if (node.edges.size === 0) return;
     this.calls.crash(node.edges.values());
     node.edges.clear();

@@ -16,7 +16,7 @@ import type {
   Ticket,
   WorkOptions,
 } from '../model/context.js';
-import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from '../model/message.js';
+import type { Ask, CallResult, Doubt, Message, NodeId, Relayed, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
@@ -192,6 +192,7 @@ export class NodeContext implements Context<any> {
   ): Ticket | undefined {
     const done = told && signed(told, this.self);
     const request = (done as { readonly request?: Request } | undefined)?.request;
+    this.world.spans?.requests.serves(this.node, request);
     const { operation, freeze } = this.world;
     return options === undefined && operation === undefined && !freeze && request?.revocable === undefined
       ? this.station(resource).serve(service, done, undefined, undefined)
@@ -276,6 +277,10 @@ export class NodeContext implements Context<any> {
 
   *call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult> {
     return (yield { kind: 'call', to, ask, policy }) as CallResult;
+  }
+
+  *relay(request: Request, to: NodeId, policy?: Partial<Policy>): Process<Relayed> {
+    return (yield { kind: 'relay', to, ask: request, policy }) as Relayed;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

@@ -13,12 +13,19 @@ import { parametersOf } from '../sweep.js';
 import { type SeedOptions, seedsAsked } from '../until-ci.js';
 import { listedPoints, placeOf, sizeOf } from './grid.js';
 
+/** Maximum number of points of a sweep whose runs are followed. */
+const FOLLOWED_MAX = 12;
+
 export interface SweepAsked extends SeedOptions {
   /** Swept parameters from the command line; those of the file if there are none. */
   readonly set?: readonly string[];
+  /** Whether a report is wanted, which shows the first run of each point as a system. */
+  readonly report?: boolean;
 }
 
 export interface SweepPlan {
+  /** See `Point`. */
+  readonly followed: string | undefined;
   readonly file: string;
   /** The scenario without swept values. */
   readonly scenario: Scenario;
@@ -73,7 +80,9 @@ export async function planSweep(
   for (const index of listedPoints(swept)) parsed.set(index, await parse(index));
   const point = async (index: number) => parsed.get(index) ?? parse(index);
   const { untilCi, set = [] } = asked;
-  return { file, scenario, set, swept, parameters, size, point, seeds: seedsAsked(asked, scenario), untilCi };
+  const seeds = seedsAsked(asked, scenario);
+  const followed = asked.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
+  return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, followed };
 }
 
 /** Checks each value alone, so that a wrong one is reported once and not for every point. */

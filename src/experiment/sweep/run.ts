@@ -29,13 +29,13 @@ export async function runSweep(
   store: PointStore,
   runner: Runner,
 ): Promise<SweepResult | undefined> {
-  const { file, parameters, size, seeds } = plan;
+  const { file, parameters, size, seeds, followed } = plan;
   for (let index = 0; index < size && !runner.stopped; ) {
     const batch: GridPoint[] = [];
     for (; index < size && batch.length < POINTS_HELD; index++) {
       if (store.has(index)) continue;
       const { loaded, ...point } = await plan.point(index);
-      batch.push({ ...loaded, ...point, name: `${file}: ${describePoint(parameters, point.at)}` });
+      batch.push({ ...loaded, ...point, followed, name: `${file}: ${describePoint(parameters, point.at)}` });
     }
     if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
   }
