@@ -43,12 +43,17 @@ const PARTS = {
   partition: ['Partitions', 'a partition'],
   expectation: ['Expectations', 'expectations'],
   step: ['Steps of a service', 'steps'],
+  like: ['Client libraries', 'a library'],
+  retry: ['Retry rules', 'a retry rule'],
   backoff: ['Backoff', 'a backoff'],
+  retryAfter: ['Pauses that servers ask for', 'a rule'],
   budget: ['Retry budgets', 'a budget'],
+  pace: ['Pacing', 'a pace'],
   hedge: ['Hedged requests', 'a hedge'],
   breaker: ['Circuit breakers', 'a breaker'],
   limit: ['Limits of calls', 'a limit'],
   balance: ['Load balancing', 'a balance'],
+  eject: ['Outlier detection', 'an ejection'],
   fallback: ['Fallbacks', 'a fallback'],
 };
 const EXPRESSIONS = [

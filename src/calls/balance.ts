@@ -12,8 +12,9 @@ import type { Duration, Instant } from '../kernel/time.js';
 import type { Variant } from '../language/variants.js';
 import type { Ask, NodeId } from '../model/message.js';
 import type { Router } from '../model/model.js';
-import type { Balance } from '../model/policy.js';
+import type { Balance, Cause } from '../model/policy.js';
 import { hashOf, mix } from './identity.js';
+import { withPenalties } from './penalties.js';
 
 export const BALANCES: readonly Variant[] = [
   {
@@ -34,6 +35,12 @@ export const BALANCES: readonly Variant[] = [
     example: 'in-order',
     arguments: {},
   },
+  {
+    name: 'pick-first',
+    about: 'As in gRPC: the first member that accepts a connection, for all requests and retries, until it refuses one.',
+    example: 'pick-first',
+    arguments: {},
+  },
   { name: 'random', about: 'Any.', example: 'random', arguments: {} },
   {
     name: 'round-robin',
@@ -47,6 +54,16 @@ export const BALANCES: readonly Variant[] = [
     about: 'All members in turn, in proportion to their weights.',
     example: 'weighted(5, 1, 1)',
     arguments: { weights: { is: 'counts' } },
+  },
+  {
+    name: 'penalties',
+    about: 'As the BalancedPool of undici: in turn by weight. A connection error costs a member penalty, and only a new connection returns it. Connections close after idle without a request.',
+    example: 'penalties(100, 15)',
+    arguments: {
+      weight: { is: 'count', byDefault: '100', positive: true },
+      penalty: { is: 'count', byDefault: '15' },
+      idle: { is: 'duration', byDefault: '4s', unlimited: true },
+    },
   },
   {
     name: 'fewest-requests',
@@ -90,6 +107,12 @@ export interface Balancer {
   prefer?(member: NodeId): void;
   /** The member did not answer. */
   avoid?(member: NodeId): void;
+  /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
+  failed?(member: NodeId, cause: Cause, ask: Ask): NodeId | undefined;
+  /** Whether the caller knows that no member accepts connections. */
+  isDown?(): boolean;
+  /** Whether its choice for a retry stands, even if that member was already asked. */
+  readonly isFinal?: true;
   /** The `news` of a redirect, for routers. */
   learned?(news: Json): void;
 }
@@ -100,6 +123,7 @@ export interface BalancePort {
   readonly place: number;
   readonly uniform: () => number;
   readonly router: () => Router;
+  readonly now: () => Instant;
 }
 
 /** The next member in order, for a retry. */
@@ -114,7 +138,11 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
     case 'sticky':
       return sticky(members, any());
     case 'pinned':
-      return { pick: () => members[place % members.length]! };
+      return { pick: () => members[place % members.length]!, isFinal: true };
+    case 'pick-first':
+      return pickFirst(members);
+    case 'penalties':
+      return withPenalties(data, members, port.now);
     case 'in-order':
       return { pick: () => members[0]!, next };
     case 'random':
@@ -155,6 +183,25 @@ function sticky(members: readonly NodeId[], first: NodeId): Balancer {
     prefer,
     avoid(member) {
       if (contact === member) contact = after(members, member);
+    },
+  };
+}
+
+function pickFirst(members: readonly NodeId[]): Balancer {
+  let current = members[0]!;
+  let isConnected = false;
+  return {
+    isFinal: true,
+    pick: () => current,
+    prefer(member) {
+      if (!isConnected) current = member;
+      isConnected = true;
+    },
+    failed(member, cause) {
+      if (cause !== 'refused' || member !== current) return;
+      // After a lost connection, the search starts at the top of the list.
+      current = isConnected && member !== members[0] ? members[0]! : after(members, member);
+      isConnected = false;
     },
   };
 }

@@ -2,21 +2,27 @@
  * Circuit breaker: stops calls to a callee that fails, and retries it after a while.
  *
  * M. Nygard, "Release It!", 2nd ed., 2018, chapter 5. Closed: counts failures; open: refuses calls; half-open: lets a
- * few probes through and closes if they succeed. An attempt counts only if the state has not changed since it began.
+ * few probes through and closes if they succeed. An attempt counts only if the state has not changed since it began,
+ * unless the policy says `late`.
  */
 import type { Instant } from '../kernel/time.js';
 import type { Variant } from '../language/variants.js';
 import type { Breaker as BreakerData } from '../model/policy.js';
+import { createWindow } from './breaker/windows.js';
 
 const habits = {
   open: { is: 'duration', byDefault: '30s', positive: true },
   probes: { is: 'count', byDefault: '1', positive: true },
   slow: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
   timeouts: { is: 'flag', byDefault: 'true' },
+  tolerate: { is: 'ratio', byDefault: '0%' },
+  wait: { is: 'flag', byDefault: 'false' },
+  late: { is: 'flag', byDefault: 'false' },
+  full: { is: 'flag', byDefault: 'false' },
 } as const;
 
 const HABITS =
-  'Stays open for this time, then this many probes must succeed. Answers slower than slow count as failures; timeouts=false: timeouts do not count.';
+  'Stays open for this time, then this many probes must succeed, except for the share tolerate. Answers slower than slow count as failures; timeouts=false: timeouts do not count, as if they were outside the breaker. wait=true: other calls wait for the probes. late=true: attempts count even if the state has changed since they began. full=true: calls that a full pool rejects count as failures.';
 
 export const BREAKERS: readonly Variant[] = [
   { name: 'none', about: 'No breaker.', example: 'none', arguments: {} },
@@ -28,14 +34,16 @@ export const BREAKERS: readonly Variant[] = [
   },
   {
     name: 'share',
-    about: `Opens when this share of the last calls, or of those within a time, failed, if there were at least min. ${HABITS}`,
+    about: `Opens when this share of the last calls, or of those within a time, failed, if there were at least min. min=auto is last, or 5 / share calls per second of within. window=rolling counts as opossum does, rejected calls included, and window=sampled as cockatiel does; both open only above the share. The other arguments are those of failures.`,
     example: 'share(50%, last=20, open=10s)',
     arguments: {
       share: { is: 'ratio', positive: true },
       last: { is: 'count', byDefault: '100', unlimited: true, positive: true },
       within: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
-      min: { is: 'count', byDefault: '10', positive: true },
+      min: { is: 'count', or: 'auto', byDefault: '10', positive: true },
       ...habits,
+      window: { is: 'name', options: ['exact', 'rolling', 'sampled'], byDefault: 'exact' },
+      buckets: { is: 'count', byDefault: '10', positive: true },
     },
   },
 ];
@@ -50,94 +58,72 @@ export interface Breaker {
   ended(period: Period, ok: boolean, now: Instant): void;
   /** An attempt was cancelled before it had a result. */
   withdrawn(period: Period): void;
-}
-
-/** The recent attempts; tells whether they are a reason to open. */
-interface Window {
-  add(ok: boolean, now: Instant): boolean;
-  clear(): void;
+  /** A full pool rejected an attempt. */
+  overflowed(period: Period, now: Instant): void;
+  /** Whether a call must wait for the probes. If so, `wake` is called once, when it should ask again. */
+  holds(now: Instant, wake: () => void): boolean;
 }
 
 export function createBreaker(data: BreakerData): Breaker | undefined {
   if (data.kind === 'none') return undefined;
-  const window = data.kind === 'failures' ? inRow(data.inRow) : recent(data);
+  const window = createWindow(data);
   let state: 'closed' | 'open' | 'half-open' = 'closed';
   let period = 0;
   let opened = 0;
   let probing = 0;
-  let succeeded = 0;
-  const enter = (next: typeof state): void => {
+  let probed = 0;
+  let failed = 0;
+  const held: (() => void)[] = [];
+  const wakeAll = (): void => {
+    for (const wake of held.splice(0)) wake();
+  };
+  const enter = (next: typeof state, now: Instant): void => {
     state = next;
     period++;
     probing = 0;
-    succeeded = 0;
-    window.clear();
+    probed = 0;
+    failed = 0;
+    if (next === 'open') opened = now;
+    if (next === 'closed') window.clear(now);
+    wakeAll();
   };
+  const update = (now: Instant): void => {
+    if (state === 'open' && now - opened >= data.open) enter('half-open', now);
+  };
+  const hasAllProbes = (): boolean => state === 'half-open' && probing + probed >= data.probes;
   return {
     admits(now) {
-      if (state === 'open' && now - opened >= data.open) enter('half-open');
-      if (state === 'open') return undefined;
-      if (state === 'half-open' && probing + succeeded >= data.probes) return undefined;
-      if (state === 'half-open') probing++;
+      window.called?.(now);
+      if (state === 'closed') return period;
+      update(now);
+      if (state === 'open' || hasAllProbes()) return undefined;
+      probing++;
       return period;
     },
     ended(of, ok, now) {
-      if (of !== period) return;
-      if (state === 'closed') {
-        if (!window.add(ok, now)) return;
-      } else {
-        probing--;
-        if (ok) {
-          if (++succeeded >= data.probes) enter('closed');
-          return;
-        }
-      }
-      opened = now;
-      enter('open');
+      if (data.late) update(now);
+      else if (of !== period) return;
+      const isTooMany = window.add(ok, now);
+      if (state === 'half-open') {
+        if (of === period) probing--;
+        if (!ok && ++failed > (data.tolerate ?? 0) * data.probes) enter('open', now);
+        else if (++probed >= data.probes) enter('closed', now);
+      } else if (state === 'closed' && isTooMany) enter('open', now);
     },
     withdrawn(of) {
-      if (of === period && state === 'half-open') probing--;
+      if (of !== period || state !== 'half-open') return;
+      probing--;
+      wakeAll();
     },
-  };
-}
-
-function inRow(most: number): Window {
-  let failed = 0;
-  return {
-    add(ok) {
-      failed = ok ? 0 : failed + 1;
-      return failed >= most;
+    overflowed(of, now) {
+      if (data.full) this.ended(of, false, now);
+      else this.withdrawn(of);
     },
-    clear() {
-      failed = 0;
-    },
-  };
-}
-
-type Share = Extract<BreakerData, { readonly kind: 'share' }>;
-
-function recent({ share, last, within, min }: Share): Window {
-  let seen: { readonly ok: boolean; readonly at: Instant }[] = [];
-  let head = 0;
-  let failed = 0;
-  const forget = (): void => {
-    if (!seen[head++]!.ok) failed--;
-    if (head < 1024 || head * 2 < seen.length) return;
-    seen = seen.slice(head);
-    head = 0;
-  };
-  return {
-    add(ok, now) {
-      seen.push({ ok, at: now });
-      if (!ok) failed++;
-      while (seen.length - head > last || seen[head]!.at <= now - within) forget();
-      const count = seen.length - head;
-      return count >= min && failed >= share * count;
-    },
-    clear() {
-      seen = [];
-      head = 0;
-      failed = 0;
+    holds(now, wake) {
+      update(now);
+      if (!data.wait || !hasAllProbes()) return false;
+      held.push(wake);
+      return true;
     },
   };
 }

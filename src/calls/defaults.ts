@@ -5,18 +5,23 @@ import type { Policy } from '../model/policy.js';
 const none = { kind: 'none' } as const;
 
 export const POLICY_DEFAULTS: Policy = {
+  like: 'none',
   timeout: SECOND,
   deadline: Infinity,
   passDeadline: true,
   attempts: 1,
   retry: 'any',
   backoff: none,
+  retryAfter: { kind: 'ignore' },
   budget: none,
+  pace: none,
   hedge: none,
   cancel: 'never',
   breaker: none,
   limit: none,
   balance: { kind: 'round-robin' },
+  eject: none,
+  reconnect: none,
   fallback: none,
   idempotencyKeys: true,
 };

@@ -9,13 +9,14 @@ import type { Json } from '../kernel/json.js';
 import type { Duration } from '../kernel/time.js';
 import { choice, durationOrUnlimited, expression, flag, wholeOrUnlimited } from '../language/field.js';
 import {
+  defaultingTo,
   durationsIn,
   plainerVariants,
   printVariant,
   readVariant,
   type Variant,
 } from '../language/variants.js';
-import type { Policy } from '../model/policy.js';
+import type { Policy, RetryOn, RetryRule } from '../model/policy.js';
 import { durationNotation } from '../model/quantity-format.js';
 import { BACKOFFS } from './backoff.js';
 import { BALANCES } from './balance.js';
@@ -24,6 +25,13 @@ import { BUDGETS } from './budget.js';
 import { FALLBACKS } from './fallback.js';
 import { HEDGES } from './hedge.js';
 import { LIMITS } from './limit.js';
+import { EJECTS } from './eject.js';
+import { PACES } from './pace.js';
+import { argumentsOf, LIKES, type Program, programOf, readLike } from './programs.js';
+import { RETRY_AFTERS } from './retry-after.js';
+import { RETRY_RULES } from './retry-rule.js';
+import { andThen } from '../language/arguments.js';
+import { ok } from '../language/expression.js';
 
 interface PolicyWord<T> {
   readonly field: z.ZodType<T>;
@@ -32,6 +40,8 @@ interface PolicyWord<T> {
   readonly times?: (value: T) => readonly Duration[];
   /** Simpler values, the simplest first; those that are not simpler are filtered out later. */
   readonly simpler?: (value: T) => Iterable<T>;
+  /** The same property with other defaults for the arguments of its variants. */
+  readonly adapted?: (adapt: (variant: Variant) => Variant) => PolicyWord<T>;
 }
 
 /** A property whose value is one of several expressions. */
@@ -49,6 +59,17 @@ const oneOfMany = <T extends { readonly kind: string }>(
   print: (value) => printVariant(value, variants),
   times: (value) => durationsIn(value, variants),
   simpler: (value) => plainerVariants(value, variants),
+  adapted: (adapt) => oneOfMany(variants.map(adapt), what, doc),
+});
+
+/** Rules without arguments are plain strings. */
+const retryRule = (variants: readonly Variant[]): PolicyWord<RetryRule> => ({
+  field: expression('any, safe, failed or on(…)', variants.map(({ example }) => example), 'Which failures are retried.', (text) =>
+    andThen(readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'), (rule) => ok(rule.kind === 'on' ? rule : rule.kind)),
+  ),
+  print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
+  simpler: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
+  adapted: (adapt) => retryRule(variants.map(adapt)),
 });
 
 const same = <T extends Json>(value: T): Json => value;
@@ -59,6 +80,10 @@ const rounder = (value: Duration): readonly Duration[] => (value === Infinity ? 
 const amount = (value: number): Json => (value === Infinity ? 'unlimited' : value);
 
 export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
+  like: {
+    field: expression('a library such as got@16', LIKES.map(({ example }) => example), 'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.', readLike),
+    print: same,
+  },
   timeout: {
     field: durationOrUnlimited('Timeout of one attempt, including redirects.'),
     print: time,
@@ -82,15 +107,11 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     print: amount,
     simpler: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
   },
-  retry: {
-    field: choice(
-      ['any', 'safe', 'failed'],
-      'What is retried. any: everything without an answer; failed: only what certainly did not happen; safe: that, and all reads.',
-    ),
-    print: same,
-  },
+  retry: retryRule(RETRY_RULES),
   backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
+  retryAfter: oneOfMany(RETRY_AFTERS, 'a rule', 'What to do when a server asks for a pause before the retry.'),
   budget: oneOfMany(BUDGETS, 'a budget', 'A limit on the number of retries.'),
+  pace: oneOfMany(PACES, 'a pace', 'A limit on the rate of attempts, which adapts to throttling.'),
   hedge: oneOfMany(
     HEDGES,
     'a hedge',
@@ -106,6 +127,8 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
   breaker: oneOfMany(BREAKERS, 'a breaker', 'When to stop sending requests for a while.'),
   limit: oneOfMany(LIMITS, 'a limit', 'Limit on concurrent calls, as with a pool of connections.'),
   balance: oneOfMany(BALANCES, 'a balance', 'Which member gets the request.'),
+  eject: oneOfMany(EJECTS, 'an ejection', 'When a member that fails gets no requests for a while.'),
+  reconnect: oneOfMany(BACKOFFS, 'a backoff', 'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail at once if none is left. none: a refusal is an ordinary failure.'),
   fallback: oneOfMany(
     FALLBACKS,
     'a fallback',
@@ -132,18 +155,23 @@ export function policyFields(defaults: Policy): PolicyFields {
   return Object.fromEntries(KEYS.map((key) => [key, field(key)])) as unknown as PolicyFields;
 }
 
-/** The values that are stated and differ from the defaults, in the notation of the file. */
-export function printPolicy(
-  policy: Partial<Policy>,
-  defaults: Partial<Policy> = {},
-): Readonly<Record<string, Json>> {
-  const print = <K extends keyof Policy>(key: K): Json => POLICY[key].print(policy[key]!);
-  return Object.fromEntries(
-    KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key])).map((key) => [
-      key,
-      print(key),
-    ]),
-  );
+/** A property whose arguments default to those of the program. */
+const wordLike = <K extends keyof Policy>(key: K, program: Program | undefined): PolicyWord<Policy[K]> =>
+  (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ?? POLICY[key];
+
+/** The fields of a section that names this program. */
+export const fieldsLike = (program: Program): PolicyFields =>
+  Object.fromEntries(KEYS.map((key) => [key, wordLike(key, program).field.optional()])) as unknown as PolicyFields;
+
+/** The properties that are stated and differ from the defaults. */
+export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
+  KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key]));
+
+/** The values that are stated and differ from the program's or else the defaults, in the notation of the file. */
+export function printPolicy(policy: Partial<Policy>, defaults: Partial<Policy> = {}): Readonly<Record<string, Json>> {
+  const program = programOf(policy.like);
+  const print = <K extends keyof Policy>(key: K): Json => wordLike(key, program).print(policy[key]!);
+  return Object.fromEntries(changedIn(policy, { ...defaults, ...program?.policy }).map((key) => [key, print(key)]));
 }
 
 /** Durations in a policy by property: timeouts, pauses, how long a breaker stays open. */

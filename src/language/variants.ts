@@ -4,16 +4,21 @@
  * The words are defined in a table. The parsed value is `{ kind, ...arguments }`.
  */
 import type { Json } from '../kernel/json.js';
-import { parseQuantity, type QuantityKind } from '../model/quantity.js';
+import type { QuantityKind } from '../model/quantity.js';
 import { notation } from '../model/quantity-format.js';
-import { andThen, bind, type Call, quantityOf, wholeOf } from './arguments.js';
+import { all, andThen, bind, type Call, numberOf, quantityOf, wholeOf } from './arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from './expression.js';
 import type { Read } from './problem.js';
+import { didYouMean, oneOf } from './suggest.js';
 import { readCall, type Word } from './word.js';
 
 /** Definition of an argument; mandatory unless it has a default. */
 interface ArgumentSpec {
-  readonly is: QuantityKind | 'count' | 'flag' | 'name' | 'json' | 'counts';
+  readonly is: QuantityKind | 'count' | 'number' | 'flag' | 'name' | 'names' | 'json' | 'counts';
+  /** The allowed names; any if absent. */
+  readonly options?: readonly string[];
+  /** A word that is allowed in place of a value, such as `auto`. */
+  readonly or?: string;
   /** In the notation of the file. */
   readonly byDefault?: string;
   /** Whether `unlimited` is allowed, for `Infinity`. */
@@ -64,16 +69,21 @@ function readArguments<T extends { readonly kind: string }>(call: Call, word: Va
   const bound = bind(call, names, required, example);
   if (!bound.ok) return bound;
   for (const [key, argument] of Object.entries(spec)) {
-    const given = bound.value.get(key) ?? { kind: 'word', text: argument.byDefault!, offset: call.offset };
-    const read = readArgument(given, key, argument);
+    const given = bound.value.get(key);
+    const read = given === undefined ? readDefault(key, argument) : readArgument(given, key, argument);
     if (!read.ok) return read;
     values[key] = read.value;
   }
   return ok(values as unknown as T);
 }
 
-function readArgument(given: Expression, key: string, { is, unlimited, positive }: ArgumentSpec): Read<Json> {
+const readDefault = (key: string, spec: ArgumentSpec): Read<Json> =>
+  andThen(parseExpression(spec.byDefault!), (given) => readArgument(given, key, spec));
+
+function readArgument(given: Expression, key: string, spec: ArgumentSpec): Read<Json> {
+  const { is, unlimited, positive, options, or } = spec;
   const text = show(given);
+  if (text === or) return ok(text);
   if (unlimited && text === 'unlimited') return ok(Infinity);
   switch (is) {
     case 'count':
@@ -81,7 +91,12 @@ function readArgument(given: Expression, key: string, { is, unlimited, positive 
     case 'flag':
       return text === 'true' || text === 'false' ? ok(text === 'true') : fail(given, 'true or false', text);
     case 'name':
-      return given.kind === 'word' ? ok(text) : fail(given, 'a name', text);
+      return nameOf(given, options);
+    case 'names':
+      if (text === 'none') return ok([]);
+      return all(given.kind === 'list' ? given.items : [given], (item) => nameOf(item, options));
+    case 'number':
+      return numberOf(given, key, 0);
     case 'json':
       return ok(given.kind === 'quoted' ? given.text : jsonOf(text));
     case 'counts':
@@ -89,6 +104,12 @@ function readArgument(given: Expression, key: string, { is, unlimited, positive 
     default:
       return quantityOf(given, is, { positive: positive === true });
   }
+}
+
+function nameOf(given: Expression, options: readonly string[] | undefined): Read<string> {
+  const text = show(given);
+  if (options === undefined) return given.kind === 'word' ? ok(text) : fail(given, 'a name', text);
+  return options.includes(text) ? ok(text) : fail(given, oneOf(options), text, didYouMean(text, options));
 }
 
 function jsonOf(text: string): Json {
@@ -105,27 +126,26 @@ export function printVariant(data: { readonly kind: string }, variants: readonly
   let inPlace = true;
   for (const [key, spec] of Object.entries(word.arguments)) {
     const value = (data as unknown as Readonly<Record<string, Json>>)[key]!;
-    const text = printArgument(value, spec);
     if (spec.byDefault !== undefined && isDefault(value, spec)) inPlace = false;
-    else parts.push(inPlace ? text : `${key}=${text}`);
+    else parts.push(`${inPlace ? '' : `${key}=`}${printArgument(value, spec)}`);
   }
   return parts.length === 0 ? word.name : `${word.name}(${parts.join(', ')})`;
 }
 
-function isDefault(value: Json, spec: ArgumentSpec): boolean {
-  const { byDefault = '', is } = spec;
-  if (byDefault === 'unlimited') return value === Infinity;
-  if (is === 'count' || is === 'flag' || is === 'name' || is === 'json') return String(value) === byDefault;
-  if (is === 'counts') return false;
-  const read = parseQuantity(is, byDefault);
-  return read.ok && read.value === value;
+/** An absent argument has its default. */
+function isDefault(value: Json | undefined, spec: ArgumentSpec): boolean {
+  if (value === undefined) return true;
+  const read = readDefault('', spec);
+  return read.ok && String(read.value) === String(value);
 }
 
-function printArgument(value: Json, { is }: ArgumentSpec): string {
+function printArgument(value: Json, { is, or }: ArgumentSpec): string {
   if (value === Infinity) return 'unlimited';
+  if (value === or) return or;
+  if (is === 'names') return String(value) === '' ? 'none' : `[${(value as string[]).join(', ')}]`;
   if (Array.isArray(value)) return value.join(', ');
   if (is === 'json') return typeof value === 'string' ? `"${value}"` : String(value);
-  if (is === 'count' || is === 'flag' || is === 'name' || is === 'counts') return String(value);
+  if (is === 'count' || is === 'number' || is === 'flag' || is === 'name' || is === 'counts') return String(value);
   return notation(is, value as number);
 }
 
@@ -137,7 +157,8 @@ export function durationsIn(
   const word = variants.find(({ name }) => name === data.kind)!;
   return Object.entries(word.arguments)
     .filter(([, { is }]) => is === 'duration')
-    .map(([key]) => (data as unknown as Readonly<Record<string, number>>)[key]!);
+    .map(([key]) => (data as unknown as Readonly<Record<string, Json>>)[key])
+.filter((value): value is number => typeof value === 'number' && value > 0);
 }
 
 /** Variants with one argument reset to its default. */
@@ -149,9 +170,18 @@ export const plainerVariants = <T extends { readonly kind: string }>(
     const { byDefault: text } = spec;
     if (text === undefined || isDefault((data as unknown as Readonly<Record<string, Json>>)[key]!, spec))
       return [];
-    const read = readArgument({ kind: 'word', text, offset: 0 }, key, spec);
+    const read = readDefault(key, spec);
     return read.ok ? [{ ...data, [key]: read.value }] : [];
   });
+
+/** The variant with these values as the defaults of its arguments. */
+export function defaultingTo(word: Variant, values: object): Variant {
+  const specs = Object.entries(word.arguments).map(([key, spec]) => {
+    const value = (values as Readonly<Record<string, Json>>)[key];
+    return [key, value === undefined ? spec : { ...spec, byDefault: printArgument(value, spec) }];
+  });
+  return { ...word, arguments: Object.fromEntries(specs) };
+}
 
 /** All variants with default arguments. */
 export const withDefaults = (variants: readonly Variant[]): readonly Word[] =>

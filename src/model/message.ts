@@ -73,6 +73,8 @@ export interface Reply extends Message {
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect';
   readonly value: Json;
   readonly error?: string | undefined;
+  /** With `fail` or `unknown`; absent for an ordinary error. */
+  readonly failure?: Failure | undefined;
   readonly to?: NodeId | undefined;
   /** With a redirect: an update for the client's `router`. */
   readonly news?: Json | undefined;
@@ -82,6 +84,17 @@ export interface Reply extends Message {
   readonly degraded?: true | undefined;
   /** As in the request. */
   readonly twice?: true | undefined;
+}
+
+/** The details of a failure that retry policies look at. */
+export interface Failure {
+  /**
+   * `error`: as HTTP 503; `throttled`: as 429; `permanent`: as 400, a retry will not help; `refused`: no connection;
+   * `reset`: the connection broke after the request was sent.
+   */
+  readonly kind: 'error' | 'throttled' | 'permanent' | 'refused' | 'reset';
+  /** The pause that the server asks for, as in the header `Retry-After`. */
+  readonly retryAfter?: Duration | undefined;
 }
 
 /**

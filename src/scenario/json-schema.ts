@@ -104,7 +104,7 @@ export function scenarioJsonSchema(
       policy: {
         ...section(fields.call),
         description:
-          'How requests are sent: by a node group, under calls for each group that it calls, and by clients. From the outermost to the innermost: deadline, fallback, attempts with backoff and budget, hedge, breaker, limit, timeout, balance. So a breaker counts each attempt, and a request that waits for a connection has not been counted yet. Each client and each node keeps breakers, budgets, connections and past latencies of its own.',
+          'How requests are sent: by a node group, under calls for each group that it calls, and by clients. From the outermost to the innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, balance with eject and reconnect. So a breaker counts each attempt, and a request that waits for a connection has not been counted yet. Each client and each node keeps breakers, budgets, connections and past latencies of its own.',
       },
       network: section(fields.network, {
         links: {

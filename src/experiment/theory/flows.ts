@@ -65,11 +65,11 @@ export const steady = (group: ClientGroup, { duration }: Scenario): boolean =>
   group.from === 0 && group.until >= duration && group.maxOperations === Infinity && asksOnce(group);
 
 /** Whether the policy neither adds requests nor holds them back. */
-export const asksOnce = ({ attempts, deadline, cancel, hedge, breaker, limit, fallback }: Policy): boolean =>
+export const asksOnce = ({ attempts, deadline, cancel, hedge, breaker, limit, fallback, pace, eject }: Policy): boolean =>
   attempts === 1 &&
   deadline === Infinity &&
   cancel === 'never' &&
-  [hedge, breaker, limit, fallback].every(({ kind }) => kind === 'none');
+  [hedge, breaker, limit, fallback, pace, eject].every(({ kind }) => kind === 'none');
 
 function closed(group: ClientGroup, { network }: Scenario): ClosedFlow | undefined {
   invariant(group.arrivals.kind === 'closed', 'a closed loop has a think time');

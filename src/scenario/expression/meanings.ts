@@ -11,6 +11,11 @@ import { BUDGETS } from '../../calls/budget.js';
 import { FALLBACKS } from '../../calls/fallback.js';
 import { HEDGES } from '../../calls/hedge.js';
 import { LIMITS } from '../../calls/limit.js';
+import { EJECTS } from '../../calls/eject.js';
+import { PACES } from '../../calls/pace.js';
+import { LIKES } from '../../calls/programs.js';
+import { RETRY_AFTERS } from '../../calls/retry-after.js';
+import { RETRY_RULES } from '../../calls/retry-rule.js';
 import { DISTRIBUTIONS } from '../../distributions/index.js';
 import { EXPECTATIONS } from '../../expectations/index.js';
 import { KEY_CHOICES } from '../../keys/index.js';
@@ -66,8 +71,12 @@ const step: Kind = {
 
 /** The words of policies, by the key whose values they are. */
 const policies = {
+  like: { about: 'Real client libraries. A name without a version means the newest. foretell models NAME shows the policy of one, how to write its options, and what is left out.', words: LIKES },
+  retry: { about: 'Which failures are retried.', words: withDefaults(RETRY_RULES) },
   backoff: { about: 'How long to wait before the next attempt.', words: withDefaults(BACKOFFS) },
+  retryAfter: { about: 'What to do when a server asks for a pause, as the fault fail can.', words: withDefaults(RETRY_AFTERS) },
   budget: { about: 'A limit on the number of retries.', words: withDefaults(BUDGETS) },
+  pace: { about: 'A limit on the rate of attempts.', words: withDefaults(PACES) },
   hedge: {
     about:
       'When another member is asked the same, before the first has answered. Calls to a single node, such as each of call every, ask that node again.',
@@ -76,6 +85,7 @@ const policies = {
   breaker: { about: 'When to stop sending requests for a while.', words: withDefaults(BREAKERS) },
   limit: { about: 'How many calls may be in flight at once.', words: withDefaults(LIMITS) },
   balance: { about: 'Which member of a group gets the request.', words: withDefaults(BALANCES) },
+  eject: { about: 'When a member that fails gets no requests for a while.', words: withDefaults(EJECTS) },
   fallback: { about: 'The substitute when no member answers.', words: withDefaults(FALLBACKS) },
 };
 

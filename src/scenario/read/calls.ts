@@ -1,5 +1,7 @@
 /** Reads the section `calls` of a node group: the policies of its nodes, by callee. */
 import { policyOf } from '../../calls/defaults.js';
+import { fieldsLike } from '../../calls/policy.js';
+import { programOf, withProgram } from '../../calls/programs.js';
 import type { Node } from '../../language/document.js';
 import {
   entriesOf,
@@ -37,22 +39,35 @@ export function readCalls(
           known.filter((name) => name !== own),
         ),
       });
-    const section = readFields(context, value, at, context.fields.call, keyOffset);
+    const section = readFields(context, value, at, fieldsFor(value, context.fields.call), keyOffset);
     checkPolicy(context, section, at, groups, key);
-    calls[key] = policyOf(section.values);
+    calls[key] = withProgram(policyOf(section.values));
   }
   return calls;
 }
 
-/** Checks that a policy's groups exist, and that balancing by key is used only for groups with a router. */
+/** The fields of a section with a policy. Its `like` changes the defaults of arguments. */
+export function fieldsFor<F>(section: Node, fields: F): F {
+  const like = section.kind === 'map' ? section.entries.find(({ key }) => key === 'like')?.value : undefined;
+  const program = like?.kind === 'scalar' ? programOf(like.text) : undefined;
+  return program === undefined ? fields : { ...fields, ...fieldsLike(program) };
+}
+
+/** Checks that a policy's words fit together, its groups exist, and balancing by key has a router. */
 export function checkPolicy(
   context: ParseContext,
-  { values, node }: Section<Pick<ScenarioContext['fields']['call'], 'balance' | 'fallback'>>,
+  { values, node }: Section<Pick<ScenarioContext['fields']['call'], 'attempts' | 'balance' | 'fallback' | 'hedge'>>,
   path: string,
   groups: Groups,
   target: string | undefined,
 ): void {
-  const { balance, fallback } = values;
+  const { attempts = 1, balance, fallback, hedge } = values;
+  if (hedge?.kind === 'after' && hedge.onFailure && attempts > 1)
+    context.report(node('attempts')!, join(path, 'attempts'), {
+      expected: 'either retries or hedging with onFailure, as in gRPC',
+      received: 'both',
+      hint: 'leave out attempts; hedge: after(100ms, most=2) sends up to three requests',
+    });
   const known = namesOf(groups, 'nodes');
   if (fallback?.kind === 'ask' && !known.includes(fallback.group))
     context.report(node('fallback')!, join(path, 'fallback'), {

@@ -4,6 +4,7 @@
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
 import { CLIENT_DEFAULTS, policyOf } from '../../calls/defaults.js';
+import { withProgram } from '../../calls/programs.js';
 import type { Entry, Node } from '../../language/document.js';
 import { entriesOf, isNull, join, quoted, readFields, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
@@ -15,7 +16,7 @@ import { NAME } from '../../selectors/selector.js';
 import { checkSteps, type OperationSteps, OTHER } from '../../steps/index.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { ClientGroup, NodeGroup } from '../scenario.js';
-import { checkPolicy, readCalls } from './calls.js';
+import { checkPolicy, fieldsFor, readCalls } from './calls.js';
 import { readObject, readOperations } from './operations.js';
 import { readParams } from './params.js';
 
@@ -78,7 +79,8 @@ export function sketchGroups(
   });
   const sketchedClients = clientEntries.map((entry) => {
     const path = join('clients', entry.key);
-    const section = readFields(context, entry.value, path, context.fields.client, entry.keyOffset, FORMER);
+    const fields = fieldsFor(entry.value, context.fields.client);
+    const section = readFields(context, entry.value, path, fields, entry.keyOffset, FORMER);
     const operations = readOperations(context, section.node('operations'), join(path, 'operations'));
     const names = operations?.map(({ f }) => f);
     addGroup(context, groups, entry, path, {
@@ -297,7 +299,8 @@ function asClientGroup(draft: ClientGroup): ClientGroup {
   const { name, count, target, arrivals, operations, keys, object, priority } = draft;
   const { from, until, maxInFlight, maxOperations, history } = draft;
   return {
-    ...{ name, count, target, arrivals, operations, keys, object, ...CLIENT_DEFAULTS, ...policyOf(draft) },
+    ...{ name, count, target, arrivals, operations, keys, object, ...CLIENT_DEFAULTS },
+...withProgram(policyOf(draft)),
     ...{ priority, from, until, maxInFlight, maxOperations, history },
   };
 }

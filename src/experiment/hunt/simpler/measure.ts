@@ -10,7 +10,7 @@
  */
 
 import { plainClients } from '../../../calls/longest.js';
-import { printPolicy, weightOfPolicy } from '../../../calls/policy.js';
+import { changedIn, weightOfPolicy } from '../../../calls/policy.js';
 import type { Distribution } from '../../../distributions/index.js';
 import type { Fault } from '../../../faults/index.js';
 import { complexityOf, isInstant } from '../../../faults/index.js';
@@ -152,4 +152,4 @@ function weightOfLink({ latency, loss, duplicate, corrupt, checksum, order, band
 const weightOfKeys = ({ kind }: Keys): number => (kind === 'uniform' ? 0 : 1);
 
 const weightOfClients = (group: ClientGroup): number =>
-  Object.keys(printPolicy(group, plainClients(group))).length;
+  changedIn(group, plainClients(group)).length;
