@@ -58,7 +58,8 @@ const PARTS = {
 };
 const EXPRESSIONS = [
   ...['distribution', 'arrivals', 'keys', 'selector', 'partition', 'expectation', 'step'],
-  ...['backoff', 'budget', 'hedge', 'breaker', 'limit', 'balance', 'fallback'],
+  ...['like', 'retry', 'backoff', 'retryAfter', 'budget', 'pace', 'hedge', 'breaker'],
+  ...['limit', 'balance', 'eject', 'fallback'],
 ];
 /** Kinds of quantity, and what people call them. */
 const QUANTITIES = {

@@ -22,18 +22,33 @@ export const BACKOFFS: readonly Variant[] = [
     arguments: { base },
   },
   {
- name: 'linear', about: 'The pause grows by base with each retry.', example: 'linear(100ms)', arguments: { base } },
+    name: 'linear',
+    about: 'The pause grows by base with each retry.',
+    example: 'linear(100ms)',
+    arguments: { base },
+  },
   {
     name: 'exponential',
-    about: 'Multiplies the pause by factor with each retry, up to cap. Clients that failed together also retry together, unless there is a random part: jitter is a share in both directions, extra a share on top, noise a time on top.',
+    about:
+      'Multiplies the pause by factor with each retry, up to cap. Clients that failed together also retry together, unless there is a random part: jitter is a share in both directions, extra a share on top, noise a time on top.',
     example: 'exponential(10ms, 2s)',
-    arguments: { ...growing, jitter: { is: 'ratio', byDefault: '0%' }, extra: { is: 'ratio', byDefault: '0%' }, noise: { is: 'duration', byDefault: '0s' } },
+    arguments: {
+      ...growing,
+      jitter: { is: 'ratio', byDefault: '0%' },
+      extra: { is: 'ratio', byDefault: '0%' },
+      noise: { is: 'duration', byDefault: '0s' },
+    },
   },
   {
     name: 'full-jitter',
-    about: 'A random pause between zero and the exponential one, rounded down to a multiple of step. throttled is the base after throttling.',
+    about:
+      'A random pause between zero and the exponential one, rounded down to a multiple of step. throttled is the base after throttling.',
     example: 'full-jitter(10ms, 2s)',
-    arguments: { ...growing, throttled: { ...base, or: 'same', byDefault: 'same' }, step: { ...base, byDefault: '1ns' } },
+    arguments: {
+      ...growing,
+      throttled: { ...base, or: 'same', byDefault: 'same' },
+      step: { ...base, byDefault: '1ns' },
+    },
   },
   {
     name: 'equal-jitter',
@@ -49,7 +64,8 @@ export const BACKOFFS: readonly Variant[] = [
   },
   {
     name: 'smooth-jitter',
-    about: 'Retries at random points of an exponential curve, so that their rate has no peaks. Polly and cockatiel call this decorrelated jitter.',
+    about:
+      'Retries at random points of an exponential curve, so that their rate has no peaks. Polly and cockatiel call this decorrelated jitter.',
     example: 'smooth-jitter(128ms)',
     arguments: growing,
   },
@@ -62,7 +78,10 @@ export class Pauses {
   private last = 0;
 
   /** `random.uniform` draws from [0, 1); it is called only if there is jitter. */
-  constructor(private readonly backoff: Backoff, private readonly random: { uniform(): number }) {}
+  constructor(
+    private readonly backoff: Backoff,
+    private readonly random: { uniform(): number },
+  ) {}
 
   /** The next pause, in ns. */
   next(isThrottled = false): Duration {

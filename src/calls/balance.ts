@@ -37,7 +37,8 @@ export const BALANCES: readonly Variant[] = [
   },
   {
     name: 'pick-first',
-    about: 'As in gRPC: the first member that accepts a connection, for all requests and retries, until it refuses one.',
+    about:
+      'As in gRPC: the first member that accepts a connection, for all requests and retries, until it refuses one.',
     example: 'pick-first',
     arguments: {},
   },
@@ -57,7 +58,8 @@ export const BALANCES: readonly Variant[] = [
   },
   {
     name: 'penalties',
-    about: 'As the BalancedPool of undici: in turn by weight. A connection error costs a member penalty, and only a new connection returns it. Connections close after idle without a request.',
+    about:
+      'As the BalancedPool of undici: in turn by weight. A connection error costs a member penalty, and only a new connection returns it. Connections close after idle without a request.',
     example: 'penalties(100, 15)',
     arguments: {
       weight: { is: 'count', byDefault: '100', positive: true },

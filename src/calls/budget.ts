@@ -33,7 +33,8 @@ export const BUDGETS: readonly Variant[] = [
   },
   {
     name: 'throttling',
-    about: 'As in gRPC: each retryable failure costs a token, and each success adds ratio. A retry is sent if more than half of the tokens are left after its pause.',
+    about:
+      'As in gRPC: each retryable failure costs a token, and each success adds ratio. A retry is sent if more than half of the tokens are left after its pause.',
     example: 'throttling(10, 0.1)',
     arguments: { tokens: { is: 'count', positive: true }, ratio: { is: 'number' } },
   },
@@ -76,7 +77,10 @@ export function createBudget(data: BudgetData): Budget | undefined {
     };
   }
   const { tokens: most, retry, timeout, refund, throttled = 'same' } = data;
-  const costs: Partial<Record<Cause, number>> = { timeout, throttled: throttled === 'same' ? retry : throttled };
+  const costs: Partial<Record<Cause, number>> = {
+    timeout,
+    throttled: throttled === 'same' ? retry : throttled,
+  };
   let tokens = most;
   return {
     began() {},

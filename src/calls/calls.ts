@@ -2,15 +2,17 @@
  * The engine for calls: sends an operation to a group of nodes under a policy.
  *
  * Used by clients, services and models, so that policies mean the same everywhere. Layers from the outside in:
- * deadline, fallback, attempts with backoff and budget, hedging, breaker, limit, timeout, balancing. Outcomes are
- * values; simulated failures never throw.
+ * deadline, fallback, attempts with backoff and budget, pace, hedging, breaker, limit, timeout, balancing. Outcomes
+ * are values; simulated failures never throw.
  */
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Message, NodeId, Reply } from '../model/message.js';
-import type { Policy } from '../model/policy.js';
+import type { Cause, Policy } from '../model/policy.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
+import { type Engine, nothing, TIMEOUT } from './engine.js';
 import { joined, wasAsked } from './fallback.js';
+import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
 import {
   type Answer,
@@ -24,7 +26,7 @@ import {
 } from './operation.js';
 import type { CallsPort } from './port.js';
 import { choose, requestOf } from './request.js';
-import { pauseBeforeRetry, REST } from './retry.js';
+import { goesOn, REST, sendHedge } from './retry.js';
 import { Waiting } from './waiting.js';
 
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
@@ -32,17 +34,16 @@ const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are more than ${DEPTH_MAX} deep, as in a circle`;
-export const TIMEOUT = 'timeout';
 /** Kinds of messages between engines: an attempt is no longer needed; work on one has begun. */
 export const CANCEL = 'cancel call';
 export const BEGUN = 'call begun';
 
-export class Calls {
+export class Calls implements Engine {
   private readonly waiting = new Waiting();
   private nextId = 1;
   private readonly event: { readonly due: number; readonly go: number };
 
-  constructor(private readonly port: CallsPort) {
+  constructor(readonly port: CallsPort) {
     const { kernel } = port;
     this.event = {
       due: kernel.handler((_asker, _, edge) => this.run(edge as Edge, () => this.due(edge as Edge))),
@@ -81,7 +82,8 @@ export class Calls {
     if (reply.twice) attempt.operation.doubt ??= 'the other copy of the request may have arrived';
     if (status === 'redirect') this.redirected(attempt, reply);
     else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Answer);
-    else if (status === 'fail' || status === 'unknown') this.failed(attempt, reply as Answer, false);
+    else if (status === 'fail' || status === 'unknown')
+      this.failed(attempt, reply as Answer, reply.failure?.kind ?? 'error');
     // Anything else is a corrupted message.
   }
 
@@ -116,23 +118,27 @@ export class Calls {
 
   // ---- attempts
 
-  private attempt(operation: Operation): void {
+  attempt(operation: Operation): void {
     operation.tries++;
+    if (operation.edge.hasGates) passGates(this, operation);
+    else this.start(operation);
+  }
+
+  start(operation: Operation): void {
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why !== undefined)
-      this.later(operation.edge, 0, () => this.ended(operation, nothing('fail', why), false));
+      this.later(operation.edge, 0, () => this.ended(operation, nothing('fail', why), 'unsent'));
   }
 
-  /** Starts an attempt; returns the reason if that is impossible. */
-  private begin(operation: Operation): string | undefined {
+  begin(operation: Operation): string | undefined {
     const { edge, policy } = operation;
     const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.port.kernel.now);
     if (period === undefined) return `the circuit to ${edge.group} is open`;
     const attempt = new Attempt(operation, period);
     const place = edge.pool?.enter(attempt);
     if (place === 'refused') {
-      edge.breaker?.withdrawn(period);
+      edge.breaker?.overflowed(period, this.port.kernel.now);
       return `no connection to ${edge.group} is free`;
     }
     add(operation, attempt);
@@ -146,7 +152,7 @@ export class Calls {
 
   private send(attempt: Attempt): void {
     const { operation } = attempt;
-    const { edge, policy, until, tries } = operation;
+    const { edge, policy, until, tries, hedges } = operation;
     const { now } = this.port.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
@@ -156,8 +162,8 @@ export class Calls {
       });
     this.transmit(attempt, choose(operation));
     const { hedge } = edge;
-    const delay = hedge !== undefined && operation.hedges < hedge.most ? hedge.delay() : undefined;
-    if (delay !== undefined) this.later(edge, delay, () => this.hedge(operation, tries));
+    const delay = hedge !== undefined && hedges < hedge.most ? hedge.delay() : undefined;
+    if (delay !== undefined) this.later(edge, delay, () => sendHedge(this, operation, tries + hedges));
   }
 
   private transmit(attempt: Attempt, to: NodeId): void {
@@ -172,18 +178,6 @@ export class Calls {
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? this.port.onClock(edge.asker, until - this.port.kernel.now) : undefined;
     this.port.send(edge.asker, to, requestOf(edge, question, id, policy, left));
-  }
-
-  /**
-   * Sends the same request to another member, if the attempt is still in progress and no member has answered or,
-   * depending on the policy, started.
-   */
-  private hedge(operation: Operation, nth: number): void {
-    const { over, tries, last } = operation;
-    if (over || tries !== nth || last === undefined || last.begun || this.isLate(operation)) return;
-    operation.hedges++;
-    this.port.count(operation.edge.asker, 'hedges');
-    this.begin(operation);
   }
 
   private redirected(attempt: Attempt, { to, news }: Reply): void {
@@ -215,6 +209,7 @@ export class Calls {
     const latency = now - sentAt;
     const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
     edge.breaker?.ended(period, !isSlow, now);
+    edge.pace?.ended(false);
     edge.hedge?.answered(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
     // Ignores nodes that the request was only forwarded to.
@@ -224,20 +219,28 @@ export class Calls {
   }
 
   /** An attempt ended without an answer. */
-  private failed(attempt: Attempt, answer: Answer, afterTimeout: boolean): void {
+  private failed(attempt: Attempt, answer: Answer, cause: Cause): void {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
-    const seen = !afterTimeout || policy.breaker.kind === 'none' || policy.breaker.timeouts;
+    const other = edge.balancer.failed?.(to, cause, operation.question.ask);
+    if (other !== undefined && attempt.hops++ < edge.members.length) {
+      this.waiting.remove(attempt);
+      edge.balancer.ended?.(to, undefined, this.port.kernel.now);
+      this.transmit(attempt, other);
+      return;
+    }
+    edge.pace?.ended(cause === 'throttled');
+    const seen = cause !== 'timeout' || policy.breaker.kind === 'none' || policy.breaker.timeouts;
     if (seen) edge.breaker?.ended(period, false, this.port.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
     this.close(attempt, undefined);
-    this.ended(operation, answer, afterTimeout);
+    this.ended(operation, answer, cause);
   }
 
   private timedOut(attempt: Attempt): void {
     this.takeBack(attempt);
-    this.failed(attempt, nothing('unknown', TIMEOUT), true);
+    this.failed(attempt, nothing('unknown', TIMEOUT), 'timeout');
   }
 
   /** An attempt was never sent. */
@@ -246,7 +249,7 @@ export class Calls {
     operation.edge.breaker?.withdrawn(period);
     attempt.over = true;
     remove(operation, attempt);
-    this.ended(operation, nothing('fail', why), false);
+    this.ended(operation, nothing('fail', why), 'unsent');
   }
 
   /** Cancels an attempt that is no longer needed. */
@@ -285,33 +288,19 @@ export class Calls {
 
   // ---- how operations go on
 
-  /** An attempt failed: retries if the policy allows it. */
-  private ended(operation: Operation, answer: Answer, afterTimeout: boolean): void {
-    if (operation.over) return;
+  ended(operation: Operation, answer: Answer, cause: Cause): void {
+    if (operation.over || operation.retries?.givenUp) return;
     operation.tokens = joinTokens(operation.tokens, answer.tokens);
     if (answer.status === 'unknown') operation.doubt = answer.error ?? TIMEOUT;
-    if (operation.last !== undefined || this.again(operation, answer, afterTimeout)) return;
+    if (!goesOn(this, operation, answer, cause)) this.giveUp(operation, answer);
+  }
+
+  giveUp(operation: Operation, answer: Answer): void {
+    if (operation.retries !== undefined) operation.retries.givenUp = true;
+    while (operation.last !== undefined) this.withdraw(operation.last);
     const { doubt, tokens } = operation;
     const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };
     this.fallBack(operation, { ...weakest, tokens });
-  }
-
-  private again(operation: Operation, answer: Answer, afterTimeout: boolean): boolean {
-    const { edge } = operation;
-    const pause = pauseBeforeRetry(operation, answer, afterTimeout);
-    if (pause === undefined) return false;
-    if (this.inTime(edge, pause) >= operation.until) return false;
-    const paid = edge.budget === undefined ? 0 : edge.budget.take(afterTimeout);
-    if (paid === undefined) return false;
-    operation.paid = paid;
-    this.port.count(edge.asker, 'retries');
-    operation.pause = pause;
-    if (pause === 0) this.attempt(operation);
-    else
-      this.later(edge, pause, () => {
-        if (!operation.over) this.attempt(operation);
-      });
-    return true;
   }
 
   private fallBack(operation: Operation, answer: Answer): void {
@@ -342,7 +331,7 @@ export class Calls {
    * Whether the deadline is over. A delayed node may process an event after the deadline, but before the event that
    * ends the operation.
    */
-  private isLate({ until }: Operation): boolean {
+  isLate({ until }: Operation): boolean {
     return this.port.kernel.now >= until;
   }
 
@@ -352,17 +341,16 @@ export class Calls {
       this.timedOut(late);
   }
 
-  /** The instant after `duration` on the caller's clock. */
-  private inTime(edge: Edge, duration: Duration): Instant {
+  inTime(edge: Edge, duration: Duration): Instant {
     const { kernel, inVirtualTime } = this.port;
     return duration === Infinity ? Infinity : kernel.now + inVirtualTime(edge.asker, duration);
   }
 
-  private later(edge: Edge, duration: Duration, go: () => void): void {
+  later(edge: Edge, duration: Duration, go: () => void): void {
     this.laterAt(edge, this.inTime(edge, duration), go);
   }
 
-  private laterAt(edge: Edge, at: Instant, go: () => void): void {
+  laterAt(edge: Edge, at: Instant, go: () => void): void {
     const step: Step = { edge, go };
     this.port.kernel.post(at, this.event.go, edge.asker, 0, step);
   }
@@ -377,6 +365,3 @@ interface Step {
   readonly edge: Edge;
   readonly go: () => void;
 }
-
-/** The outcome without a reply. */
-const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({ status, value: null, error });

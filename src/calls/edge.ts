@@ -11,10 +11,13 @@ import { type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
 import { POLICY_DEFAULTS } from './defaults.js';
+import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
 import { hashOf } from './identity.js';
 import { createPool, type Pool } from './limit.js';
 import type { Attempt } from './operation.js';
+import { Pace } from './pace.js';
+import { withProgram } from './programs.js';
 import { Timeouts } from './timeouts.js';
 
 export interface EdgePort {
@@ -27,6 +30,7 @@ export interface EdgePort {
   /** The edge's own random stream, for jitter and balancing. */
   readonly stream: () => Stream;
   readonly router: () => Router;
+  readonly now: () => number;
   /** Schedules a check of the timeouts. */
   readonly arm: (at: number) => void;
 }
@@ -41,6 +45,9 @@ export class Edge {
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
+  readonly pace: Pace | undefined;
+  /** Whether attempts must pass `gates.ts`. */
+  readonly hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
   readonly timeouts: Timeouts;
   /** False after the caller has crashed. */
@@ -59,14 +66,19 @@ export class Edge {
     private readonly stated: Partial<Policy>,
     given: Partial<Policy> | undefined,
   ) {
-    this.base = { ...POLICY_DEFAULTS, ...stated };
-    const policy = { ...this.base, ...given, ...stated };
+    this.stated = withProgram(stated);
+    this.base = { ...POLICY_DEFAULTS, ...this.stated };
+    const policy = given === undefined ? this.base : this.merge(given);
     const { asker, group, members, place, router } = port;
     this.asker = asker;
     this.group = group;
     this.members = members;
     this.step = hashOf(group);
-    this.balancer = createBalancer(policy.balance, { members, place, router, uniform: () => this.uniform() });
+    const balancing = { members, place, router, now: port.now, uniform: () => this.uniform() };
+    this.balancer = withHealth(createBalancer(policy.balance, balancing), policy, balancing);
+    this.pace = policy.pace.kind === 'none' ? undefined : new Pace(policy.pace, port.now);
+    const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
+    this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
     this.breaker = createBreaker(policy.breaker);
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
@@ -86,9 +98,13 @@ export class Edge {
   with(given: Partial<Policy> | undefined): Policy {
     if (given === undefined) return this.base;
     if (given !== this.given) {
-      this.merged = { ...this.base, ...given, ...this.stated };
+      this.merged = this.merge(given);
       this.given = given;
     }
     return this.merged;
+  }
+
+  private merge(given: Partial<Policy>): Policy {
+    return { ...this.base, ...withProgram(given), ...this.stated };
   }
 }

@@ -8,26 +8,29 @@ import type { Variant } from '../language/variants.js';
 import type { NodeId } from '../model/message.js';
 import type { Eject } from '../model/policy.js';
 
-const checks = (min: string) => ({
-  every: { is: 'duration', byDefault: '10s', positive: true },
-  base: { is: 'duration', byDefault: '30s', positive: true },
-  cap: { is: 'duration', byDefault: '300s', positive: true },
-  most: { is: 'ratio', byDefault: '10%' },
-  min: { is: 'count', byDefault: min, positive: true },
-  members: { is: 'count', byDefault: '5', positive: true },
-}) as const;
+const checks = (min: string) =>
+  ({
+    every: { is: 'duration', byDefault: '10s', positive: true },
+    base: { is: 'duration', byDefault: '30s', positive: true },
+    cap: { is: 'duration', byDefault: '300s', positive: true },
+    most: { is: 'ratio', byDefault: '10%' },
+    min: { is: 'count', byDefault: min, positive: true },
+    members: { is: 'count', byDefault: '5', positive: true },
+  }) as const;
 
 export const EJECTS: readonly Variant[] = [
   { name: 'none', about: 'No member is ejected.', example: 'none', arguments: {} },
   {
     name: 'share',
-    about: 'Each check ejects the members that failed more than this share of their attempts, until the share most of all members is out. A check needs this many members with min attempts each. A member stays out for base times the number of its ejections, up to cap.',
+    about:
+      'Each check ejects the members that failed more than this share of their attempts, until the share most of all members is out. A check needs this many members with min attempts each. A member stays out for base times the number of its ejections, up to cap.',
     example: 'share(85%, every=10s)',
     arguments: { share: { is: 'ratio', byDefault: '85%' }, ...checks('50') },
   },
   {
     name: 'outliers',
-    about: 'The same for members whose share of failures is this many standard deviations above the mean. Several bad members widen the deviation, and may all stay.',
+    about:
+      'The same for members whose share of failures is this many standard deviations above the mean. Several bad members widen the deviation, and may all stay.',
     example: 'outliers(1.9)',
     arguments: { deviations: { is: 'number', byDefault: '1.9' }, ...checks('100') },
   },
@@ -35,7 +38,14 @@ export const EJECTS: readonly Variant[] = [
 
 export function createEjector(data: Eject, members: readonly NodeId[], now: () => Instant) {
   if (data.kind === 'none') return undefined;
-  const states = members.map((id) => ({ id, attempts: 0, failures: 0, ejections: 0, isOut: false, until: 0 }));
+  const states = members.map((id) => ({
+    id,
+    attempts: 0,
+    failures: 0,
+    ejections: 0,
+    isOut: false,
+    until: 0,
+  }));
   const byId = new Map(states.map((state) => [state.id, state]));
   const eject = (at: Instant): void => {
     const judged = states.filter(({ attempts }) => attempts >= data.min);

@@ -29,4 +29,8 @@ export const TIMEOUT = 'timeout';
 export const REFUSED = 'connection refused';
 
 /** The outcome without a reply. */
-export const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({ status, value: null, error });
+export const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({
+  status,
+  value: null,
+  error,
+});

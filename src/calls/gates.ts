@@ -11,7 +11,8 @@ export function passGates(engine: Engine, operation: Operation): void {
   const go = (): void => {
     if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;
     isHeld = false;
-    if (edge.balancer.isDown?.()) engine.later(edge, 0, () => engine.ended(operation, nothing('fail', REFUSED), 'refused'));
+    if (edge.balancer.isDown?.())
+      engine.later(edge, 0, () => engine.ended(operation, nothing('fail', REFUSED), 'refused'));
     else engine.start(operation);
   };
   if (edge.pace === undefined) go();

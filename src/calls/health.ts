@@ -16,7 +16,8 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
   const { members, now } = port;
   const ejector = createEjector(eject, members, now);
   const down = new Map<NodeId, { readonly pauses: Pauses; until: Instant }>();
-  const isOut = (member: NodeId): boolean => (down.get(member)?.until ?? 0) > now() || ejector?.isOut(member) === true;
+  const isOut = (member: NodeId): boolean =>
+    (down.get(member)?.until ?? 0) > now() || ejector?.isOut(member) === true;
   const isDown = (): boolean => members.every(isOut);
   const usableFrom = (first: NodeId): NodeId => {
     let member = first;

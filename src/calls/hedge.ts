@@ -13,7 +13,8 @@ export const HEDGES: readonly Variant[] = [
   { name: 'none', about: 'No second request.', example: 'none', arguments: {} },
   {
     name: 'after',
-    about: 'After this time without an answer, and again after the same time, at most this often. onFailure=true, as in gRPC: a retryable failure starts the next request at once, and any other failure ends the call.',
+    about:
+      'After this time without an answer, and again after the same time, at most this often. onFailure=true, as in gRPC: a retryable failure starts the next request at once, and any other failure ends the call.',
     example: 'after(20ms)',
     arguments: { delay: { is: 'duration' }, most, onFailure: { is: 'flag', byDefault: 'false' } },
   },

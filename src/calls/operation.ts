@@ -1,7 +1,8 @@
 /** The state of operations and attempts in progress. */
-import type { Duration, Instant } from '../kernel/time.js';
+import type { Instant } from '../kernel/time.js';
 import type { Ask, NodeId, Reply } from '../model/message.js';
 import type { Policy } from '../model/policy.js';
+import type { Pauses } from './backoff.js';
 import type { Edge } from './edge.js';
 import type { Identity, Tokens } from './identity.js';
 
@@ -23,7 +24,7 @@ export interface Question extends Identity {
  * The outcome of an operation: a reply, or a substitute without `from` if there was none. With several attempts, the
  * least certain outcome counts.
  */
-export interface Answer extends Pick<Reply, 'value' | 'error' | 'degraded' | 'tokens'> {
+export interface Answer extends Pick<Reply, 'value' | 'error' | 'failure' | 'degraded' | 'tokens'> {
   readonly status: Exclude<Reply['status'], 'redirect'>;
   readonly from?: NodeId | undefined;
 }
@@ -35,8 +36,9 @@ export class Operation {
   over = false;
   /** Set if an earlier attempt may have taken effect: the reason. */
   doubt: string | undefined = undefined;
-  /** Last pause, and cost of the last retry. */
-  pause: Duration = 0;
+  /** Created after a failure. `scheduled`: hedged requests that wait for a pause. `givenUp`: only the fallback is left. */
+  retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
+  /** Cost of the last retry. */
   paid = 0;
   /** Tokens from failed attempts. */
   tokens: Tokens | undefined = undefined;

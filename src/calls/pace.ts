@@ -13,9 +13,13 @@ export const PACES: readonly Variant[] = [
   { name: 'none', about: 'No limit.', example: 'none', arguments: {} },
   {
     name: 'cubic',
-    about: 'No limit until an attempt is throttled. Then the limit falls to the share keep of the measured rate, and grows along a cubic curve that is flat at the old rate. Attempts above the limit wait.',
+    about:
+      'No limit until an attempt is throttled. Then the limit falls to the share keep of the measured rate, and grows along a cubic curve that is flat at the old rate. Attempts above the limit wait.',
     example: 'cubic(70%)',
-    arguments: { keep: { is: 'ratio', byDefault: '70%', positive: true }, growth: { is: 'number', byDefault: '0.4' } },
+    arguments: {
+      keep: { is: 'ratio', byDefault: '70%', positive: true },
+      growth: { is: 'number', byDefault: '0.4' },
+    },
   },
 ];
 
@@ -42,7 +46,10 @@ export class Pace {
   private filledAt: Instant = 0;
   private readonly waiting = new Fifo<Waiter>();
 
-  constructor(private readonly data: Extract<PaceData, { kind: 'cubic' }>, private readonly now: () => Instant) {
+  constructor(
+    private readonly data: Extract<PaceData, { kind: 'cubic' }>,
+    private readonly now: () => Instant,
+  ) {
     this.period = Math.floor(now() / PERIOD);
   }
 
@@ -65,7 +72,10 @@ export class Pace {
     }
     if (this.cut === undefined) return;
     const t = (now - this.cut.at) / SECOND - this.cut.backS;
-    this.limitPerS = Math.max(LIMIT_PER_S_MIN, Math.min(this.cut.perS + growth * t * t * t, 2 * this.measuredPerS));
+    this.limitPerS = Math.max(
+      LIMIT_PER_S_MIN,
+      Math.min(this.cut.perS + growth * t * t * t, 2 * this.measuredPerS),
+    );
   }
 
   private release(sleep: Sleep): void {

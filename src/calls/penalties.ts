@@ -10,7 +10,11 @@ import type { Balance, Cause } from '../model/policy.js';
 
 type Penalties = Extract<Balance, { readonly kind: 'penalties' }>;
 
-export function withPenalties({ weight, penalty, idle }: Penalties, members: readonly NodeId[], now: () => Instant) {
+export function withPenalties(
+  { weight, penalty, idle }: Penalties,
+  members: readonly NodeId[],
+  now: () => Instant,
+) {
   const states = members.map((id) => ({ id, weight, connections: 0, underWay: 0, usedAt: 0 }));
   const byId = new Map(states.map((state) => [state.id, state]));
   let turn = -1;
@@ -37,7 +41,8 @@ export function withPenalties({ weight, penalty, idle }: Penalties, members: rea
     },
     sent(id: NodeId): void {
       const state = byId.get(id);
-      if (state !== undefined && state.underWay++ === 0 && now() - state.usedAt >= idle) state.connections = 0;
+      if (state !== undefined && state.underWay++ === 0 && now() - state.usedAt >= idle)
+        state.connections = 0;
     },
     ended(id: NodeId): void {
       const state = byId.get(id);

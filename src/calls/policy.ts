@@ -7,6 +7,8 @@ import type { z } from 'zod';
 import { rounderAbove } from '../kernel/figures.js';
 import type { Json } from '../kernel/json.js';
 import type { Duration } from '../kernel/time.js';
+import { andThen } from '../language/arguments.js';
+import { ok } from '../language/expression.js';
 import { choice, durationOrUnlimited, expression, flag, wholeOrUnlimited } from '../language/field.js';
 import {
   defaultingTo,
@@ -22,16 +24,14 @@ import { BACKOFFS } from './backoff.js';
 import { BALANCES } from './balance.js';
 import { BREAKERS } from './breaker.js';
 import { BUDGETS } from './budget.js';
+import { EJECTS } from './eject.js';
 import { FALLBACKS } from './fallback.js';
 import { HEDGES } from './hedge.js';
 import { LIMITS } from './limit.js';
-import { EJECTS } from './eject.js';
 import { PACES } from './pace.js';
 import { argumentsOf, LIKES, type Program, programOf, readLike } from './programs.js';
 import { RETRY_AFTERS } from './retry-after.js';
 import { RETRY_RULES } from './retry-rule.js';
-import { andThen } from '../language/arguments.js';
-import { ok } from '../language/expression.js';
 
 interface PolicyWord<T> {
   readonly field: z.ZodType<T>;
@@ -64,8 +64,15 @@ const oneOfMany = <T extends { readonly kind: string }>(
 
 /** Rules without arguments are plain strings. */
 const retryRule = (variants: readonly Variant[]): PolicyWord<RetryRule> => ({
-  field: expression('any, safe, failed or on(…)', variants.map(({ example }) => example), 'Which failures are retried.', (text) =>
-    andThen(readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'), (rule) => ok(rule.kind === 'on' ? rule : rule.kind)),
+  field: expression(
+    'any, safe, failed or on(…)',
+    variants.map(({ example }) => example),
+    'Which failures are retried.',
+    (text) =>
+      andThen(
+        readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'),
+        (rule) => ok(rule.kind === 'on' ? rule : rule.kind),
+      ),
   ),
   print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
   simpler: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
@@ -81,7 +88,12 @@ const amount = (value: number): Json => (value === Infinity ? 'unlimited' : valu
 
 export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
   like: {
-    field: expression('a library such as got@16', LIKES.map(({ example }) => example), 'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.', readLike),
+    field: expression(
+      'a library such as got@16',
+      LIKES.map(({ example }) => example),
+      'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.',
+      readLike,
+    ),
     print: same,
   },
   timeout: {
@@ -109,7 +121,11 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
   },
   retry: retryRule(RETRY_RULES),
   backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
-  retryAfter: oneOfMany(RETRY_AFTERS, 'a rule', 'What to do when a server asks for a pause before the retry.'),
+  retryAfter: oneOfMany(
+    RETRY_AFTERS,
+    'a rule',
+    'What to do when a server asks for a pause before the retry.',
+  ),
   budget: oneOfMany(BUDGETS, 'a budget', 'A limit on the number of retries.'),
   pace: oneOfMany(PACES, 'a pace', 'A limit on the rate of attempts, which adapts to throttling.'),
   hedge: oneOfMany(
@@ -128,7 +144,11 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
   limit: oneOfMany(LIMITS, 'a limit', 'Limit on concurrent calls, as with a pool of connections.'),
   balance: oneOfMany(BALANCES, 'a balance', 'Which member gets the request.'),
   eject: oneOfMany(EJECTS, 'an ejection', 'When a member that fails gets no requests for a while.'),
-  reconnect: oneOfMany(BACKOFFS, 'a backoff', 'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail at once if none is left. none: a refusal is an ordinary failure.'),
+  reconnect: oneOfMany(
+    BACKOFFS,
+    'a backoff',
+    'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail at once if none is left. none: a refusal is an ordinary failure.',
+  ),
   fallback: oneOfMany(
     FALLBACKS,
     'a fallback',
@@ -157,21 +177,29 @@ export function policyFields(defaults: Policy): PolicyFields {
 
 /** A property whose arguments default to those of the program. */
 const wordLike = <K extends keyof Policy>(key: K, program: Program | undefined): PolicyWord<Policy[K]> =>
-  (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ?? POLICY[key];
+  (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ??
+  POLICY[key];
 
 /** The fields of a section that names this program. */
 export const fieldsLike = (program: Program): PolicyFields =>
-  Object.fromEntries(KEYS.map((key) => [key, wordLike(key, program).field.optional()])) as unknown as PolicyFields;
+  Object.fromEntries(
+    KEYS.map((key) => [key, wordLike(key, program).field.optional()]),
+  ) as unknown as PolicyFields;
 
 /** The properties that are stated and differ from the defaults. */
 export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
   KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key]));
 
 /** The values that are stated and differ from the program's or else the defaults, in the notation of the file. */
-export function printPolicy(policy: Partial<Policy>, defaults: Partial<Policy> = {}): Readonly<Record<string, Json>> {
+export function printPolicy(
+  policy: Partial<Policy>,
+  defaults: Partial<Policy> = {},
+): Readonly<Record<string, Json>> {
   const program = programOf(policy.like);
   const print = <K extends keyof Policy>(key: K): Json => wordLike(key, program).print(policy[key]!);
-  return Object.fromEntries(changedIn(policy, { ...defaults, ...program?.policy }).map((key) => [key, print(key)]));
+  return Object.fromEntries(
+    changedIn(policy, { ...defaults, ...program?.policy }).map((key) => [key, print(key)]),
+  );
 }
 
 /** Durations in a policy by property: timeouts, pauses, how long a breaker stays open. */

@@ -16,9 +16,20 @@ import { undici } from './programs/undici.js';
 export type { Program };
 
 /** The newest version of a library comes first. */
-export const PROGRAMS: readonly Program[] = [awsSdkJs, awsSdkJsBefore, axiosRetry, cockatiel, got, grpcJs, opossum, undici];
+export const PROGRAMS: readonly Program[] = [
+  awsSdkJs,
+  awsSdkJsBefore,
+  axiosRetry,
+  cockatiel,
+  got,
+  grpcJs,
+  opossum,
+  undici,
+];
 
-export const LIKES: readonly Word[] = [{ name: 'none', about: 'No library.' }, ...PROGRAMS].map(({ name, about }) => ({ name, about, example: name }));
+export const LIKES: readonly Word[] = [{ name: 'none', about: 'No library.' }, ...PROGRAMS].map(
+  ({ name, about }) => ({ name, about, example: name }),
+);
 
 const libraryOf = (name: string): string => name.split('@')[0]!;
 
@@ -35,12 +46,19 @@ export function readLike(text: string): Read<string> {
   const names = PROGRAMS.map(({ name }) => name);
   const library = nearest(libraryOf(text), names.map(libraryOf)) ?? libraryOf(text);
   const meant = names.filter((name) => name.startsWith(library));
-  return fail({ offset: 0 }, `a library: ${oneOf(names)}`, text, meant.length === 0 ? undefined : `did you mean ${oneOf(meant)}?`);
+  return fail(
+    { offset: 0 },
+    `a library: ${oneOf(names)}`,
+    text,
+    meant.length === 0 ? undefined : `did you mean ${oneOf(meant)}?`,
+  );
 }
 
 /** The program's default arguments for one variant of a property, such as `share` of `breaker`. */
 export const argumentsOf = ({ policy, features }: Program, key: keyof Policy, kind: string): object =>
-  [policy[key], ...(features?.[key] ?? [])].filter((each) => typeof each === 'object').find((each) => each.kind === kind) ?? {};
+  [policy[key], ...(features?.[key] ?? [])]
+    .filter((each) => typeof each === 'object')
+    .find((each) => each.kind === kind) ?? {};
 
 /**
  * The policy with its program's properties and arguments wherever it has none of its own.
@@ -50,11 +68,16 @@ export const argumentsOf = ({ policy, features }: Program, key: keyof Policy, ki
 export function withProgram(policy: Partial<Policy>): Partial<Policy> {
   if (policy.like === undefined || policy.like === 'none') return policy;
   const read = readLike(policy.like);
-  if (!read.ok) throw new Error(`like: there is no library "${policy.like}"; ${read.problem.hint ?? `expected ${read.problem.expected}`}`);
+  if (!read.ok)
+    throw new Error(
+      `like: there is no library "${policy.like}"; ${read.problem.hint ?? `expected ${read.problem.expected}`}`,
+    );
   const program = programOf(read.value)!;
   const own = Object.entries(policy).map(([key, value]) => [
     key,
-    typeof value === 'object' ? { ...argumentsOf(program, key as keyof Policy, value.kind), ...value } : value,
+    typeof value === 'object'
+      ? { ...argumentsOf(program, key as keyof Policy, value.kind), ...value }
+      : value,
   ]);
   // `like` comes first, so that shrinking replaces it by its words before it tries to drop those.
   return { like: policy.like, ...program.policy, ...Object.fromEntries(own) };

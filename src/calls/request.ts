@@ -12,11 +12,11 @@ const PICKS_MAX = 8;
 
 /** Avoids members with an attempt in progress and the one that failed last, if there are others. */
 export function choose(operation: Operation): NodeId {
-  const { edge, policy, question, asked } = operation;
+  const { edge, question, asked } = operation;
   const { members, balancer } = edge;
   if (asked < 0 || members.length === 1) return balancer.pick(question.ask);
   let to = balancer.next?.(asked) ?? balancer.pick(question.ask);
-  if (policy.balance.kind === 'pinned') return to;
+  if (balancer.isFinal) return to;
   const taken = (id: NodeId) => id === asked || underWay(operation).some((each) => each.to === id);
   // Some balancers draw again, others would always return the same member.
   for (let i = 0; i < PICKS_MAX && balancer.next === undefined && taken(to); i++)

@@ -9,9 +9,14 @@ export const RETRY_AFTERS: readonly Variant[] = [
   { name: 'ignore', about: 'Only the backoff counts.', example: 'ignore', arguments: {} },
   {
     name: 'exactly',
-    about: 'Waits as long as the server asks, up to cap. Does not retry if it asks for more than giveUp, which is a time or the word timeout. restart=true: the backoff starts again from its first pause.',
+    about:
+      'Waits as long as the server asks, up to cap. Does not retry if it asks for more than giveUp, which is a time or the word timeout. restart=true: the backoff starts again from its first pause.',
     example: 'exactly(cap=30s)',
-    arguments: { cap: limit, giveUp: { ...limit, or: 'timeout' }, restart: { is: 'flag', byDefault: 'false' } },
+    arguments: {
+      cap: limit,
+      giveUp: { ...limit, or: 'timeout' },
+      restart: { is: 'flag', byDefault: 'false' },
+    },
   },
   {
     name: 'at-least',
@@ -22,10 +27,15 @@ export const RETRY_AFTERS: readonly Variant[] = [
 ];
 
 /** The pause in ns, from the caller's `own` and the one that the server `asked` for; `Infinity` for no retry. */
-export function agreedPause({ retryAfter, timeout }: Policy, own: Duration, asked: Duration | undefined): Duration {
+export function agreedPause(
+  { retryAfter, timeout }: Policy,
+  own: Duration,
+  asked: Duration | undefined,
+): Duration {
   // A corrupted reply may ask for anything.
   if (retryAfter.kind === 'ignore' || typeof asked !== 'number' || !(asked >= 0)) return own;
-  if (retryAfter.kind === 'at-least') return Math.max(own, Math.min(Math.round(asked), own + retryAfter.extra));
+  if (retryAfter.kind === 'at-least')
+    return Math.max(own, Math.min(Math.round(asked), own + retryAfter.extra));
   const { cap, giveUp } = retryAfter;
   return asked > (giveUp === 'timeout' ? timeout : giveUp) ? Infinity : Math.min(cap, Math.round(asked));
 }

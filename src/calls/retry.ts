@@ -26,7 +26,8 @@ export function goesOn(engine: Engine, operation: Operation, answer: Answer, cau
  */
 export function sendHedge(engine: Engine, operation: Operation, nth: number): void {
   const { over, tries, hedges, last } = operation;
-  if (over || tries + hedges !== nth || last === undefined || last.begun || !mayAdd(engine, operation)) return;
+  if (over || tries + hedges !== nth || last === undefined || last.begun || !mayAdd(engine, operation))
+    return;
   countHedge(engine, operation);
   engine.begin(operation);
 }
@@ -95,6 +96,10 @@ const mayAdd = (engine: Engine, operation: Operation): boolean =>
   operation.tries + operation.hedges < mostRequests(operation.policy.retry) && !engine.isLate(operation);
 
 function retriesOf(operation: Operation) {
-  operation.retries ??= { pauses: new Pauses(operation.policy.backoff, operation.edge), scheduled: 0, givenUp: false };
+  operation.retries ??= {
+    pauses: new Pauses(operation.policy.backoff, operation.edge),
+    scheduled: 0,
+    givenUp: false,
+  };
   return operation.retries;
 }

@@ -145,7 +145,8 @@ function printArgument(value: Json, { is, or }: ArgumentSpec): string {
   if (is === 'names') return String(value) === '' ? 'none' : `[${(value as string[]).join(', ')}]`;
   if (Array.isArray(value)) return value.join(', ');
   if (is === 'json') return typeof value === 'string' ? `"${value}"` : String(value);
-  if (is === 'count' || is === 'number' || is === 'flag' || is === 'name' || is === 'counts') return String(value);
+  if (is === 'count' || is === 'number' || is === 'flag' || is === 'name' || is === 'counts')
+    return String(value);
   return notation(is, value as number);
 }
 
@@ -158,7 +159,7 @@ export function durationsIn(
   return Object.entries(word.arguments)
     .filter(([, { is }]) => is === 'duration')
     .map(([key]) => (data as unknown as Readonly<Record<string, Json>>)[key])
-.filter((value): value is number => typeof value === 'number' && value > 0);
+    .filter((value): value is number => typeof value === 'number' && value > 0);
 }
 
 /** Variants with one argument reset to its default. */

@@ -6,7 +6,7 @@
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from './message.js';
+import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Reply, Request } from './message.js';
 import type {
   ConditionsOf,
   MeasuresOf,
@@ -117,10 +117,11 @@ export interface Context<T extends ModelTypes> {
   no(request: Request, why: string): void;
   /**
    * Refuses a request: it had no effect and never will, for example because the queue is full or there is no leader.
+   * `failure` gives details for the caller's retries, such as `{ kind: 'throttled', retryAfter: 3 * SECOND }`.
    */
-  fail(request: Request, error: string): void;
+  fail(request: Request, error: string, failure?: Failure): void;
   /** Answers a request: it may have taken effect. */
-  unknown(request: Request, error: string | Doubt): void;
+  unknown(request: Request, error: string | Doubt, failure?: Failure): void;
   /** Answers a request with the result of a call, unchanged. */
   answer(request: Request, result: CallResult): void;
   /**

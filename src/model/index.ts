@@ -7,7 +7,17 @@ export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
-export type { Ask, CallResult, Doubt, Failure, Message, NodeId, Received, Reply, Request } from './message.js';
+export type {
+  Ask,
+  CallResult,
+  Doubt,
+  Failure,
+  Message,
+  NodeId,
+  Received,
+  Reply,
+  Request,
+} from './message.js';
 export type {
   AdminRequest,
   AnyModel,

@@ -72,9 +72,18 @@ export type Backoff =
   | { readonly kind: 'none' }
   | { readonly kind: 'constant' | 'linear'; readonly base: Duration }
   /** Random parts: `jitter` is a share in both directions, `extra` a share on top, `noise` a time on top. */
-  | ({ readonly kind: 'exponential'; readonly jitter?: number; readonly extra?: number; readonly noise?: Duration } & Growth)
+  | ({
+      readonly kind: 'exponential';
+      readonly jitter?: number;
+      readonly extra?: number;
+      readonly noise?: Duration;
+    } & Growth)
   /** `throttled`: the base after throttling. Pauses are rounded down to multiples of `step`. */
-  | ({ readonly kind: 'full-jitter'; readonly throttled?: Duration | 'same'; readonly step?: Duration } & Growth)
+  | ({
+      readonly kind: 'full-jitter';
+      readonly throttled?: Duration | 'same';
+      readonly step?: Duration;
+    } & Growth)
   | ({ readonly kind: 'equal-jitter' | 'smooth-jitter' } & Growth)
   | { readonly kind: 'decorrelated'; readonly base: Duration; readonly cap: Duration };
 
@@ -82,12 +91,19 @@ export type Backoff =
 export type RetryAfter =
   | { readonly kind: 'ignore' }
   /** Waits that long, up to `cap`; no retry if it is above `giveUp`. `restart`: the backoff starts again. */
-  | { readonly kind: 'exactly'; readonly cap: Duration; readonly giveUp: Duration | 'timeout'; readonly restart: boolean }
+  | {
+      readonly kind: 'exactly';
+      readonly cap: Duration;
+      readonly giveUp: Duration | 'timeout';
+      readonly restart: boolean;
+    }
   /** Extends the backoff to that pause, by at most `extra`. */
   | { readonly kind: 'at-least'; readonly extra: Duration };
 
 /** Limit on the rate of attempts. Throttling cuts it to the share `keep`; it grows by `growth` per second cubed. */
-export type Pace = { readonly kind: 'none' } | { readonly kind: 'cubic'; readonly keep: number; readonly growth: number };
+export type Pace =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'cubic'; readonly keep: number; readonly growth: number };
 
 /** Retry budget: limits the number of retries. */
 export type Budget =

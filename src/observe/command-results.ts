@@ -124,9 +124,21 @@ const modelDescription = record('A model.', {
     .describe('Its measures, by the names that expectations use: max(db.rto) < 5s.'),
 });
 
+const programDescription = record('A client library, for like in a call policy.', {
+  name: text('Its name in scenarios, with the version.'),
+  version: text('Its version.'),
+  about: text('A short description.'),
+  source: text('What was measured, and when.'),
+  leavesOut: text('Habits of the library that are not modelled.'),
+  policy: z.record(z.string(), z.string()).describe('The policy that it stands for.'),
+  options: z
+    .record(z.string(), z.string())
+    .describe('Examples of its options, each with the words for it in a scenario.'),
+});
+
 export const modelsResult = z
-  .union([modelDescription, z.array(modelDescription)])
-  .describe('What foretell models prints: the named model, or all.');
+  .union([modelDescription, programDescription, z.array(z.union([modelDescription, programDescription]))])
+  .describe('What foretell models prints: the named model or library, or all.');
 
 export type TheoryResult = TypeOf<typeof theoryResult>;
 export type PartitionResult = TypeOf<typeof partitionResult>;
@@ -136,3 +148,4 @@ export type NodeRow = TypeOf<typeof node>;
 export type ChangeRow = TypeOf<typeof change>;
 export type Moved = TypeOf<typeof moved>;
 export type ModelDescription = TypeOf<typeof modelDescription>;
+export type ProgramDescription = TypeOf<typeof programDescription>;

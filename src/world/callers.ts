@@ -9,7 +9,7 @@ import { type Identity, joinTokens, mix, type Tokens } from '../calls/identity.j
 import type { Answer, Operation, Question } from '../calls/operation.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
-import type { Ask, Message, Reply, Request } from '../model/message.js';
+import type { Ask, Failure, Message, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import { type Node, ownSession } from './node.js';
 import type { World } from './world.js';
@@ -59,6 +59,7 @@ export class Callers {
           invariant(router !== undefined, `whoever asks ${group} can find keys`);
           return router;
         },
+        now: () => world.kernel.now,
         arm: (at) => this.calls.arm(edge, at),
       },
       node.group.calls[group] ?? {},
@@ -111,8 +112,19 @@ export class Callers {
   /** Forwards a request unchanged, and answers it with the callee's answer. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
     const operation = this.ask(node, to, request, request, request, policy, (answer) => {
-      const { status, value, error, degraded } = answer;
-      this.answer(node, request, status, value, error, undefined, degraded);
+      const { status, value, error, degraded, failure } = answer;
+      // The connection to this node is intact, whatever happened to the next one.
+      const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
+      this.answer(
+        node,
+        request,
+        status,
+        value,
+        error,
+        undefined,
+        degraded,
+        isPassed ? { failure } : undefined,
+      );
     });
     if (request.revocable !== undefined) this.mayStop(node, request, () => this.calls.abandon(operation));
   }
@@ -124,7 +136,7 @@ export class Callers {
     this.calls.tell(this.edge(node, to, undefined), this.question(ask, identity, undefined));
   }
 
-  /** Sends an answer with the tokens received meanwhile. `where`: target of a redirect. */
+  /** Sends an answer with the tokens received meanwhile. `where`: details of a redirect or a failure. */
   answer(
     node: Node,
     request: Request,
@@ -133,7 +145,7 @@ export class Callers {
     error?: string,
     token?: Json,
     degraded?: true,
-    where?: Pick<Reply, 'to' | 'news'>,
+    where?: Pick<Reply, 'to' | 'news' | 'failure'>,
   ): void {
     const { id, twice } = request;
     let tokens: Tokens | undefined;
@@ -159,7 +171,11 @@ export class Callers {
       to: where?.to,
       news: where?.news,
     };
-    this.world.send(node.id, request.from, reply);
+    this.world.send(
+      node.id,
+      request.from,
+      where?.failure === undefined ? reply : { ...reply, failure: where.failure },
+    );
   }
 
   /** The request as a handler receives it, with its deadline on this node's clock. */
@@ -187,8 +203,9 @@ export class Callers {
   }
 
   /** Answers a request without a handler, because the node is down or a fault makes it fail. */
-  refuse(node: Node, { id, from, twice }: Request, error: string): void {
-    const refusal = { kind: 'reply', from: node.id, id, status: 'fail', value: null, error, twice };
+  refuse(node: Node, { id, from, twice }: Request, error: string, failure: Failure): void {
+    const status = failure.kind === 'reset' ? 'unknown' : 'fail';
+    const refusal = { kind: 'reply', from: node.id, id, status, value: null, error, twice, failure };
     this.world.send(node.id, from, refusal);
   }
 

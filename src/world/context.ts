@@ -17,7 +17,7 @@ import type {
   Ticket,
   WorkOptions,
 } from '../model/context.js';
-import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from '../model/message.js';
+import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
@@ -90,14 +90,33 @@ export class NodeContext implements Context<any> {
     this.reply(request, 'no', null, why);
   }
 
-  fail(request: Request, error: string): void {
+  fail(request: Request, error: string, failure?: Failure): void {
     if (typeof error !== 'string')
       throw new Error('what may have happened cannot be answered with fail: use ctx.answer or ctx.unknown');
-    this.reply(request, 'fail', null, error);
+    this.world.callers.answer(
+      this.node(),
+      request,
+      'fail',
+      null,
+      error,
+      undefined,
+      undefined,
+      failure && { failure },
+    );
   }
 
-  unknown(request: Request, error: string | Doubt): void {
-    this.reply(request, 'unknown', null, String(error));
+  unknown(request: Request, error: string | Doubt, failure?: Failure): void {
+    const details = failure && { failure };
+    this.world.callers.answer(
+      this.node(),
+      request,
+      'unknown',
+      null,
+      String(error),
+      undefined,
+      undefined,
+      details,
+    );
   }
 
   answer(request: Request, result: CallResult): void {

@@ -90,11 +90,11 @@ export function failRequests(node: Node, by: FailBy): void {
   setMode(node, node.mode);
 }
 
-/** Whether a fault makes the node fail the request that has just arrived. */
-export function fails({ failing }: Node): boolean {
+/** The fault that makes the node fail the request that has just arrived, if any. */
+export function fails({ failing }: Node): FailBy | undefined {
   const by = failing.find(({ share, draw }) => share === 1 || draw() < share);
   if (by !== undefined) by.touched++;
-  return by !== undefined;
+  return by;
 }
 
 /** Ends a fault that makes the node fail requests. */

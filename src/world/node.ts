@@ -7,7 +7,7 @@ import type { Edge } from '../calls/edge.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Message, NodeId } from '../model/message.js';
+import type { Failure, Message, NodeId } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
 import type { Monitor } from '../model/monitor.js';
 import type { Callee, Policy } from '../model/policy.js';
@@ -96,6 +96,8 @@ export interface Node {
 
 /** A fault that makes a node fail requests. */
 export interface FailBy {
+  readonly error: string;
+  readonly failure: Failure;
   /** Share of requests, 0..1. */
   readonly share: number;
   readonly draw: Stream;

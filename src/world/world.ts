@@ -4,7 +4,7 @@
  * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
  * It contains neither lost messages nor the contents of messages, only their effects.
  */
-import { REFUSED } from '../calls/retry.js';
+import { REFUSED } from '../calls/engine.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
 import type { EventQueue } from '../kernel/queue.js';
@@ -55,8 +55,6 @@ export interface WorldOptions {
   readonly byOperation?: boolean;
 }
 
-/** The error of requests that a fault makes fail. */
-const FAILED = 'internal error';
 /** Maximum number of violations kept. */
 const MAX_VIOLATIONS = 20;
 
@@ -241,11 +239,13 @@ export class World {
     if (node.plain) this.handle(node, from, message);
     else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
-      if (message.kind === 'request') this.callers.refuse(node, message as Request, REFUSED);
+      if (message.kind === 'request')
+        this.callers.refuse(node, message as Request, REFUSED, { kind: 'refused' });
     } else
       this.admit(node, () => {
-        if (message.kind === 'request' && fails(node)) this.callers.refuse(node, message as Request, FAILED);
-        else this.handle(node, from, message);
+        const by = message.kind === 'request' ? fails(node) : undefined;
+        if (by !== undefined) this.callers.refuse(node, message as Request, by.error, by.failure);
+        if (by === undefined || by.failure.kind === 'reset') this.handle(node, from, message);
       });
   }
 

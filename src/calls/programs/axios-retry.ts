@@ -4,17 +4,26 @@ import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
 export const axiosRetry: Program = {
   name: 'axios-retry@4',
-  about: 'axios with its retry plugin: 4 attempts without a pause; repeats even a POST after a connection error; no timeout.',
+  about:
+    'axios with its retry plugin: 4 attempts without a pause; repeats even a POST after a connection error; no timeout.',
   source: 'measured with axios-retry 4.5.0 and axios 1.22.0 in December 2026; its README',
   leavesOut: `the jitter that exponentialDelay adds to Retry-After, ${HTTP_LEAVES_OUT}`,
   policy: {
     ...BARE,
     attempts: 4,
-    retry: { kind: 'on', causes: ['error', 'throttled', 'refused', 'reset'], operations: IDEMPOTENT, others: ['refused', 'reset'] },
+    retry: {
+      kind: 'on',
+      causes: ['error', 'throttled', 'refused', 'reset'],
+      operations: IDEMPOTENT,
+      others: ['refused', 'reset'],
+    },
     retryAfter: { kind: 'at-least', extra: Infinity },
   },
   features: {
-    backoff: [{ kind: 'exponential', base: 200 * MILLISECOND, cap: Infinity, extra: 0.2 }, { kind: 'linear', base: 100 * MILLISECOND }],
+    backoff: [
+      { kind: 'exponential', base: 200 * MILLISECOND, cap: Infinity, extra: 0.2 },
+      { kind: 'linear', base: 100 * MILLISECOND },
+    ],
   },
   options: {
     'retries: 5': 'attempts: 6',

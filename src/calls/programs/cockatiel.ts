@@ -1,20 +1,30 @@
 /** cockatiel, a set of resilience policies for Node.js. Each is off until the scenario names it. */
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { CAUSES } from '../retry-rule.js';
-import { type Program } from './program.js';
+import type { Program } from './program.js';
 
 const breaker = { wait: true, full: true };
 const backoff = { base: 128 * MILLISECOND, cap: 30 * SECOND };
 
 export const cockatiel: Program = {
   name: 'cockatiel@4',
-  about: 'Retry, breaker, bulkhead and timeout, each off until named. Calls wait for the probe of a half-open breaker; its sampling breaker needs 5 failures per second.',
+  about:
+    'Retry, breaker, bulkhead and timeout, each off until named. Calls wait for the probe of a half-open breaker; its sampling breaker needs 5 failures per second.',
   source: 'measured with cockatiel 4.0.0 in December 2026; its README',
-  leavesOut: 'a backoff for halfOpenAfter, lists of delays, a breaker outside the retries. With the timeout outside, the breaker does not see how a call ends after its timeout',
+  leavesOut:
+    'a backoff for halfOpenAfter, lists of delays, a breaker outside the retries. With the timeout outside, the breaker does not see how a call ends after its timeout',
   policy: { timeout: Infinity, passDeadline: false, retry: { kind: 'on', causes: CAUSES, failEarly: false } },
   features: {
-    backoff: [{ kind: 'smooth-jitter', ...backoff }, { kind: 'exponential', ...backoff }, { kind: 'full-jitter', ...backoff }, { kind: 'equal-jitter', ...backoff }],
-    breaker: [{ kind: 'failures', ...breaker }, { kind: 'share', min: 'auto', window: 'sampled', ...breaker }],
+    backoff: [
+      { kind: 'smooth-jitter', ...backoff },
+      { kind: 'exponential', ...backoff },
+      { kind: 'full-jitter', ...backoff },
+      { kind: 'equal-jitter', ...backoff },
+    ],
+    breaker: [
+      { kind: 'failures', ...breaker },
+      { kind: 'share', min: 'auto', window: 'sampled', ...breaker },
+    ],
     limit: [{ kind: 'pool', queue: 0 }],
   },
   options: {

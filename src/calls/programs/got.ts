@@ -10,7 +10,12 @@ export const got: Program = {
   policy: {
     ...BARE,
     attempts: 3,
-    retry: { kind: 'on', causes: ['error', 'throttled', 'refused', 'reset', 'timeout'], operations: IDEMPOTENT, failEarly: false },
+    retry: {
+      kind: 'on',
+      causes: ['error', 'throttled', 'refused', 'reset', 'timeout'],
+      operations: IDEMPOTENT,
+      failEarly: false,
+    },
     backoff: { kind: 'exponential', base: SECOND, cap: Infinity, noise: 100 * MILLISECOND },
     retryAfter: { kind: 'exactly', cap: Infinity, giveUp: 'timeout', restart: false },
   },

@@ -4,9 +4,11 @@ import { BARE, type Program } from './program.js';
 
 export const grpcJs: Program = {
   name: 'grpc-js@1.14',
-  about: 'gRPC for Node.js: one attempt and no deadline unless configured; all calls go to the first server that accepts a connection.',
+  about:
+    'gRPC for Node.js: one attempt and no deadline unless configured; all calls go to the first server that accepts a connection.',
   source: 'measured with @grpc/grpc-js 1.14.7 in December 2026; gRFC A6 and A50',
-  leavesOut: 'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection at once. A server that is down is noticed by the next request, at the cost of a round trip. The limit of streams is for all servers together',
+  leavesOut:
+    'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection at once. A server that is down is noticed by the next request, at the cost of a round trip. The limit of streams is for all servers together',
   policy: {
     ...BARE,
     retry: { kind: 'on', causes: ['error', 'refused', 'reset'], most: 5, failEarly: false },
@@ -19,7 +21,8 @@ export const grpcJs: Program = {
     hedge: [{ kind: 'after', delay: 0, onFailure: true }],
   },
   options: {
-    'retryPolicy: maxAttempts 4, backoff 0.1s to 1s, multiplier 3': 'attempts: 4, backoff: exponential(100ms, 1s, factor=3)',
+    'retryPolicy: maxAttempts 4, backoff 0.1s to 1s, multiplier 3':
+      'attempts: 4, backoff: exponential(100ms, 1s, factor=3)',
     'status codes UNAVAILABLE and RESOURCE_EXHAUSTED': 'retry: on([error, refused, reset, throttled])',
     'retryThrottling: maxTokens 10, tokenRatio 0.1': 'budget: throttling(10, 0.1)',
     'hedgingPolicy: maxAttempts 3, hedgingDelay 0.1s': 'hedge: after(100ms, most=2)',

@@ -4,14 +4,20 @@ import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
 export const undici: Program = {
   name: 'undici@8',
-  about: 'The HTTP client of Node.js with its RetryAgent: 6 attempts, with pauses from 0.5 s to 8 s and no jitter; never repeats a POST or a timeout.',
+  about:
+    'The HTTP client of Node.js with its RetryAgent: 6 attempts, with pauses from 0.5 s to 8 s and no jitter; never repeats a POST or a timeout.',
   source: 'measured with undici 8.14.1 in December 2026; its API documentation',
   leavesOut: `pipelining, ${HTTP_LEAVES_OUT}`,
   policy: {
     ...BARE,
     timeout: 300 * SECOND,
     attempts: 6,
-    retry: { kind: 'on', causes: ['error', 'throttled', 'refused', 'reset'], operations: IDEMPOTENT, failEarly: false },
+    retry: {
+      kind: 'on',
+      causes: ['error', 'throttled', 'refused', 'reset'],
+      operations: IDEMPOTENT,
+      failEarly: false,
+    },
     backoff: { kind: 'exponential', base: 500 * MILLISECOND, cap: 30 * SECOND },
     retryAfter: { kind: 'exactly', cap: 30 * SECOND, giveUp: Infinity, restart: false },
   },

@@ -1,17 +1,33 @@
-/** `foretell models`: lists the built-in models, as text or JSON. */
+/** `foretell models`: lists the built-in models and client libraries, as text or JSON. */
 import { builtinModels } from '../../../models/index.js';
+import { PROGRAMS, programOf } from '../../calls/programs.js';
 import type { AnyModel, ParamSpec } from '../../model/index.js';
 import type { ModelDescription } from '../../observe/command-results.js';
 import { type Block, facts, paragraph } from '../../report/page.js';
 import { writeTerminal } from '../../report/terminal.js';
 import { STEPS } from '../../steps/index.js';
+import { describeLibrary, librariesText, libraryText } from '../libraries.js';
 import { known } from '../option-values.js';
 
 export function models(name: string | undefined, options: { readonly json?: boolean }): void {
-  const model = name === undefined ? undefined : builtinModel(name);
-  const json = () => JSON.stringify(model === undefined ? builtinModels.map(describe) : describe(model));
-  const text = () => (model === undefined ? listing() : modelText(model));
-  process.stdout.write(options.json ? `${json()}\n` : text());
+  const [json, text] =
+    name === undefined
+      ? [
+          [...builtinModels.map(describe), ...PROGRAMS.map(describeLibrary)],
+          `${listing()}\n${librariesText()}`,
+        ]
+      : named(name);
+  process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
+}
+
+function named(name: string): readonly [json: object, text: string] {
+  const names = new Set(
+    [...builtinModels, ...PROGRAMS].flatMap((each) => [each.name.split('@')[0]!, each.name]),
+  );
+  const program = programOf(name) ?? programOf(known('model', name, [...names]));
+  if (program !== undefined) return [describeLibrary(program), libraryText(program)];
+  const model = builtinModel(name);
+  return [describe(model), modelText(model)];
 }
 
 export function builtinModel(name: string): AnyModel {

@@ -65,7 +65,17 @@ export const steady = (group: ClientGroup, { duration }: Scenario): boolean =>
   group.from === 0 && group.until >= duration && group.maxOperations === Infinity && asksOnce(group);
 
 /** Whether the policy neither adds requests nor holds them back. */
-export const asksOnce = ({ attempts, deadline, cancel, hedge, breaker, limit, fallback, pace, eject }: Policy): boolean =>
+export const asksOnce = ({
+  attempts,
+  deadline,
+  cancel,
+  hedge,
+  breaker,
+  limit,
+  fallback,
+  pace,
+  eject,
+}: Policy): boolean =>
   attempts === 1 &&
   deadline === Infinity &&
   cancel === 'never' &&

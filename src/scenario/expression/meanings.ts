@@ -8,10 +8,10 @@ import { BACKOFFS } from '../../calls/backoff.js';
 import { BALANCES } from '../../calls/balance.js';
 import { BREAKERS } from '../../calls/breaker.js';
 import { BUDGETS } from '../../calls/budget.js';
+import { EJECTS } from '../../calls/eject.js';
 import { FALLBACKS } from '../../calls/fallback.js';
 import { HEDGES } from '../../calls/hedge.js';
 import { LIMITS } from '../../calls/limit.js';
-import { EJECTS } from '../../calls/eject.js';
 import { PACES } from '../../calls/pace.js';
 import { LIKES } from '../../calls/programs.js';
 import { RETRY_AFTERS } from '../../calls/retry-after.js';
@@ -71,10 +71,17 @@ const step: Kind = {
 
 /** The words of policies, by the key whose values they are. */
 const policies = {
-  like: { about: 'Real client libraries. A name without a version means the newest. foretell models NAME shows the policy of one, how to write its options, and what is left out.', words: LIKES },
+  like: {
+    about:
+      'Real client libraries. A name without a version means the newest. foretell models NAME shows the policy of one, how to write its options, and what is left out.',
+    words: LIKES,
+  },
   retry: { about: 'Which failures are retried.', words: withDefaults(RETRY_RULES) },
   backoff: { about: 'How long to wait before the next attempt.', words: withDefaults(BACKOFFS) },
-  retryAfter: { about: 'What to do when a server asks for a pause, as the fault fail can.', words: withDefaults(RETRY_AFTERS) },
+  retryAfter: {
+    about: 'What to do when a server asks for a pause, as the fault fail can.',
+    words: withDefaults(RETRY_AFTERS),
+  },
   budget: { about: 'A limit on the number of retries.', words: withDefaults(BUDGETS) },
   pace: { about: 'A limit on the rate of attempts.', words: withDefaults(PACES) },
   hedge: {

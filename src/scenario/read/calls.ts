@@ -56,7 +56,10 @@ export function fieldsFor<F>(section: Node, fields: F): F {
 /** Checks that a policy's words fit together, its groups exist, and balancing by key has a router. */
 export function checkPolicy(
   context: ParseContext,
-  { values, node }: Section<Pick<ScenarioContext['fields']['call'], 'attempts' | 'balance' | 'fallback' | 'hedge'>>,
+  {
+    values,
+    node,
+  }: Section<Pick<ScenarioContext['fields']['call'], 'attempts' | 'balance' | 'fallback' | 'hedge'>>,
   path: string,
   groups: Groups,
   target: string | undefined,

@@ -300,7 +300,7 @@ function asClientGroup(draft: ClientGroup): ClientGroup {
   const { from, until, maxInFlight, maxOperations, history } = draft;
   return {
     ...{ name, count, target, arrivals, operations, keys, object, ...CLIENT_DEFAULTS },
-...withProgram(policyOf(draft)),
+    ...withProgram(policyOf(draft)),
     ...{ priority, from, until, maxInFlight, maxOperations, history },
   };
 }

@@ -151,5 +151,4 @@ function weightOfLink({ latency, loss, duplicate, corrupt, checksum, order, band
 
 const weightOfKeys = ({ kind }: Keys): number => (kind === 'uniform' ? 0 : 1);
 
-const weightOfClients = (group: ClientGroup): number =>
-  changedIn(group, plainClients(group)).length;
+const weightOfClients = (group: ClientGroup): number => changedIn(group, plainClients(group)).length;
