@@ -17,12 +17,12 @@ const habits = {
   timeouts: { is: 'flag', byDefault: 'true' },
   tolerate: { is: 'ratio', byDefault: '0%' },
   wait: { is: 'flag', byDefault: 'false' },
-  late: { is: 'flag', byDefault: 'false' },
+  late: { is: 'name', options: ['ignored', 'counted', 'probes'], byDefault: 'ignored' },
   full: { is: 'flag', byDefault: 'false' },
 } as const;
 
 const HABITS =
-  'Stays open for this time, then this many probes must succeed, except for the share tolerate. Answers slower than slow count as failures; timeouts=false: timeouts do not count, as if they were outside the breaker. wait=true: other calls wait for the probes. late=true: attempts count even if the state has changed since they began. full=true: calls that a full pool rejects count as failures.';
+  'Stays open for this time, then this many probes must succeed, except for the share tolerate. Answers slower than slow count as failures; timeouts=false: timeouts do not count, as if they were outside the breaker. wait=true: other calls wait for the probes. late: attempts that began before the last change of state are ignored, counted, or even taken for probes. full=true: calls that a full pool rejects count as failures.';
 
 export const BREAKERS: readonly Variant[] = [
   { name: 'none', about: 'No breaker.', example: 'none', arguments: {} },
@@ -68,6 +68,7 @@ export function createBreaker(data: BreakerData): Breaker | undefined {
   if (data.kind === 'none') return undefined;
   const window = createWindow(data);
   let state: 'closed' | 'open' | 'half-open' = 'closed';
+  const { late = 'ignored' } = data;
   let period = 0;
   let opened = 0;
   let probing = 0;
@@ -101,14 +102,14 @@ export function createBreaker(data: BreakerData): Breaker | undefined {
       return period;
     },
     ended(of, ok, now) {
-      if (data.late) update(now);
-      else if (of !== period) return;
+      if (of !== period && late === 'ignored') return;
+      if (late === 'probes') update(now);
       const isTooMany = window.add(ok, now);
-      if (state === 'half-open') {
+      if (state === 'half-open' && (of === period || late === 'probes')) {
         if (of === period) probing--;
         if (!ok && ++failed > (data.tolerate ?? 0) * data.probes) enter('open', now);
         else if (++probed >= data.probes) enter('closed', now);
-      } else if (state === 'closed' && isTooMany) enter('open', now);
+      } else if (state !== 'open' && isTooMany) enter('open', now);
     },
     withdrawn(of) {
       if (of !== period || state !== 'half-open') return;

@@ -302,6 +302,8 @@ export class Calls implements Engine {
 
   giveUp(operation: Operation, answer: Answer): void {
     if (operation.retries !== undefined) operation.retries.givenUp = true;
+    // A hedged request that is still in progress may take effect.
+    if (operation.last !== undefined) operation.doubt ??= answer.error;
     while (operation.last !== undefined) this.withdraw(operation.last);
     const { doubt, tokens } = operation;
     const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };

@@ -149,8 +149,8 @@ interface BreakerHabits {
   readonly tolerate?: number;
   /** Whether other calls wait for the probes, instead of failing. */
   readonly wait?: boolean;
-  /** Whether attempts count that began before the last change of state. */
-  readonly late?: boolean;
+  /** Attempts that began before the last change of state are ignored, counted, or even taken for probes. */
+  readonly late?: 'ignored' | 'counted' | 'probes';
   /** Whether calls that a full pool rejects count as failures. */
   readonly full?: boolean;
 }

@@ -99,7 +99,7 @@ export class NodeContext implements Context<any> {
     if (typeof error !== 'string')
       throw new Error('what may have happened cannot be answered with fail: use ctx.answer or ctx.unknown');
     this.world.callers.answer(
-      this.node(),
+      this.node,
       request,
       'fail',
       null,
@@ -113,7 +113,7 @@ export class NodeContext implements Context<any> {
   unknown(request: Request, error: string | Doubt, failure?: Failure): void {
     const details = failure && { failure };
     this.world.callers.answer(
-      this.node(),
+      this.node,
       request,
       'unknown',
       null,

@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { CAUSES } from '../retry-rule.js';
 import type { Program } from './program.js';
 
-const breaker = { wait: true, full: true };
+const breaker = { wait: true, full: true, late: 'counted' } as const;
 const backoff = { base: 128 * MILLISECOND, cap: 30 * SECOND };
 
 export const cockatiel: Program = {

@@ -22,7 +22,7 @@ export const opossum: Program = {
       probes: 1,
       slow: Infinity,
       timeouts: true,
-      late: true,
+      late: 'probes',
       full: true,
       window: 'rolling',
     },

@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# TEXT
+name: A breaker that never opens
+question: Does a circuit breaker protect a page from a slow service if the timeout is outside the breaker?
+duration: 60s
+nodes:
+  web:
+    model: service
+    params:
+      operations:
+        page: [ compute 2ms, call reviews.get ]
+    calls:
+      reviews:
+        like: cockatiel@4
+        timeout: 500ms
+        breaker: failures(5, open=10s, timeouts=false)
+        fallback: value(null)
+  reviews: { model: service, params: { operations: [ wait uniform(10ms, 30ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  visitors: { target: web, arrivals: poisson(200/s), operations: { page: 100% }, history: false }
+faults:
+  - { at: 15s, for: 30s, slow: reviews, by: 100 }
+expect:
+  - p90(visitors) < 50ms during faults
+sweep:
+  timeout:
+    inside the breaker: { nodes.web.calls.reviews.breaker: 'failures(5, open=10s)' }
+    outside the breaker: {}
+    inside, no waiting for probes: { nodes.web.calls.reviews.breaker: 'failures(5, open=10s, wait=false)' }
