@@ -64,6 +64,10 @@ const PICTURES = [
   ['sweep', 'services/lost-leader', [], { 'latency-by-variant': 'lost-leader' }],
   ['sweep', 'services/frontend', [], { 'latency-by-variant': 'missing-part' }],
   ['sweep', 'services/scatter-gather', [], { 'latency-by-variant': 'scatter-gather' }],
+  ['sweep', 'services/hedging', [], { 'latency-by-variant': 'hedging' }],
+  ['run', 'services/five-layers', [], { 'stations-over-time': 'five-layers' }],
+  ['sweep', 'services/timeout-outside-breaker', [], { 'latency-by-variant': 'timeout-outside-breaker' }],
+  ['sweep', 'services/client-libraries', [], { 'latency-by-variant': 'client-libraries' }],
   [
     'size',
     'services/orders',

@@ -1,9 +1,14 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# TEXT
+# The library decides how long the outage is. undici retries for 15 s and loses no call, nor does cockatiel with eight
+# retries. got retries for 3 s, and loses the calls of the other 3 s. The AWS SDK and axios-retry use up their attempts
+# within 0.2 s, and lose all 6 s. grpc-js loses about 9 s, because it waits longer before each reconnect. opossum opens
+# just before the server is back, and loses 35 s.
+#
+#     foretell sweep scenarios/services/client-libraries.yaml
 name: Client libraries in one outage
 question: What do callers see of a restart that takes six seconds, with each client library?
-duration: 60s
+duration: 50s
 runs: 5
 nodes:
   api: { model: service, params: { cores: 8, operations: [ compute exponential(10ms) ] } }

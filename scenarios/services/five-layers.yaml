@@ -1,6 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# TEXT
+# 243 for each request of a user, because attempts multiply: 3 × 3 × 3 × 3 × 3. Ten requests per second keep the
+# database 0.3 % busy. While its disk fails, they become 2,430 per second and keep it about 80 % busy, and hardly any
+# more users get an answer. With retries in one layer it gets three times the load. With a retry budget in each layer it
+# gets a short burst, then less than twice the load.
+#
+#     foretell sweep scenarios/services/five-layers.yaml
+#
+# EXPECTED: invalid
 name: Retries in five layers
 question: How many requests reach a failing database if each of five layers makes three attempts?
 duration: 20s
@@ -12,7 +19,7 @@ nodes:
   db:
     model: service
     params:
-      cores: 4
+      cores: 3
       operations:
         get: [ compute exponential(1ms), call disk.get ]
   disk: { model: service, params: { operations: [ wait 0.1ms ] } }

@@ -1,9 +1,14 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# TEXT
+# A second request after the p95 cuts the p99 from about 100 ms to 66 ms, and the replicas are 57 % busy instead of
+# 54 %. If the slower request is cancelled, the p99 is 52 ms and the replicas have less work than without hedging. A
+# second request after the median adds half as much load again, and makes everything slower. Hedging helps here because
+# a slow answer is chance: it does nothing for a request that is slow on every replica.
+#
+#     foretell sweep scenarios/services/hedging.yaml
 name: Hedging after p95
 question: How much does a second request after the p95 shorten the tail, and what does it cost?
-duration: 40s
+duration: 60s
 warmUp: 2s
 runs: 5
 nodes:
@@ -18,8 +23,8 @@ expect:
   - p99(readers) < 150ms
   - utilisation(replicas) < 90%
 sweep:
-  second request:
+  hedge:
     never: {}
     after p50: { clients.readers.hedge: percentile(50%) }
     after p95: { clients.readers.hedge: percentile(95%) }
-    after p95, loser cancelled: { clients.readers.hedge: percentile(95%), clients.readers.cancel: on-answer }
+    after p95, cancelling: { clients.readers.hedge: percentile(95%), clients.readers.cancel: on-answer }

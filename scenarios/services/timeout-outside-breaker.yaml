@@ -1,6 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# TEXT
+# No. Slow answers are no failures, and the breaker does not see a timeout that wraps it. It stays closed, and every
+# page waits 500 ms for as long as the fault lasts. With the timeout inside, it opens after five calls, and pages come
+# at once without reviews. Even then the p99 stays high, because cockatiel makes all calls wait for each probe. A
+# breaker that rejects them (wait=false) has a p99 of about 35 ms.
+#
+#     foretell sweep scenarios/services/timeout-outside-breaker.yaml
+#
+# EXPECTED: invalid
 name: A breaker that never opens
 question: Does a circuit breaker protect a page from a slow service if the timeout is outside the breaker?
 duration: 60s
@@ -19,7 +26,7 @@ nodes:
   reviews: { model: service, params: { operations: [ wait uniform(10ms, 30ms) ] } }
 network: { latency: 0.5ms }
 clients:
-  visitors: { target: web, arrivals: poisson(200/s), operations: { page: 100% }, history: false }
+  visitors: { target: web, arrivals: poisson(200/s), operations: { page: 100% } }
 faults:
   - { at: 15s, for: 30s, slow: reviews, by: 100 }
 expect:
@@ -28,4 +35,4 @@ sweep:
   timeout:
     inside the breaker: { nodes.web.calls.reviews.breaker: 'failures(5, open=10s)' }
     outside the breaker: {}
-    inside, no waiting for probes: { nodes.web.calls.reviews.breaker: 'failures(5, open=10s, wait=false)' }
+    inside, wait=false: { nodes.web.calls.reviews.breaker: 'failures(5, open=10s, wait=false)' }

@@ -49,7 +49,11 @@ export function libraryText(program: Program): string {
       {
         kind: 'details',
         summary: 'Its options, and what to write beside like',
-        blocks: [facts(Object.entries(options))],
+        blocks: Object.entries(options).map(([option, words]) => ({
+          kind: 'code',
+          about: option,
+          text: words,
+        })),
       },
     ],
   });

@@ -119,7 +119,7 @@ function jsonOf(text: string): Json {
   return Number.isFinite(value) ? value : text;
 }
 
-/** Prints a variant without its default arguments. Arguments after an omitted one are printed with their names. */
+/** Prints a variant without its default arguments. Those after the second or after an omitted one have their names. */
 export function printVariant(data: { readonly kind: string }, variants: readonly Variant[]): string {
   const word = variants.find(({ name }) => name === data.kind)!;
   const parts: string[] = [];
@@ -127,7 +127,7 @@ export function printVariant(data: { readonly kind: string }, variants: readonly
   for (const [key, spec] of Object.entries(word.arguments)) {
     const value = (data as unknown as Readonly<Record<string, Json>>)[key]!;
     if (spec.byDefault !== undefined && isDefault(value, spec)) inPlace = false;
-    else parts.push(`${inPlace ? '' : `${key}=`}${printArgument(value, spec)}`);
+    else parts.push(`${inPlace && parts.length < 2 ? '' : `${key}=`}${printArgument(value, spec)}`);
   }
   return parts.length === 0 ? word.name : `${word.name}(${parts.join(', ')})`;
 }

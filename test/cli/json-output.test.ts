@@ -138,7 +138,8 @@ test.each<[string, string, readonly string[], readonly string[]]>([
   ],
   ['determinism', 'a check of determinism', ['determinism', 'calm.yaml', '--json'], ['"same":true']],
   ['models', 'a model', ['models', 'consensus/raft', '--json'], ['"roles":["leader"']],
-  ['models', 'all models', ['models', '--json'], ['consensus/raft']],
+  ['models', 'all models', ['models', '--json'], ['consensus/raft', 'opossum@10']],
+  ['models', 'a library', ['models', 'got', '--json'], ['"version":"16"', '"attempts":"3"']],
   [
     'ownership',
     'a ring that loses a node',

@@ -96,6 +96,7 @@ export const toStep = (time: number): Instant => Math.floor(time / STEP) * STEP;
 
 /** Rounds a duration to two significant digits. */
 export function rounded(time: number): Duration {
+  if (time === Infinity) return time;
   let step = STEP / 100;
   while (step * 100 <= time) step *= 10;
   return Math.max(step, Math.round(time / step) * step);

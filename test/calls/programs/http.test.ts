@@ -1,6 +1,16 @@
 /** HTTP clients against what got 16.3.2, axios-retry 4.5.0 and undici 8.14.1 did in December 2026. */
 import { expect, test } from 'vitest';
-import { type Answer, attempts, every, expectPauses, expectWithin, once, replay, times } from './replay.js';
+import {
+  type Answer,
+  attempts,
+  type Call,
+  every,
+  expectPauses,
+  expectWithin,
+  once,
+  replay,
+  times,
+} from './replay.js';
 
 test.each([
   ['got', '333331', '111111'],
@@ -56,4 +66,16 @@ test('the BalancedPool of undici keeps a server that was down at a fraction of i
   expectWithin(calls.filter(({ end }) => end !== 'ok').length, 8, 10);
   for (let from = 600; from < 5400; from += 600)
     expectWithin(calls.slice(from, from + 600).filter(({ to }) => to[0] === 2).length, 33, 48);
+});
+
+test('with six requests at a time, it opens more connections and regains more', () => {
+  const lane: Call[] = times(600, { is: 'ok', after: 1 }).map((call, i) =>
+    i === 0 ? { ...call, at: 700 } : call,
+  );
+  const calls = replay(
+    'like: undici, balance: penalties, attempts: 1',
+    [...every(1, times(600, 'ok'), 1), ...Array(6).fill(lane).flat()],
+    { servers: 3, faults: '{ at: 0.5ms, for: 600ms, crash: api/2 }' },
+  );
+  expectWithin(calls.filter(({ to, sent }) => to[0] === 2 && sent[0]! >= 800).length / 5, 78, 148);
 });

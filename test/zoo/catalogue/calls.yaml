@@ -47,9 +47,9 @@ mutants:
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
   - name: a write that may have happened counts as safe to try again
     source: 'RFC 9110, §9.2.2: what is not idempotent is not tried again'
-    file: src/calls/calls.ts
+    file: src/calls/retry-rule.ts
     scenario: scenarios/services/quorums-hunt.yaml
-    find: (retry === 'safe' && READS.includes(question.ask.f))
+    find: (retry === 'safe' && READS.includes(f))
     replace: retry === 'safe'
     foundBy: [linearizable(app)]
   - name: the deadline is not handed down
@@ -63,15 +63,15 @@ mutants:
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/calls/breaker.ts
     test: test/calls/breaker.test.ts
-    find: if (of !== period) return;
+    find: if (of !== period && late === 'ignored') return;
     replace: if (of > period) return;
     foundBy: [what began before it opened says nothing of the callee since]
   - name: a half-open breaker lets everybody through
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/calls/breaker.ts
     test: test/calls/breaker.test.ts
-    find: "if (state === 'half-open' && probing + succeeded >= data.probes) return undefined;"
-    replace: ''
+    find: if (state === 'open' || hasAllProbes())
+    replace: if (state === 'open')
     foundBy: ['half-open it lets so many through, and closes when all of them succeed']
   - name: failures refill the budget of retries
     source: the standard retry mode of the AWS SDKs
@@ -87,10 +87,10 @@ mutants:
     foundBy: ['tokens run out when much fails, and do not when little does']
   - name: jitter is the same for everybody
     source: 'Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015'
-    file: src/calls/calls.ts
+    file: src/calls/backoff.ts
     test: test/calls/retries.test.ts
-    find: '() => edge.uniform()'
-    replace: '() => 0.5'
+    find: random.uniform() * grown(growth, before)
+    replace: 0.5 * grown(growth, before)
     foundBy: ['full-jitter(10ms, 2s)']
   - name: who is answered after the operation is over answers it again
     source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013: the first answer counts'

@@ -70,8 +70,8 @@ mutants:
     source: Raft §8
     seen: 'hashicorp/raft pull request 561 (how it is meant)'
     file: src/calls/calls.ts
-    find: this.failed(attempt, reply as Answer, false);
-    replace: "this.failed(attempt, { ...reply, status: 'fail' } as Answer, false);"
+    find: this.failed(attempt, reply as Answer,
+    replace: "this.failed(attempt, { ...reply, status: 'fail' } as Answer,"
     foundBy: [linearizable(app)]
     seeds: 5000
   - name: a deposed leader says that what it has logged has failed

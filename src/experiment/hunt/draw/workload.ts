@@ -29,13 +29,15 @@ export function drawWorkload(choose: Choose, client: ClientGroup, cluster: Clust
     keys: drawKeys(choose, client.keys),
     // Whether clients retry is part of the protocol, so only the delay is drawn.
     ...(client.attempts === 1 ? { timeout: patience } : { timeout: each, deadline: patience }),
+    // A library's timeouts and balancing are among its habits.
+    ...(client.like !== 'none' && { timeout: client.timeout, deadline: client.deadline }),
     // Balancing by key, or to a fixed node, is part of the protocol, so it is not changed.
     balance: isPartOfProtocol(client) ? client.balance : balance,
   };
 }
 
-const isPartOfProtocol = ({ balance: { kind } }: ClientGroup): boolean =>
-  kind === 'pinned' || kind === 'by-key';
+const isPartOfProtocol = ({ like, balance: { kind } }: ClientGroup): boolean =>
+  like !== 'none' || kind === 'pinned' || kind === 'by-key';
 
 const BALANCES = [{ kind: 'sticky' }, { kind: 'random' }, { kind: 'round-robin' }] as const;
 
