@@ -49,11 +49,7 @@ export function libraryText(program: Program): string {
       {
         kind: 'details',
         summary: 'Its options, and what to write beside like',
-        blocks: Object.entries(options).map(([option, words]) => ({
-          kind: 'code',
-          about: option,
-          text: words,
-        })),
+        blocks: Object.entries(options).map(([option, words]) => paragraph(`${option} → ${words}`)),
       },
     ],
   });

@@ -1,7 +1,7 @@
 /** The AWS SDK against what @smithy/core 3.43.2 and 3.39.0 did in December 2026. */
 import { expect, test } from 'vitest';
 import { Pace } from '../../../src/calls/pace.js';
-import { attempts, type Call, every, expectPauses, expectWithin, once, replay, times } from './replay.js';
+import { type Answer, attempts, type Call, every, expectPauses, expectWithin, once, replay, times } from './replay.js';
 
 const S3 = 'like: aws-sdk-js@2026-11';
 const DYNAMO = `${S3}, attempts: 4, backoff: full-jitter(25ms)`;

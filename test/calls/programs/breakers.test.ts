@@ -1,6 +1,6 @@
 /** Circuit breakers against what opossum 10.0.0 and cockatiel 4.0.0 did in December 2026. */
 import { expect, test } from 'vitest';
-import { type Answer, attempts, every, expectWithin, once, replay, times } from './replay.js';
+import { type Answer, attempts, type Call, every, expectWithin, once, replay, times } from './replay.js';
 
 const OPOSSUM = 'like: opossum@10';
 const COCKATIEL = 'like: cockatiel@4';
