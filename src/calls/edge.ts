@@ -19,7 +19,6 @@ import { createPool, type Pool } from './limit.js';
 import type { Attempt } from './operation.js';
 import { Pace } from './pace.js';
 import { withProgram } from './programs.js';
-import { Timeouts } from './timeouts.js';
 
 /** Converts durations between the caller's clock and virtual time. */
 interface Clock {
@@ -40,8 +39,6 @@ export interface EdgePort {
   readonly stream: () => Stream;
   readonly router: () => Router;
   readonly now: () => number;
-  /** Schedules a check of the timeouts. */
-  readonly arm: (at: number) => void;
 }
 
 export class Edge {
@@ -60,7 +57,6 @@ export class Edge {
   /** Whether attempts must pass `gates.ts`. */
   readonly hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
-  readonly timeouts: Timeouts;
   /** False after the caller has crashed. */
   alive = true;
   private stream: Stream | undefined = undefined;
@@ -96,7 +92,6 @@ export class Edge {
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
     this.pool = createPool(policy.limit);
-    this.timeouts = new Timeouts(port.arm);
     this.merged = policy;
     this.given = given;
   }

@@ -135,7 +135,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       randomPeer: absent,
       ok: answer('ok'),
       no: answer('no'),
-      fail: answer('fail'),
+      fail: (request, error) => answer('fail')(request, error),
       unknown: (request, error) => answer('unknown')(request, String(error)),
       redirect: (request, to) => answer('redirect')(request, null, to),
       setTimer: (message) => void member.timers.set(message.kind, message),
