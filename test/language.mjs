@@ -46,7 +46,7 @@ const PARTS = {
   like: ['Client libraries', 'a library'],
   retry: ['Retry rules', 'a retry rule'],
   backoff: ['Backoff', 'a backoff'],
-  retryAfter: ['Pauses that servers ask for', 'a rule'],
+  pushback: ['Pauses that servers ask for', 'a rule'],
   budget: ['Retry budgets', 'a budget'],
   pace: ['Pacing', 'a pace'],
   hedge: ['Hedged requests', 'a hedge'],
@@ -58,7 +58,7 @@ const PARTS = {
 };
 const EXPRESSIONS = [
   ...['distribution', 'arrivals', 'keys', 'selector', 'partition', 'expectation', 'step'],
-  ...['like', 'retry', 'backoff', 'retryAfter', 'budget', 'pace', 'hedge', 'breaker'],
+  ...['like', 'retry', 'backoff', 'pushback', 'budget', 'pace', 'hedge', 'breaker'],
   ...['limit', 'balance', 'eject', 'fallback'],
 ];
 /** Kinds of quantity, and what people call them. */

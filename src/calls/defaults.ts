@@ -12,7 +12,7 @@ export const POLICY_DEFAULTS: Policy = {
   attempts: 1,
   retry: 'any',
   backoff: none,
-  retryAfter: { kind: 'ignore' },
+  pushback: { kind: 'ignore' },
   budget: none,
   pace: none,
   hedge: none,

@@ -30,7 +30,7 @@ import { HEDGES } from './hedge.js';
 import { LIMITS } from './limit.js';
 import { PACES } from './pace.js';
 import { argumentsOf, LIKES, type Program, programOf, readLike } from './programs.js';
-import { RETRY_AFTERS } from './retry-after.js';
+import { PUSHBACKS } from './pushback.js';
 import { RETRY_RULES } from './retry-rule.js';
 
 interface PolicyWord<T> {
@@ -121,11 +121,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
   },
   retry: retryRule(RETRY_RULES),
   backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
-  retryAfter: oneOfMany(
-    RETRY_AFTERS,
-    'a rule',
-    'What to do when a server asks for a pause before the retry.',
-  ),
+  pushback: oneOfMany(PUSHBACKS, 'a rule', 'What to do when a server asks for a pause before the retry.'),
   budget: oneOfMany(BUDGETS, 'a budget', 'A limit on the number of retries.'),
   pace: oneOfMany(PACES, 'a pace', 'A limit on the rate of attempts, which adapts to throttling.'),
   hedge: oneOfMany(

@@ -4,7 +4,7 @@ import type { Cause } from '../model/policy.js';
 import { Pauses } from './backoff.js';
 import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
 import type { Answer, Operation } from './operation.js';
-import { agreedPause } from './retry-after.js';
+import { agreedPause } from './pushback.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
 
 /** Pause after a redirect without a target, or after all members refused: there may be an election. */
@@ -80,10 +80,10 @@ function again(engine: Engine, operation: Operation, answer: Answer, cause: Caus
 /** In ns; `Infinity` if the server's answer rules out a retry. */
 function nextPause(operation: Operation, { failure, error }: Answer, cause: Cause): Duration {
   const { edge, policy, tries } = operation;
-  const { retry, retryAfter, backoff, attempts } = policy;
+  const { retry, pushback, backoff, attempts } = policy;
   const retries = retriesOf(operation);
   const pause = agreedPause(policy, retries.pauses.next(cause === 'throttled'), failure?.retryAfter);
-  if (failure?.retryAfter !== undefined && retryAfter.kind === 'exactly' && retryAfter.restart)
+  if (failure?.retryAfter !== undefined && pushback.kind === 'exactly' && pushback.restart)
     retries.pauses = new Pauses(backoff, edge);
   if (pause > 0 || cause === 'timeout') return pause;
   // Virtual time must advance. Libraries do not rest, but an endless loop needs more than a nanosecond per round.

@@ -21,7 +21,7 @@ export interface Policy {
   readonly attempts: number;
   readonly retry: RetryRule;
   readonly backoff: Backoff;
-  readonly retryAfter: RetryAfter;
+  readonly pushback: Pushback;
   readonly budget: Budget;
   readonly pace: Pace;
   readonly hedge: Hedge;
@@ -88,7 +88,7 @@ export type Backoff =
   | { readonly kind: 'decorrelated'; readonly base: Duration; readonly cap: Duration };
 
 /** What the caller does when the server asks for a pause. */
-export type RetryAfter =
+export type Pushback =
   | { readonly kind: 'ignore' }
   /** Waits that long, up to `cap`; no retry if it is above `giveUp`. `restart`: the backoff starts again. */
   | {

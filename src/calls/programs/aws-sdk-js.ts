@@ -26,7 +26,7 @@ export const awsSdkJs: Program = {
     attempts: 3,
     retry: { kind: 'on', causes: ['error', 'throttled', 'refused', 'reset', 'timeout'], failEarly: false },
     backoff: { ...backoff, base: 50 * MILLISECOND, throttled: SECOND },
-    retryAfter: { kind: 'at-least', extra: 5 * SECOND },
+    pushback: { kind: 'at-least', extra: 5 * SECOND },
     budget: { ...budget, retry: 14, timeout: 14 },
     limit: { kind: 'pool', size: 50, queue: Infinity, patience: Infinity },
   },

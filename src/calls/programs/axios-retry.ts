@@ -17,7 +17,7 @@ export const axiosRetry: Program = {
       operations: IDEMPOTENT,
       others: ['refused', 'reset'],
     },
-    retryAfter: { kind: 'at-least', extra: Infinity },
+    pushback: { kind: 'at-least', extra: Infinity },
   },
   features: {
     backoff: [

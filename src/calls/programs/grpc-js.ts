@@ -12,7 +12,7 @@ export const grpcJs: Program = {
   policy: {
     ...BARE,
     retry: { kind: 'on', causes: ['error', 'refused', 'reset'], most: 5, failEarly: false },
-    retryAfter: { kind: 'exactly', cap: Infinity, giveUp: Infinity, restart: true },
+    pushback: { kind: 'exactly', cap: Infinity, giveUp: Infinity, restart: true },
     balance: { kind: 'pick-first' },
     reconnect: { kind: 'exponential', base: SECOND, cap: 120 * SECOND, factor: 1.6, jitter: 0.2 },
   },

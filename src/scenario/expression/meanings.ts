@@ -14,7 +14,7 @@ import { HEDGES } from '../../calls/hedge.js';
 import { LIMITS } from '../../calls/limit.js';
 import { PACES } from '../../calls/pace.js';
 import { LIKES } from '../../calls/programs.js';
-import { RETRY_AFTERS } from '../../calls/retry-after.js';
+import { PUSHBACKS } from '../../calls/pushback.js';
 import { RETRY_RULES } from '../../calls/retry-rule.js';
 import { DISTRIBUTIONS } from '../../distributions/index.js';
 import { EXPECTATIONS } from '../../expectations/index.js';
@@ -78,9 +78,9 @@ const policies = {
   },
   retry: { about: 'Which failures are retried.', words: withDefaults(RETRY_RULES) },
   backoff: { about: 'How long to wait before the next attempt.', words: withDefaults(BACKOFFS) },
-  retryAfter: {
+  pushback: {
     about: 'What to do when a server asks for a pause, as the fault fail can.',
-    words: withDefaults(RETRY_AFTERS),
+    words: withDefaults(PUSHBACKS),
   },
   budget: { about: 'A limit on the number of retries.', words: withDefaults(BUDGETS) },
   pace: { about: 'A limit on the rate of attempts.', words: withDefaults(PACES) },

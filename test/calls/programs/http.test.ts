@@ -49,7 +49,7 @@ test.each([
   ['axios-retry, backoff: linear(1.6s)', 1000, 1600],
   ['got', 3_600_000, 3_600_000],
   ['got, timeout: 2s', 3000, undefined],
-  ['got, retryAfter: exactly(giveUp=2s)', 3000, undefined],
+  ['got, pushback: exactly(giveUp=2s)', 3000, undefined],
 ])('%s: Retry-After of %i ms gives a pause of %s', (like, retryAfter, pause) => {
   expect(once(`like: ${like}`, { is: 'error', retryAfter }).gaps[0]).toBe(pause);
 });
@@ -77,5 +77,5 @@ test('with six requests at a time, it opens more connections and regains more', 
     [...every(1, times(600, 'ok'), 1), ...Array(6).fill(lane).flat()],
     { servers: 3, faults: '{ at: 0.5ms, for: 600ms, crash: api/2 }' },
   );
-  expectWithin(calls.filter(({ to, sent }) => to[0] === 2 && sent[0]! >= 800).length / 5, 78, 148);
+  expectWithin(calls.filter(({ to, endedAt }) => to[0] === 2 && endedAt > 800).length / 5, 126, 148);
 });

@@ -5,7 +5,7 @@ import type { Policy } from '../model/policy.js';
 
 const limit = { is: 'duration', byDefault: 'unlimited', unlimited: true } as const;
 
-export const RETRY_AFTERS: readonly Variant[] = [
+export const PUSHBACKS: readonly Variant[] = [
   { name: 'ignore', about: 'Only the backoff counts.', example: 'ignore', arguments: {} },
   {
     name: 'exactly',
@@ -28,14 +28,13 @@ export const RETRY_AFTERS: readonly Variant[] = [
 
 /** The pause in ns, from the caller's `own` and the one that the server `asked` for; `Infinity` for no retry. */
 export function agreedPause(
-  { retryAfter, timeout }: Policy,
+  { pushback, timeout }: Policy,
   own: Duration,
   asked: Duration | undefined,
 ): Duration {
   // A corrupted reply may ask for anything.
-  if (retryAfter.kind === 'ignore' || typeof asked !== 'number' || !(asked >= 0)) return own;
-  if (retryAfter.kind === 'at-least')
-    return Math.max(own, Math.min(Math.round(asked), own + retryAfter.extra));
-  const { cap, giveUp } = retryAfter;
+  if (pushback.kind === 'ignore' || typeof asked !== 'number' || !(asked >= 0)) return own;
+  if (pushback.kind === 'at-least') return Math.max(own, Math.min(Math.round(asked), own + pushback.extra));
+  const { cap, giveUp } = pushback;
   return asked > (giveUp === 'timeout' ? timeout : giveUp) ? Infinity : Math.min(cap, Math.round(asked));
 }
