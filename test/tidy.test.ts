@@ -55,7 +55,7 @@ const HABITS: readonly Habit[] = [
     name: 'no async in pure folders, but for experiments, which wait for runs',
     applies: (path) => isPure(path) && !WAITING.test(path),
     // As a word of a scenario, in quotes, it is only a word.
-    breach: forbids(/(?<!')\basync\b(?!')|\bawait\b|\bPromise\b|setTimeout|queueMicrotask/),
+    breach: forbids(/(?<!')\basync\b(?!')|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
     bad: { path: 'src/world/x.ts', text: 'export const f = async () => 1;' },
   },
   {

@@ -222,16 +222,26 @@ const positive = ns.filter((n) => n > 0);
 const count = fc.integer({ min: 1, max: 1e6 });
 const part = fc.integer({ min: 1, max: 100 }).map((percent) => percent / 100);
 const none = fc.constant({ kind: 'none' } as const);
+const growth = { base: positive, cap: positive, factor: count };
 const habits = {
   open: positive,
   probes: count,
   slow: fc.oneof(positive, fc.constant(Infinity)),
   timeouts: fc.boolean(),
+  tolerate: part,
+  wait: fc.boolean(),
+  late: fc.constantFrom('ignored', 'counted', 'probes'),
+  full: fc.boolean(),
 };
 
 /** Any policy that can be written down. */
 const policy: fc.Arbitrary<Policy> = fc.record(
   {
+    like: fc.constant('none'),
+    pushback: fc.record({ kind: fc.constant('at-least'), extra: ns }),
+    pace: fc.oneof(none, fc.record({ kind: fc.constant('cubic'), keep: part, growth: part })),
+    eject: none,
+    reconnect: fc.oneof(none, fc.record({ kind: fc.constant('linear'), base: positive })),
     timeout: positive,
     deadline: fc.oneof(positive, fc.constant(Infinity)),
     passDeadline: fc.boolean(),
@@ -240,11 +250,9 @@ const policy: fc.Arbitrary<Policy> = fc.record(
     backoff: fc.oneof(
       none,
       fc.record({ kind: fc.constant('constant'), base: positive }),
-      fc.record({
-        kind: fc.constantFrom('exponential', 'full-jitter', 'decorrelated'),
-        base: positive,
-        cap: positive,
-      }),
+      fc.record({ kind: fc.constant('decorrelated'), base: positive, cap: positive }),
+      fc.record({ kind: fc.constant('exponential'), ...growth, jitter: part, extra: part, noise: ns }),
+      fc.record({ kind: fc.constant('full-jitter'), ...growth, throttled: positive, step: positive }),
     ),
     budget: fc.oneof(
       none,
@@ -255,11 +263,12 @@ const policy: fc.Arbitrary<Policy> = fc.record(
         retry: count,
         timeout: count,
         refund: fc.nat(9),
+        throttled: count,
       }),
     ),
     hedge: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('after'), delay: ns, most: count }),
+      fc.record({ kind: fc.constant('after'), delay: ns, most: count, onFailure: fc.constant(false) }),
       fc.record({ kind: fc.constant('percentile'), quantile: part, last: count, most: count }),
     ),
     cancel: fc.constantFrom('never', 'on-answer', 'on-start'),
@@ -272,6 +281,8 @@ const policy: fc.Arbitrary<Policy> = fc.record(
         last: count,
         within: positive,
         min: count,
+        window: fc.constantFrom('exact', 'rolling', 'sampled'),
+        buckets: count,
         ...habits,
       }),
     ),

@@ -11,8 +11,8 @@ mutants:
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
     file: src/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
-    find: this.answer(node, request, status, value, error, undefined, degraded);
-    replace: "this.answer(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded);"
+    find: this.answer(node, request, status, value, error, undefined, degraded,
+    replace: "this.answer(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
     foundBy: [linearizable(app)]
   - name: of several attempts the last outcome stands, not the weakest
     source: 'Herlihy and Wing 1990: what was not answered may have happened'

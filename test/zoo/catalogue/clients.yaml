@@ -11,7 +11,7 @@ mutants:
     source: Raft §8
     seen: 'jetcd 0.8.2 (Jepsen), etcd-io/etcd issue 18424'
     file: src/calls/request.ts
-    find: 'policy?.idempotencyKeys === false ?'
+    find: 'policy.idempotencyKeys === false ?'
     replace: 'policy !== undefined ?'
     foundBy: [linearizable(app)]
   - name: an operation gets the answer of an earlier one of its session
