@@ -52,6 +52,7 @@ export const BREAKERS: readonly Variant[] = [
 export type Period = number;
 
 export interface Breaker {
+  isClosed(): boolean;
   /** Returns the current period if an attempt may begin, else `undefined`. */
   admits(now: Instant): Period | undefined;
   /** An attempt of that period ended. `ok`: the callee answered, and not too slowly. */
@@ -93,6 +94,7 @@ export function createBreaker(data: BreakerData): Breaker | undefined {
   };
   const hasAllProbes = (): boolean => state === 'half-open' && probing + probed >= data.probes;
   return {
+    isClosed: () => state === 'closed',
     admits(now) {
       window.called?.(now);
       if (state === 'closed') return period;

@@ -65,6 +65,7 @@ export class Calls implements Engine {
         ? question.until
         : Math.min(question.until, this.inTime(edge, policy.deadline));
     const operation = new Operation(edge, policy, question, until, answered);
+    this.port.spans?.callBegan(operation);
     edge.budget?.began();
     this.attempt(operation);
     return operation;
@@ -99,6 +100,7 @@ export class Calls implements Engine {
 
   /** The caller is no longer interested in the operation. */
   abandon(operation: Operation): void {
+    this.port.spans?.callEnded(operation);
     operation.over = true;
     for (const attempt of underWay(operation)) this.withdraw(attempt);
   }
@@ -107,6 +109,20 @@ export class Calls implements Engine {
   crash(edges: Iterable<Edge>): void {
     for (const edge of edges) edge.alive = false;
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
+  }
+
+  /** The callee has crashed: resets the connections of relayed requests, and of callers that retry by cause. */
+  reset(from: NodeId): void {
+    if (this.waiting.size === 0) return;
+    const reply = {
+      kind: 'reply',
+      from,
+      ...nothing('unknown', 'connection reset'),
+      failure: { kind: 'reset' },
+    };
+    for (const { operation, to, id } of this.waiting.all())
+      if (to === from && (operation.relayed || typeof operation.policy.retry !== 'string'))
+        this.port.send(from, operation.edge.asker, { ...reply, id } as Reply);
   }
 
   get underWay(): number {
@@ -129,8 +145,9 @@ export class Calls implements Engine {
   start(operation: Operation): void {
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
-    if (why !== undefined)
-      this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), 'unsent'));
+    if (why === undefined) return;
+    this.port.spans?.attemptRefused(operation, why);
+    this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), 'unsent'));
   }
 
   begin(operation: Operation): string | undefined {
@@ -143,6 +160,7 @@ export class Calls implements Engine {
       edge.breaker?.overflowed(period, this.kernel.now);
       return `no connection to ${edge.group} is free`;
     }
+    this.port.spans?.attemptBegan(attempt);
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
     else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
@@ -177,6 +195,7 @@ export class Calls implements Engine {
     operation.asked = to;
     this.waiting.add(attempt);
     this.timeouts.add(attempt);
+    this.port.spans?.attemptSent(attempt);
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
@@ -218,6 +237,7 @@ export class Calls implements Engine {
     edge.budget?.succeeded(operation.paid);
     // A redirect may lead to a node that is no member.
     if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, latency);
     this.finish(operation, answer);
   }
@@ -238,6 +258,7 @@ export class Calls implements Engine {
     if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, undefined);
     this.ended(operation, answer, cause);
   }
@@ -252,6 +273,7 @@ export class Calls implements Engine {
   private lost(attempt: Attempt, why: string): void {
     const { operation, period } = attempt;
     operation.edge.breaker?.withdrawn(period);
+    this.port.spans?.attemptEnded(attempt, nothing('fail', why));
     attempt.over = true;
     remove(operation, attempt);
     this.ended(operation, nothing('fail', why), 'unsent');
@@ -261,6 +283,7 @@ export class Calls implements Engine {
   private withdraw(attempt: Attempt): void {
     const { edge } = attempt.operation;
     edge.breaker?.withdrawn(attempt.period);
+    this.port.spans?.attemptEnded(attempt);
     if (edge.pool?.giveUp(attempt) === true) {
       attempt.over = true;
       remove(attempt.operation, attempt);
@@ -319,6 +342,7 @@ export class Calls implements Engine {
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {
       const rest = { ...question, until: operation.until };
+      this.port.spans?.fallsBack(operation);
       const other = this.ask(this.port.edge(edge.asker, fallback.group), rest, (substitute) => {
         if (!operation.over) this.finish(operation, joined(answer, substitute));
       });
@@ -327,6 +351,7 @@ export class Calls implements Engine {
   }
 
   private finish(operation: Operation, answer: Answer): void {
+    this.port.spans?.callEnded(operation, answer);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
     operation.answered(answer, operation);

@@ -1,4 +1,6 @@
 /** Gates before an attempt: the pace, a breaker whose probes others wait for, and connections that are all down. */
+
+import type { Cause } from '../model/policy.js';
 import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
 import type { Operation } from './operation.js';
 
@@ -8,11 +10,15 @@ export function passGates(engine: Engine, operation: Operation): void {
   const { kernel } = engine.port;
   let isHeld = true;
   const isWanted = (): boolean => isHeld && !operation.over;
+  const refuse = (error: string, cause: Cause): void => {
+    if (operation.over) return;
+    engine.port.spans?.attemptRefused(operation, error);
+    engine.ended(operation, nothing('fail', error), cause);
+  };
   const go = (): void => {
     if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;
     isHeld = false;
-    if (edge.balancer.isDown?.())
-      engine.later(edge, 0, () => engine.ended(operation, nothing('fail', REFUSED), 'refused'));
+    if (edge.balancer.isDown?.()) engine.later(edge, 0, () => refuse(REFUSED, 'refused'));
     else engine.start(operation);
   };
   if (edge.pace === undefined) go();
@@ -23,6 +29,6 @@ export function passGates(engine: Engine, operation: Operation): void {
   engine.laterAt(edge, Math.max(kernel.now, Math.min(until, engine.inTime(edge, timeout))), () => {
     if (!isWanted()) return;
     isHeld = false;
-    engine.ended(operation, nothing('fail', TIMEOUT), 'timeout');
+    refuse(TIMEOUT, 'timeout');
   });
 }

@@ -42,6 +42,8 @@ export class Operation {
   paid = 0;
   /** Tokens from failed attempts. */
   tokens: Tokens | undefined = undefined;
+  /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
+  relayed = false;
   /** The member asked last; -1 if none. */
   asked: NodeId = -1;
   /** The operation that this one is a fallback for. */

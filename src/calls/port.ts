@@ -2,9 +2,11 @@
 import type { Kernel } from '../kernel/kernel.js';
 import type { Message, NodeId } from '../model/message.js';
 import type { Edge } from './edge.js';
+import type { CallObserver } from './observer.js';
 
 export interface CallsPort {
   readonly kernel: Kernel;
+  readonly spans?: CallObserver | undefined;
   readonly send: (from: NodeId, to: NodeId, message: Message) => void;
   /** Runs a function in the context of a node: now, or when its pause ends. */
   readonly run: (node: NodeId, run: () => void) => void;

@@ -20,7 +20,7 @@ export const RETRY_RULES: readonly Variant[] = [
   {
     name: 'on',
     about:
-      'These causes for the named operations, and others for the rest. Causes: error (as HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke), timeout, unsent (stopped by the breaker or the pool). most limits attempts and hedged requests together. failEarly=false: a pause that outlasts the deadline fails the call at the deadline, not at once.',
+      'These causes for the named operations, and others for the rest. Causes: error (as HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke; under this rule, a crash resets the requests in progress), timeout, unsent (stopped by the breaker or the pool). most limits attempts and hedged requests together. failEarly=false: a pause that outlasts the deadline fails the call at the deadline, not at once.',
     example: 'on([error, refused], operations=[get, put])',
     arguments: {
       causes: { is: 'names', options: CAUSES },

@@ -150,7 +150,7 @@ function printArgument(value: Json, { is, or }: ArgumentSpec): string {
   return notation(is, value as number);
 }
 
-/** Its arguments that are durations. */
+/** Its arguments that are durations, without 0 and 1 ns, which turn a feature off. */
 export function durationsIn(
   data: { readonly kind: string },
   variants: readonly Variant[],
@@ -159,7 +159,7 @@ export function durationsIn(
   return Object.entries(word.arguments)
     .filter(([, { is }]) => is === 'duration')
     .map(([key]) => (data as unknown as Readonly<Record<string, Json>>)[key])
-    .filter((value): value is number => typeof value === 'number' && value > 0);
+    .filter((value): value is number => typeof value === 'number' && value > 1);
 }
 
 /** Variants with one argument reset to its default. */

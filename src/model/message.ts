@@ -108,6 +108,12 @@ export interface Doubt {
 
 export const doubt = (why: string): Doubt => ({ why, toString: () => why });
 
+/**
+ * A TCP handshake: `ctx.call(node, CONNECT)`. The node's operating system answers, so a paused or failing node accepts,
+ * a crashed one refuses, and one that is cut off is silent.
+ */
+export const CONNECT: Ask = { f: 'connect' };
+
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 
@@ -121,3 +127,6 @@ export type CallResult =
   | { readonly ok: true; readonly value: Json; readonly degraded: boolean }
   | { readonly ok: false; readonly status: 'no' | 'failed'; readonly error: string }
   | { readonly ok: false; readonly status: 'unknown'; readonly error: Doubt };
+
+/** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
+export type Relayed = CallResult & { readonly broken?: 'refused' | 'reset' | 'timeout' | undefined };

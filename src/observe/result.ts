@@ -21,6 +21,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { system } from './system.js';
 
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
@@ -113,6 +114,7 @@ export const result = record('What foretell run and replay print.', {
       idleSeeds: texts('Seeds of the runs in which it had no effect.'),
     }),
   ),
+  system: system.exactOptional(),
   files,
 });
 

@@ -4,6 +4,7 @@ import { capital, number, operationText, processName, seconds } from '../../repo
 import type { OutageRow, ReportData, RunDetail } from '../observe/result.js';
 import { IN_CHARGE } from '../observe/roles.js';
 import type { StoryLine } from './page.js';
+import { storyLines } from './system-page.js';
 
 const LINES_MAX = 40;
 const OUTAGES_MAX = 10;
@@ -21,8 +22,14 @@ export interface Story {
 export function tellStory(data: ReportData): Story {
   const { detail } = data;
   const [started, ended] = [faults(detail, 'start'), faults(detail, 'end')];
-  const events = [...leaders(detail), ...started, ...ended].sort((a, b) => a.time_s - b.time_s);
-  const byWeight = [...failing(detail), ...outages(detail), ...events];
+  const system = storyLines(data.result.system?.story.filter(({ kind }) => kind !== 'fault') ?? []);
+  // Of simultaneous lines, the last one here is told first.
+  const events = [...system.reverse(), ...leaders(detail), ...started, ...ended].sort(
+    (a, b) => a.time_s - b.time_s,
+  );
+  // The story of a system tells what clients saw, so the longest outage is enough.
+  const gaps = outages(detail).slice(0, system.length > 0 ? 1 : undefined);
+  const byWeight = [...failing(detail), ...gaps, ...events];
   const lines = byWeight.slice(0, LINES_MAX).map((line, i) => ({ line, i }));
   lines.sort((a, b) => a.line.time_s - b.line.time_s || b.i - a.i);
   return { lines: lines.map(({ line }) => line), dropped: byWeight.length - lines.length };

@@ -25,6 +25,7 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { busiestStations, type PointFigures, pointFigures, steadinessNotes } from './sweep-figures.js';
+import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';
 
 /** Maximum number of points that are not collapsed. */
@@ -51,6 +52,7 @@ export function composeSweep(result: SweepResult, drawn: Drawn): Page {
       ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
       ...judged,
       ...chartBlocks(drawn),
+      ...systemVariants(variantsOfSweep(result), drawn),
       ...(judged.length > 0 ? only('pages', points) : points),
       ...only('pages', lost(result)),
       ...reproduce(result, {

@@ -9,10 +9,12 @@ import type { Answer, Operation } from '../calls/operation.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Duration } from '../kernel/time.js';
 import type { Ticket, WorkOptions } from '../model/context.js';
-import { type CallResult, doubt, type Request } from '../model/message.js';
+import { type CallResult, doubt, type Relayed, type Request } from '../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../model/process.js';
 
 export interface ProcessPort {
+  /** Tells an observer which request the next job is for. */
+  readonly serves?: ((request: Request | undefined) => void) | undefined;
   /** Calls `run` after a time on the node's clock, unless the node has crashed. */
   readonly later: (after: Duration, run: () => void) => void;
   /** Makes a call on behalf of a request, or of none. */
@@ -160,6 +162,9 @@ export class Processes {
       case 'call':
         this.call(running, wait);
         return;
+      case 'relay':
+        this.relay(running, wait, wait.ask);
+        return;
       case 'calls':
         this.makeCalls(running, wait.calls, wait.need);
         return;
@@ -179,6 +184,7 @@ export class Processes {
   ): void {
     const all = this.optionsOf(running, options);
     const done = () => this.resume(running, true);
+    this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
     // Resumes in an event of its own, because a process must never run inside another one's step.
     if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
@@ -188,6 +194,7 @@ export class Processes {
   private acquire(running: Running, resource: string, options: WorkOptions | undefined): void {
     const onStart = this.onStart(running);
     const all = this.optionsOf(running, options);
+    this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, Number.POSITIVE_INFINITY, undefined, all, () => {
       onStart?.();
       this.resume(running, ticket);
@@ -218,6 +225,14 @@ export class Processes {
 
   private call(running: Running, call: Call): void {
     const operation = this.makeCall(running, call, (answer) => this.resume(running, resultOf(answer)));
+    running.held?.operations.push(operation);
+  }
+
+  private relay(running: Running, call: Call, request: Request): void {
+    const operation = this.port.ask(call, request, request, (answer) =>
+      this.resume(running, relayedOf(answer)),
+    );
+    operation.relayed = true;
     running.held?.operations.push(operation);
   }
 
@@ -327,4 +342,11 @@ function resultOf({ status, value, error = status, degraded }: Answer): CallResu
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };
   if (status === 'unknown') return { ok: false, status, error: doubt(error) };
   return { ok: false, status: status === 'no' ? status : 'failed', error };
+}
+
+function relayedOf(answer: Answer): Relayed {
+  const timedOut = answer.status === 'unknown' && answer.from === undefined;
+  const kind = answer.failure?.kind;
+  const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
+  return broken === undefined ? resultOf(answer) : { ...resultOf(answer), broken };
 }

@@ -1,5 +1,6 @@
 /** opossum, a circuit breaker for Node.js. */
 import { SECOND } from '../../kernel/time.js';
+import { CAUSES } from '../retry-rule.js';
 import type { Program } from './program.js';
 
 export const opossum: Program = {
@@ -12,6 +13,7 @@ export const opossum: Program = {
   policy: {
     timeout: 10 * SECOND,
     passDeadline: false,
+    retry: { kind: 'on', causes: CAUSES },
     breaker: {
       kind: 'share',
       share: 0.5,

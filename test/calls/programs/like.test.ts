@@ -91,3 +91,10 @@ test('a proxy passes on Retry-After, but no connection error', () => {
   expect(through('api', 'post', 'crash: api').ms).toBe(4 * 2);
   expect(through('proxy', 'post', 'crash: api').ms).toBe(4);
 });
+
+test('a crash resets a request in progress; without a library the caller waits for its timeout', () => {
+  const end = (like: string) =>
+    replay(`like: ${like}, attempts: 1`, times(1, 'silence'), { faults: '{ at: 50ms, crash: api }' })[0];
+  for (const { name } of PROGRAMS) expect(end(name)).toMatchObject({ end: 'connection reset', endedAt: 50 });
+  expect(end('none')).toMatchObject({ end: 'timeout', endedAt: 1000 });
+});
