@@ -1,5 +1,6 @@
 /** All charts by kind of result, in the order of reports. */
 import type { HuntResult } from '../src/observe/hunt.js';
+import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
 import type { Chart } from './chart.js';
@@ -14,6 +15,7 @@ import { latencyDistribution } from './latency-distribution.js';
 import { latencyOverTime } from './latency-over-time.js';
 import { latencyPercentiles } from './latency-percentiles.js';
 import { leadership } from './leadership.js';
+import { limit } from './limit.js';
 import { measures } from './measures.js';
 import { measuresByValue } from './measures-by-value.js';
 import { moves } from './moves.js';
@@ -56,12 +58,16 @@ export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison]
 
 export const sizingCharts: readonly Chart<SizingResult>[] = [sizing];
 
+export const limitCharts: readonly Chart<LimitResult>[] = [limit];
+
 export const huntCharts: readonly Chart<HuntResult>[] = [huntCoverage];
 
 /** Names that a scenario's `report:` may contain. Each command draws those for its own results. */
 export const chartNames: readonly string[] = [
   ...new Set(
-    [...charts, ...sweepCharts, ...comparisonCharts, ...sizingCharts, ...huntCharts].map(({ name }) => name),
+    [...charts, ...sweepCharts, ...comparisonCharts, ...sizingCharts, ...limitCharts, ...huntCharts].map(
+      ({ name }) => name,
+    ),
   ),
 ];
 

@@ -1,5 +1,5 @@
 /** Sizing chart: the SLO's figure for every value tried, the bound, the chosen value and the next cheaper one. */
-import type { SizingResult, SizingStep } from '../src/observe/sweep.js';
+import type { Search, SizingStep } from '../src/observe/sweep.js';
 import { figureScale, highest, spreadsWidely, sweptAxis } from './axes.js';
 import type { Chart, Spec } from './chart.js';
 import { byName, frame, sentences } from './frame.js';
@@ -15,7 +15,7 @@ const VERDICTS = {
   undecided: { label: 'undecided', color: INK.line, shape: 'diamond' },
 };
 
-export const sizing: Chart<SizingResult> = {
+export const sizing: Chart<Search> = {
   name: 'sizing',
   title: 'Sizing',
   question: 'Which value meets the SLO, and by how much does the next cheaper one miss it?',
@@ -39,9 +39,16 @@ const isUnanswered = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== u
 const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
 const GROWING_TOLD = 'Arrows at the top: the backlog grows without end, and the figure with it.';
 
+/** `p99(users) < 90ms despite crash(api/1)`. */
+const sloText = ({ slo, surviving }: Search): string => `${slo}${survivingText(surviving)}`;
+
+export const survivingText = (faults: Search['surviving']): string =>
+  faults === undefined ? '' : ` despite ${listed(faults)}`;
+
 /** `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % sure`. */
-export function sizingFinding(result: SizingResult): string {
-  const { answer, goal, parameter, slo, unit } = result;
+export function sizingFinding(result: Search): string {
+  const { answer, goal, parameter, unit } = result;
+  const slo = sloText(result);
   if (answer !== null)
     return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${figureOf(answer, unit)}, ${surenessText(answer.sureness)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
@@ -55,7 +62,7 @@ export function sizingFinding(result: SizingResult): string {
 }
 
 /** Describes the next cheaper value: `3 fails: 95.3 ms, more than 99.9 % sure`; or says that there is none. */
-export function nextCheaperText(result: SizingResult): string | undefined {
+export function nextCheaperText(result: Search): string | undefined {
   const { answer, nextCheaper, parameter, unit } = result;
   if (answer === null) return undefined;
   // When the largest value is sought, the next one beyond it is larger and not cheaper.
@@ -84,13 +91,37 @@ function figureOf({ value, ciLow, ciHigh, observed }: SizingStep, unit: string):
 }
 
 /** Sorted by value; if a value was tried repeatedly, its last result. */
-export function lastSteps({ steps }: SizingResult): readonly SizingStep[] {
+export function lastSteps({ steps }: Search): readonly SizingStep[] {
   const last = new Map(steps.map((step) => [step.number, step]));
   return [...last.values()].sort((a, b) => a.number - b.number);
 }
 
-function spec(result: SizingResult): Spec {
-  const { parameter, confidence, slo, answer } = result;
+function spec(result: Search): Spec {
+  const { confidence } = result;
+  const all = lastSteps(result);
+  const next = nextCheaperText(result);
+  const untold = all
+    .filter((step) => latencyOf(step) === undefined && !isGrowing(step))
+    .map(({ text, observed }) => `${text} (${observed})`);
+  return frame(
+    result,
+    {
+      title: sizingFinding(result),
+      subtitle: [
+        next !== undefined && `${next}.`,
+        `Asked for: ${quantity(confidence, 'ratio')} sure.`,
+        all.some(isUnanswered) && ARROWS_TOLD,
+        all.some(isGrowing) && GROWING_TOLD,
+        untold.length > 0 && `Not drawn: ${short(listed(untold), 160)}.`,
+      ],
+    },
+    searchPanel(result, 340),
+  );
+}
+
+/** The SLO's figure for every value tried. */
+export function searchPanel(result: Search, height: number): Spec {
+  const { parameter, slo, answer } = result;
   const all = lastSteps(result);
   // Ratios are drawn in percent.
   const by = result.unit === 'ratio' ? 100 : 1;
@@ -151,35 +182,18 @@ function spec(result: SizingResult): Spec {
     ),
     ...labels(result, xs, { by, top }, { x, y }),
   ];
-  const next = nextCheaperText(result);
-  const untold = all
-    .filter((step) => latencyOf(step) === undefined && !isGrowing(step))
-    .map(({ text, observed }) => `${text} (${observed})`);
-  return frame(
-    result,
-    {
-      title: sizingFinding(result),
-      subtitle: [
-        next !== undefined && `${next}.`,
-        `Asked for: ${quantity(confidence, 'ratio')} sure.`,
-        all.some(isUnanswered) && ARROWS_TOLD,
-        all.some(isGrowing) && GROWING_TOLD,
-        untold.length > 0 && `Not drawn: ${short(listed(untold), 160)}.`,
-      ],
-    },
-    { width: WIDTH, height: 340, layer },
-  );
+  return { width: WIDTH, height, layer };
 }
 
 /** The left side of the comparison with its unit: `p99(users) (ms)` for `p99(users) < 90ms`. */
-function axisTitle({ slo, unit }: SizingResult): string {
+function axisTitle({ slo, unit }: Search): string {
   const name = short(slo.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
   return unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
 }
 
 /** Of the chosen value and the next cheaper one, each on its own side of the bound, so that they do not collide. */
 function labels(
-  result: SizingResult,
+  result: Search,
   xs: readonly number[],
   { by, top }: { readonly by: number; readonly top: number },
   encoding: Spec,

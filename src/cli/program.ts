@@ -45,6 +45,7 @@ runs('run')
     several('--set'),
   )
   .addOption(untilCi())
+  .addOption(sensitivity())
   .addOption(junit())
   .action(lazily(async () => (await import('./commands/run.js')).run));
 
@@ -66,9 +67,10 @@ runs('compare')
   .argument('[b]', 'the second design; the first one with --set if left out')
   .option('--set <path=value>', 'change a value in the second; several times', several('--set'))
   .addOption(untilCi())
+  .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-runs('size')
+searches('size')
   .description('find the smallest or the largest value that meets a goal')
   .argument('<file>', 'scenario file')
   .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
@@ -77,16 +79,19 @@ runs('size')
     'the goal, such as "p99(app) < 200ms"; if there are several, all must hold',
     several('--slo'),
   )
-  .addOption(
-    new Option(
-      '--goal <goal>',
-      'which value to search for (default: decided by the ends of the range)',
-    ).choices(['smallest', 'largest']),
-  )
-  .addOption(share('--confidence <share>', 'one-sided confidence of verdicts', 0.5, 1).default(0.95, '95%'))
-  .addOption(share('--precision <share>', 'relative precision of the value found', 0, 1).default(0.01, '1%'))
-  .option('--set <path=value>', 'change another value; several times', several('--set'))
+  .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
+
+searches('limit')
+  .description('find the load that a design holds, what gives first, and what an overload does')
+  .argument('<file>', 'scenario file')
+  .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
+  .option(
+    '--slo <expectation>',
+    'what must hold, such as "p99(app) < 200ms"; several times (default: the bounds that the file expects)',
+    several('--slo'),
+  )
+  .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 common('hunt')
   .description('search for failures over many seeds, each with random faults; shrink what is found')
@@ -260,6 +265,27 @@ function lazily<A extends unknown[]>(load: () => Promise<(...args: A) => unknown
   };
 }
 
+/** A command that searches for a value, with the common options. */
+function searches(name: string): Command {
+  return runs(name)
+    .addOption(
+      new Option(
+        '--goal <goal>',
+        'which value to search for (default: decided by the ends of the range)',
+      ).choices(['smallest', 'largest']),
+    )
+    .addOption(share('--confidence <share>', 'one-sided confidence of verdicts', 0.5, 1).default(0.95, '95%'))
+    .addOption(
+      share('--precision <share>', 'relative precision of the value found', 0, 1).default(0.01, '1%'),
+    )
+    .option('--set <path=value>', 'change another value; several times', several('--set'))
+    .option(
+      '--surviving <fault>',
+      'with this fault for the whole of every run, such as "crash(api/1)"; several times',
+      several('--surviving'),
+    );
+}
+
 /** A command that runs scenarios and measures figures, with the common options. */
 function runs(name: string): Command {
   return common(name)
@@ -291,6 +317,13 @@ function common(name: string): Command {
         .default('fast'),
     )
     .option('--shuffle-ties', 'run events of the same instant in a random order drawn from the seed');
+}
+
+function sensitivity(): Option {
+  return new Option(
+    '--sensitivity',
+    'vary each number of the file by 20%, or over its range under sweep or hunt, and name the three that matter most',
+  );
 }
 
 function junit(): Option {

@@ -13,6 +13,7 @@ import { precisionNote, type SeedOptions, seedsAsked } from './until-ci.js';
 
 export interface ScenarioAsked extends SeedOptions {
   readonly settings?: readonly Setting[];
+  readonly sensitivity?: boolean;
 }
 
 /** `undefined` if it was interrupted before the first run ended. */
@@ -34,19 +35,34 @@ export async function runScenario(
 ): Promise<Ran> {
   const { file } = source;
   const { untilCi } = asked;
+  let { settings = [] } = asked;
   let ran = await runSeeds(file, loaded, asked, runner);
   for (let times = 0; times < LONGER_MAX && ran.watch?.longer !== undefined && !runner.stopped; times++) {
     const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.watch.longer / 1e9}s`];
     runner.tell(`${file}: runs of ${before} are too short for this; going on with ${duration} each`);
-    const others = (asked.settings ?? []).filter(({ path }) => path !== 'duration');
-    const settings = [...others, { path: 'duration', value: duration }];
+    const others = settings.filter(({ path }) => path !== 'duration');
+    settings = [...others, { path: 'duration', value: duration }];
     ran = await runSeeds(file, await source.load(settings), { ...asked, settings }, runner);
   }
   const { scenario, seeds, experiment, watch } = ran;
   const { done, finished } = experiment;
   if (runner.stopped) runner.tell(`interrupted after ${done} of ${seeds} runs`);
   else if (watch && untilCi) runner.tell(precisionNote(file, done, untilCi, watch));
-  if (finished > 0) return { ...experiment.conclude(runner.stopped && done < seeds), scenario };
+  if (finished > 0) {
+    const concluded = experiment.conclude(runner.stopped && done < seeds);
+    let { result, detail } = concluded.report;
+    if (scenario.faults.some(({ every }) => every !== undefined)) {
+      const { lossPerYear } = await import('./yearly.js');
+      const yearly = await lossPerYear({ ...loaded, scenario, name: file }, result.seeds, runner);
+      result = { ...result, ...(yearly && { yearly }) };
+    }
+    if (asked.sensitivity) {
+      const { sensitivityOfRun } = await import('./sensitivity/paired.js');
+      result = { ...result, sensitivity: await sensitivityOfRun({ source, settings }, result.seeds, runner) };
+      detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
+    }
+    return { ...concluded, result, report: { ...concluded.report, result, detail }, scenario };
+  }
   if (runner.stopped) return undefined;
   throw new UsageError(`${file}: no result, since every run is lost`);
 }

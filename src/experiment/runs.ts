@@ -132,6 +132,17 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   }
 }
 
+/** The summaries of one point's runs, in the order of seeds; fewer if runs are lost or interrupted. */
+export async function* summariesOf(
+  point: Point,
+  seeds: readonly string[],
+  runner: Runner,
+): AsyncGenerator<FinishedRun['summary'], void, void> {
+  const work = { label: point.name, jobs: seeds.map((seed) => ({ point, seed })), runs: seeds.length };
+  for await (const { outcome } of runAll('finished', work, runner))
+    if (outcome.kind === 'finished') yield outcome.summary;
+}
+
 const isOf = <K extends Outcome['kind']>(outcome: Outcome, kind: K): outcome is Wanted<K> =>
   outcome.kind === kind || outcome.kind === 'lost';
 

@@ -5,6 +5,7 @@
  * rate of a profile, without clients that stop early.
  */
 import type { Trouble } from '../check/recovery.js';
+import { isPermanent } from '../faults/index.js';
 import type { Instant } from '../kernel/time.js';
 import { formatInstant } from '../observe/format.js';
 import { type FaultRecord, isIdle, type RunRecord } from '../observe/run-record.js';
@@ -60,5 +61,8 @@ function calmed(scenario: Scenario): Scenario {
       ? { ...group, arrivals: { ...arrivals, points: arrivals.points.slice(-1) } }
       : group;
   });
-  return { ...scenario, clients, faults: [], expect: [], judge: [] };
+  // A system that lacks a node all the time can recover from a peak only to what it is without that node.
+  const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
+  const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
+  return { ...scenario, clients, faults, expect: [], judge: [] };
 }

@@ -29,7 +29,13 @@ export interface Fault extends When {
   /** Printed form: `partition isolate(leader(db)) at 10s for 10s`. */
   readonly text: string;
   readonly action: FaultAction;
+  /** Mean time between its occurrences in ns, if that is too long to repeat it within a run. */
+  readonly every?: number;
 }
+
+/** Whether it is in effect for the whole run. */
+export const isPermanent = ({ at, duration, action }: Fault): boolean =>
+  at === 0 && duration === undefined && !isInstant(action);
 
 /** In the order of the documentation. */
 const BUILT_IN = [

@@ -40,7 +40,7 @@ export function readFaults(
         context.report(item, path, { expected, received: 'more', hint: 'use a longer period' });
         return faults;
       }
-      const fault = { at, duration: times.duration, action };
+      const fault = { at, duration: times.duration, action, ...(times.every && { every: times.every }) };
       faults.push({ text: faultText(fault), ...fault });
     }
   }
@@ -51,9 +51,13 @@ const at = quantity('duration', 'When it begins.');
 const duration = quantity('duration', 'How long it lasts; until the end of the run if left out.', {
   positive: true,
 }).optional();
-const every = quantity('duration', 'Repeats it with this period, until the end or `until`.', {
-  positive: true,
-}).optional();
+const every = quantity(
+  'time',
+  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, it happens once, and the report states the minutes that it costs per year.',
+  {
+    positive: true,
+  },
+).optional();
 const until = quantity('duration', 'When repeating stops.').optional();
 
 const lasting = { at, for: duration, every, until };
@@ -115,6 +119,8 @@ function wordIn(
 interface Times {
   readonly at: readonly number[];
   readonly duration: number | undefined;
+  /** A period that is longer than the run. */
+  readonly every?: number;
 }
 
 /** The begin of each repetition. A fault may end after the run, but not begin there. */
@@ -141,10 +147,14 @@ function readTimes(
   if (lasts !== undefined && lasts > every)
     return report('for', 'no longer than every', 'it would overlap itself');
   if (until !== undefined && until <= at) return report('until', 'an instant after at');
+  if (every > end) return { at: [at], duration: lasts, every };
   const stop = Math.min(end, until ?? end);
   if (stop === Infinity) return undefined;
   const repeats = Math.min(MOST_FAULTS + 1, Math.ceil((stop - at) / every));
-  return { at: Array.from({ length: repeats }, (_, index) => at + index * every), duration: lasts };
+  return {
+    at: Array.from({ length: repeats }, (_, index) => at + Math.round(index * every)),
+    duration: lasts,
+  };
 }
 
 /** Reads the action; `undefined` if a value of it had a problem. */

@@ -8,7 +8,7 @@ import { UsageError } from '../kernel/thrown.js';
 import { readDocument } from '../language/document.js';
 import { formatProblems } from '../scenario/format-problems.js';
 import { parseScenario } from '../scenario/parse.js';
-import { type Setting, textAt } from '../scenario/settings.js';
+import { type Setting, textAt, valuesIn } from '../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../scenario/source.js';
 import { type LoadedModels, loadModels } from './model-files.js';
 import { readText } from './read-write.js';
@@ -73,6 +73,7 @@ export function openScenario(file: string): ScenarioFile {
     loadWith: (models, settings, words = {}) => parse({ models, words }, modelFilesOf(settings), settings),
     modelFiles: modelFilesOf,
     valueAt: (path) => textAt(text, path),
+    values: (settings) => valuesIn(text, settings),
     sources: () => [
       [file, text],
       ...[...data].map(([path, content]) => [path, content ?? ''] as const),

@@ -11,6 +11,7 @@ import {
   parseQuantity,
   type QuantityKind,
   type QuantityProblem,
+  type ReadKind,
 } from '../model/quantity.js';
 import type { Read } from './problem.js';
 import { didYouMean, oneOf } from './suggest.js';
@@ -55,7 +56,7 @@ const UNIT_PATTERN: Readonly<Record<QuantityKind, string>> = {
 export const quantityPattern = (kind: QuantityKind): string => UNIT_PATTERN[kind];
 
 export const quantity = (
-  kind: QuantityKind,
+  kind: ReadKind,
   doc: string,
   options: { readonly signed?: boolean; readonly positive?: boolean } = {},
 ): Schema<number> =>
@@ -64,7 +65,7 @@ export const quantity = (
     if (!read.ok || options.positive !== true || read.value > 0) return read;
     const problem = { expected: expectedQuantity(kind), received: text, hint: 'it must be more than zero' };
     return { ok: false, problem };
-  }).meta({ description: doc, pattern: quantityPattern(kind) });
+  }).meta({ description: doc, pattern: quantityPattern(kind === 'time' ? 'duration' : kind) });
 
 const SOME_TIME = `${expectedQuantity('duration')}, or unlimited`;
 

@@ -72,6 +72,15 @@ export interface What {
   readonly station: { readonly resource: string; readonly figure: 'wait' | 'sojourn' } | undefined;
 }
 
+/** The p99 latency of all operations of a client group. */
+export const p99Of = (of: string): What => ({
+  metric: { kind: 'quantile', quantile: 0.99 },
+  of,
+  operation: undefined,
+  during: 'always',
+  station: undefined,
+});
+
 export function measure(metrics: Metrics, what: What): Measure {
   if (what.station !== undefined)
     return ifItExists(measureStation(metrics, what, what.station), momentsOf(metrics, what));

@@ -285,7 +285,7 @@ export function timeOf(metrics: Metrics, share: Share, client?: string): Duratio
   return share === 'outside faults' ? outside : during;
 }
 
-function createTally(): Tally {
+export function createTally(): Tally {
   return {
     latency: createHistogram(),
     ok: 0,
@@ -299,7 +299,7 @@ function createTally(): Tally {
   };
 }
 
-function mergeTally(target: Tally, source: Tally): void {
+export function mergeTally(target: Tally, source: Tally): void {
   mergeHistogram(target.latency, source.latency);
   for (const ending of ENDINGS) target[ending] += source[ending];
   target.degraded += source.degraded;

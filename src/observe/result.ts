@@ -21,6 +21,8 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { sensitivity } from './sensitivity.js';
+import { yearly } from './yearly.js';
 
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
@@ -113,6 +115,8 @@ export const result = record('What foretell run and replay print.', {
       idleSeeds: texts('Seeds of the runs in which it had no effect.'),
     }),
   ),
+  yearly: yearly.exactOptional(),
+  sensitivity: sensitivity.exactOptional(),
   files,
 });
 

@@ -23,6 +23,7 @@ import {
   verdict,
 } from './definition.js';
 import { circumstances, figure, judged, row, steadiness } from './result.js';
+import { sensitivity } from './sensitivity.js';
 
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
 
@@ -130,6 +131,7 @@ export const comparisonResult = record('What foretell compare prints.', {
   a: side,
   b: side,
   rows: list('All measurements of both designs.', comparedRow),
+  sensitivity: sensitivity.exactOptional(),
   notes,
   ...outcome,
 });
@@ -157,6 +159,7 @@ export const sizingResult = record('What foretell size prints.', {
   file: text('The scenario file.'),
   parameter: record('What was varied.', parameter),
   slo: text('What must hold.'),
+  surviving: texts('Faults that were in effect for the whole of every run.').exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
   confidence: number('Confidence of each verdict, one-sided.'),
@@ -166,6 +169,7 @@ export const sizingResult = record('What foretell size prints.', {
     .nullable()
     .describe('The next cheaper value, and why it fails; null if the answer is the cheapest of the range.'),
   steps: list('All values tried, in the order of the search.', sizingStep),
+  sensitivity: sensitivity.exactOptional(),
   notes,
   ...outcome,
 });
@@ -180,4 +184,6 @@ export type ComparisonResult = TypeOf<typeof comparisonResult>;
 export type ComparedRow = TypeOf<typeof comparedRow>;
 export type ComparedSide = TypeOf<typeof side>;
 export type SizingResult = TypeOf<typeof sizingResult>;
+/** What the results of `size` and `limit` share. */
+export type Search = Omit<SizingResult, 'kind' | 'sensitivity'>;
 export type SizingStep = TypeOf<typeof sizingStep>;

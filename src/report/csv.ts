@@ -5,7 +5,7 @@ import { type Row, row } from '../observe/result.js';
 import {
   type ComparedRow,
   comparedRow,
-  type SizingResult,
+  type Search,
   type SweepParameter,
   type SweepResult,
   sizingStep,
@@ -54,7 +54,7 @@ export function judgedCsv({ parameters, points }: SweepResult): string {
 const TRIED = columnsOf(sizingStep).filter((key) => key !== 'text' && key !== 'number');
 
 /** One line per value tried. */
-export function sizingCsv({ parameter, steps }: SizingResult): string {
+export function sizingCsv({ parameter, steps }: Search): string {
   return table(
     [columnOf(parameter), ...TRIED],
     steps.map((step) => [step.number, ...TRIED.map((column) => step[column])]),

@@ -13,6 +13,7 @@ import type {
   ComparedRow,
   ComparedSide,
   ComparisonResult,
+  Search,
   SizingResult,
   SizingStep,
 } from '../observe/sweep.js';
@@ -32,6 +33,7 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
+import { sensitivityBlocks } from './sensitivity.js';
 import { printed } from './terminal.js';
 
 const ROWS_MAX = 200;
@@ -51,6 +53,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
         ],
       },
       sides(result),
+      ...sensitivityBlocks(result.sensitivity),
       ...chartBlocks(drawn),
       ...comparedTable(result.rows),
       ...reproduce(result, {
@@ -114,8 +117,9 @@ export function composeSizing(result: SizingResult, drawn: Drawn): Page {
         kind: 'answer',
         texts: [...(result.notes ?? []), sizingFinding(result), ...(next === undefined ? [] : [next])],
       },
+      ...sensitivityBlocks(result.sensitivity),
       ...chartBlocks(drawn),
-      ...search(result),
+      ...searchBlocks(result),
       ...reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
     ],
   };
@@ -136,7 +140,8 @@ function surenessCell({ sureness }: SizingStep): Cell {
 const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
   at_least_ms !== undefined || missing === 'growing' || missing === 'too short';
 
-function search({ steps, unit, parameter, slo, confidence, answer }: SizingResult): Block[] {
+/** The values that a search tried. */
+export function searchBlocks({ steps, unit, parameter, slo, confidence, answer }: Search): Block[] {
   const chosen = steps.findLast((step) => step.number === answer?.number);
   const rows = steps.map((step, i) => [
     String(i + 1),

@@ -10,6 +10,7 @@ import {
   chooseCharts,
   comparisonCharts,
   huntCharts,
+  limitCharts,
   sizingCharts,
   sweepCharts,
 } from '../../reports/index.js';
@@ -17,6 +18,7 @@ import { comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
 import { writeHtml } from './html.js';
 import { composeHunt } from './hunt-page.js';
+import { composeLimit } from './limit-page.js';
 import { writeMarkdown } from './markdown.js';
 import type { ChartBlock, Drawn, Page } from './page.js';
 import { printable } from './printable.js';
@@ -75,6 +77,7 @@ export const renderComparison = reportOf(outOf(comparisonCharts), composeCompari
   comparisonCsv(rows),
 );
 export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
+export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
 /** Each failure has its own report, which the hunt's report links to. */
 export const renderHunt = reportOf(outOf(huntCharts), composeHunt, huntCsv);
 

@@ -26,10 +26,12 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
+import { sensitivityBlocks } from './sensitivity.js';
 import { clientRates } from './stations.js';
 import { tellStory } from './story.js';
 import { summaryTables } from './summary.js';
 import { printed } from './terminal.js';
+import { yearlyBlocks } from './yearly.js';
 
 const FAILING_MAX = 50;
 /** Maximum number of occurrences of a repeated fault, or of nodes, that are listed. */
@@ -48,6 +50,8 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...failure(data),
       ...expectations(data),
       ...judged(data),
+      ...sensitivityBlocks(result.sensitivity),
+      ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),
       { kind: 'heading', text: 'Summary', id: 'summary' },
       ...steadiness(data),

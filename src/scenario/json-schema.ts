@@ -17,6 +17,7 @@ import { checkResult } from '../observe/check-result.js';
 import { modelsResult, partitionResult, theoryResult } from '../observe/command-results.js';
 import { determinismResult } from '../observe/determinism.js';
 import { huntResult } from '../observe/hunt.js';
+import { limitResult } from '../observe/limit.js';
 import { result } from '../observe/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../observe/sweep.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
@@ -130,6 +131,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   sweep: sweepResult,
   comparison: comparisonResult,
   sizing: sizingResult,
+  capacity: limitResult, // limit is a word of call policies
   hunt: huntResult,
   theory: theoryResult,
   determinism: determinismResult,

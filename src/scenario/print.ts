@@ -218,10 +218,11 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
   }
 }
 
-function faultTree({ at, duration, action }: Fault): Tree {
+function faultTree({ at, duration, every, action }: Fault): Tree {
   return {
     at: durationNotation(at),
     for: duration === undefined ? undefined : durationNotation(duration),
+    every: every === undefined ? undefined : durationNotation(every),
     ...printAction(action),
   };
 }

@@ -121,6 +121,17 @@ export function textIn(root: Node, path: string): string | undefined {
   return node?.kind === 'scalar' && node.value !== null ? node.text : undefined;
 }
 
+/** Every single value of a file after these settings, in the order of the file. */
+export function valuesIn(text: string, settings: readonly Setting[]): readonly Setting[] {
+  const below = (node: Node, keys: readonly (string | number)[]): readonly Setting[] => {
+    if (node.kind === 'scalar') return [{ path: keys.join('.'), value: node.text }];
+    if (node.kind === 'list') return node.items.flatMap((item, i) => below(item, [...keys, i]));
+    return node.entries.flatMap(({ key, value }) => below(value, [...keys, key]));
+  };
+  const document = readDocument(text);
+  return document.ok ? below(applySettings(document.root, settings, text.length).root, []) : [];
+}
+
 interface Step {
   readonly key: string;
   readonly offset: number;

@@ -1,4 +1,5 @@
 /** Interface for loading scenario files with their models, repeatedly with different settings. */
+import { UsageError } from '../kernel/thrown.js';
 import type { OwnWords } from '../language/outside.js';
 import type { AnyModel } from '../model/index.js';
 import type { SweptPath } from './read/sweep.js';
@@ -46,6 +47,30 @@ export interface ScenarioFile {
   modelFiles(settings: readonly Setting[]): ModelFiles;
   /** The value at a path of the file as text; `undefined` if there is none. */
   valueAt(path: string): string | undefined;
+  /** Every single value with its path, after these settings. */
+  values(settings: readonly Setting[]): readonly Setting[];
   /** Texts of everything that was loaded: the file, its data files and the user's modules, by path. */
   sources(): readonly (readonly [path: string, text: string])[];
 }
+
+/** Whether the file is valid with these settings. */
+export function accepts(source: ScenarioFile, settings: readonly Setting[]): boolean {
+  try {
+    source.loadAgain(settings);
+    return true;
+  } catch (error) {
+    return ifMistake(false)(error);
+  }
+}
+
+/** The file's section `sweep`; empty if the file is valid only with settings. */
+export const sweepOf = (source: ScenarioFile): Promise<readonly SweptPath[]> =>
+  source.load().then(({ sweep }) => sweep, ifMistake([]));
+
+/** An error handler that returns `value` for a mistake in a file or setting, and throws other errors again. */
+export const ifMistake =
+  <T>(value: T) =>
+  (error: unknown): T => {
+    if (error instanceof UsageError) return value;
+    throw error;
+  };

@@ -9,6 +9,7 @@
  */
 import { fail, ok } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
+import { parseQuantity, type QuantityKind } from '../model/quantity.js';
 import { FROM, NUMBER, ratioOf, written } from './sweep-values.js';
 
 /** Plain data. */
@@ -75,12 +76,33 @@ export function parseVary(text: string, current: (path: string) => Current): Rea
   return ok({ path, from, to, whole, open: false, before, after: `${unit}${behind}` });
 }
 
+/** A number in a value: 80 and `ms` in `lognormal(p50=80ms, p99=1s)`. `after` begins with the unit. */
+export interface NumberIn extends Pick<Varied, 'before' | 'after'> {
+  readonly number: number;
+  readonly unit: string;
+}
+
+/** The numbers of a value, without those in names such as `db/1` and `p99`. */
+export const numbersIn = (value: string): readonly NumberIn[] =>
+  [...value.matchAll(ONE)].map(({ 1: digits = '', 2: unit = '', index }) => ({
+    number: Number(digits),
+    unit,
+    before: value.slice(0, index),
+    after: value.slice(index + digits.length),
+  }));
+
+/** The value with all its quantities of this kind multiplied by a factor. */
+export const scaled = (value: string, kind: QuantityKind, factor: number): string =>
+  value.replace(ONE, (text, digits: string, unit: string) =>
+    unit !== '' && parseQuantity(kind, text).ok ? `${written(factor * Number(digits))}${unit}` : text,
+  );
+
 /** The text around the only number in a value. */
-function placeIn(value: string | undefined): readonly [before: string, after: string] | undefined {
-  const found = [...(value ?? '').matchAll(ONE)];
-  const [one] = found;
-  if (value === undefined || one === undefined || found.length > 1) return undefined;
-  return [value.slice(0, one.index), value.slice(one.index + one[0].length)];
+function placeIn(value = ''): readonly [before: string, after: string] | undefined {
+  const [one, second] = numbersIn(value);
+  return one === undefined || second !== undefined
+    ? undefined
+    : [one.before, one.after.slice(one.unit.length)];
 }
 
 /** The default range around the value in the file. */

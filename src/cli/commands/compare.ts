@@ -8,7 +8,7 @@ import type { Both } from '../../experiment/compare.js';
 import { labelsOf } from '../../experiment/sweep.js';
 import type { SeedOptions } from '../../experiment/until-ci.js';
 import { tryFolder } from '../../files/read-write.js';
-import { loadScenario } from '../../files/scenario-file.js';
+import { openScenario } from '../../files/scenario-file.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { comparisonCsv } from '../../report/csv.js';
 import { comparisonSummary } from '../../report/decision-pages.js';
@@ -22,6 +22,7 @@ import { settingsOf } from '../settings.js';
 export interface CompareOptions extends SeedOptions, OutputOptions, RunnerOptions {
   /** Settings of the second design. */
   readonly set?: readonly string[];
+  readonly sensitivity?: boolean;
 }
 
 /** Returns the exit code. */
@@ -33,7 +34,14 @@ export async function compare(a: string, b: string | undefined, options: Compare
       `compare takes two files, or one and what differs: compare ${a} --set nodes.db.count=5`,
     );
   const files: Both<string> = [a, b ?? a];
-  const loaded: Both<LoadedScenario> = [await loadScenario(a), await loadScenario(files[1], settings)];
+  const designs = [
+    { source: openScenario(a), settings: [] },
+    { source: openScenario(files[1]), settings },
+  ] as const;
+  const loaded: Both<LoadedScenario> = [
+    await designs[0].source.load(),
+    await designs[1].source.load(settings),
+  ];
   const home = homeOf(out, a);
   tryFolder(home);
   const [first, second] = namesOf(files, loaded, settings);
@@ -41,7 +49,15 @@ export async function compare(a: string, b: string | undefined, options: Compare
     { name: first, file: files[0], settings: [], loaded: loaded[0] },
     { name: second, file: files[1], settings: set, loaded: loaded[1] },
   ] as const;
-  const result = await withRunner(options, (runner) => compareScenarios(sides, options, runner));
+  let interrupted = false;
+  const result = await withRunner(options, async (runner) => {
+    const compared = await compareScenarios(sides, options, runner);
+    if (compared === undefined || !options.sensitivity) return compared;
+    const { sensitivityOfComparison } = await import('../../experiment/sensitivity/paired.js');
+    const sensitivity = await sensitivityOfComparison(designs, compared.seeds, runner);
+    interrupted = runner.stopped;
+    return { ...compared, sensitivity, rerun: `${compared.rerun} --sensitivity` };
+  });
   if (result === undefined) return EXIT.interrupted;
   const digest = combineDigests([result.a.digest, result.b.digest]);
   await keepAndPrint(
@@ -54,7 +70,9 @@ export async function compare(a: string, b: string | undefined, options: Compare
     comparisonSummary,
     options,
   );
-  return result.notes === undefined ? exitOf([result.a.verdict, result.b.verdict]) : EXIT.interrupted;
+  return result.notes === undefined && !interrupted
+    ? exitOf([result.a.verdict, result.b.verdict])
+    : EXIT.interrupted;
 }
 
 /** The shortest distinct names: the settings, the scenarios' names, or the files' names. */

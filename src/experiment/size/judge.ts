@@ -13,10 +13,12 @@
  */
 import { type Bound, judgeBound } from '../../expectations/bound.js';
 import { holds } from '../../expectations/holds.js';
+import { isPermanent } from '../../faults/index.js';
 import type { Duration } from '../../kernel/time.js';
 import { countAbove, countOf } from '../../observe/histogram.js';
 import { type Measure, measure } from '../../observe/measure.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../observe/metrics.js';
+import { isIdle } from '../../observe/run-record.js';
 import type { SizingStep } from '../../observe/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { boundVerdict } from '../../stats/bound.js';
@@ -57,6 +59,8 @@ export interface Judged {
   /** In the order of the scenario's expectations. */
   readonly bounds: readonly BoundFigure[];
   readonly runs: number;
+  /** Of all these runs together. */
+  readonly metrics: Metrics;
   /** Offered load of the busiest station, relative to its capacity; `null` without stations. */
   readonly load: number | null;
   /** A warning about missing runs. */
@@ -91,7 +95,9 @@ export function createSizeJudge(
   const tails = createTails(bounds.filter(({ metric }) => metric.kind === 'quantile'));
   const beyond = bounds.map((): Tail[] => []);
   const sections = createSections(scenario);
-  const steadiness = watchSteadiness(scenario, loads);
+  // A system with a permanent fault has a steady state too.
+  const faults = scenario.faults.filter((fault) => !isPermanent(fault));
+  const steadiness = watchSteadiness({ ...scenario, faults }, loads);
   const checks = looksOf(seeds.length);
   const broken: string[] = [];
   let runs = 0;
@@ -162,6 +168,7 @@ export function createSizeJudge(
         return longer === undefined ? figure : whileSettling(figure, bounds[i]!, longer);
       }),
       runs,
+      metrics: merged,
       load: busiest(merged, growing),
       caution: broken[0],
       longer,
@@ -174,6 +181,8 @@ export function createSizeJudge(
     }
     const { summary, seed } = outcome;
     if (summary.stopped !== undefined) broken.push(`seed ${seed} stopped before the end: ${summary.stopped}`);
+    const idle = scenario.faults.find((fault, i) => isPermanent(fault) && isIdle(summary.faults[i]!));
+    if (idle !== undefined) broken.push(`${idle.text} had no effect with seed ${seed}`);
     mergeMetrics(merged, summary.metrics);
     sections.add(summary.metrics);
     steadiness.add(summary.metrics);
@@ -192,7 +201,8 @@ export function createSizeJudge(
   return { take, judged: () => last ?? check() };
 }
 
-function besideOf(measured: Measure): BoundFigure['beside'] {
+/** Why a measure has no value, or what share of operations it covers. */
+export function besideOf(measured: Measure): BoundFigure['beside'] {
   if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
   if (measured.kind === 'unanswered')
     return { missing: measured.why, at_least_ms: measured.atLeast / NS_PER_MS };

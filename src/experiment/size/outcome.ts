@@ -1,6 +1,7 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
-import type { Metric } from '../../expectations/metrics.js';
+
 import { formatDuration } from '../../observe/format.js';
+import type { Measurable } from '../../observe/measure.js';
 import type { SizingResult, SizingStep } from '../../observe/sweep.js';
 import type { BoundFigure, Judged } from './judge.js';
 import { contradiction, type Found, type Goal } from './search.js';
@@ -13,6 +14,9 @@ export type SizingOutcome = Pick<
   readonly undecided: boolean;
   /** Whether the search was interrupted. */
   readonly interrupted: boolean;
+  /** All values, in the order of `steps`, and the one that is the answer. */
+  readonly tried: readonly Tried[];
+  readonly chosen: Tried | undefined;
 };
 
 export interface Tried {
@@ -51,6 +55,8 @@ export function outcomeOf(
     notes: notesOf(goal, answer, tried, describe),
     undecided: found?.answer == null && tried.some(({ judged }) => judged.verdict === 'undecided'),
     interrupted: found === undefined,
+    tried,
+    chosen: answer,
   };
 }
 
@@ -119,7 +125,7 @@ function notesOf(
       `${meets} meets though ${fails} fails: more does not always help here, so look at a sweep before you trust the answer`,
     );
   }
-  const { caution } = answer?.judged ?? {};
+  const { caution } = (answer ?? tried[0])?.judged ?? {};
   if (caution !== undefined) notes.push(caution);
   return [...notes, ...lengthNote(tried, describe)];
 }
@@ -142,7 +148,7 @@ const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
 
 /** The unit of the results, and the divisor to convert to it. */
-function unitOf(metric: Metric | undefined): { readonly unit: string; readonly scale: number } {
+export function unitOf(metric: Measurable | undefined): { readonly unit: string; readonly scale: number } {
   switch (metric?.kind) {
     case 'quantile':
     case 'mean':

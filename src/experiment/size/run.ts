@@ -9,25 +9,25 @@ import type { SizingResult } from '../../observe/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
-import { sweptNumbers } from '../../scenario/swept-number.js';
-import { textOf, type Varied } from '../../scenario/vary.js';
 import type { Point, RunOptions, RunOutcome } from '../run-one.js';
 import { type Runner, runAll } from '../runs.js';
 import { flagsText, quoted } from '../seeds.js';
 import { seedsOf } from '../simulate.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
 import type { StatedQueue } from '../steadiness/station.js';
-import { labelsOf } from '../sweep.js';
 import { theoryOf } from '../theory.js';
 import { percent, seedsText } from '../until-ci.js';
 import { withWarmUp } from '../warm-up.js';
-import { createSizeJudge, type JudgeOptions } from './judge.js';
+import type { Axis } from './axis.js';
+import { createSizeJudge, type Judged, type JudgeOptions } from './judge.js';
 import { type Describe, outcomeOf, type SizingOutcome, type Tried } from './outcome.js';
 import { type Goal, type Range, searchSize } from './search.js';
 
 export interface SizingAsked {
-  readonly vary: string;
+  readonly vary?: string;
   readonly slo: readonly string[];
+  /** Faults that last for the whole run: `crash(api/1)`. */
+  readonly surviving?: readonly string[];
   readonly goal?: Goal;
   readonly confidence: number;
   readonly precision: number;
@@ -36,51 +36,58 @@ export interface SizingAsked {
   readonly runs?: number;
 }
 
-export interface Sized {
+export interface Sized extends Pick<SizingOutcome, 'undecided' | 'interrupted' | 'tried' | 'chosen'> {
   readonly result: SizingResult;
-  /** Whether the bounds may hold for some value, but the runs did not suffice to decide. */
-  readonly undecided: boolean;
-  readonly interrupted: boolean;
+}
+
+/** A search in a scenario file. */
+export interface Sizing extends Thrift {
+  readonly source: ScenarioFile;
+  /** Settings that are the same for all values, including the bounds. */
+  readonly fixed: readonly Setting[];
+  readonly axis: Axis;
+  readonly asked: SizingAsked;
+}
+
+/** Limits on the effort of a search. */
+interface Thrift {
+  /** Maximum factor by which the runs of a value are lengthened, given those of the file's length. */
+  readonly farthest?: (judged: Judged) => number;
+  /** Whether to end the search after these values, none of which fails. */
+  readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
 
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 100;
 
-/**
- * `undefined` if it was interrupted before the first value was judged.
- *
- * @param fixed settings that are the same for all values, including the bounds
- */
+/** `undefined` if it was interrupted before the first value was judged. */
 export async function runSizing(
-  source: ScenarioFile,
-  fixed: readonly Setting[],
-  varied: Varied,
-  asked: SizingAsked,
+  { source, fixed, axis, asked, ...thrift }: Sizing,
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
-  const { confidence, precision, slo } = asked;
+  const { confidence, precision, slo, surviving } = asked;
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(asked.seed ?? seed, Math.max(2, asked.runs ?? RUNS_MAX));
-  const unitAt = (number: number) => sweptNumbers([textOf(varied, number), textOf(varied, number + 1)]);
-  const { unit } = unitAt(varied.from);
+  const { parameter, describe } = axis;
   const sized = await findSize({
-    range: { ...varied, precision },
+    ...thrift,
+    range: { ...axis.range, precision },
     goal: asked.goal,
-    goalByDefault: unit === '1/s' ? 'largest' : 'smallest',
+    goalByDefault: parameter.unit === '1/s' ? 'largest' : 'smallest',
     seeds,
     confidence,
     scenarioAt(number, duration) {
       const longer = duration === undefined ? [] : [{ path: 'duration', value: `${duration / SECOND}s` }];
-      const value = { path: varied.path, value: textOf(varied, number), before: '--vary ' };
-      return withWarmUp(source.loadAgain([...fixed, ...longer, value]).scenario, base.models, seeds);
+      const settings = [...fixed, ...longer, ...axis.settingsAt(number)];
+      return withWarmUp(source.loadAgain(settings).scenario, base.models, seeds);
     },
     async *runsOf(at, own, { number, tried }) {
       const point: Point = {
         ...base,
         scenario: at,
-        name: `${file}: ${varied.path}=${textOf(varied, number)}`,
+        name: `${file}: ${parameter.path}=${describe(number).text}`,
       };
       const jobs = own.map((seed) => ({ point, seed }));
       const before = () => `${formatCount(tried, 'value')}, `;
@@ -88,9 +95,9 @@ export async function runSizing(
       for await (const { outcome } of runAll('finished', work, runner)) yield outcome;
     },
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
-    describe: (number) => ({ text: textOf(varied, number), number: unitAt(number).numbers[0] ?? number }),
+    describe,
   });
-  const { undecided, interrupted, notes, ...outcome } = sized;
+  const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
   if (interrupted) runner.tell(after);
   if (outcome.steps.length === 0) return undefined;
@@ -102,18 +109,19 @@ export async function runSizing(
     version: runner.version,
     seeds: seeds.slice(0, Math.max(...outcome.steps.map(({ runs }) => runs))),
     file,
-    parameter: { path: varied.path, label: labelsOf([varied.path])[0]!, unit },
+    parameter,
     slo: slo.join(' and '),
+    ...(surviving && { surviving }),
     confidence,
     ...outcome,
     ...(cautions.length > 0 && { notes: cautions }),
     rerun: rerunOf(file, asked, seeds, runner.options),
     files: {},
   };
-  return { result, undecided, interrupted };
+  return { result, undecided, interrupted, tried, chosen };
 }
 
-export interface SizingOptions extends Omit<JudgeOptions, 'loads'> {
+export interface SizingOptions extends Omit<JudgeOptions, 'loads'>, Thrift {
   readonly range: Range;
   /** `undefined`: determined from the results at both ends of the range. */
   readonly goal: Goal | undefined;
@@ -144,7 +152,10 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const value = await tryValue(step.value, tried.length, options);
     if (value === undefined) break;
     tried.push(value);
-    step = search.next(value.judged.verdict);
+    if (tried.every(({ judged }) => judged.verdict !== 'fails') && options.isEndless?.(tried)) {
+      const answer = tried.findLast(({ judged }) => judged.verdict === 'meets')?.number ?? null;
+      step = search.return({ goal: goal ?? goalByDefault, answer, nextCheaper: null });
+    } else step = search.next(value.judged.verdict);
   }
   return outcomeOf(step.done === true ? step.value : undefined, tried, describe, goal ?? goalByDefault);
 }
@@ -153,10 +164,11 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
 async function tryValue(
   number: number,
   tried: number,
-  { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map() }: SizingOptions,
+  { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest }: SizingOptions,
 ): Promise<Tried | undefined> {
   let scenario = scenarioAt(number);
   const asked = scenario.duration;
+  let longest: Duration | undefined;
   for (let wanted: Duration = 0; ; ) {
     const { duration } = scenario;
     // Uses fewer runs if they are longer, so that the total time stays the same.
@@ -170,8 +182,9 @@ async function tryValue(
     if (!over) return undefined;
     const judged = judge.judged();
     const { longer = 0 } = judged;
+    longest ??= asked * Math.min(FARTHEST, farthest?.(judged) ?? FARTHEST);
     // If the duration itself is varied, it cannot be changed.
-    if (longer <= wanted || longer > FARTHEST * asked) return { number, judged, duration, asked };
+    if (longer <= wanted || longer > longest) return { number, judged, duration, asked };
     wanted = longer;
     scenario = scenarioAt(number, longer);
   }
@@ -179,13 +192,15 @@ async function tryValue(
 
 function rerunOf(
   file: string,
-  { vary, slo, goal, confidence, precision, set = [] }: SizingAsked,
+  { vary, slo, goal, confidence, precision, set = [], surviving = [] }: SizingAsked,
   seeds: readonly string[],
   { shuffleTies = false }: RunOptions,
 ): string {
   const words = [
-    `foretell size ${quoted(file)} --vary ${quoted(vary)}`,
+    `foretell size ${quoted(file)}`,
+    ...(vary === undefined ? [] : [`--vary ${quoted(vary)}`]),
     ...slo.map((text) => `--slo ${quoted(text)}`),
+    ...surviving.map((text) => `--surviving ${quoted(text)}`),
     ...(goal === undefined ? [] : [`--goal ${goal}`]),
     `--confidence ${percent(confidence)} --precision ${percent(precision)}`,
   ];

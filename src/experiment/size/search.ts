@@ -5,6 +5,8 @@
  * and the next cheaper value are neighbours: consecutive whole numbers, or quantities within the precision. Undecided
  * values count as not meeting the bounds. Finally tries one value well below and one well above the answer, to detect a
  * response that is not monotonic.
+ *
+ * With an estimate of the answer (`near`), the search steps away from the estimate instead, and tries nothing far off.
  */
 import { invariant } from '../../kernel/invariant.js';
 
@@ -22,6 +24,8 @@ export interface Range {
   readonly precision: number;
   /** Whether the upper end is only a limit, possibly far above the answer. */
   readonly open: boolean;
+  /** An estimate of the answer, and the factor of the first step from there. Steps grow up to a factor of two. */
+  readonly near?: { readonly value: number; readonly stride: number };
 }
 
 export interface Found {
@@ -54,6 +58,7 @@ export function* searchSize(
     return verdict;
   }
   const wanted = goal ?? (yield* goalOf(range, ask, byDefault));
+  if (range.near !== undefined) return yield* fromEstimate(range, range.near, ask, wanted);
   const found = wanted === 'smallest' ? yield* smallest(range, ask) : yield* largest(range, ask);
   if (found.answer !== null) yield* lookAround(range, ask, found);
   return found;
@@ -89,13 +94,62 @@ function* smallest(range: Range, ask: Ask): Generator<number, Found, Told> {
     }
     below = value;
   }
-  while (answer !== null && below !== null) {
-    const middle = between(range, below, answer);
+  return yield* bisect(range, ask, { goal: 'smallest', answer, nextCheaper: below });
+}
+
+/** Narrows the gap between a value that meets the bounds and a cheaper one that does not. */
+function* bisect(
+  range: Range,
+  ask: Ask,
+  { goal, answer, nextCheaper }: Found,
+): Generator<number, Found, Told> {
+  while (answer !== null && nextCheaper !== null) {
+    const middle = between(range, Math.min(answer, nextCheaper), Math.max(answer, nextCheaper));
     if (middle === undefined) break;
     if ((yield* ask(middle)) === 'meets') answer = middle;
-    else below = middle;
+    else nextCheaper = middle;
   }
-  return { goal: 'smallest', answer, nextCheaper: answer === null ? null : below };
+  return { goal, answer, nextCheaper: answer === null ? null : nextCheaper };
+}
+
+type Near = NonNullable<Range['near']>;
+
+function* fromEstimate(range: Range, near: Near, ask: Ask, goal: Goal): Generator<number, Found, Told> {
+  const [cheapest, safest] = goal === 'smallest' ? [range.from, range.to] : [range.to, range.from];
+  let answer: number | null = null;
+  let nextCheaper: number | null = null;
+  // Goes on past undecided values: a light load may only have too few operations for a verdict.
+  for (const value of strides(range, near, cheapest)) {
+    const verdict = yield* ask(value);
+    if (verdict === 'meets') [answer, nextCheaper] = [value, null];
+    else nextCheaper ??= value;
+    if (verdict === 'fails') break;
+  }
+  for (const value of strides(range, near, safest)) {
+    if (answer !== null) break;
+    if ((yield* ask(value)) === 'meets') answer = value;
+    else nextCheaper = value;
+  }
+  return yield* bisect(range, ask, { goal, answer, nextCheaper });
+}
+
+/** The estimate, then values ever farther from it, up to one end of the range. */
+function* strides(
+  { whole, precision }: Range,
+  { value, stride }: Near,
+  end: number,
+): Generator<number, void, void> {
+  const up = end > value;
+  // Factors neither leave zero nor reach it.
+  const least = end > 0 ? 0 : precision * value;
+  for (; up ? value < end : value > end; stride = Math.min(2, stride * stride)) {
+    yield value;
+    if (value <= least) break;
+    const step = up ? value * (stride - 1) : value - value / stride;
+    if (whole) value += (up ? 1 : -1) * Math.max(1, Math.round(step));
+    else value = roundest(up ? value + step : value - step, step / 10);
+  }
+  yield end;
 }
 
 function* largest(range: Range, ask: Ask): Generator<number, Found, Told> {

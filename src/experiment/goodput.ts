@@ -1,0 +1,47 @@
+/** Goodput: the operations of all clients that were answered within the latency bounds of a scenario. */
+import type { Expectation } from '../expectations/index.js';
+import type { Duration } from '../kernel/time.js';
+import { countAbove, countOf, finiteCountOf } from '../observe/histogram.js';
+import type { Metrics } from '../observe/metrics.js';
+import { windowCount } from '../observe/windows.js';
+
+/** Numbers of operations. */
+export interface Goodput {
+  offered: number;
+  answered: number;
+  /** Answered, and not late. */
+  good: number;
+}
+
+/** By the time window in which operations should have started. */
+export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): readonly Goodput[] {
+  const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, answered: 0, good: 0 }));
+  for (const [client, operations] of metrics.clients)
+    for (const [operation, { windows }] of operations) {
+      const limit = lateAfter(expect, client, operation);
+      for (const [i, sum] of all.entries()) {
+        const latency = windows[i]?.latency;
+        if (latency === undefined) continue;
+        sum.offered += countOf(latency);
+        sum.answered += finiteCountOf(latency);
+        sum.good +=
+          limit === undefined ? finiteCountOf(latency) : countOf(latency) - countAbove(latency, limit);
+      }
+    }
+  return all;
+}
+
+export const totalOf = (windows: readonly Goodput[], what: keyof Goodput): number =>
+  windows.reduce((sum, window) => sum + window[what], 0);
+
+/** The largest upper bound on a percentile or the maximum of these operations' latency. */
+function lateAfter(expect: readonly Expectation[], client: string, operation: string): Duration | undefined {
+  const limits = expect
+    .filter((each) => each.kind === 'bound')
+    .filter((each) => each.of === client && (each.operation ?? operation) === operation)
+    .filter(
+      ({ metric, comparison }) => ['quantile', 'max'].includes(metric.kind) && comparison.startsWith('<'),
+    )
+    .map(({ bound }) => bound);
+  return limits.length === 0 ? undefined : Math.max(...limits);
+}

@@ -1,0 +1,105 @@
+/**
+ * The load of a scenario as one number, and the settings that scale it.
+ *
+ * The load is the highest rate of all open-loop client groups together. They are scaled by the same factor, so the mix
+ * and the shape of profiles stay the same. Without open loops, the load is the number of closed-loop clients.
+ */
+import { type Arrivals, printArrivals } from '../../arrivals/index.js';
+import { mean } from '../../distributions/index.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
+import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+import type { Setting } from '../../scenario/settings.js';
+import { written } from '../../scenario/sweep-values.js';
+import { scaled } from '../../scenario/vary.js';
+import { MOST_NODES } from '../../selectors/selector.js';
+import { type Axis, near } from '../size/axis.js';
+
+export interface Load {
+  readonly unit: '1/s' | 'count';
+  readonly stated: number;
+  /** The groups that are scaled. */
+  readonly groups: readonly ClientGroup[];
+  /** An instant at which the load is highest. */
+  readonly peakAt: Instant;
+  readonly settingsAt: (load: number) => readonly Setting[];
+}
+
+/** `undefined` if no client group can be scaled: there is none, or all follow traces. */
+export function loadOf({ clients, warmUp, duration }: Scenario): Load | undefined {
+  const open = clients.filter(({ arrivals }) => rateOf(arrivals, 0) !== undefined);
+  const groups = open.length > 0 ? open : clients.filter(({ arrivals }) => arrivals.kind === 'closed');
+  const loadAt = (at: Instant) =>
+    groups.reduce(
+      (sum, group) => sum + (isActive(group, at) ? (rateOf(group.arrivals, at) ?? group.count) : 0),
+      0,
+    );
+  // Rates are linear between these instants, and may jump at them.
+  const peakAt = groups
+    .flatMap(({ from, until, arrivals }) => [
+      from,
+      until,
+      ...(arrivals.kind === 'profile' ? arrivals.points.map(({ at }) => at) : []),
+    ])
+    .concat(duration)
+    .flatMap((at) => [at, at - 1])
+    .filter((at) => at >= warmUp && at < duration)
+    .reduce((peak, at) => (loadAt(at) > loadAt(peak) ? at : peak), warmUp);
+  const stated = Number(loadAt(peakAt).toPrecision(7));
+  if (stated === 0) return undefined;
+  const settingsAt = (load: number) => groups.map((group) => scaledBy(group, load / stated));
+  return { unit: open.length > 0 ? '1/s' : 'count', stated, groups, peakAt, settingsAt };
+}
+
+export const isActive = ({ from, until }: ClientGroup, at: Instant): boolean => from <= at && at < until;
+
+/** Mean operations per second at an instant; `undefined` if the arrivals state no rate. */
+export function rateOf(arrivals: Arrivals, at: Instant): number | undefined {
+  switch (arrivals.kind) {
+    case 'poisson':
+    case 'constant':
+      return arrivals.rate;
+    case 'renewal':
+      return SECOND / mean(arrivals.interarrival);
+    case 'batches':
+      return (
+        rateOf(arrivals.of, at)! * (arrivals.size.kind === 'fixed' ? arrivals.size.count : arrivals.size.mean)
+      );
+    case 'profile': {
+      const last = arrivals.points.findLast((point) => point.at <= at);
+      const next = arrivals.points.find((point) => point.at > at);
+      if (last === undefined || next === undefined) return (last ?? next)!.rate;
+      return last.rate + ((next.rate - last.rate) * (at - last.at)) / (next.at - last.at);
+    }
+    default:
+      return undefined;
+  }
+}
+
+function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Setting {
+  if (arrivals.kind === 'closed')
+    return { path: `clients.${name}.count`, value: String(Math.max(1, Math.round(factor * count))) };
+  const text = printArrivals(arrivals);
+  const { kind } = arrivals.kind === 'batches' ? arrivals.of : arrivals;
+  const value = kind === 'renewal' ? scaled(text, 'duration', 1 / factor) : scaled(text, 'rate', factor);
+  return { path: `clients.${name}.arrivals`, value };
+}
+
+/** The range of a search, as factors of the file's load. */
+const LEAST = 1 / 256;
+const MOST = 65_536;
+
+/** The load as the axis of a search that starts at the file's load. */
+export function loadAxis({ unit, stated, groups, settingsAt }: Load): Axis {
+  const whole = unit === 'count';
+  // An overload needs room for more clients.
+  const [from, to] = whole
+    ? [Math.min(stated, groups.length), Math.max(stated, MOST_NODES / 4)]
+    : [Number((LEAST * stated).toPrecision(1)), MOST * stated];
+  const axis: Axis = {
+    parameter: { path: 'load', label: whole ? 'clients' : 'load', unit },
+    range: { from, to, whole, open: true },
+    settingsAt,
+    describe: (number) => ({ text: `${written(number)}${whole ? '' : '/s'}`, number }),
+  };
+  return near(axis, stated, 2);
+}

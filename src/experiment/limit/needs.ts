@@ -1,0 +1,55 @@
+/** How many nodes the highest load of a file needs, if that load is above the limit. */
+import type { Needs } from '../../observe/limit.js';
+import { accepts, ifMistake, sweepOf } from '../../scenario/source.js';
+import type { Runner } from '../runs.js';
+import { axisOf, near } from '../size/axis.js';
+import { runSizing, type Sizing } from '../size/run.js';
+import { type Load, loadOf } from './load.js';
+
+/** The search ends at this many times the nodes that a proportional estimate gives. */
+const BEYOND = 2;
+
+/**
+ * @param held the load at the limit
+ * @param group the group whose resource gives first
+ */
+export async function needsOf(
+  sizing: Sizing,
+  load: Load,
+  held: number,
+  group: string,
+  runner: Runner,
+): Promise<Needs | undefined> {
+  const { source, asked } = sizing;
+  const nodes = source.loadAgain(sizing.fixed).scenario.nodes.find(({ name }) => name === group);
+  const highest = await highestLoad(sizing, load);
+  if (nodes === undefined || highest.load <= held) return undefined;
+  const estimate = Math.ceil((nodes.count * highest.load) / held);
+  const range = { from: nodes.count, to: BEYOND * estimate, whole: true, open: false };
+  const axis = near(axisOf({ path: `nodes.${group}.count`, ...range, before: '', after: '' }), estimate, 1.1);
+  const fixed = [...sizing.fixed, ...load.settingsAt(highest.load)];
+  if (!accepts(source, [...fixed, ...axis.settingsAt(range.to)])) return undefined;
+  const sized = await runSizing({ ...sizing, fixed, axis, asked: { ...asked, goal: 'smallest' } }, runner);
+  if (sized === undefined || sized.interrupted) return undefined;
+  return {
+    ...highest,
+    group,
+    count: sized.chosen?.number ?? null,
+    most: Math.max(...sized.tried.map(({ number }) => number)),
+  };
+}
+
+/** The file's own load, or a higher one that has a name in its section `sweep`. */
+async function highestLoad({ source, fixed }: Sizing, load: Load): Promise<Pick<Needs, 'name' | 'load'>> {
+  let highest: Pick<Needs, 'name' | 'load'> = { name: null, load: load.stated };
+  for (const { path, values } of await sweepOf(source))
+    for (const value of path.includes('.') ? [] : values) {
+      // Settings of the command line come last, and win.
+      const other = await source
+        .load([{ path, value }, ...fixed])
+        .then(({ scenario }) => loadOf(scenario), ifMistake(undefined));
+      if (other?.unit === load.unit && other.stated > highest.load)
+        highest = { name: value, load: other.stated };
+    }
+  return highest;
+}

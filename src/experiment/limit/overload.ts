@@ -1,0 +1,121 @@
+/** Runs peaks of 1.2 and 2 times the limit: what clients get meanwhile, and whether the system recovers. */
+import type { Judgement } from '../../check/judgement.js';
+import type { Expectation } from '../../expectations/index.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Overload } from '../../observe/limit.js';
+import { measureQuantile, p99Of } from '../../observe/measure.js';
+import {
+  createTally,
+  emptyMetrics,
+  type Metrics,
+  mergeMetrics,
+  mergeTally,
+  windowsOf,
+} from '../../observe/metrics.js';
+import type { Setting } from '../../scenario/settings.js';
+import type { ScenarioFile } from '../../scenario/source.js';
+import { goodputOf, totalOf } from '../goodput.js';
+import { type Runner, summariesOf } from '../runs.js';
+import { besideOf } from '../size/judge.js';
+import type { Load } from './load.js';
+import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
+
+const FACTORS = [1.2, 2];
+const RUNS = 4;
+/** The usual load is the file's, within these shares of the limit. At the limit itself no backlog would drain. */
+const [USUAL_MIN, USUAL_MAX] = [0.2, 0.8];
+
+/** A scenario at its limit. */
+export interface AtLimit {
+  readonly source: ScenarioFile;
+  readonly settings: readonly Setting[];
+  readonly load: Load;
+  /** Of its runs. */
+  readonly metrics: Metrics;
+  readonly seeds: readonly string[];
+}
+
+/** `stated`: the load in the file. An overload with a lost or interrupted run is left out. */
+export async function runOverloads(
+  limit: AtLimit,
+  stated: number,
+  runner: Runner,
+): Promise<readonly Overload[]> {
+  const { source, settings, load } = limit;
+  const seeds = limit.seeds.slice(0, RUNS);
+  const round = (value: number) => (load.unit === 'count' ? Math.ceil(value) : Number(value.toPrecision(4)));
+  const at = (value: number) => source.loadAgain([...settings, ...load.settingsAt(value)]);
+  const usual = round(Math.min(USUAL_MAX * load.stated, Math.max(USUAL_MIN * load.stated, stated)));
+  const loaded = at(usual);
+  const { duration, warmUp, runs } = limit.metrics;
+  const measured = totalOf(goodputOf(limit.metrics, []), 'offered') / runs / ((duration - warmUp) / SECOND);
+  const step = stepOf(
+    { ...loaded.scenario, warmUp },
+    Math.max(measured, load.unit === '1/s' ? load.stated : 0),
+  );
+  const slo = loaded.scenario.expect.flatMap((each) =>
+    each.kind === 'bound' ? [each, { ...each, of: joining(each.of) }] : [],
+  );
+  const overloads: Overload[] = [];
+  for (const factor of FACTORS) {
+    const high = round(factor * load.stated);
+    const scenario = withPeak(loaded.scenario, at(high - usual).scenario, load, step);
+    const point = { ...loaded, scenario, name: `${source.file}: ${factor} times the limit` };
+    const metrics = emptyMetrics(scenario);
+    const judged: Judgement[] = [];
+    for await (const summary of summariesOf(point, seeds, runner)) {
+      mergeMetrics(metrics, summary.metrics);
+      judged.push(...summary.judged);
+    }
+    if (metrics.runs < seeds.length) continue;
+    overloads.push({
+      factor,
+      load: high,
+      usual,
+      ...afterPeak(judged, step / SECOND),
+      ...figuresOf(metrics, slo),
+    });
+  }
+  return overloads;
+}
+
+/** `judged`: one judgement for each of {@link WITHIN}, for each client group of each run. */
+function afterPeak(
+  judged: readonly Judgement[],
+  stepS: number,
+): Pick<Overload, 'after' | 'within_s' | 'why'> {
+  const checks = WITHIN.map((_, i) => judged.filter((_, k) => k % WITHIN.length === i));
+  const has = (all: readonly Judgement[] = [], wanted: string) =>
+    all.find(({ verdict }) => verdict === wanted);
+  const first = checks.findLastIndex((all) => has(all, 'invalid')) + 1;
+  // A group with too few operations has no verdict, and the others decide.
+  const stopped = judged.find(({ verdict, idle }) => verdict === 'unknown' && idle === undefined);
+  if (!stopped && has(checks[first], 'valid'))
+    return { after: 'recovers', within_s: WITHIN[first]! * stepS, why: null };
+  const failed = has(checks.at(-1), 'invalid');
+  const { observed } = failed ?? stopped ?? checks[first]![0]!;
+  return { after: failed ? 'collapses' : 'unknown', within_s: WITHIN.at(-1)! * stepS, why: observed };
+}
+
+function figuresOf(metrics: Metrics, slo: readonly Expectation[]) {
+  const { runs } = metrics;
+  const stepS = metrics.step / SECOND;
+  const windows = goodputOf(metrics, slo);
+  const peak = windows.slice(FROM, TO);
+  const tally = createTally();
+  for (const client of metrics.clients.keys())
+    for (const window of windowsOf(metrics, client, undefined).slice(FROM, TO)) mergeTally(tally, window);
+  const p99 = measureQuantile(tally, 0.99, p99Of('all clients'));
+  return {
+    from_s: FROM * stepS,
+    to_s: TO * stepS,
+    runs,
+    answered: totalOf(peak, 'offered') === 0 ? null : totalOf(peak, 'answered') / totalOf(peak, 'offered'),
+    p99: { value: p99.kind === 'measured' ? p99.value / 1e6 : null, ...besideOf(p99) },
+    windows: windows.map(({ offered, good }, i) => ({
+      time_s: i * stepS,
+      offered_per_s: offered / runs / stepS,
+      good_per_s: good / runs / stepS,
+    })),
+  };
+}

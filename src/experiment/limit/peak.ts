@@ -1,0 +1,82 @@
+/** The scenario of an overload: the usual load, a peak above the limit, and the usual load again. */
+import type { Expectation } from '../../expectations/index.js';
+import { isPermanent } from '../../faults/index.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import { windowStep } from '../../observe/windows.js';
+import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+import { isActive, type Load, rateOf } from './load.js';
+
+/** Start and end of the peak, and the end of the run, in time windows. */
+export const [FROM, TO, END] = [9, 15, 60];
+/** Recovery is checked so many windows after the peak. */
+export const WITHIN = [1, 2, 4, 6, 12, 24, 36];
+
+/** Bounds on the operations of a peak at the limit: enough to judge recovery, and few enough to keep their history. */
+const OPERATIONS_MIN = 2500;
+const OPERATIONS_MAX = 30_000;
+const LONGEST = 60 * 86_400 * SECOND;
+
+/** The length of a time window: the peak lasts about half the file's duration. `perS`: operations at the limit. */
+export function stepOf({ duration, warmUp }: Pick<Scenario, 'duration' | 'warmUp'>, perS: number): Duration {
+  const operations = Math.min(OPERATIONS_MAX, Math.max(OPERATIONS_MIN, (perS * duration) / 2 / SECOND));
+  const step = Math.max(Math.round((operations / perS) * SECOND) / (TO - FROM), warmUp / FROM);
+  return windowStep(Math.min(LONGEST, END * step));
+}
+
+/**
+ * @param usual the scenario with the load before and after the peak
+ * @param extra the scenario with the load that the peak adds
+ */
+export function withPeak(
+  usual: Scenario,
+  extra: Scenario,
+  { groups, peakAt }: Load,
+  step: Duration,
+): Scenario {
+  const [from, to, duration] = [FROM * step, TO * step, END * step];
+  const clients = usual.clients.flatMap((group, i): readonly ClientGroup[] => {
+    if (!isActive(group, peakAt) || group.arrivals.kind === 'trace') return [];
+    const steady = { ...group, from: 0, until: duration, maxOperations: Infinity, history: true };
+    if (!groups.some(({ name }) => name === group.name)) return [steady];
+    const { arrivals, count } = extra.clients[i]!;
+    // Only Poisson arrivals can change their rate. Others are joined by a second group of the same kind.
+    if (arrivals.kind !== 'poisson' && arrivals.kind !== 'profile')
+      return [
+        steady,
+        { ...steady, name: joining(group.name), arrivals, count, from, until: to, history: false },
+      ];
+    const low = rateOf(group.arrivals, peakAt)!;
+    const points = stepUp(from, to, low, low + rateOf(arrivals, peakAt)!);
+    return low === 0 ? [] : [{ ...steady, arrivals: { kind: 'profile', points } }];
+  });
+  const judge = clients
+    .filter(({ history }) => history)
+    .flatMap(({ name: client }) =>
+      WITHIN.map(
+        (windows): Expectation => ({
+          kind: 'recovers',
+          text: `recovers(${client})`,
+          client,
+          within: windows * step,
+        }),
+      ),
+    );
+  // Groups that are not part of the peak stay silent, because links and faults may name them.
+  const silent = usual.clients.filter((group) => !clients.some(({ name }) => name === group.name));
+  return {
+    ...usual,
+    ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], judge },
+    clients: [...clients, ...silent.map((group) => ({ ...group, until: 0 }))],
+    faults: usual.faults.filter(isPermanent),
+  };
+}
+
+/** The name of the group that joins another during the peak. */
+export const joining = (name: string): string => `more ${name}`;
+
+const stepUp = (from: Instant, to: Instant, low: number, high: number) => [
+  { at: from, rate: low },
+  { at: from, rate: high },
+  { at: to, rate: high },
+  { at: to, rate: low },
+];

@@ -1,0 +1,117 @@
+/**
+ * The guesses of a scenario file: each number that describes the system or its load, with a lower and a higher value.
+ *
+ * A number moves by 20 %, or to the ends of the range that the sections `hunt` or `sweep` give it. Values that the
+ * parser rejects are rounded to whole numbers, or left out.
+ */
+import { parseQuantity } from '../../model/quantity.js';
+import type { SweptPath } from '../../scenario/read/sweep.js';
+import type { Setting } from '../../scenario/settings.js';
+import { accepts, type ScenarioFile } from '../../scenario/source.js';
+import { written } from '../../scenario/sweep-values.js';
+import { sweptNumbers } from '../../scenario/swept-number.js';
+import { type NumberIn, numbersIn, scaled } from '../../scenario/vary.js';
+
+/** A file with settings. */
+export interface Design {
+  readonly source: ScenarioFile;
+  readonly settings: readonly Setting[];
+}
+
+export interface Guess {
+  readonly path: string;
+  readonly label: string;
+  /** Lower, then higher; empty if the number cannot be varied. */
+  readonly ends: readonly End[];
+}
+
+interface End {
+  /** The new number with its unit. */
+  readonly to: string;
+  readonly settings: readonly Setting[];
+}
+
+const FACTORS = [0.8, 1.2];
+/** A value with more numbers is a table, such as a profile, and is scaled as a whole. */
+const NUMBERS_MAX = 5;
+const GUESSED = /^(nodes|network|clients|faults)\./;
+const MIX = /^clients\.[^.]+\.operations\./;
+
+/** `ranges`: values by path that the file sweeps or hunts over. */
+export function guessesOf({ source, settings }: Design, ranges: readonly SweptPath[]): readonly Guess[] {
+  const values = source.values(settings).filter(({ path }) => GUESSED.test(path));
+  const isValid = (end: End) => accepts(source, [...settings, ...end.settings]);
+  return values.flatMap(({ path, value }): readonly Guess[] => {
+    const end = (to: string, text: string): End => ({ to, settings: withMix({ path, value: text }, values) });
+    const numbers = numbersIn(value);
+    if (numbers.length > NUMBERS_MAX) {
+      const kind = scaled(value, 'rate', 2) === value ? 'duration' : 'rate';
+      const ends = FACTORS.map((factor) => end(`× ${factor}`, scaled(value, kind, factor)));
+      return [{ path, label: `${placeOf(path)}: all ${kind}s`, ends: ends.filter(isValid) }];
+    }
+    if (MIX.test(path) && shareOf(value) === 1) return [];
+    const range = endsOf(ranges.find((each) => each.path === path)?.values ?? []);
+    return numbers.flatMap((one, i) => {
+      const [low, high] = range.map((all) => (all.length === numbers.length ? all[i] : undefined));
+      const isRanged = low !== undefined && high !== undefined && shown(low) !== shown(high);
+      if (one.number === 0 && !isRanged) return [];
+      const candidates = isRanged
+        ? [[shown(low)], [shown(high)]]
+        : FACTORS.map((by) =>
+            [by * one.number, Math.round(by * one.number)]
+              .slice(0, one.unit === '' ? 2 : 1)
+              .map((number) => shown({ ...one, number })),
+          );
+      const ends = candidates
+        .flatMap(
+          (texts) =>
+            texts
+              .map((to) => end(to, `${one.before}${to}${one.after.slice(one.unit.length)}`))
+              .find(isValid) ?? [],
+        )
+        .filter(({ to }) => to !== shown(one));
+      return [{ path, label: labelOf(path, one), ends }];
+    });
+  });
+}
+
+const shown = ({ number, unit }: NumberIn): string => `${written(number)}${unit}`;
+
+/** The numbers in the lowest and the highest of these values; empty unless exactly one number differs. */
+function endsOf(values: readonly string[]): readonly (readonly NumberIn[])[] {
+  const numbers = sweptNumbers(values).numbers.filter((number) => number !== null);
+  if (numbers.length < 2) return [];
+  return [Math.min(...numbers), Math.max(...numbers)].map((end) => numbersIn(values[numbers.indexOf(end)]!));
+}
+
+/** The shares of a client's operations add up to 100 %, so the others make room in proportion. */
+function withMix(changed: Setting, values: readonly Setting[]): readonly Setting[] {
+  const [mix] = MIX.exec(changed.path) ?? [];
+  const others = values.filter(
+    ({ path }) => mix !== undefined && path.startsWith(mix) && path !== changed.path,
+  );
+  const factor = (1 - shareOf(changed.value)) / others.reduce((sum, { value }) => sum + shareOf(value), 0);
+  return [
+    changed,
+    ...others.map(({ path, value }) => ({ path, value: `${written(100 * factor * shareOf(value))}%` })),
+  ];
+}
+
+function shareOf(text: string): number {
+  const read = parseQuantity('ratio', text);
+  return read.ok ? read.value : Number.NaN;
+}
+
+/** `api threads` for `nodes.api.params.threads`, `fault 1 for` for `faults.0.for`. */
+const placeOf = (path: string): string =>
+  path
+    .replace(/^faults\.(\d+)/, (_, index) => `fault ${Number(index) + 1}`)
+    .replace(/^(nodes|clients)\.|\.(params|operations|\d+)(?=\.|$)/g, '')
+    .replaceAll('.', ' ');
+
+/** `api threads 32`, `payments wait p50=80ms`. */
+function labelOf(path: string, one: NumberIn): string {
+  const [step] = /^[a-z][\w -]* (?=[\w-]+\(|$)/.exec(one.before) ?? [''];
+  const [argument] = /\w+=$/.exec(one.before) ?? [''];
+  return `${placeOf(path)} ${step}${argument}${shown(one)}`;
+}

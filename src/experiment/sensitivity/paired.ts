@@ -1,0 +1,161 @@
+/** Sensitivity of a run and of a comparison: their main figure and their verdict, paired by seed. */
+import { emptyMetrics, mergeMetrics } from '../../observe/metrics.js';
+import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
+import type { Setting } from '../../scenario/settings.js';
+import { mean } from '../../stats/interval.js';
+import { pairedComparison } from '../../stats/paired.js';
+import { createAggregate } from '../aggregate.js';
+import type { Both } from '../compare.js';
+import { goodputOf, totalOf } from '../goodput.js';
+import { warmedUp } from '../pilots.js';
+import { type Runner, summariesOf } from '../runs.js';
+import { theoryOf } from '../theory.js';
+import { type Figure, figureOf, textOf } from './figure.js';
+import type { Design, Guess } from './guesses.js';
+import { type Changed, distance, guessesIn, rankGuesses } from './run.js';
+
+interface Measured extends Answer {
+  /** The figure of each run. */
+  readonly perRun: readonly (number | null)[];
+  /** The share of good answers, of all runs and of each. It tells overloads apart, which have no figure. */
+  readonly good: number;
+  readonly goodPerRun: readonly number[];
+}
+
+export async function sensitivityOfRun(
+  design: Design,
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<Sensitivity> {
+  const figure = figureOf(design.source.loadAgain(design.settings).scenario);
+  const answer = (settings: readonly Setting[]) => run(design, settings, figure, seeds, runner);
+  return rank(figure, await answer([]), await guessesIn(design), answer, runner);
+}
+
+/** A number that both designs share changes in both. The figure is the p99 of a client group that both have. */
+export async function sensitivityOfComparison(
+  designs: Both<Design>,
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<Sensitivity> {
+  const [a, b] = designs.map(({ source, settings }) => source.loadAgain(settings).scenario);
+  const clients = a!.clients.filter(({ name }) => b!.clients.some((other) => other.name === name));
+  const figure = figureOf({ clients, expect: clients.length > 0 ? [] : a!.expect });
+  const side = (i: 0 | 1, settings: readonly Setting[] = []) =>
+    run(designs[i], settings, figure, seeds, runner);
+  const bases = [await side(0), await side(1)] as const;
+  const [ofA, ofB] = [await guessesIn(designs[0]), await guessesIn(designs[1])];
+  const isIn = (all: readonly Guess[], guess: Guess) =>
+    all.some((other) => JSON.stringify(other) === JSON.stringify(guess));
+  const only = (name: string, guess: Guess) => ({ ...guess, label: `${name}: ${guess.label}`, sides: name });
+  const guesses = [
+    ...ofA.map((guess) => (isIn(ofB, guess) ? { ...guess, sides: 'AB' } : only('A', guess))),
+    ...ofB.filter((guess) => !isIn(ofA, guess)).map((guess) => only('B', guess)),
+  ];
+  return rank(
+    { ...figure, name: `B − A in ${figure.name}` },
+    difference(...bases, figure),
+    guesses,
+    async (settings, { sides }) =>
+      difference(
+        sides === 'B' ? bases[0] : await side(0, settings),
+        sides === 'A' ? bases[1] : await side(1, settings),
+        figure,
+      ),
+    runner,
+  );
+}
+
+function rank<G extends Guess>(
+  { name, unit }: Figure,
+  base: Measured | undefined,
+  guesses: readonly G[],
+  measure: (settings: readonly Setting[], guess: G) => Promise<Measured | undefined>,
+  runner: Runner,
+): Promise<Sensitivity> {
+  const notes =
+    base?.perRun.length === 1 ? ['One run cannot tell an effect from chance; use --runs 5 or more'] : [];
+  const answer = async (settings: readonly Setting[], guess: G) => {
+    const other = base && (await measure(settings, guess));
+    return base && other && changeOf(base, other);
+  };
+  return rankGuesses(
+    { figure: name, unit, base: base ? answerOf(base) : null, guesses, notes, answer },
+    runner,
+  );
+}
+
+const answerOf = ({ value, text, verdict }: Measured): Answer => ({ value, text, verdict });
+
+function changeOf(base: Measured, other: Measured): Changed {
+  const flips = other.verdict !== base.verdict;
+  const moved = distance(base.value, other.value);
+  const verdict = compared(base, other);
+  const shown = flips || moved === Infinity || verdict === 'lower' || verdict === 'higher';
+  return { ...answerOf(other), shown, effect: [Number(flips), moved, distance(base.good, other.good)] };
+}
+
+/** How `other` compares with `base`. Where runs have no figure, fewer good answers count as higher. */
+function compared(base: Measured, other: Measured): string {
+  const [one, two] = [base.perRun, other.perRun];
+  const paired =
+    base.value !== null && other.value !== null && one.every(isNumber) && two.every(isNumber)
+      ? pairedComparison(one, two, { pooled: { base: base.value, other: other.value } })
+      : pairedComparison(other.goodPerRun, base.goodPerRun);
+  return paired?.verdict ?? 'no difference shown';
+}
+
+const isNumber = (value: number | null): value is number => value !== null;
+
+function difference(
+  a: Measured | undefined,
+  b: Measured | undefined,
+  { unit }: Figure,
+): Measured | undefined {
+  if (a === undefined || b === undefined) return undefined;
+  const minus = (x: number | null, y: number | null) => (x === null || y === null ? null : x - y);
+  const value = minus(b.value, a.value);
+  const verdict = compared(a, b);
+  return {
+    value,
+    text:
+      value === null
+        ? `A ${a.text}, B ${b.text}`
+        : `${value < 0 ? '−' : '+'}${textOf(Math.abs(value), unit)}`,
+    verdict: verdict === 'no difference shown' ? verdict : `B is ${verdict}`,
+    perRun: b.perRun.map((each, i) => minus(each, a.perRun[i]!)),
+    good: b.good - a.good,
+    goodPerRun: b.goodPerRun.map((each, i) => each - a.goodPerRun[i]!),
+  };
+}
+
+/** `undefined` if a run is lost or interrupted. */
+async function run(
+  { source, settings }: Design,
+  changes: readonly Setting[],
+  figure: Figure,
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<Measured | undefined> {
+  const name = [source.file, ...changes.map(({ path }) => path)].join(': ');
+  const [point] = await warmedUp([{ ...source.loadAgain([...settings, ...changes]), name }], seeds, runner);
+  const { scenario, models } = point!;
+  const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
+  const metrics = emptyMetrics(scenario);
+  const measures = [];
+  const perRun = [];
+  const goodPerRun = [];
+  for await (const summary of summariesOf(point!, seeds, runner)) {
+    aggregate.add(summary);
+    mergeMetrics(metrics, summary.metrics);
+    measures.push(...summary.measures);
+    perRun.push(figure.read(summary).value);
+    const windows = goodputOf(summary.metrics, scenario.expect);
+    goodPerRun.push(totalOf(windows, 'good') / Math.max(1, totalOf(windows, 'offered')));
+  }
+  if (perRun.length < seeds.length) return undefined;
+  const { verdict, steadiness } = aggregate.result();
+  const { value, text } = figure.read({ metrics, measures });
+  const growing = steadiness.kind === 'growing' && value !== null ? ' (backlog grows)' : '';
+  return { value, text: `${text}${growing}`, verdict, perRun, good: mean(goodPerRun), goodPerRun };
+}

@@ -1,0 +1,77 @@
+/**
+ * Sensitivity: answers a command's question again for each guess of the file, and ranks the guesses by their effect.
+ *
+ * One number changes at a time, and all answers use the same seeds. Effects of two numbers together are not seen.
+ */
+import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
+import type { Setting } from '../../scenario/settings.js';
+import { sweepOf } from '../../scenario/source.js';
+import type { Runner } from '../runs.js';
+import { settingText } from '../seeds.js';
+import { type Design, type Guess, guessesOf } from './guesses.js';
+
+/** An answer, compared with that for the file as it is. */
+export interface Changed extends Answer {
+  readonly shown: boolean;
+  /** The size of the change by several criteria; a later one decides only if the earlier ones are equal. */
+  readonly effect: readonly number[];
+}
+
+export interface Question<G extends Guess> extends Omit<Sensitivity, 'guesses'> {
+  readonly guesses: readonly G[];
+  /** `undefined` if a run is lost or interrupted. */
+  answer(settings: readonly Setting[], guess: G): Promise<Changed | undefined>;
+}
+
+/** The guesses of a design, with the ranges that its file gives. */
+export async function guessesIn(design: Design): Promise<readonly Guess[]> {
+  const { hunting } = await design.source.load(design.settings);
+  return guessesOf(design, [...hunting.vary, ...(await sweepOf(design.source))]);
+}
+
+export async function rankGuesses<G extends Guess>(
+  { guesses, answer, notes, ...about }: Question<G>,
+  runner: Runner,
+): Promise<Sensitivity> {
+  const ranked = [];
+  let missing = 0;
+  for (const guess of guesses) {
+    const ends = [];
+    let largest: readonly number[] = [];
+    for (const { to, settings } of guess.ends) {
+      const changed = runner.stopped ? undefined : await answer(settings, guess);
+      if (changed === undefined) {
+        missing += 1;
+        continue;
+      }
+      const { effect, ...found } = changed;
+      const rank = [Number(found.shown), ...effect];
+      if (largerFirst(largest, rank) > 0 || ends.length === 0) largest = rank;
+      ends.push({ to, settings: settings.map(settingText), ...found });
+    }
+    if (ends.length > 0) ranked.push({ largest, guess: { path: guess.path, label: guess.label, ends } });
+  }
+  const fixed = guesses.filter(({ ends }) => ends.length === 0).map(({ label }) => label);
+  return {
+    ...about,
+    guesses: ranked.sort((a, b) => largerFirst(a.largest, b.largest)).map(({ guess }) => guess),
+    notes: [
+      ...notes,
+      ...(missing > 0
+        ? [`The ranking is incomplete: runs of ${missing} values were lost or interrupted`]
+        : []),
+      ...(fixed.length > 0
+        ? [`Not varied, because 20 % gives no other valid value: ${fixed.join(', ')}`]
+        : []),
+    ],
+  };
+}
+
+function largerFirst(a: readonly number[], b: readonly number[]): number {
+  const i = a.findIndex((value, k) => value !== b[k]);
+  return i < 0 ? 0 : b[i]! - a[i]!;
+}
+
+/** How far apart two figures are; infinitely far if only one of them exists. */
+export const distance = (a: number | null, b: number | null): number =>
+  a === b ? 0 : a === null || b === null ? Infinity : Math.abs(a - b);

@@ -1,0 +1,58 @@
+/** Sensitivity of a sizing: the search is repeated for each guess, starting from the answer. */
+import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
+import { ifMistake } from '../../scenario/source.js';
+import type { Runner } from '../runs.js';
+import { near } from '../size/axis.js';
+import { runSizing, type Sized, type Sizing } from '../size/run.js';
+import { percent } from '../until-ci.js';
+import { distance, guessesIn, rankGuesses } from './run.js';
+
+/** Guesses move by 20 %, so a finer search would only cost runs. */
+const PRECISION_MIN = 0.05;
+
+export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Runner): Promise<Sensitivity> {
+  const { source, fixed, axis } = sizing;
+  const { parameter, goal, answer } = base.result;
+  const { chosen } = base;
+  const about = { figure: parameter.label, unit: parameter.unit ?? 'count', base: answerOf(base) };
+  if (chosen === undefined || answer === null)
+    return { ...about, guesses: [], notes: ['No number was varied, because the search has no answer'] };
+  const precision = Math.max(PRECISION_MIN, sizing.asked.precision);
+  const search = {
+    source,
+    axis: near(axis, chosen.number, 1 + 0.9 * precision),
+    asked: { ...sizing.asked, goal, precision },
+  };
+  const guesses = await guessesIn({ source, settings: [...fixed, ...axis.settingsAt(chosen.number)] });
+  const { whole } = axis.range;
+  return rankGuesses(
+    {
+      ...about,
+      guesses: guesses.filter(({ path }) => path !== parameter.path),
+      notes: whole ? [] : [`These searches have a precision of ${percent(precision)}`],
+      async answer(settings) {
+        const sized = await runSizing({ ...search, fixed: [...fixed, ...settings] }, runner).catch(
+          ifMistake(undefined),
+        );
+        if (sized === undefined || sized.interrupted) return undefined;
+        const found = answerOf(sized);
+        const moved = distance(found.value, answer.number);
+        // Among equal answers: how the system changes at the old one, which is the first value tried.
+        const [before, now] = [chosen.judged, sized.tried[0]!.judged];
+        const effect = [
+          moved,
+          distance(now.bounds[0]!.value, before.bounds[0]!.value),
+          distance(now.load, before.load),
+        ];
+        return { ...found, shown: moved > (whole ? 0 : precision * answer.number), effect };
+      },
+    },
+    runner,
+  );
+}
+
+const answerOf = ({ result: { answer } }: Sized): Answer => ({
+  value: answer?.number ?? null,
+  text: answer?.text ?? 'none meets the SLO',
+  verdict: '',
+});

@@ -1,0 +1,33 @@
+/** The axis of a search: the number that it varies, and the settings that each value stands for. */
+import type { SizingResult } from '../../observe/sweep.js';
+import type { Setting } from '../../scenario/settings.js';
+import { sweptNumbers } from '../../scenario/swept-number.js';
+import { textOf, type Varied } from '../../scenario/vary.js';
+import { labelsOf } from '../sweep.js';
+import type { Describe } from './outcome.js';
+import type { Range } from './search.js';
+
+export interface Axis {
+  readonly parameter: SizingResult['parameter'];
+  readonly range: Omit<Range, 'precision'>;
+  readonly settingsAt: (number: number) => readonly Setting[];
+  readonly describe: Describe;
+}
+
+/** The axis of one number of the file. */
+export function axisOf(varied: Varied): Axis {
+  const { path } = varied;
+  const unitAt = (number: number) => sweptNumbers([textOf(varied, number), textOf(varied, number + 1)]);
+  return {
+    parameter: { path, label: labelsOf([path])[0]!, unit: unitAt(varied.from).unit },
+    range: varied,
+    settingsAt: (number) => [{ path, value: textOf(varied, number), before: '--vary ' }],
+    describe: (number) => ({ text: textOf(varied, number), number: unitAt(number).numbers[0] ?? number }),
+  };
+}
+
+/** The same axis, searched from an estimate of the answer. `stride`: factor of the first step. */
+export const near = (axis: Axis, value: number, stride: number): Axis => ({
+  ...axis,
+  range: { ...axis.range, near: { value, stride } },
+});

@@ -1,0 +1,95 @@
+/**
+ * Minutes lost per year to faults that state how often they happen (`every: 90d`).
+ *
+ * The same seeds run without these faults, and with each of them alone. A fault's loss is the share of good answers that
+ * are missing, times the measured time: a third of the answers for a minute count as 20 s. So the loss includes the
+ * time to recover, excludes errors that happen anyway, and is right for closed loops, which send less during an outage.
+ */
+import type { Fault } from '../faults/index.js';
+import { SECOND } from '../kernel/time.js';
+import type { Loss, Yearly } from '../observe/yearly.js';
+import { mean, meanInterval } from '../stats/interval.js';
+import { type Goodput, goodputOf, totalOf } from './goodput.js';
+import type { Point } from './run-one.js';
+import { type Runner, summariesOf } from './runs.js';
+
+const MINUTE = 60 * SECOND;
+const YEAR = 365 * 24 * 60 * MINUTE;
+/** A loss has not ended if the last windows of the runs have less than this share of their usual goodput. */
+const RECOVERED = 0.9;
+const LAST_WINDOWS = 3;
+
+/** Windows by run. */
+type Runs = readonly (readonly Goodput[])[];
+
+/** `undefined` if no client gets a good answer even without the faults, or if a run is lost or interrupted. */
+export async function lossPerYear(
+  point: Point,
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<Yearly | undefined> {
+  const { scenario } = point;
+  const { duration, warmUp } = scenario;
+  const runWith = async (rare?: Fault): Promise<Runs> => {
+    const faults = scenario.faults.filter((fault) => fault === rare || fault.every === undefined);
+    const alone = { ...point, scenario: { ...scenario, faults, expect: [], judge: [] } };
+    const runs = [];
+    for await (const { metrics } of summariesOf(alone, seeds, runner))
+      runs.push(goodputOf(metrics, scenario.expect));
+    return runs;
+  };
+  const calm = await runWith();
+  if (calm.length < seeds.length || totalOf(calm.flat(), 'good') === 0) return undefined;
+  const each: (ByRun & { readonly text: string; readonly perYear: number })[] = [];
+  for (const fault of scenario.faults) {
+    if (fault.every === undefined) continue;
+    const runs = await runWith(fault);
+    if (runs.length < seeds.length) return undefined;
+    const perYear = YEAR / fault.every;
+    const minutes = (what: keyof Goodput) => {
+      const perMinute = mean(calm.map((run) => totalOf(run, what))) / ((duration - warmUp) / MINUTE);
+      return runs.map((run, i) => (perYear * (totalOf(calm[i]!, what) - totalOf(run, what))) / perMinute);
+    };
+    const outside = fault.at < warmUp || fault.at + (fault.duration ?? 0) > duration;
+    const atLeast = outside || goodAtEnd(runs) < RECOVERED * goodAtEnd(calm);
+    each.push({ text: fault.text, perYear, good: minutes('good'), answered: minutes('answered'), atLeast });
+  }
+  const sum = (what: 'good' | 'answered') =>
+    seeds.map((_, i) => each.reduce((all, one) => all + one[what][i]!, 0));
+  return {
+    faults: each.map(({ text, perYear, ...runs }) => {
+      const loss = lossOf(runs);
+      return { text, perYear, each_s: (60 * loss.minutes) / perYear, ...loss };
+    }),
+    total: lossOf({
+      good: sum('good'),
+      answered: sum('answered'),
+      atLeast: each.some(({ atLeast }) => atLeast),
+    }),
+  };
+}
+
+/** Minutes per year according to each run, counted in good answers and in all answers. */
+interface ByRun {
+  readonly good: readonly number[];
+  readonly answered: readonly number[];
+  readonly atLeast: boolean;
+}
+
+const goodAtEnd = (runs: Runs): number =>
+  totalOf(
+    runs.flatMap((run) => run.slice(-LAST_WINDOWS)),
+    'good',
+  );
+
+/** By chance a harmless fault can seem to gain answers; its loss is then 0. */
+function lossOf({ good, answered, atLeast }: ByRun): Loss {
+  const interval = meanInterval(good);
+  return {
+    minutes: Math.max(0, mean(good)),
+    ciLow: interval === undefined ? null : Math.max(0, interval.low),
+    ciHigh: interval === undefined ? null : Math.max(0, interval.high),
+    unanswered_minutes: Math.max(0, mean(answered)),
+    atLeast,
+  };
+}
