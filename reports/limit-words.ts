@@ -26,8 +26,12 @@ export function limitFinding(result: LimitResult): string {
   return `The design holds ${held} with ${slo}, ${surenessText(answer.sureness)}`;
 }
 
+/** The sentences that follow the finding. */
+export const detailTexts = (result: LimitResult): readonly string[] =>
+  [beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
+
 /** The nearest load that fails, and why. */
-export function beyondText(result: LimitResult): string | undefined {
+function beyondText(result: LimitResult): string | undefined {
   if (!isOfLoad(result)) return nextCheaperText(result);
   const { answer, nextCheaper, steps } = result;
   const failing = lastSteps(result).find(
@@ -46,11 +50,7 @@ export const resourceName = ({ group, resource }: Resource): string => `${group}
 /** A resource that is less busy at the limit is not called its cause. */
 const BUSY_MIN = 0.5;
 
-export function bottleneckText({
-  answer,
-  nextCheaper,
-  resources: [first, next],
-}: LimitResult): string | undefined {
+function bottleneckText({ answer, nextCheaper, resources: [first, next] }: LimitResult): string | undefined {
   if (answer === null) return undefined;
   if (first === undefined) return 'No threads, cores, servers or connections of limited number are in use';
   const busy = (of: Resource) => `${resourceName(of)} (${formatRatio(of.utilisation)} busy)`;
@@ -67,7 +67,7 @@ export const afterText = ({ after, within_s }: Overload): string =>
       ? after
       : 'recovery unknown';
 
-export function needsText(result: LimitResult): string | undefined {
+function needsText(result: LimitResult): string | undefined {
   if (result.needs === undefined) return undefined;
   const { name, load, group, count, most } = result.needs;
   const what = `${loadText(result, load)} (${name ?? 'the load in the file'})`;

@@ -4,17 +4,9 @@ import type { LimitResult } from '../src/observe/limit.js';
 import { figuresUpTo, highest, nameAxis, shareAxis, timeAxis } from './axes.js';
 import type { Chart, Spec } from './chart.js';
 import { byName, frame, sentences, stacked } from './frame.js';
-import {
-  afterText,
-  beyondText,
-  bottleneckText,
-  limitFinding,
-  loadText,
-  needsText,
-  resourceName,
-} from './limit-words.js';
+import { afterText, detailTexts, limitFinding, loadText, resourceName } from './limit-words.js';
 import { group } from './marks.js';
-import { searchPanel, sizing } from './sizing.js';
+import { GROWING_TOLD, isGrowing, searchPanel, sizing } from './sizing.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 5;
@@ -38,9 +30,11 @@ export const limit: Chart<LimitResult> = {
       result,
       {
         title: limitFinding(result),
-        subtitle: [beyondText, bottleneckText, needsText].map(
-          (of) => of(result) !== undefined && `${of(result)}.`,
-        ),
+        subtitle: [],
+        key: [
+          ...detailTexts(result).map((text) => `${text}.`),
+          ...(result.steps.some(isGrowing) ? [GROWING_TOLD] : []),
+        ],
       },
       stacked([searchPanel(result, 220), ...resourcePanel(result), ...overloadPanel(result)]),
     ),

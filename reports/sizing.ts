@@ -36,8 +36,8 @@ export const sizing: Chart<Search> = {
 };
 
 const isUnanswered = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
-const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
-const GROWING_TOLD = 'Arrows at the top: the backlog grows without end, and the figure with it.';
+export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
+export const GROWING_TOLD = 'Arrows at the top: the backlog grows without end, and the figure with it.';
 
 /** `p99(users) < 90ms despite crash(api/1)`. */
 const sloText = ({ slo, surviving }: Search): string => `${slo}${survivingText(surviving)}`;
@@ -137,7 +137,7 @@ export function searchPanel(result: Search, height: number): Spec {
     }),
     'y',
   );
-  const bound = { y: by * result.bound, label: `SLO: ${short(slo, 60)}` };
+  const bound = { y: by * result.bound, label: `SLO: ${short(result.deciding ?? slo, 60)}` };
   const figures = [...figuresIn(measured, 'y'), bound.y];
   const log = spreadsWidely(figures);
   // High enough for a label between the arrows and the bound.
@@ -186,8 +186,8 @@ export function searchPanel(result: Search, height: number): Spec {
 }
 
 /** The left side of the comparison with its unit: `p99(users) (ms)` for `p99(users) < 90ms`. */
-function axisTitle({ slo, unit }: Search): string {
-  const name = short(slo.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
+function axisTitle({ slo, deciding = slo, unit }: Search): string {
+  const name = short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
   return unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
 }
 

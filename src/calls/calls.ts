@@ -123,7 +123,8 @@ export class Calls {
     operation.tries++;
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
-    if (why !== undefined) this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
+    if (why !== undefined)
+      this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
   }
 
   /** Starts an attempt; returns the reason if that is impossible. */

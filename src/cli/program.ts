@@ -70,7 +70,7 @@ runs('compare')
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches('size')
+searches('size', 1)
   .description('find the smallest or the largest value that meets a goal')
   .argument('<file>', 'scenario file')
   .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
@@ -82,7 +82,7 @@ searches('size')
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
-searches('limit')
+searches('limit', 3)
   .description('find the load that a design holds, what gives first, and what an overload does')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
@@ -266,7 +266,7 @@ function lazily<A extends unknown[]>(load: () => Promise<(...args: A) => unknown
 }
 
 /** A command that searches for a value, with the common options. */
-function searches(name: string): Command {
+function searches(name: string, precisionPercent: number): Command {
   return runs(name)
     .addOption(
       new Option(
@@ -276,7 +276,10 @@ function searches(name: string): Command {
     )
     .addOption(share('--confidence <share>', 'one-sided confidence of verdicts', 0.5, 1).default(0.95, '95%'))
     .addOption(
-      share('--precision <share>', 'relative precision of the value found', 0, 1).default(0.01, '1%'),
+      share('--precision <share>', 'relative precision of the value found', 0, 1).default(
+        precisionPercent / 100,
+        `${precisionPercent}%`,
+      ),
     )
     .option('--set <path=value>', 'change another value; several times', several('--set'))
     .option(

@@ -89,7 +89,12 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     const recorder =
       group.history && watcher === undefined
         ? createRecorder(name, positions, digest)
-        : new PassingRecorder(name, positions, digest, watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world));
+        : new PassingRecorder(
+            name,
+            positions,
+            digest,
+            watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world),
+          );
     // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
     // constant.
     const until = group.until >= scenario.duration ? Infinity : group.until;

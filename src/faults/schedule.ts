@@ -66,7 +66,8 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   });
   return {
     records: (runEnd) => plan.map((each) => recordOf(world, each, runEnd)),
-    activeSince: (from) => plan.some(({ active, endedAt = Infinity }) => active !== undefined && endedAt >= from),
+    activeSince: (from) =>
+      plan.some(({ active, endedAt = Infinity }) => active !== undefined && endedAt >= from),
   };
 }
 

@@ -162,6 +162,7 @@ export const sizingResult = record('What foretell size prints.', {
   surviving: texts('Faults that were in effect for the whole of every run.').exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
+  deciding: text('If the SLO has several bounds: the one whose figures are shown.').exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),

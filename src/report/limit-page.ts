@@ -1,11 +1,9 @@
 /** The page of `foretell limit`: the answer, resources, overloads, and the search. */
 import {
   afterText,
-  beyondText,
-  bottleneckText,
+  detailTexts,
   limitFinding,
   loadText,
-  needsText,
   resourceName,
   timeText,
 } from '../../reports/limit-words.js';
@@ -32,7 +30,7 @@ import { printed } from './terminal.js';
 
 export function composeLimit(result: LimitResult, drawn: Drawn): Page {
   const { notes = [] } = result;
-  const texts = [limitFinding, beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
+  const texts = [limitFinding(result), ...detailTexts(result)];
   return {
     title: result.scenario,
     blocks: [

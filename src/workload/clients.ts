@@ -68,7 +68,10 @@ export function addClients(
 
 class Driver {
   /** A copy with one hidden class in all runs. */
-  private readonly group: Pick<ClientGroup, 'name' | 'count' | 'arrivals' | 'from' | 'until' | 'maxOperations' | 'maxInFlight' | 'priority'>;
+  private readonly group: Pick<
+    ClientGroup,
+    'name' | 'count' | 'arrivals' | 'from' | 'until' | 'maxOperations' | 'maxInFlight' | 'priority'
+  >;
   private readonly isClosed: boolean;
   private readonly edges: readonly Edge[];
   private readonly mix: Mix;

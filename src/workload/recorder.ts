@@ -122,7 +122,14 @@ export class PassingRecorder implements Recorder {
     return place.id;
   }
 
-  complete(id: number, told: Told, value: Json, now: Instant, node: string | undefined, error: string | undefined): void {
+  complete(
+    id: number,
+    told: Told,
+    value: Json,
+    now: Instant,
+    node: string | undefined,
+    error: string | undefined,
+  ): void {
     digestAnswer(this.digest, told, value);
     this.positions.next++;
     const place = this.places[id]!;
@@ -142,13 +149,26 @@ export class PassingRecorder implements Recorder {
   }
 
   private addPlace(): Place {
-    const place = { id: this.places.length, f: '', invokedAt: Infinity, intendedAt: Infinity, open: false, nextFree: undefined };
+    const place = {
+      id: this.places.length,
+      f: '',
+      invokedAt: Infinity,
+      intendedAt: Infinity,
+      open: false,
+      nextFree: undefined,
+    };
     this.places.push(place);
     return place;
   }
 }
 
-function observed({ f, invokedAt, intendedAt }: Place, told: Told, completedAt?: Instant, node?: string, error?: string): Observed {
+function observed(
+  { f, invokedAt, intendedAt }: Place,
+  told: Told,
+  completedAt?: Instant,
+  node?: string,
+  error?: string,
+): Observed {
   const no = told === 'no' || undefined;
   const degraded = told === 'degraded' || undefined;
   return { f, outcome: outcomeOf(told), no, degraded, error, node, invokedAt, intendedAt, completedAt };

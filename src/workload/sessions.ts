@@ -30,7 +30,8 @@ export class Sessions {
   /** A free session of this client; a new one if all are in use. */
   take(client: number): Session {
     const session = this.free[client];
-    if (session === undefined) return { number: this.allocate(), sequence: 0, tokens: undefined, nextFree: undefined };
+    if (session === undefined)
+      return { number: this.allocate(), sequence: 0, tokens: undefined, nextFree: undefined };
     this.free[client] = session.nextFree;
     return session;
   }

@@ -119,7 +119,8 @@ export class Callers {
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
     const question = this.question(request, request, request);
     const operation = this.calls.ask(this.edge(node, to, policy), question, this.forwarded, policy);
-    if (request.revocable !== undefined) this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
+    if (request.revocable !== undefined)
+      this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }
 
   private readonly forwarded = (answer: Answer, { edge, question }: Operation): void => {

@@ -21,7 +21,7 @@ import type { Load } from './load.js';
 import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
 
 const FACTORS = [1.2, 2];
-const RUNS = 4;
+const RUNS = 2;
 /** The usual load is the file's, within these shares of the limit. At the limit itself no backlog would drain. */
 const [USUAL_MIN, USUAL_MAX] = [0.2, 0.8];
 

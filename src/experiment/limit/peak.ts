@@ -13,7 +13,7 @@ export const WITHIN = [1, 2, 4, 6, 12, 24, 36];
 
 /** Bounds on the operations of a peak at the limit: enough to judge recovery, and few enough to keep their history. */
 const OPERATIONS_MIN = 2500;
-const OPERATIONS_MAX = 30_000;
+const OPERATIONS_MAX = 15_000;
 const LONGEST = 60 * 86_400 * SECOND;
 
 /** The length of a time window: the peak lasts about half the file's duration. `perS`: operations at the limit. */

@@ -8,7 +8,7 @@ import { contradiction, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
-  'unit' | 'bound' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes'
+  'unit' | 'bound' | 'deciding' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes'
 > & {
   /** Whether the bounds may hold for some value, but the runs did not suffice to decide. */
   readonly undecided: boolean;
@@ -48,6 +48,7 @@ export function outcomeOf(
   return {
     unit,
     bound: bound === undefined ? 0 : bound.bound / scale,
+    ...(bound !== undefined && tried[0]!.judged.bounds.length > 1 && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
     nextCheaper: stepOf(at(found?.nextCheaper)),

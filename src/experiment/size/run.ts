@@ -57,6 +57,9 @@ interface Thrift {
   readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
 
+const CUT_OFF =
+  'Callers may still send to the node that is gone. They avoid it only with a second attempt (attempts: 2) or a health check';
+
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 100;
 
@@ -101,7 +104,13 @@ export async function runSizing(
   const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
   if (interrupted) runner.tell(after);
   if (outcome.steps.length === 0) return undefined;
-  const cautions = [...(interrupted ? [`${after}, before the search was over`] : []), ...notes!];
+  const isCutOff =
+    surviving !== undefined && !interrupted && tried.every(({ judged }) => judged.verdict === 'fails');
+  const cautions = [
+    ...(interrupted ? [`${after}, before the search was over`] : []),
+    ...notes!,
+    ...(isCutOff ? [CUT_OFF] : []),
+  ];
   const result: SizingResult = {
     kind: 'sizing',
     scenario,

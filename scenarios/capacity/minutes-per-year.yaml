@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Each fault says how often it happens. It strikes once in a run, and the report multiplies its loss by its frequency.
+# The weekly slow database costs most, although it fails few requests: answers are late until its backlog has drained.
+# A crashed API server costs nothing, because clients try another one.
+name: Minutes lost per year
+question: Which fault costs the most minutes per year?
+duration: 4min
+warmUp: 5s
+runs: 5
+nodes:
+  api: { model: service, count: 3, params: { threads: 8, operations: [ wait 50ms, call db ] }, calls: { db: { timeout: 5s } } }
+  db: { model: service, params: { cores: 2, operations: [ compute exponential(30ms) ] } }
+clients:
+  users: { target: api, balance: round-robin, attempts: 2, arrivals: poisson(30/s), operations: { get: 100% }, timeout: 10s }
+faults:
+  - { at: 10s, for: 30s, every: 30d, crash: api/1 }
+  - { at: 60s, for: 45s, every: 180d, crash: db }
+  - { at: 130s, for: 20s, every: 7d, slow: db, by: 3 }
+expect:
+  - p90(users) < 500ms outside faults
