@@ -59,7 +59,7 @@ const PICTURES = [
   ],
   ['sweep', 'capacity/scalability', [], { scalability: 'scalability' }],
   ['run', 'capacity/ad-serving', [], { 'latency-budget': 'ad-serving' }],
-  ['run', 'capacity/above-the-limit', [], { 'latency-over-time': 'above-the-limit' }],
+  ['run', 'capacity/above-the-limit', [], { 'stations-over-time': 'above-the-limit' }],
   ['limit', 'services/orders', [], { limit: 'order-service-limit' }],
   ['run', 'services/slow-payments', [], { 'latency-over-time': 'slow-payments' }],
   ['run', 'services/retry-storm', [], { 'stations-over-time': 'retry-storm' }],

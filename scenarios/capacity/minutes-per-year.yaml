@@ -2,7 +2,7 @@
 #
 # Each fault says how often it happens. It strikes once in a run, and the report multiplies its loss by its frequency.
 # The weekly slow database costs most, although it fails few requests: answers are late until its backlog has drained.
-# A crashed API server costs nothing, because clients try another one.
+# A crashed API server costs next to nothing, because clients try another one.
 name: Minutes lost per year
 question: Which fault costs the most minutes per year?
 duration: 4min

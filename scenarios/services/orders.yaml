@@ -5,6 +5,10 @@
 #
 #     foretell sweep scenarios/services/orders.yaml
 #
+# What three servers hold, what gives first, and how long an overload is felt:
+#
+#     foretell limit scenarios/services/orders.yaml
+#
 # Today's peak takes 4 servers, next year's 7 (poisson(1500/s)):
 #
 #     foretell size scenarios/services/orders.yaml --vary nodes.api.count --slo "p99(shoppers) < 900ms" --slo "availability(shoppers) > 99.9%" --set "clients.shoppers.arrivals=poisson(750/s)"

@@ -34,7 +34,7 @@ export function yearlyBlocks(yearly: Yearly | undefined): Block[] {
   return titled('Minutes lost per year', 'yearly', [
     table(columns, [...rows, ['all', '', '', ...cells(total)]]),
     note(
-      `Minutes lost per year leave ${total.atLeast ? 'at most ' : ''}${left} of it. An operation is lost if it gets no answer within the expected latency bound; losing a third for a minute counts as 20 s.`,
+      `These faults cost ${cells(total)[0]!.text} minutes a year, which leaves ${total.atLeast ? 'at most ' : ''}${left}. An operation is lost if it gets no answer within the expected latency bound; losing a third for a minute counts as 20 s.`,
     ),
     ...(total.atLeast
       ? [note('≥: the loss begins in the warm-up or outlasts the run, so only a part was measured.')]

@@ -32,6 +32,8 @@ export type LimitAsked = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefine
 
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 20;
+/** Below this utilisation, queues hardly add to latency. */
+const IDLE = 0.05;
 
 /** `undefined` if it was interrupted before the first value was judged. Throws {@link UsageError} without a load. */
 export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limited | undefined> {
@@ -74,7 +76,9 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
       result = { ...result, overloads, ...(needs && { needs }) };
     }
   }
-  return { result, undecided: sized.undecided, interrupted: runner.stopped };
+  // A design that fails while it is nearly idle holds nothing, even if still lighter loads have too few operations.
+  const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fails' && (step.load ?? 0) < IDLE);
+  return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
 }
 
 /** Clients keep no history, and their default limit on operations in flight must not pass for that of the design. */

@@ -20,6 +20,7 @@ interface Measured extends Answer {
   /** The share of good answers, of all runs and of each. It tells overloads apart, which have no figure. */
   readonly good: number;
   readonly goodPerRun: readonly number[];
+  readonly isTooShort: boolean;
 }
 
 export async function sensitivityOfRun(
@@ -51,7 +52,8 @@ export async function sensitivityOfComparison(
   const guesses = [
     ...ofA.map((guess) => (isIn(ofB, guess) ? { ...guess, sides: 'AB' } : only('A', guess))),
     ...ofB.filter((guess) => !isIn(ofA, guess)).map((guess) => only('B', guess)),
-  ];
+    // What the command sets is the decision under test, and no guess.
+  ].filter(({ path, sides }) => sides === 'AB' || !designs[1].settings.some((set) => set.path === path));
   return rank(
     { ...figure, name: `B − A in ${figure.name}` },
     difference(...bases, figure),
@@ -75,6 +77,8 @@ function rank<G extends Guess>(
 ): Promise<Sensitivity> {
   const notes =
     base?.perRun.length === 1 ? ['One run cannot tell an effect from chance; use --runs 5 or more'] : [];
+  if (base?.isTooShort)
+    notes.push('These figures describe runs of this length, which are too short for a steady state');
   const answer = async (settings: readonly Setting[], guess: G) => {
     const other = base && (await measure(settings, guess));
     return base && other && changeOf(base, other);
@@ -124,6 +128,7 @@ function difference(
         : `${value < 0 ? '−' : '+'}${textOf(Math.abs(value), unit)}`,
     verdict: verdict === 'no difference shown' ? verdict : `B is ${verdict}`,
     perRun: b.perRun.map((each, i) => minus(each, a.perRun[i]!)),
+    isTooShort: a.isTooShort || b.isTooShort,
     good: b.good - a.good,
     goodPerRun: b.goodPerRun.map((each, i) => each - a.goodPerRun[i]!),
   };
@@ -157,5 +162,13 @@ async function run(
   const { verdict, steadiness } = aggregate.result();
   const { value, text } = figure.read({ metrics, measures });
   const growing = steadiness.kind === 'growing' && value !== null ? ' (backlog grows)' : '';
-  return { value, text: `${text}${growing}`, verdict, perRun, good: mean(goodPerRun), goodPerRun };
+  return {
+    value,
+    text: `${text}${growing}`,
+    verdict,
+    perRun,
+    good: mean(goodPerRun),
+    goodPerRun,
+    isTooShort: steadiness.kind === 'too short',
+  };
 }

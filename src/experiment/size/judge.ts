@@ -169,7 +169,7 @@ export function createSizeJudge(
       }),
       runs,
       metrics: merged,
-      load: busiest(merged, growing),
+      load: busiest(merged, growing, faults.length < scenario.faults.length),
       caution: broken[0],
       longer,
     };
@@ -267,12 +267,20 @@ function together(verdicts: readonly Told[]): Told {
 const finite = (value: number | undefined): number | null =>
   value === undefined || value === Infinity ? null : value;
 
-/** Load of the busiest station, including work that was refused or is still in a growing backlog. */
-function busiest({ stations }: Metrics, growing: boolean): number | null {
-  const shares = [...stations.values()].flatMap(({ areas, time, servers, arrivals, served, dropped }) => {
-    if (time === 0 || servers === Infinity) return [];
-    const busy = areas.busy / (time * servers);
-    return [served > 0 && (growing || dropped.size > 0) ? Math.max(busy, (busy * arrivals) / served) : busy];
-  });
+/**
+ * Load of the busiest station, including work that was refused or is still in a growing backlog.
+ *
+ * @param byNode of its busiest node, because the mean would count nodes that are gone
+ */
+function busiest({ stations }: Metrics, growing: boolean, byNode: boolean): number | null {
+  const shares = [...stations.values()].flatMap(
+    ({ areas, time, servers, arrivals, served, dropped, ...of }) => {
+      if (time === 0 || servers === Infinity) return [];
+      const busy = (byNode ? of.nodes * of.busiestBusy : areas.busy) / (time * servers);
+      return [
+        served > 0 && (growing || dropped.size > 0) ? Math.max(busy, (busy * arrivals) / served) : busy,
+      ];
+    },
+  );
   return shares.length === 0 ? null : Math.max(...shares);
 }

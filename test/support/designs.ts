@@ -1,0 +1,26 @@
+/** Small scenario files in a folder of their own, and commands on them. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll } from 'vitest';
+import { foretellIn } from './foretell.js';
+
+export function designs() {
+  const folder = mkdtempSync(join(tmpdir(), 'foretell-designs-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  const foretell = foretellIn(folder);
+  const write = (text: string): string => {
+    writeFileSync(join(folder, 'design.yaml'), text);
+    return join(folder, 'design.yaml');
+  };
+  /** Runs a command on a file with this text. `said`: its output as one line; `json`: its result.json. */
+  const ask = (command: string, text: string, ...args: readonly string[]) => {
+    const done = foretell(command, write(text), '--jobs', '1', '--no-report', ...args);
+    const json: unknown =
+      done.status > 2
+        ? done.stderr
+        : JSON.parse(readFileSync(join(folder, 'out/design/latest/result.json'), 'utf8'));
+    return { status: done.status, said: `${done.stdout}${done.stderr}`.replace(/\s+/g, ' '), json };
+  };
+  return { write, ask };
+}
