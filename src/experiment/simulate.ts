@@ -273,6 +273,7 @@ function watchedClients(live: Watch, name: string, watcher: Watcher | undefined,
       watcher.ended(name, now - from, now);
     },
     other: (operation, now) => live.other(operation, now),
+    flush: () => live.flush(),
   };
 }
 

@@ -37,6 +37,8 @@ export interface Watch {
   ok(f: string, from: Instant, now: Instant): void;
   /** An operation ended in another way, or the run did. */
   other(operation: Observed, now: Instant): void;
+  /** The last operation has been reported. */
+  flush(): void;
 }
 
 type Recording = { -readonly [K in keyof Operation]: Operation[K] };
@@ -142,6 +144,7 @@ export class PassingRecorder implements Recorder {
 
   end(now: Instant): void {
     for (const place of this.places) if (place.open) this.watch.other(observed(place, 'info'), now);
+    this.watch.flush();
   }
 
   record(): ClientRecord {
