@@ -11,7 +11,7 @@ const answerText = ({ text, verdict }: Answer): string => (verdict === '' ? text
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
   if (sensitivity === undefined) return [];
   const { figure, base, guesses, notes } = sensitivity;
-  const differs = (end: GuessEnd) => end.shown || end.text !== base?.text;
+  const differs = (end: GuessEnd) => end.shown || (end.value !== null && end.text !== base?.text);
   const endText = (end: GuessEnd) => {
     const text = end.verdict === base?.verdict ? end.text : answerText(end);
     return differs(end) && !end.shown ? `${text} (may be chance)` : text;

@@ -40,20 +40,15 @@ test('run names the three numbers that move the figure most, and where the verdi
   expect(status).toBe(0);
 });
 
-test('compare changes a shared number in both designs, where it cancels out unless it works on their difference', () => {
-  const { json, said } = ask(
-    'compare',
-    SUM,
-    '--set',
-    'faults=[{ at: 0s, delay: api, by: 50ms }]',
-    '--sensitivity',
-  );
-  const { sensitivity } = comparisonResult.parse(json);
-  const base = Math.round(sensitivity!.base!.value!);
-  expect(base).toBeGreaterThanOrEqual(50);
-  expect(figures(sensitivity)[0]).toEqual(['B: fault 1 by 50ms', 0.8 * base, 1.2 * base]);
-  expect(figures(sensitivity)).toContainEqual(['api wait 100ms', base, base]);
-  expect(said).toContain('B is higher');
+test('compare changes a shared number in both designs, and another in its own', () => {
+  const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
+  const { json, said } = ask('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
+  expect(figures(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
+    ['B: fault 1 by 2', 60, 140],
+    ['api compute 100ms', 80, 120],
+    ['users arrivals 50/s', 100, 100],
+  ]);
+  expect(said).toContain('+100 ms, B is higher');
 });
 
 test('size searches again: threads follow Little’s law', () => {

@@ -151,3 +151,25 @@ describe('responses that are not monotone', () => {
     );
   });
 });
+
+describe('from an estimate', () => {
+  const value = fc.integer({ min: 0, max: 100 });
+
+  test('finds the same whole number wherever it starts, or none', () => {
+    fc.assert(
+      fc.property(value, value, (start, edge) => {
+        const range = { ...whole(0, 100), near: { value: start, stride: 1.05 } };
+        expect(search(range, from(edge), 'smallest').answer).toBe(edge);
+        expect(search(range, upTo(edge), 'largest').answer).toBe(edge);
+        expect(search(range, upTo(-1), 'largest').answer).toBeNull();
+      }),
+    );
+  });
+
+  test('goes on past light loads that are undecided', () => {
+    const range = { ...quantity(1, 1e6), near: { value: 10, stride: 2 } };
+    const { answer } = search(range, (load) => (load < 50 ? 'undecided' : upTo(333)(load)), 'largest');
+    expect(answer).toBeGreaterThan(0.99 * 333);
+    expect(answer).toBeLessThanOrEqual(333);
+  });
+});
