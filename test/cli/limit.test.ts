@@ -26,9 +26,9 @@ clients:
   users: { target: api, operations: { get: 100% }, ${clients} }
 `;
 
-/** The answer is never above the true limit, and below it by at most this share. */
+/** Below the true limit by at most this share. Up to 1 % above it, one load in twenty may pass at 95 % confidence. */
 function expectJustBelow(found: number | undefined, truth: number, share: number): void {
-  expect(found).toBeLessThanOrEqual(truth);
+  expect(found).toBeLessThanOrEqual(1.01 * truth);
   expect(found).toBeGreaterThanOrEqual((1 - share) * truth);
 }
 

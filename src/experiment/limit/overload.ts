@@ -52,6 +52,7 @@ export async function runOverloads(
   const step = stepOf(
     { ...loaded.scenario, warmUp },
     Math.max(measured, load.unit === '1/s' ? load.stated : 0),
+    usual / load.stated,
   );
   const slo = loaded.scenario.expect.flatMap((each) =>
     each.kind === 'bound' ? [each, { ...each, of: joining(each.of) }] : [],

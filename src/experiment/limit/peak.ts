@@ -11,14 +11,27 @@ export const [FROM, TO, END] = [9, 15, 60];
 /** Recovery is checked so many windows after the peak. */
 export const WITHIN = [1, 2, 4, 6, 12, 24, 36];
 
-/** Bounds on the operations of a peak at the limit: enough to judge recovery, and few enough to keep their history. */
-const OPERATIONS_MIN = 2500;
+/** Operations at the usual load in a time as long as the peak: enough for the last check of recovery. */
+const OPERATIONS_MIN = 400;
+/** Operations at the limit in that time: few enough to keep their history. */
 const OPERATIONS_MAX = 15_000;
 const LONGEST = 60 * 86_400 * SECOND;
 
-/** The length of a time window: the peak lasts about half the file's duration. `perS`: operations at the limit. */
-export function stepOf({ duration, warmUp }: Pick<Scenario, 'duration' | 'warmUp'>, perS: number): Duration {
-  const operations = Math.min(OPERATIONS_MAX, Math.max(OPERATIONS_MIN, (perS * duration) / 2 / SECOND));
+/**
+ * The length of a time window: the peak lasts about half the file's duration.
+ *
+ * @param perS operations at the limit
+ * @param usual the usual load as a share of that
+ */
+export function stepOf(
+  { duration, warmUp }: Pick<Scenario, 'duration' | 'warmUp'>,
+  perS: number,
+  usual: number,
+): Duration {
+  const operations = Math.min(
+    OPERATIONS_MAX,
+    Math.max(OPERATIONS_MIN / usual, (perS * duration) / 2 / SECOND),
+  );
   const step = Math.max(Math.round((operations / perS) * SECOND) / (TO - FROM), warmUp / FROM);
   return windowStep(Math.min(LONGEST, END * step));
 }

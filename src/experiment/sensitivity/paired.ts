@@ -3,7 +3,7 @@ import { emptyMetrics, mergeMetrics } from '../../observe/metrics.js';
 import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
 import type { Setting } from '../../scenario/settings.js';
 import { mean } from '../../stats/interval.js';
-import { pairedComparison } from '../../stats/paired.js';
+import { type PairedComparison, pairedComparison } from '../../stats/paired.js';
 import { createAggregate } from '../aggregate.js';
 import type { Both } from '../compare.js';
 import { goodputOf, totalOf } from '../goodput.js';
@@ -92,21 +92,25 @@ function rank<G extends Guess>(
 const answerOf = ({ value, text, verdict }: Measured): Answer => ({ value, text, verdict });
 
 function changeOf(base: Measured, other: Measured): Changed {
-  const flips = other.verdict !== base.verdict;
-  const moved = distance(base.value, other.value);
+  // A lighter load may leave too few operations for a figure or a verdict. That is no effect on the system.
+  const flips = other.verdict !== base.verdict && [base, other].every(({ verdict }) => verdict !== 'unknown');
+  const moved = [base, other].some(({ text }) => text.includes('too few'))
+    ? 0
+    : distance(base.value, other.value);
   const verdict = compared(base, other);
   const shown = flips || moved === Infinity || verdict === 'lower' || verdict === 'higher';
   return { ...answerOf(other), shown, effect: [Number(flips), moved, distance(base.good, other.good)] };
 }
 
 /** How `other` compares with `base`. Where runs have no figure, fewer good answers count as higher. */
-function compared(base: Measured, other: Measured): string {
+function compared(base: Measured, other: Measured): PairedComparison['verdict'] | 'unknown' {
   const [one, two] = [base.perRun, other.perRun];
-  const paired =
-    base.value !== null && other.value !== null && one.every(isNumber) && two.every(isNumber)
-      ? pairedComparison(one, two, { pooled: { base: base.value, other: other.value } })
-      : pairedComparison(other.goodPerRun, base.goodPerRun);
-  return paired?.verdict ?? 'no difference shown';
+  if (base.value !== null && other.value !== null && one.every(isNumber) && two.every(isNumber))
+    return (
+      pairedComparison(one, two, { pooled: { base: base.value, other: other.value } })?.verdict ?? 'unknown'
+    );
+  const verdict = pairedComparison(other.goodPerRun, base.goodPerRun)?.verdict;
+  return verdict === 'lower' || verdict === 'higher' ? verdict : 'unknown';
 }
 
 const isNumber = (value: number | null): value is number => value !== null;
@@ -126,7 +130,7 @@ function difference(
       value === null
         ? `A ${a.text}, B ${b.text}`
         : `${value < 0 ? '−' : '+'}${textOf(Math.abs(value), unit)}`,
-    verdict: verdict === 'no difference shown' ? verdict : `B is ${verdict}`,
+    verdict: verdict === 'lower' || verdict === 'higher' ? `B is ${verdict}` : verdict,
     perRun: b.perRun.map((each, i) => minus(each, a.perRun[i]!)),
     isTooShort: a.isTooShort || b.isTooShort,
     good: b.good - a.good,
