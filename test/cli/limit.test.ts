@@ -44,9 +44,9 @@ test('M/M/1 holds mu - ln(10) / t with p90 < t, and drains an overload as the fl
   const { load, usual, from_s, to_s, after, within_s } = found.overloads[1]!;
   const drain = ((load - 100) * (to_s - from_s)) / (100 - usual);
   expect({ load, usual, after }).toEqual({ load: 2 * found.answer!.number, usual: 30, after: 'recovers' });
-  // Times that are checked lie a factor of two apart.
-  expect(within_s).toBeGreaterThan(0.9 * drain);
-  expect(within_s).toBeLessThan(2.2 * drain);
+  // Times that are checked lie a factor of two apart, with a margin of one time window.
+  expect(within_s).toBeGreaterThan(drain);
+  expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
   expect(files.get('charts/limit.svg')).toMatch(/Resources at the limit.*recovers within/s);
   expect(files.get('report.md')).toContain('What gives first');

@@ -70,7 +70,8 @@ export function withPeak(
           kind: 'recovers',
           text: `recovers(${client})`,
           client,
-          within: windows * step,
+          // `recovers` overlooks about 1 % of slow operations, so each check begins a window early.
+          within: (windows - 1) * step,
         }),
       ),
     );

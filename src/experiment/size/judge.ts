@@ -13,6 +13,7 @@
  */
 import { type Bound, judgeBound } from '../../expectations/bound.js';
 import { holds } from '../../expectations/holds.js';
+import { metricWord } from '../../expectations/metrics.js';
 import { isPermanent } from '../../faults/index.js';
 import type { Duration } from '../../kernel/time.js';
 import { countAbove, countOf } from '../../observe/histogram.js';
@@ -153,7 +154,8 @@ export function createSizeJudge(
   const limitsOf = (bound: Bound, limits: Interval | undefined) => {
     const { metric } = bound;
     const of = metric.kind === 'quantile' ? tails.interval(bound, metric.quantile) : limits;
-    return { low: finite(of?.low), high: finite(of?.high) };
+    const most = metricWord(metric).unit === 'ratio' ? 1 : Infinity;
+    return { low: finite(of && Math.max(0, of.low)), high: finite(of && Math.min(most, of.high)) };
   };
   const check = (): Judged => {
     const found = steadiness.steadiness;
