@@ -46,6 +46,7 @@ runs('run')
   )
   .addOption(untilCi())
   .addOption(sensitivity())
+  .option('--spans', 'write operations of the run shown as OTLP JSON, and as trace events for Perfetto')
   .addOption(junit())
   .action(lazily(async () => (await import('./commands/run.js')).run));
 

@@ -23,6 +23,7 @@ import {
 } from './definition.js';
 import { sensitivity } from './sensitivity.js';
 import { yearly } from './yearly.js';
+import { system } from './system.js';
 
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
@@ -117,6 +118,7 @@ export const result = record('What foretell run and replay print.', {
   ),
   yearly: yearly.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
+  system: system.exactOptional(),
   files,
 });
 

@@ -34,6 +34,7 @@ import {
 } from './page.js';
 import { reproduce } from './reproduce.js';
 import { sensitivityBlocks } from './sensitivity.js';
+import { systemVariants, variantsOfComparison } from './system-page.js';
 import { printed } from './terminal.js';
 
 const ROWS_MAX = 200;
@@ -55,6 +56,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
       sides(result),
       ...sensitivityBlocks(result.sensitivity),
       ...chartBlocks(drawn),
+      ...systemVariants(variantsOfComparison(result), drawn),
       ...comparedTable(result.rows),
       ...reproduce(result, {
         rerun: result.rerun,

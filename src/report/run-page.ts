@@ -30,6 +30,7 @@ import { sensitivityBlocks } from './sensitivity.js';
 import { clientRates } from './stations.js';
 import { tellStory } from './story.js';
 import { summaryTables } from './summary.js';
+import { systemAtAGlance, systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
 import { yearlyBlocks } from './yearly.js';
 
@@ -48,11 +49,13 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       verdict(data),
       ...only('pages', outages(data)),
       ...failure(data),
+      ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
       ...sensitivityBlocks(result.sensitivity),
       ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),
+      ...systemInDetail(data, drawn),
       { kind: 'heading', text: 'Summary', id: 'summary' },
       ...steadiness(data),
       ...summaryTables(data),

@@ -20,6 +20,7 @@ import { huntResult } from '../observe/hunt.js';
 import { limitResult } from '../observe/limit.js';
 import { result } from '../observe/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../observe/sweep.js';
+import { system } from '../observe/system.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, weightField } from './fields.js';
 
@@ -121,6 +122,7 @@ export function scenarioJsonSchema(
       ...expressionSchemas(),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),
       ...Object.fromEntries(Object.entries(RESULTS).map(([name, of]) => [name, published(of)])),
+      system: published(system),
     },
   };
 }
@@ -140,8 +142,13 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   models: modelsResult,
 };
 
+/** Several results contain a system, which is published once. */
 function published(definition: z.ZodType): Schema {
-  const { $schema: _, ...schema } = z.toJSONSchema(definition) as unknown as Schema;
+  const { $schema: _, ...schema } = z.toJSONSchema(definition, {
+    override({ jsonSchema: { properties } }) {
+      if (properties?.system !== undefined) properties.system = { $ref: '#/$defs/system' };
+    },
+  }) as unknown as Schema;
   return schema;
 }
 

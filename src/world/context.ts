@@ -192,6 +192,7 @@ export class NodeContext implements Context<any> {
   ): Ticket | undefined {
     const done = told && signed(told, this.self);
     const request = (done as { readonly request?: Request } | undefined)?.request;
+    this.world.spans?.requests.serves(this.node, request);
     const { operation, freeze } = this.world;
     return options === undefined && operation === undefined && !freeze && request?.revocable === undefined
       ? this.station(resource).serve(service, done, undefined, undefined)

@@ -7,11 +7,10 @@
 import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
-import type { EventQueue } from '../kernel/queue.js';
 import { createStreams, type Stream, type Streams } from '../kernel/random.js';
 import { describeThrown } from '../kernel/thrown.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import { createWatchedKernel, type EventWatch } from '../kernel/watched.js';
+import { createWatchedKernel } from '../kernel/watched.js';
 import type { Message, NodeId, Request } from '../model/message.js';
 import type { Process } from '../model/process.js';
 import type { SeriesPoint, ViolationRecord } from '../observe/run-record.js';
@@ -23,37 +22,19 @@ import { addNodes, type GroupOptions } from './groups.js';
 import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
-import type { CompiledLink, LinkRule, Network } from './network.js';
+import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
+import type { Observer } from './observer.js';
+import type { WorldOptions } from './options.js';
 import type { Orders } from './orders.js';
 import { processPort } from './process-port.js';
 import { Processes } from './processes.js';
 import type { Done } from './resource/job.js';
-import type { WatchFor } from './resource/watch.js';
 import { noteSlowed } from './slowness.js';
 import { Stations } from './stations.js';
 import type { Trace } from './trace.js';
 import { monitored } from './watched.js';
-
-export interface WorldOptions {
-  readonly seed: string;
-  readonly queue: EventQueue;
-  readonly link: CompiledLink;
-  readonly linkRules?: readonly LinkRule[];
-  /** Disabled only in benchmarks. */
-  readonly digest?: boolean;
-  /** Freezes every message and disk record, to detect models that modify them. Slow; used in tests. */
-  readonly freeze?: boolean;
-  /** Runs simultaneous events in a random order, drawn from the seed. */
-  readonly shuffleTies?: boolean;
-  readonly trace?: Trace | undefined;
-  readonly onEvent?: EventWatch | undefined;
-  /** Observes stations; not observed if omitted. */
-  readonly watch?: WatchFor | undefined;
-  /** Whether jobs without a class are measured by the operation that they belong to. */
-  readonly byOperation?: boolean;
-}
 
 /** The error of requests that a fault makes fail. */
 const FAILED = 'internal error';
@@ -74,6 +55,7 @@ export class World {
   operation: string | undefined = undefined;
   private readonly byOperation: boolean;
   readonly trace: Trace | undefined;
+  readonly spans: Observer | undefined;
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
@@ -99,6 +81,7 @@ export class World {
     this.freeze = options.freeze ?? false;
     this.byOperation = options.byOperation ?? false;
     this.trace = options.trace;
+    this.spans = options.spans?.(this);
     const shuffleTies = options.shuffleTies === true ? this.streams.named('kernel/ties') : undefined;
     const { queue, digest = true, onEvent } = options;
     const settings = { queue, digest, shuffleTies };
@@ -127,6 +110,7 @@ export class World {
     this.inboxes = new Inboxes(kernel, nodes);
     const stations = {
       kernel,
+      spans: this.spans,
       done: (node: Node, done: Done) =>
         typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
       tell: (node: Node, done: Done) => {
@@ -229,6 +213,7 @@ export class World {
   send(from: NodeId, to: NodeId, message: Message): void {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
+    this.spans?.requests.sent(from, to, message);
     if (this.freeze) deepFreeze(message);
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
@@ -243,6 +228,7 @@ export class World {
 
   /** Delivers to a node under a fault. */
   private intercept(node: Node, from: NodeId, message: Message): void {
+    this.spans?.requests.held(node, message);
     if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
       if (message.kind === 'request') this.callers.refuse(node, message as Request, REFUSED);
