@@ -138,7 +138,8 @@ export async function* summariesOf(
   seeds: readonly string[],
   runner: Runner,
 ): AsyncGenerator<FinishedRun['summary'], void, void> {
-  const work = { label: point.name, jobs: seeds.map((seed) => ({ point, seed })), runs: seeds.length };
+  // Part of a longer experiment, so threads pay off even for a few seeds.
+  const work = { label: point.name, jobs: seeds.map((seed) => ({ point, seed })), runs: undefined };
   for await (const { outcome } of runAll('finished', work, runner))
     if (outcome.kind === 'finished') yield outcome.summary;
 }

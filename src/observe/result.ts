@@ -22,8 +22,8 @@ import {
   verdict,
 } from './definition.js';
 import { sensitivity } from './sensitivity.js';
-import { yearly } from './yearly.js';
 import { system } from './system.js';
+import { yearly } from './yearly.js';
 
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {

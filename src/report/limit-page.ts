@@ -62,7 +62,7 @@ function resources(result: LimitResult): Block[] {
       table(['Resource', right('Per node'), right('Busy at the limit'), right('Full at about')], rows),
     ),
     note(
-      'Busy: the busiest node if nodes differ. Full at: if use grows in proportion to the load. Threads and connections fill sooner when they wait for something else that is full.',
+      'Busy: the busiest node if nodes differ; for connections, the mean over the callers in one run. Full at: if use grows in proportion to the load. Threads and connections fill sooner when they wait for something else that is full.',
       'pages',
     ),
   ]);

@@ -6,6 +6,8 @@
  */
 import type { Resource } from '../../observe/limit.js';
 import type { Metrics } from '../../observe/metrics.js';
+import type { StationMetrics } from '../../observe/station.js';
+import type { EdgeFigures } from '../../observe/system.js';
 import { wholeWindows } from '../../observe/windows.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { changeOf } from '../steadiness/constant-load.js';
@@ -13,29 +15,44 @@ import { changeOf } from '../steadiness/constant-load.js';
 /** A node counts as busier than its group from this factor on; some node is always a little busier by chance. */
 const APART = 1.1;
 
-/** The resources of limited size that were used, the busiest first. `load`: that of these runs, if known. */
+/**
+ * The resources of limited size that were used, the busiest first.
+ *
+ * @param edges of one of the runs, for their connection pools
+ * @param load that of these runs, if known
+ */
 export function resourcesOf(
   scenario: Scenario,
   metrics: Metrics,
+  edges: readonly EdgeFigures[],
   load: number | undefined,
 ): readonly Resource[] {
   const hasPeak = changeOf({ ...scenario, faults: [] }) !== undefined;
-  return [...metrics.stations.values()]
-    .filter(({ servers, areas }) => servers < Infinity && areas.busy > 0)
-    .map(({ group, resource, servers, nodes, time, areas, busiestBusy, windows }) => {
-      const peak = Math.max(
-        ...wholeWindows(metrics, windows).map(({ busy }) => busy / (metrics.step * metrics.runs)),
-      );
-      const busy = Math.max(areas.busy / time, hasPeak ? peak : 0);
-      const uneven = (nodes * busiestBusy) / areas.busy;
-      const utilisation = Math.min(1, (busy / servers) * (uneven > APART ? uneven : 1));
-      return {
-        group,
-        resource,
-        size: servers / nodes,
-        utilisation,
-        fullAt: load === undefined ? null : load / utilisation,
-      };
-    })
-    .sort((a, b) => b.utilisation - a.utilisation);
+  const atPeak = (station: StationMetrics | undefined) =>
+    hasPeak && station ? peakFactor(station, metrics) : 1;
+  const used = [...metrics.stations.values()].filter(({ areas }) => areas.busy > 0);
+  const stations = used.map((station) => {
+    const { group, resource, servers, nodes, time, areas, busiestBusy } = station;
+    const busy = nodes * busiestBusy > APART * areas.busy ? nodes * busiestBusy : areas.busy;
+    return { group, resource, size: servers / nodes, share: (busy / (time * servers)) * atPeak(station) };
+  });
+  // A pool has its peak together with its callee.
+  const pools = edges.flatMap(({ from, to, pool }) => {
+    if (pool === undefined) return [];
+    const share = pool.utilisation * atPeak(used.find(({ group }) => group === to));
+    return [{ group: from, resource: `connections to ${to}`, size: pool.size, share }];
+  });
+  return [...stations, ...pools]
+    .filter(({ share }) => share > 0)
+    .sort((a, b) => b.share - a.share)
+    .map(({ share, ...name }) => {
+      const utilisation = Math.min(1, share);
+      return { ...name, utilisation, fullAt: load === undefined ? null : load / utilisation };
+    });
+}
+
+/** How many times as busy a station is in its busiest time window as on average. */
+function peakFactor({ windows, areas, time }: StationMetrics, metrics: Metrics): number {
+  const mean = (areas.busy / time) * metrics.step * metrics.runs;
+  return Math.max(1, ...wholeWindows(metrics, windows).map(({ busy }) => busy / mean));
 }
