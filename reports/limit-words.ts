@@ -16,7 +16,9 @@ const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'lo
 /** `The design holds 700/s with p99(users) < 900ms, 99.9 % sure`. */
 export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
-  const { answer, nextCheaper } = result;
+  const { nextCheaper } = result;
+  // An interrupted search has no answer, but may have found loads that hold.
+  const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'meets') ?? null;
   const slo = `${result.slo}${survivingText(result.surviving)}`;
   if (answer === null) {
     const loads = lastSteps(result).map((step) => loadText(result, step.number));

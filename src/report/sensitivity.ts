@@ -6,7 +6,8 @@ import { type Block, capped, note, only, paragraph, table, titled } from './page
 const NAMED = 3;
 const ROWS_MAX = 400;
 
-const answerText = ({ text, verdict }: Answer): string => (verdict === '' ? text : `${text}, ${verdict}`);
+const answerText = ({ text, verdict }: Answer): string =>
+  [text, verdict].filter((part) => part !== '').join(', ');
 
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
   if (sensitivity === undefined) return [];

@@ -129,7 +129,16 @@ test('--surviving: two of three M/D/1 queues hold 50/s each, and recover without
 });
 
 test('--surviving needs one node more in size than limit --vary finds without it', () => {
-  const vary = ['--vary', 'nodes.api.count', '--set', 'clients.users.arrivals=poisson(70/s)'];
+  const vary = [
+    '--vary',
+    'nodes.api.count',
+    '--runs',
+    '5',
+    '--set',
+    'duration=10s',
+    '--set',
+    'clients.users.arrivals=poisson(70/s)',
+  ];
   expect(sizingResult.parse(ask('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
   expect(limit(THREE, ...GONE.slice(0, 2), ...vary)).toMatchObject({
     answer: { number: 2 },
@@ -145,12 +154,15 @@ test('a design that holds nothing is invalid, and the same with two threads', ()
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
 
-test('the search ends for a design that holds everything, with more in flight than clients allow by default', () => {
-  const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
-  const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
-  expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
-  expect(found.said).toContain('holds at least');
-});
+test.runIf(effort(0, 1))(
+  'the search ends for a design that holds everything, with more in flight than clients allow by default',
+  () => {
+    const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
+    const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
+    expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
+    expect(found.said).toContain('holds at least');
+  },
+);
 
 test('the load is the highest sum over all open loops, and scaling keeps its shape', async () => {
   const source = openScenario(

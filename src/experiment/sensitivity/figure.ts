@@ -28,7 +28,11 @@ export function figureOf({ expect, clients }: Pick<Scenario, 'expect' | 'clients
   if (first !== undefined) return first.kind === 'bound' ? ofMetrics(name, first) : ofModel(name, first);
   const [client] = clients;
   if (client !== undefined) return ofMetrics(`p99(${client.name})`, p99Of(client.name));
-  return { name: 'the verdict', unit: 'count', read: () => NONE };
+  return {
+    name: 'the verdict (expect has no bound whose figure could rank them)',
+    unit: 'count',
+    read: () => ({ value: null, text: '' }),
+  };
 }
 
 const NONE = { value: null, text: 'no figure' };
