@@ -26,11 +26,13 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
+import { sensitivityBlocks } from './sensitivity.js';
 import { clientRates } from './stations.js';
 import { tellStory } from './story.js';
 import { summaryTables } from './summary.js';
 import { systemAtAGlance, systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
+import { yearlyBlocks } from './yearly.js';
 
 const FAILING_MAX = 50;
 /** Maximum number of occurrences of a repeated fault, or of nodes, that are listed. */
@@ -50,6 +52,8 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
+      ...sensitivityBlocks(result.sensitivity),
+      ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),
       ...systemInDetail(data, drawn),
       { kind: 'heading', text: 'Summary', id: 'summary' },

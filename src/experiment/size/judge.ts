@@ -13,10 +13,13 @@
  */
 import { type Bound, judgeBound } from '../../expectations/bound.js';
 import { holds } from '../../expectations/holds.js';
+import { metricWord } from '../../expectations/metrics.js';
+import { isPermanent } from '../../faults/index.js';
 import type { Duration } from '../../kernel/time.js';
 import { countAbove, countOf } from '../../observe/histogram.js';
 import { type Measure, measure } from '../../observe/measure.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../observe/metrics.js';
+import { isIdle } from '../../observe/run-record.js';
 import type { SizingStep } from '../../observe/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { boundVerdict } from '../../stats/bound.js';
@@ -57,6 +60,8 @@ export interface Judged {
   /** In the order of the scenario's expectations. */
   readonly bounds: readonly BoundFigure[];
   readonly runs: number;
+  /** Of all these runs together. */
+  readonly metrics: Metrics;
   /** Offered load of the busiest station, relative to its capacity; `null` without stations. */
   readonly load: number | null;
   /** A warning about missing runs. */
@@ -91,7 +96,9 @@ export function createSizeJudge(
   const tails = createTails(bounds.filter(({ metric }) => metric.kind === 'quantile'));
   const beyond = bounds.map((): Tail[] => []);
   const sections = createSections(scenario);
-  const steadiness = watchSteadiness(scenario, loads);
+  // A system with a permanent fault has a steady state too.
+  const faults = scenario.faults.filter((fault) => !isPermanent(fault));
+  const steadiness = watchSteadiness({ ...scenario, faults }, loads);
   const checks = looksOf(seeds.length);
   const broken: string[] = [];
   let runs = 0;
@@ -147,7 +154,8 @@ export function createSizeJudge(
   const limitsOf = (bound: Bound, limits: Interval | undefined) => {
     const { metric } = bound;
     const of = metric.kind === 'quantile' ? tails.interval(bound, metric.quantile) : limits;
-    return { low: finite(of?.low), high: finite(of?.high) };
+    const most = metricWord(metric).unit === 'ratio' ? 1 : Infinity;
+    return { low: finite(of && Math.max(0, of.low)), high: finite(of && Math.min(most, of.high)) };
   };
   const check = (): Judged => {
     const found = steadiness.steadiness;
@@ -162,7 +170,8 @@ export function createSizeJudge(
         return longer === undefined ? figure : whileSettling(figure, bounds[i]!, longer);
       }),
       runs,
-      load: busiest(merged, growing),
+      metrics: merged,
+      load: busiest(merged, growing, faults.length < scenario.faults.length),
       caution: broken[0],
       longer,
     };
@@ -174,6 +183,8 @@ export function createSizeJudge(
     }
     const { summary, seed } = outcome;
     if (summary.stopped !== undefined) broken.push(`seed ${seed} stopped before the end: ${summary.stopped}`);
+    const idle = scenario.faults.find((fault, i) => isPermanent(fault) && isIdle(summary.faults[i]!));
+    if (idle !== undefined) broken.push(`${idle.text} had no effect with seed ${seed}`);
     mergeMetrics(merged, summary.metrics);
     sections.add(summary.metrics);
     steadiness.add(summary.metrics);
@@ -192,7 +203,8 @@ export function createSizeJudge(
   return { take, judged: () => last ?? check() };
 }
 
-function besideOf(measured: Measure): BoundFigure['beside'] {
+/** Why a measure has no value, or what share of operations it covers. */
+export function besideOf(measured: Measure): BoundFigure['beside'] {
   if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
   if (measured.kind === 'unanswered')
     return { missing: measured.why, at_least_ms: measured.atLeast / NS_PER_MS };
@@ -257,12 +269,20 @@ function together(verdicts: readonly Told[]): Told {
 const finite = (value: number | undefined): number | null =>
   value === undefined || value === Infinity ? null : value;
 
-/** Load of the busiest station, including work that was refused or is still in a growing backlog. */
-function busiest({ stations }: Metrics, growing: boolean): number | null {
-  const shares = [...stations.values()].flatMap(({ areas, time, servers, arrivals, served, dropped }) => {
-    if (time === 0 || servers === Infinity) return [];
-    const busy = areas.busy / (time * servers);
-    return [served > 0 && (growing || dropped.size > 0) ? Math.max(busy, (busy * arrivals) / served) : busy];
-  });
+/**
+ * Load of the busiest station, including work that was refused or is still in a growing backlog.
+ *
+ * @param byNode of its busiest node, because the mean would count nodes that are gone
+ */
+function busiest({ stations }: Metrics, growing: boolean, byNode: boolean): number | null {
+  const shares = [...stations.values()].flatMap(
+    ({ areas, time, servers, arrivals, served, dropped, ...of }) => {
+      if (time === 0 || servers === Infinity) return [];
+      const busy = (byNode ? of.nodes * of.busiestBusy : areas.busy) / (time * servers);
+      return [
+        served > 0 && (growing || dropped.size > 0) ? Math.max(busy, (busy * arrivals) / served) : busy,
+      ];
+    },
+  );
   return shares.length === 0 ? null : Math.max(...shares);
 }
