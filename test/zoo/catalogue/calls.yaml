@@ -79,11 +79,9 @@ mutants:
     test: test/calls/retries.test.ts
     find: |2-
           edge.balancer.avoid?.(to);
-          this.close(attempt, undefined);
     replace: |2-
           edge.budget?.succeeded(operation.paid);
           edge.balancer.avoid?.(to);
-          this.close(attempt, undefined);
     foundBy: ['tokens run out when much fails, and do not when little does']
   - name: jitter is the same for everybody
     source: 'Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015'
