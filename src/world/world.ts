@@ -4,7 +4,7 @@
  * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
  * It contains neither lost messages nor the contents of messages, only their effects.
  */
-import { REFUSED } from '../calls/calls.js';
+import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
 import type { EventQueue } from '../kernel/queue.js';
@@ -20,7 +20,7 @@ import { Conditions } from './conditions.js';
 import { describeEvents } from './events.js';
 import { Figures } from './figures.js';
 import { addNodes, type GroupOptions } from './groups.js';
-import { compileHandlers, operationOf, requestOf } from './handlers.js';
+import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
 import type { CompiledLink, LinkRule, Network } from './network.js';
@@ -116,8 +116,8 @@ export class World {
       self: kernel.handler((id, incarnation, message) => {
         const node = nodes[id]!;
         if (node.incarnation !== incarnation) return;
-        if (node.plain) this.handle(node, id, message as Message);
-        else this.deliver(node, id, message as Message);
+        if (node.plain === true) this.handle(node, id, message as Message);
+        else this.intercept(node, id, message as Message);
       }),
       timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
       synced: own((node, sync: Sync) => this.synced(node, sync)),
@@ -131,7 +131,7 @@ export class World {
         typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
       tell: (node: Node, done: Done) => {
         const event = typeof done === 'function' ? this.event.callback : this.event.self;
-        kernel.schedule(kernel.now, event, node.id, node.incarnation, done);
+        kernel.postNow(event, node.id, node.incarnation, done);
       },
       stream: (purpose: string) => this.stream(purpose),
       asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
@@ -151,7 +151,6 @@ export class World {
       members,
       model,
       handlers: compileHandlers(model),
-      latest: undefined,
       hasClasses: this.byOperation && model?.resources !== undefined,
       ...monitored(this, name, members, model),
       onCrash: options.disk?.onCrash ?? 'lose',
@@ -234,12 +233,17 @@ export class World {
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
-    else kernel.post(kernel.now, this.event.self, to, this.nodes[to]!.incarnation, message);
+    else kernel.postNow(this.event.self, to, this.nodes[to]!.incarnation, message);
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {
-    if (node.plain) this.handle(node, from, message);
-    else if (node.mode === 'down') {
+    if (node.plain === true) this.handle(node, from, message);
+    else this.intercept(node, from, message);
+  }
+
+  /** Delivers to a node under a fault. */
+  private intercept(node: Node, from: NodeId, message: Message): void {
+    if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
       if (message.kind === 'request') this.callers.refuse(node, message as Request, REFUSED);
     } else
@@ -259,22 +263,20 @@ export class World {
   private handle(node: Node, from: NodeId, message: Message): void {
     const { group } = node;
     const { kind } = message;
-    // Caches the last handler, because looking it up costs more than running it.
-    const handler = group.latest?.kind === kind ? group.latest : group.handlers.get(kind);
+    const handler = handlerOf(group, kind);
     if (handler === undefined) {
       this.handleOther(node, from, message);
       return;
     }
-    group.latest = handler;
     this.current = node;
-    if (group.hasClasses) this.operation = operationOf(message);
+    if (group.hasClasses === true) this.operation = operationOf(message);
     this.kernel.digest.word(handler.id);
     const received = kind === 'request' ? this.callers.received(node, message as Request) : message;
     const process = handler.run(node.state, received, node.ctx);
     if (process !== undefined) this.begin(node, process as Process, received);
     this.observe(node);
     this.current = undefined;
-    if (group.hasClasses) this.operation = undefined;
+    if (group.hasClasses === true) this.operation = undefined;
   }
 
   /** Handles a message that is not for the model: a reply to a call, or one to a node without a model. */
@@ -282,11 +284,12 @@ export class World {
     const { model } = node.group;
     if (node.receive !== undefined) node.receive(from, message, node.id);
     else if (model === undefined) this.callers.receive(node, message);
-    else
-      this.goOn(node, () => {
-        if (!this.callers.receive(node, message))
-          throw new Error(`${model.name} handles no messages of kind ${message.kind}`);
-      });
+    else {
+      this.enter(node);
+      if (!this.callers.receive(node, message))
+        throw new Error(`${model.name} handles no messages of kind ${message.kind}`);
+      this.leave(node);
+    }
   }
 
   /** Starts a handler that is a process. */
@@ -322,7 +325,7 @@ export class World {
   private timerFired(node: Node, index: number): void {
     const { ctx } = node;
     const message = ctx.timerMessage(index);
-    if (node.plain) {
+    if (node.plain === true) {
       this.handle(node, node.id, message);
       return;
     }
@@ -347,14 +350,22 @@ export class World {
 
   /** Resumes a process of the node. */
   callback(node: Node, run: () => void): void {
-    if (node.plain) this.goOn(node, run);
+    if (node.plain === true) this.goOn(node, run);
     else this.admit(node, () => this.goOn(node, run));
   }
 
   private goOn(node: Node, run: () => void): void {
+    this.enter(node);
+    run();
+    this.leave(node);
+  }
+
+  private enter(node: Node): void {
     this.current = node;
     node.group.model?.before?.(node.state, node.ctx);
-    run();
+  }
+
+  private leave(node: Node): void {
     node.group.model?.after?.(node.state, node.ctx);
     this.observe(node);
     this.current = undefined;
