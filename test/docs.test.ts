@@ -11,6 +11,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseValues } from '../src/scenario/sweep-values.js';
+import { effort } from './support/effort.js';
 import { foretellIn } from './support/foretell.js';
 import { type Project, projectOutside } from './support/outside.js';
 import { files, load, type Settings } from './support/small-scenario.js';
@@ -41,6 +42,10 @@ interface Ran {
   readonly printed: string;
 }
 
+/** Every thread compiles the simulator again, and results do not depend on their number (`cli/jobs.test.ts`). */
+const inOneThread = (command: string): string =>
+  /^npx foretell (run|hunt|sweep|size) /.test(command) ? `${command} --jobs 1` : command;
+
 /** Runs the commands of a console block as they are printed. */
 function runConsole(block: Block, { run }: Project): readonly Ran[] {
   return block.text
@@ -48,7 +53,7 @@ function runConsole(block: Block, { run }: Project): readonly Ran[] {
     .slice(1)
     .map((part) => {
       const [command, ...printed] = part.split('\n');
-      return { command: command!, ...run(command!), printed: printed.join('\n') };
+      return { command: command!, ...run(inOneThread(command!)), printed: printed.join('\n') };
     });
 }
 
@@ -159,7 +164,7 @@ describe('the README', () => {
     // The first half of `npm start` is what `npm test` began with, and other tests use what it built.
     const [build, run] = scripts.start.split(' && ');
     expect(build).toBe('npm run -s build');
-    const start = spawnSync('bash', ['-c', run], { cwd: ROOT, encoding: 'utf8' });
+    const start = spawnSync('bash', ['-c', `${run} --jobs 1`], { cwd: ROOT, encoding: 'utf8' });
     expect(start.status).toBe(0);
     expect(start.stdout).toMatch(/^valid {4}Raft loses its leader to a partition$/m);
     const report = start.stdout.match(/^report\s+(\S+)$/m)![1]!;
@@ -184,7 +189,7 @@ describe('the README', () => {
 
   test('the table of guarantees is what comes out', () => {
     const page = readFileSync(join(ROOT, 'scenarios/replication/README.md'), 'utf8').split('\n');
-    const modes = ['leader async', 'semi-sync without fencing', 'R+W>N LWW'];
+    const modes = ['leader async', 'semi-sync without fencing', 'R+W>N LWW'].slice(0, effort(1, 3));
     const ran = spawnSync('node', ['test/guarantees-table.mjs', ...modes], { cwd: ROOT, encoding: 'utf8' });
     const lines = ran.stdout.trimEnd().split('\n');
     expect(lines.map((line) => line.split(' | ')[0])).toEqual(modes.map((mode) => `| ${mode}`));

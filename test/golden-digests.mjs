@@ -9,6 +9,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { builtinModels } from '../dist/models/index.js';
+import { chooseCharts } from '../dist/reports/index.js';
 import { createExperiment } from '../dist/src/experiment/experiment.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
 import { seedsOf } from '../dist/src/experiment/simulate.js';
@@ -16,29 +17,32 @@ import { historyJsonl } from '../dist/src/observe/record-history.js';
 import { renderReport } from '../dist/src/report/index.js';
 import { parseScenario } from '../dist/src/scenario/parse.js';
 
+/** File, number of runs and settings. A digest shows a single bit that differs, so short runs are enough. */
 const SCENARIOS = [
-  ['scenarios/consensus/raft-leader-partition.yaml', 2],
-  ['scenarios/consensus/raft-chaos.yaml', 2],
+  ['scenarios/consensus/raft-leader-partition.yaml', 2, { 'clients.app.arrivals': 'poisson(50/s)' }],
+  ['scenarios/consensus/raft-chaos.yaml', 1],
   ['scenarios/examples/frontend.yaml', 1],
-  ['scenarios/examples/distributions.yaml', 1],
+  ['scenarios/examples/distributions.yaml', 1, { duration: '10s' }],
   ['scenarios/queueing/call-centre.yaml', 2],
-  ['scenarios/queueing/tail-at-scale.yaml', 1],
+  ['scenarios/queueing/tail-at-scale.yaml', 1, { duration: '4s', 'clients.users.until': '2s' }],
 ];
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 const sha = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
 console.log(process.version);
-for (const [file, runs] of SCENARIOS) {
+for (const [file, runs, set = {}] of SCENARIOS) {
   const text = readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
-  const parsed = parseScenario(text, { file, models, readFile: () => undefined });
+  const settings = Object.entries(set).map(([path, value]) => ({ path, value }));
+  const parsed = parseScenario(text, { file, models, settings, readFile: () => undefined });
   if (!parsed.ok) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
   const seeds = seedsOf(parsed.scenario.seed, runs);
   const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'golden', file });
   for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));
   const { result, report, record } = experiment.conclude();
-  const { files } = await renderReport(report);
-  const specs = [...files].filter(([path]) => path.endsWith('.vl.json')).map(([, content]) => content);
+  const specs = chooseCharts(report).drawn.map((chart) => JSON.stringify(chart.spec(report)));
+  // Pictures are not compared; one report shows that this Node can draw them.
+  if (file === SCENARIOS[0][0]) await renderReport(report, { charts: parsed.scenario.report });
   const parts = {
     verdict: result.verdict,
     events: result.digest,

@@ -18,7 +18,7 @@ interface Cruise {
 }
 
 function cruise(...paths: readonly string[]): Cruise {
-  const args = ['depcruise', '--config', 'test/dependency-cruiser.json', '--output-type', 'json', ...paths];
+  const args = ['--config', 'test/dependency-cruiser.json', '--output-type', 'json', ...paths];
   const options: ExecFileSyncOptionsWithStringEncoding = {
     cwd: ROOT,
     encoding: 'utf8' as const,
@@ -26,7 +26,7 @@ function cruise(...paths: readonly string[]): Cruise {
     stdio: ['ignore', 'pipe', 'ignore'],
   };
   try {
-    return JSON.parse(execFileSync('npx', args, options)) as Cruise;
+    return JSON.parse(execFileSync('node_modules/.bin/depcruise', args, options)) as Cruise;
   } catch (error) {
     return JSON.parse((error as { stdout: string }).stdout) as Cruise; // exits with the number of violations
   }

@@ -3,7 +3,8 @@
  *
  *     npm run test:node-versions
  *
- * The npm package `node` brings each version. Each one runs `golden-digests.mjs` on the built package and
+ * The npm package `node` brings the versions other than the running one.
+ * Each one runs `golden-digests.mjs` on the built package and
  * says which version it really is; its digests are compared with `golden/digests.txt`.
  */
 import { execFileSync } from 'node:child_process';
@@ -13,6 +14,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const MAJORS = [20, 22, 24];
+const OTHERS = MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
 const INSTALL_MS = 240_000;
 const script = fileURLToPath(new URL('golden-digests.mjs', import.meta.url));
 const golden = readFileSync(new URL('golden/digests.txt', import.meta.url), 'utf8');
@@ -25,7 +27,7 @@ writeFileSync(join(folder, 'package.json'), '{ "private": true }\n');
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$/i.test(name)),
 );
-const packages = MAJORS.map((major) => `node${major}@npm:node@${major}`);
+const packages = OTHERS.map((major) => `node${major}@npm:node@${major}`);
 const npm = [
   'install',
   '--no-save',
@@ -39,9 +41,8 @@ execFileSync('npm', npm, { cwd: folder, env, stdio: ['ignore', 'ignore', 'inheri
 
 let failed = 0;
 for (const major of MAJORS) {
-  const output = execFileSync(join(folder, `node_modules/node${major}/bin/node`), [script], {
-    encoding: 'utf8',
-  });
+  const node = OTHERS.includes(major) ? join(folder, `node_modules/node${major}/bin/node`) : process.execPath;
+  const output = execFileSync(node, [script], { encoding: 'utf8' });
   const [version, ...digests] = output.split('\n');
   const right = new RegExp(`^v${major}\\.`).test(version);
   const same = digests.join('\n') === golden;

@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Row } from '../src/observe/result.js';
 import { fitUsl } from '../src/stats/theory.js';
+import { effort } from './support/effort.js';
 import { FOLDER, pointOf, type Settings, scenarioOf, textOf } from './support/small-scenario.js';
 
 const RUNS = 5;
@@ -95,6 +96,7 @@ const FINDINGS: readonly Finding[] = [
     says: 'six gateways can do the work, but not in time',
     at: { 'nodes.gateway.count': '6' },
     expect: ['utilisation(gateway) < 90%', 'p99(members) > 270ms'],
+    runs: effort(2, RUNS),
   },
   {
     file: 'capacity/scalability.yaml',
@@ -113,6 +115,7 @@ const FINDINGS: readonly Finding[] = [
     says: 'waiting for the slowest of ten bidders breaks the budget',
     at: { 'nodes.auction.params.need': '0' },
     expect: ['p99(users) > 60ms', 'errors(users) > 5%'],
+    runs: effort(1, RUNS),
   },
 ];
 

@@ -5,11 +5,12 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { effort } from '../support/effort.js';
 import { type Settings, scenarioOf } from '../support/small-scenario.js';
 import { anyPolicy, behind, carefulPolicy, caseOf, chainOf, type Service } from './behind.js';
 
 /** Of each store. */
-const CASES = Number(process.env.CASES ?? 50);
+const CASES = Number(process.env.CASES ?? effort(10, 50));
 const MS = 1_000_000;
 
 function holds(file: string, settings: Settings, policy: typeof anyPolicy) {

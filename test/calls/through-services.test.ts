@@ -1,8 +1,9 @@
 /** The same store, asked directly and through services: what holds for one holds for the other, whatever goes wrong. */
 import { expect, test } from 'vitest';
+import { effort } from '../support/effort.js';
 import { hunted } from '../support/hunted.js';
 
-const SEEDS = 40;
+const SEEDS = effort(10, 40);
 
 test.each([
   ['consensus/raft-hunt.yaml', 'services/raft-hunt.yaml'],

@@ -14,6 +14,7 @@ import type { Specification } from '../../src/check/objects/specification.js';
 import { ILLEGAL } from '../../src/check/objects/specification.js';
 import { stack } from '../../src/check/objects/stack.js';
 import type { Json, Operation } from '../../src/observe/history.js';
+import { effort } from '../support/effort.js';
 import type { AtomicObject } from './atomic.js';
 import { atomicHistory, randomFrom, withOneAnswerChanged } from './atomic.js';
 import {
@@ -82,7 +83,7 @@ describe.each(SUBJECTS)('$name', ({ model, object }) => {
   it('agrees with trying all orders', () => {
     fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), model(), checkLinearizable)),
-      { numRuns: 200, seed: 1 },
+      { numRuns: effort(60, 200), seed: 1 },
     );
   });
 
@@ -92,7 +93,7 @@ describe.each(SUBJECTS)('$name', ({ model, object }) => {
     const plain: AnyModel = tellsWhenFailed === undefined ? bare : { ...bare, tellsWhenFailed };
     fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), plain, checkLinearizable)),
-      { numRuns: 100, seed: 2 },
+      { numRuns: effort(25, 100), seed: 2 },
     );
   });
 
@@ -103,7 +104,7 @@ describe.each(SUBJECTS)('$name', ({ model, object }) => {
         const history = atomicHistory(shape, randomFrom(seed), object);
         return checkLinearizable(history, model(), { failed: 'observed' }).verdict === 'valid';
       }),
-      { numRuns: 20, seed: 3 },
+      { numRuns: effort(8, 20), seed: 3 },
     );
   });
 });

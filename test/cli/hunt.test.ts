@@ -58,8 +58,9 @@ const forgetful = register('forgetful', '');
 
 const foretell = foretellIn(DIR);
 
+/** In one thread, unless `more` has `--jobs`. */
 function hunt(file: string, ...more: readonly string[]) {
-  const { status, stdout, stderr } = foretell('hunt', file, '--json', '--no-report', ...more);
+  const { status, stdout, stderr } = foretell('hunt', file, '--json', '--no-report', '--jobs', '1', ...more);
   return { status, stderr, stdout, result: (stdout === '' ? undefined : JSON.parse(stdout)) as HuntResult };
 }
 

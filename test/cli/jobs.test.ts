@@ -8,6 +8,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { SHORT_LIVED } from '../support/foretell.js';
 
 const CLI = new URL('../../dist/bundle/cli.js', import.meta.url).pathname;
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-jobs-'));
@@ -54,7 +55,7 @@ expect: [ linearizable(app), availability(too) > 1% ]
 }
 
 function run(file: string, ...more: readonly string[]) {
-  const args = [CLI, 'run', file, '--runs', '8', '--json', '--no-report', ...more];
+  const args = [SHORT_LIVED, CLI, 'run', file, '--runs', '8', '--json', '--no-report', ...more];
   const { status, stdout, stderr } = spawnSync('node', args, { cwd: DIR, encoding: 'utf8', maxBuffer: 1e9 });
   return { status, stdout, stderr };
 }
@@ -68,7 +69,7 @@ test('one thread and many give the same bytes', () => {
   expect(JSON.parse(one.stdout).seeds).toEqual(ALL);
   expect(run(peaceful, '--jobs', '2')).toEqual(one);
   expect(run(peaceful, '--jobs', '4')).toEqual(one);
-  expect(run(peaceful, '--jobs', '2', '--seed', '2').stdout).not.toBe(one.stdout); // it can differ
+  expect(run(peaceful, '--jobs', '1', '--seed', '2').stdout).not.toBe(one.stdout); // it can differ
 });
 
 test('a seed that ends its thread is named, and the others complete', () => {

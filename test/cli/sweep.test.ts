@@ -30,7 +30,7 @@ writeFileSync(
   `
 name: queue
 question: How many servers?
-duration: 5s
+duration: 2s
 runs: 3
 nodes: { server: { model: examples/station, params: { servers: 1, service: exponential(1ms) } } }
 network: { latency: 0ms }
@@ -86,7 +86,7 @@ describe('a sweep', () => {
 
   test('gives the same bytes from any number of jobs', () => {
     for (const jobs of ['2', '4']) expect(foretell(...GRID, '--jobs', jobs)).toEqual(whole);
-    expect(foretell(...GRID, '--jobs', '2', '--seed', '2').stdout).not.toBe(whole.stdout); // it can differ
+    expect(foretell(...GRID, '--jobs', '1', '--seed', '2').stdout).not.toBe(whole.stdout); // it can differ
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)(
@@ -179,13 +179,13 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
 
 test('runs go on until their mean is known, whatever the number of jobs, and it is said if there are too few', () => {
   const run = (...more: string[]) => foretell('run', 'queue.yaml', '--json', '--no-report', ...more);
-  const [one, two] = [run('--until-ci', '3%', '--jobs', '1'), run('--until-ci', '3%', '--jobs', '2')];
+  const [one, two] = [run('--until-ci', '5%', '--jobs', '1'), run('--until-ci', '5%', '--jobs', '2')];
   expect(two).toEqual(one);
   const runs = JSON.parse(one.stdout).seeds.length;
   expect(runs).toBeGreaterThan(9);
   expect(one.stderr).toMatch(`queue.yaml: ${runs} runs: mean latency of users is ± `);
-  expect(one.stdout).toBe(run('--runs', String(runs)).stdout); // as if it had been asked for so many
-  expect(run('--until-ci', '0.1%', '--runs', '12').stderr).toMatch(
+  expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // as if it had been asked for so many
+  expect(run('--until-ci', '0.1%', '--runs', '12', '--jobs', '1').stderr).toMatch(
     /^queue\.yaml: 12 runs, the most there may be: mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
   );
 });
@@ -224,7 +224,7 @@ test('size finds the number of servers, and its exit code tells whether there is
     answer: { number: 2, verdict: 'meets' },
     nextCheaper: { number: 1, verdict: 'fails' },
   });
-  const none = size('mean(users) < 500us', ...args, '--runs', '5');
+  const none = size('mean(users) < 500us', ...args, '--runs', '5', '--jobs', '1');
   expect([none.status, JSON.parse(none.stdout).answer]).toEqual([1, null]);
 });
 
@@ -310,7 +310,7 @@ sweep:
   test('give the same bytes from any number of jobs, and from the command that they name', () => {
     expect(foretell(...sweep, '--jobs', '2')).toEqual(whole);
     const again = result.rerun.replace(/^foretell /, '').split(' ');
-    expect(JSON.parse(foretell(...again, ...sweep.slice(2)).stdout)).toEqual(result);
+    expect(JSON.parse(foretell(...again, ...sweep.slice(2), '--jobs', '1').stdout)).toEqual(result);
     const part = foretell(...sweep, '--set', 'condition=crash', '--set', 'mode="leader, sync"');
     expect((JSON.parse(part.stdout) as SweepResult).points[0]).toMatchObject({
       digest: result.points[3]!.digest,
@@ -333,6 +333,7 @@ sweep:
       'mode=reads anywhere',
       '--set',
       'condition=crash',
+      '--no-report',
     );
     expect(status).toBe(0); // nobody demanded it
     expect(stdout).toMatch(/linearizable\(app\) +violated/);

@@ -42,10 +42,11 @@ function compare({
   const comparison = createComparison(scenarios, { version: '0', untilCi });
   const outcomeOf = (side: Side, seed: string): RunOutcome => {
     if (lost.includes(`${side}/${seed}`)) return { kind: 'lost', seed, why: 'exit code 3, twice' };
+    const ms = took(side, seed);
     const own = record(
       seed,
       many(sizes, (i) => ({
-        took: took(side, seed) * (1 + (i % 5) / 50),
+        took: ms * (1 + (i % 5) / 50),
         ...(i % refused[side] === 0 && { outcome: 'fail' as const }),
       })),
     );
@@ -60,7 +61,7 @@ const rowOf = (sides: Sides, metric = 'latency mean') =>
   compare(sides)
     .result()
     .rows.find((row) => row.metric === metric && row.operation === 'all')!;
-const widthOf = (sides: Sides) => rowOf(sides).ciHigh! - rowOf(sides).ciLow!;
+const widthOf = ({ ciLow, ciHigh }: ReturnType<typeof rowOf>) => ciHigh! - ciLow!;
 
 const shared: Sides = {
   took: (side, seed) => 20 + 4 * luckOf(seed) + 0.5 * side + 0.3 * luckOf(seed, side ? 'b' : 'a'),
@@ -68,10 +69,11 @@ const shared: Sides = {
 const apart: Sides = { took: (side, seed) => 20 + 4 * luckOf(seed, side ? 'b' : 'a') + 0.5 * side };
 
 test('shared luck makes a small difference show; with luck of their own the same one does not', () => {
-  expect(rowOf(shared)).toMatchObject({ verdict: 'higher', unit: 'ms' });
-  expect(rowOf(shared).difference).toBeCloseTo(0.5, 0);
-  expect(rowOf(apart).verdict).toBe('no difference shown');
-  expect(widthOf(shared)).toBeLessThan(widthOf(apart) / 4);
+  const [paired, unpaired] = [rowOf(shared), rowOf(apart)];
+  expect(paired).toMatchObject({ verdict: 'higher', unit: 'ms' });
+  expect(paired.difference).toBeCloseTo(0.5, 0);
+  expect(unpaired.verdict).toBe('no difference shown');
+  expect(widthOf(paired)).toBeLessThan(widthOf(unpaired) / 4);
 });
 
 /** 95 % intervals of the difference, over 200 experiments: within 2.6 standard errors, 91 % to 99 %. */

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { summaryTables } from '../../src/report/summary.js';
 import { writeTerminal } from '../../src/report/terminal.js';
+import { effort } from '../support/effort.js';
 import { parsed, type QueueText, queueText, results, rowIn } from './queues.js';
 
 /** Figures as the terminal prints them, in ms where they are times. */
@@ -20,7 +21,13 @@ function printed(of: QueueText): { readonly text: string; readonly figure: (name
 }
 
 describe('L = lambda W holds on the printed figures of four nodes together', () => {
-  const group = { count: 4, clients: ', balance: random', arrivals: 'poisson(2800/s)' };
+  const group = {
+    count: 4,
+    clients: ', balance: random',
+    arrivals: 'poisson(2800/s)',
+    duration: effort('4s', '20s'),
+    warmUp: effort('1s', '4s'),
+  };
   test.each([
     'discipline: fifo',
     'discipline: lifo',

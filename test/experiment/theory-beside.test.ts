@@ -6,22 +6,23 @@ import { describe, expect, test } from 'vitest';
 import { theoryOf } from '../../src/experiment/theory.js';
 import { NO_ROOM } from '../../src/observe/metrics.js';
 import type { ReportData, Row } from '../../src/observe/result.js';
+import { effort } from '../support/effort.js';
 import { models, parsed, results, rowIn } from './queues.js';
 
 const RUNS = 8;
 /** From a 95 % interval of eight runs to one of 99.9 %: Student's t with 7 degrees of freedom, 5.408 / 2.365. */
 const WIDER = 2.287;
 
-const file = (nodes: string, target: string, arrivals: string, more = ''): string => `
+const file = (nodes: string, target: string, arrivals: string, seconds = 20): string => `
 name: A system
-duration: 20s
-warmUp: 4s
+duration: ${seconds}s
+warmUp: ${seconds / 5}s
 network: { latency: 0ms }
 nodes:
   ${nodes}
 clients:
   users: { target: ${target}, arrivals: ${arrivals}, operations: { request: 100% }, timeout: 1000s, history: false }
-${more}`;
+`;
 
 const disagree = ({ value, ciLow, ciHigh, theory }: Row): boolean =>
   Math.abs(theory! - value!) > WIDER * Math.max(ciHigh! - value!, value! - ciLow!) + 1e-9 * Math.abs(theory!);
@@ -59,7 +60,9 @@ describe('an exact form agrees with the simulation, at a level of 0.001 for each
     ],
   ])('%s', (name, nodes, arrivals, metric, of) => {
     const target = nodes.startsWith('lb') ? 'lb' : 'api';
-    const data = results(parsed(file(nodes, target, arrivals)), RUNS);
+    // Dispatchers get four times the requests of the others, so a quarter of the time gives as many.
+    const seconds = nodes.includes('dispatcher') ? effort(5, 20) : 20;
+    const data = results(parsed(file(nodes, target, arrivals, seconds)), RUNS);
     expect(data.theories.map((theory) => theory.name)).toContain(name);
     const rows = beside(data);
     expect(rows.some((row) => row.metric === metric && row.of === of)).toBe(true);
@@ -85,7 +88,10 @@ test('nothing is claimed of a dispatcher that waits for connections or asks agai
 });
 
 test('the power of two choices is a limit, and near for twenty servers', () => {
-  const data = results(parsed(file(dispatcher('policy: power-of-d', 20), 'lb', 'poisson(14000/s)')), 3);
+  const data = results(
+    parsed(file(dispatcher('policy: power-of-d', 20), 'lb', 'poisson(14000/s)', effort(3, 20))),
+    3,
+  );
   expect(data.theories).toMatchObject([{ exact: false, limit: 'of infinitely many servers' }]);
   const row = rowIn(data.result.rows, 'latency', 'users', { quantile: 0.99 })!;
   expect(row.theory_is).toBe('limit');

@@ -4,9 +4,11 @@ import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { effort } from '../support/effort.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const CLI = join(ROOT, 'dist/bundle/cli.js');
+const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs');
 /** Inside the package, whose other packages a team would have installed. */
 const HERE = join(ROOT, 'out/docs/repository');
 const MODEL = join(HERE, 'models/quorum-register.js');
@@ -21,7 +23,7 @@ beforeAll(() => {
 const run = (command: string, ...args: readonly string[]) =>
   spawnSync(command, args, { cwd: HERE, encoding: 'utf8', env: { ...process.env, NO_COLOR: '1' } });
 const hunt = (...args: readonly string[]) =>
-  run('node', CLI, 'hunt', 'scenarios/quorum-register.yaml', '--no-report', ...args);
+  run('node', CLI, 'hunt', 'scenarios/quorum-register.yaml', '--no-report', '--jobs', '1', ...args);
 
 test('its model is short enough to read', () => {
   expect(readFileSync(MODEL, 'utf8').split('\n').length).toBeLessThan(70);
@@ -29,13 +31,13 @@ test('its model is short enough to read', () => {
 
 describe('as it is', () => {
   test('its own tests pass', () => {
-    const { status, stdout } = run('npx', 'vitest', 'run');
+    const { status, stdout } = run('node', VITEST, 'run');
     expect(stdout).toMatch(/Tests {2}\d+ passed/);
     expect(status).toBe(0);
   });
 
   test('its hunt runs what failed before, and finds nothing', () => {
-    const { status, stdout } = hunt('--seeds', '200');
+    const { status, stdout } = hunt('--seeds', `${effort(40, 200)}`);
     expect(stdout).toContain('1 past failure run first, all valid');
     expect(status).toBe(0);
   });
@@ -72,5 +74,5 @@ test('broken on purpose as its page says, past and present failures tell', () =>
   expect(found.status).toBe(1);
   const replay = /Replay: foretell (replay \S+)/.exec(found.stdout)![1]!;
   expect(run('node', CLI, ...replay.split(' '), '--no-report').stderr).toContain('the same run');
-  expect(run('npx', 'vitest', 'run').status).toBe(1);
+  expect(run('node', VITEST, 'run').status).toBe(1);
 });

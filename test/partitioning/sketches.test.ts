@@ -90,9 +90,9 @@ describe('Space-Saving', () => {
           .slice(0, 10)
           .map(({ item }) => item),
       );
-    const missed = (capacity: number) => ten.filter(([item]) => !first(capacity).has(item)).length;
-    expect(missed(500)).toBe(0);
-    expect(missed(12)).toBeGreaterThan(0);
+    const missed = (found: ReadonlySet<unknown>) => ten.filter(([item]) => !found.has(item)).length;
+    expect(missed(first(500))).toBe(0);
+    expect(missed(first(12))).toBeGreaterThan(0);
   });
 });
 

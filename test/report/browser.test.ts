@@ -18,6 +18,7 @@ import {
   renderSizing,
   renderSweep,
 } from '../../src/report/index.js';
+import { effort } from '../support/effort.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
 import { cleanHunt, crowdedHunt, failingHunt, staleHunt } from './fixture-hunts.js';
@@ -74,10 +75,14 @@ test.runIf(process.env.CI)('there is a Chromium under CI', () => {
 
 describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
   let browser: Browser;
+  /** One tab for all reports: each new one starts a process. */
+  let page: Page;
   let folder: string;
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'foretell-report-'));
     browser = await chromium.launch({ executablePath: executablePath!, args: ARGUMENTS, timeout: 0 });
+    page = await browser.newPage();
+    page.setDefaultTimeout(0); // the test's own limit is enough
   });
   afterAll(async () => {
     await browser?.close();
@@ -88,8 +93,9 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     test(`the report: ${name}`, async () => {
       const { files } = await render();
       const file = write(folder, name, files.get('report.html') as string);
+      const { complaints, requests } = await open(page, file);
       for (const width of [1280, 390]) {
-        const { page, complaints, requests } = await open(browser, file, width);
+        await page.setViewportSize({ width, height: 900 });
         expect(complaints).toEqual([]);
         expect(requests).toEqual([file]);
         expect(await page.locator('.verdict strong').allTextContents()).toEqual(words);
@@ -101,9 +107,8 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
         expect(await page.evaluate(CUT_TEXTS)).toEqual([]);
         expect(await page.evaluate(OVERLAPPING_TEXTS)).toEqual([]);
         const shot = join(folder, `${name}-${width}.png`);
-        await page.screenshot({ path: shot, fullPage: true });
+        await page.screenshot({ path: shot, fullPage: effort(false, true) });
         expect(statSync(shot).size).toBeGreaterThan(5000);
-        await page.close();
       }
     });
   }
@@ -116,7 +121,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
         'long '.repeat(300) +
         '</p><svg width="100" height="60"><text x="90" y="50">cut off</text><text x="2" y="24">one</text><text x="9" y="26">two</text></svg></main>',
     );
-    const { page, complaints } = await open(browser, write(folder, 'bad', html), 1280);
+    const { complaints } = await open(page, write(folder, 'bad', html));
     expect(complaints.some((text) => /script/i.test(text) && /Content Security Policy/i.test(text))).toBe(
       true,
     );
@@ -126,7 +131,6 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     expect(await overflowing(page)).not.toEqual([]);
     expect(await page.evaluate(CUT_TEXTS)).toEqual(['cut off']);
     expect(await page.evaluate(OVERLAPPING_TEXTS)).toEqual(['one / two']);
-    await page.close();
   });
 });
 
@@ -137,9 +141,8 @@ function write(folder: string, name: string, html: string): string {
   return pathToFileURL(path).href;
 }
 
-async function open(browser: Browser, url: string, width: number) {
-  const page = await browser.newPage({ viewport: { width, height: 900 } });
-  page.setDefaultTimeout(0); // the test's own limit is enough
+async function open(page: Page, url: string) {
+  for (const event of ['console', 'pageerror', 'dialog', 'request']) page.removeAllListeners(event);
   const complaints: string[] = [];
   const requests: string[] = [];
   page.on('console', (message) => complaints.push(`${message.type()}: ${message.text()}`));
@@ -152,7 +155,7 @@ async function open(browser: Browser, url: string, width: number) {
     if (!request.url().startsWith('data:')) requests.push(request.url());
   });
   await page.goto(url, { waitUntil: 'load' });
-  return { page, complaints, requests };
+  return { complaints, requests };
 }
 
 /** Elements that reach past the window, unless they are in a part that scrolls by itself. */

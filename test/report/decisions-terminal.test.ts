@@ -5,6 +5,7 @@ import type { SweepPoint, SweepResult } from '../../src/observe/sweep.js';
 import { comparisonSummary, sizingSummary } from '../../src/report/decision-pages.js';
 import { summary } from '../../src/report/run-page.js';
 import { sweepSummary } from '../../src/report/sweep-page.js';
+import { effort } from '../support/effort.js';
 import { comparison, sizing, sizingWithoutAnswer, tooFewCompared } from './fixture-decisions.js';
 import { guaranteesSweep } from './fixture-judged.js';
 import {
@@ -92,7 +93,7 @@ const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
 
 for (const [name, print] of all) {
   test(`${name}: keeps to the width, ends no line in blanks, says the same in colour`, () => {
-    for (let width = 40; width <= 120; width += 8) {
+    for (let width = 40; width <= 120; width += effort(40, 8)) {
       const text = print({ width, color: false });
       for (const line of text.split('\n'))
         if (!line.startsWith('report') && !line.includes('foretell run'))

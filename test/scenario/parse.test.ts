@@ -7,6 +7,7 @@ import { lognormalFromPercentiles } from '../../src/distributions/index.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { effort } from '../support/effort.js';
 import { example, models } from './models.js';
 
 const s = 1e9;
@@ -313,7 +314,7 @@ function judge(text: string): void {
 }
 
 test('text that was damaged never throws, and every problem has its place', () => {
-  fc.assert(fc.property(mutated, judge), { seed: 11, numRuns: 200 });
+  fc.assert(fc.property(mutated, judge), { seed: 11, numRuns: effort(100, 200) });
 });
 
 test('any text never throws', () => {
@@ -327,13 +328,13 @@ test('control: most damaged files are refused, so the property above judges some
 
 test('a scenario is read in less than 20 ms', () => {
   read(example);
-  // The shortest of many tries is one in which no other program took its turn.
-  const times = Array.from({ length: 200 }, () => {
+  // One of many tries is enough: in the others, another program may have taken its turn.
+  const isFast = Array.from({ length: 200 }).some(() => {
     const start = performance.now();
     read(example);
-    return performance.now() - start;
+    return performance.now() - start < 20;
   });
-  expect(Math.min(...times)).toBeLessThan(20);
+  expect(isFast).toBe(true);
 });
 
 test('hostile files are refused in bounded time', () => {

@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { printScenario } from '../../src/scenario/print.js';
+import { effort } from '../support/effort.js';
 import { base, parsed, scenarios } from './arbitrary.js';
 import { models } from './models.js';
 
@@ -15,7 +16,7 @@ test('any scenario survives printing', () => {
       const text = printScenario(one, models);
       expect(parsed(text)).toEqual(one);
     }),
-    { numRuns: 80, seed: 20 },
+    { numRuns: effort(30, 80), seed: 20 },
   );
 });
 

@@ -3,4 +3,4 @@
 const isCampaign = process.env.CAMPAIGN !== undefined;
 
 /** `few` is enough to notice the faults that the test names; `many` also finds what is rare or small. */
-export const effort = (few: number, many: number): number => (isCampaign ? many : few);
+export const effort = <T>(few: T, many: T): T => (isCampaign ? many : few);

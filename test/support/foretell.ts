@@ -13,6 +13,9 @@ import { afterAll } from 'vitest';
 
 const HOST = new URL('foretell.mjs', import.meta.url).pathname;
 
+/** A flag of Node for short work: inlining costs the compiler more than it saves, a quarter of the CPU time. */
+export const SHORT_LIVED = '--no-turbo-inlining';
+
 export interface Done {
   readonly status: number;
   readonly stdout: string;
@@ -24,7 +27,7 @@ export function foretellIn(folder: string): (...args: readonly string[]) => Done
   const pipes = mkdtempSync(join(tmpdir(), 'foretell-pipes-'));
   const [requests, answers] = [join(pipes, 'requests'), join(pipes, 'answers')];
   spawnSync('mkfifo', [requests, answers]);
-  const start = () => spawn('node', [HOST, requests, answers], { cwd: folder, stdio: 'ignore' });
+  const start = () => spawn('node', [SHORT_LIVED, HOST, requests, answers], { cwd: folder, stdio: 'ignore' });
   let host = start();
   afterAll(async () => {
     if (host.kill('SIGKILL')) await once(host, 'exit');

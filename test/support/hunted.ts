@@ -12,16 +12,26 @@ export interface Hunted {
   /** Claims that judged something in some run. */
   readonly judged: ReadonlySet<string>;
   readonly reached: ReadonlySet<string>;
-  /** Declared, and never reached. */
+  /** Declared, not rare, and never reached. */
   readonly missed: readonly string[];
 }
 
-/** Seeds 1 to `seeds`, each with faults, network and workload of its own; no further than the first to fail `until`. */
+interface Options {
+  /** Ends the hunt at the first failure with this signature. */
+  readonly until?: string | undefined;
+  /** Ends the hunt after this many seeds, or later when all declared conditions have been reached. */
+  readonly seedsMin?: number;
+  /** Conditions that need not be reached. */
+  readonly rare?: readonly string[];
+  readonly models?: Models;
+}
+
+/** Seeds 1 to `seeds`, each with faults, network and workload of its own. */
 export function hunted(
   file: string,
   settings: Settings,
   seeds: number,
-  { until, models = builtin }: { readonly until?: string | undefined; readonly models?: Models } = {},
+  { until, seedsMin = seeds, rare = [], models = builtin }: Options = {},
 ): Hunted {
   const scenario = scenarioOf(file, settings);
   const hunting = huntingOf(scenario);
@@ -30,6 +40,7 @@ export function hunted(
   const judged = new Set<string>();
   const reached = new Set<string>();
   const declared = new Set<string>();
+  const missed = () => [...declared].filter((each) => !reached.has(each) && !rare.includes(each));
   for (let seed = 1; seed <= seeds && !(until !== undefined && until in failures); seed++) {
     const outcome = runCase(drawScenario({ variants: [scenario], hunting }, models, String(seed)), models);
     for (const { signature } of outcome.failures) failures[signature] = (failures[signature] ?? 0) + 1;
@@ -39,6 +50,7 @@ export function hunted(
       declared.add(condition);
       if (times > 0) reached.add(condition);
     }
+    if (seed >= seedsMin && missed().length === 0) break;
   }
-  return { failures, unknown, judged, reached, missed: [...declared].filter((each) => !reached.has(each)) };
+  return { failures, unknown, judged, reached, missed: missed() };
 }

@@ -17,6 +17,9 @@ import { join } from 'node:path';
 const ROOT = new URL('../..', import.meta.url).pathname;
 const MAIN = 'dist/bundle/cli.js';
 
+/** Outside of the bundle, the package has only the types of the compiled modules. */
+const isShipped = (path: string): boolean => !/\/dist\/(src|models)\/.*\.js$/.test(path);
+
 export interface Project {
   readonly folder: string;
   /** Runs a line of a shell, in which `npx` finds what is installed. */
@@ -43,7 +46,7 @@ export function projectOutside({ type = 'commonjs', without = [] }: Options = {}
       symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'dir');
   // A copy, so that it lies in `node_modules` as it does when it was installed.
   for (const part of ['package.json', 'dist/src', 'dist/models', 'dist/bundle', 'scenarios'])
-    cpSync(join(ROOT, part), join(modules, 'foretell', part), { recursive: true });
+    cpSync(join(ROOT, part), join(modules, 'foretell', part), { recursive: true, filter: isShipped });
   chmodSync(join(modules, 'foretell', MAIN), 0o755);
   symlinkSync(join('../foretell', MAIN), join(commands, 'foretell'));
   if (!without.includes('vitest')) symlinkSync('../vitest/vitest.mjs', join(commands, 'vitest'));

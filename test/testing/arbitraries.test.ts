@@ -4,7 +4,6 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../src/faults/index.js';
 import { FAULTS } from '../../src/faults/index.js';
-
 import { parseScenario } from '../../src/scenario/parse.js';
 import { printScenario } from '../../src/scenario/print.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -16,6 +15,7 @@ import {
   scenarios,
   workloads,
 } from '../../src/testing/index.js';
+import { effort } from '../support/effort.js';
 
 const KINDS = FAULTS.filter(({ isDrawnByDefault = true }) => isDrawnByDefault).map(({ name }) => name);
 
@@ -59,7 +59,7 @@ describe('fault plans', () => {
           expect(readAgain(scenario, raft)).toEqual(scenario);
         }
       }),
-      FIXED,
+      { ...FIXED, numRuns: effort(30, 200) },
     );
     // It can tell: a plan for a cluster that is not there.
     const stranger = {
@@ -149,7 +149,7 @@ describe('cases', () => {
         const { scenario } = steps[which % steps.length]!;
         expect(readAgain(scenario, raft)).toEqual(scenario);
       }),
-      { ...FIXED, numRuns: 50 },
+      { ...FIXED, numRuns: effort(12, 50) },
     );
   });
 

@@ -12,6 +12,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../src/experiment/hunt/draw.js';
 import { casesOf } from '../experiment/hunt/systems.js';
+import { SHORT_LIVED } from '../support/foretell.js';
 import { models } from '../support/small-scenario.js';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
 
@@ -31,7 +32,7 @@ function catalogueOf(mutants: readonly Mutant[]): string {
 
 /** Hunts these mutants once each. */
 function zoo(mutants: readonly Mutant[]) {
-  const args = [ZOO, '--quick', '--jobs', '1', '--catalogue', catalogueOf(mutants)];
+  const args = [SHORT_LIVED, ZOO, '--quick', '--jobs', '1', '--catalogue', catalogueOf(mutants)];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   return { status, out: stdout, err: stderr };
 }

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { checkTally, type TallyOptions } from '../../../src/check/tallies.js';
 import type { Json, Operation } from '../../../src/observe/history.js';
 import type { TallyName } from '../../../src/observe/tally-names.js';
+import { effort } from '../../support/effort.js';
 import {
   type AtomicObject,
   atomicHistory,
@@ -125,7 +126,7 @@ function historyOf(random: Random, draw: Draw): Operation[] {
   return history;
 }
 
-const TRIED = 3000;
+const TRIED = effort(1000, 3000);
 
 describe('the definitions and the checkers', () => {
   test.each([...DEFINITIONS.keys()])('agree on %s', (title) => {

@@ -10,6 +10,7 @@ import {
 import type { TransactionModel } from '../../../src/check/transactions.js';
 import { describeProblem } from '../../../src/observe/problem.js';
 import { readHistory } from '../../../src/observe/read-history.js';
+import { effort } from '../../support/effort.js';
 
 const judge = (text: string, model: TransactionModel = 'list-append') =>
   checkTransactionHistory(readHistory(text), { model, levels: ['serializable'] });
@@ -183,7 +184,7 @@ describe('nothing throws', () => {
           JSON.stringify(elleJson(outcome.result, outcome.transactions));
         }
       }),
-      { seed: 3, numRuns: 2000 },
+      { seed: 3, numRuns: effort(500, 2000) },
     );
     expect(checked).toBeGreaterThan(100);
   });

@@ -17,6 +17,7 @@ import { shortestCycle } from '../../../src/check/transactions/shortest.js';
 import { linkRealTime } from '../../../src/check/transactions/time.js';
 import { checkTransactions } from '../../../src/check/transactions.js';
 import type { Transaction } from '../../../src/observe/transaction.js';
+import { effort } from '../../support/effort.js';
 import { numbers, runStore } from './store.js';
 
 type Arc = readonly [from: number, to: number, kind: number];
@@ -142,8 +143,8 @@ describe('large histories', () => {
     steps,
   });
 
-  test('a cycle through a hundred thousand transactions neither exhausts the stack nor the budget', () => {
-    const length = 100_000;
+  test('a cycle through tens of thousands of transactions neither exhausts the stack nor the budget', () => {
+    const length = effort(30_000, 100_000); // the stack has room for about 11,000 calls
     const history = Array.from({ length }, (_, id) =>
       committed(id, [
         ['r', `k${(id + 1) % length}`, [1]],

@@ -5,11 +5,11 @@ import { raft } from '../../../models/consensus/raft.js';
 import { drawScenario } from '../../../src/experiment/hunt/draw.js';
 import type { Fault } from '../../../src/faults/index.js';
 import { FAULTS } from '../../../src/faults/index.js';
-
 import { parseScenario } from '../../../src/scenario/parse.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { raftGroup } from '../../models/consensus/raft-scenarios.js';
+import { effort } from '../../support/effort.js';
 import { clientGroup, MS, nodeGroup, S } from '../../support/scenario.js';
 import { casesOf, drawn, file, frail, models, selectorsOf, silent, sturdy, TWICE } from './draw-support.js';
 
@@ -64,7 +64,7 @@ describe.each([
   const all = drawn(cases, 150, known);
 
   test('what is drawn reads back from a file as the same, so that it runs as the same', () => {
-    for (const each of all) {
+    for (const each of all.slice(0, effort(25, all.length))) {
       const end = (of: Scenario) =>
         of.clients.map((client) => ({ ...client, until: Math.min(client.until, of.duration) }));
       const again = readBack(each, known);

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../../src/experiment/hunt/draw.js';
 import { minimalText, minimise } from '../../../src/experiment/hunt/minimal.js';
+import { effort } from '../../support/effort.js';
 import { textOf } from '../../support/small-scenario.js';
 import { casesOf, models } from './systems.js';
 
@@ -38,7 +39,7 @@ test('a retry storm is found by other loads and timeouts, and told with one serv
 });
 
 test('control: nothing is found where the shop asks once', { timeout: 300_000 }, () => {
-  expect(smallestOf(SHOP, 12, { 'nodes.shop.calls.payments.attempts': '1' })).toBeUndefined();
+  expect(smallestOf(SHOP, effort(5, 12), { 'nodes.shop.calls.payments.attempts': '1' })).toBeUndefined();
 });
 
 test('somebody is charged twice without the keys of one service', { timeout: 300_000 }, () => {
@@ -52,5 +53,5 @@ test('somebody is charged twice without the keys of one service', { timeout: 300
 });
 
 test('control: nobody is with them', { timeout: 300_000 }, () => {
-  expect(smallestOf(CHARGED, 100)).toBeUndefined();
+  expect(smallestOf(CHARGED, effort(20, 100))).toBeUndefined();
 });

@@ -5,6 +5,7 @@ import { createCases, drawScenario } from '../../../src/experiment/hunt/draw.js'
 import { ownTimes } from '../../../src/experiment/hunt/own-times.js';
 import { type AnyModel, duration, flag, type NodeId, nodes, type Request } from '../../../src/model/index.js';
 import { parseScenario } from '../../../src/scenario/parse.js';
+import { effort } from '../../support/effort.js';
 import type { Ctx } from '../../support/world.js';
 
 const common = {
@@ -112,7 +113,7 @@ test.each(['2s', '10s'])(
   'control: leases of %s that go by the monotonic clock are not accused',
   { timeout: 60_000 },
   (lease) => {
-    expect(found(lease, false)).toBeUndefined();
+    expect(found(lease, false, effort(40, 200))).toBeUndefined();
   },
 );
 

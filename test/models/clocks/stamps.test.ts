@@ -15,6 +15,7 @@ import { stamps, stampsWith } from '../../../models/clocks/stamps.js';
 import { type Models, simulate } from '../../../src/experiment/simulate.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { assertHolds, loadScenario } from '../../../src/testing/index.js';
+import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { MS } from '../../support/scenario.js';
 import { FOLDER, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -198,18 +199,20 @@ describe('hunted', () => {
   const only = (clock: ClockName): Settings => ({ 'hunt.vary': '{}', [`${P}.clock`]: clock });
 
   test.each(KEPT)('%s keeps its promises, and what tests should reach is reached', (clock) => {
-    const { failures, unknown, missed } = hunted(FILE, only(clock), 100);
+    const { failures, unknown, missed } = hunted(FILE, only(clock), 100, { seedsMin: effort(20, 100) });
     expect({ failures, unknown, missed }).toEqual({ failures: {}, unknown: [], missed: [] });
   });
 
-  const tested = (clock: ClockName, model: AnyModel, settings: Settings) => () =>
-    assertHolds(
-      loadScenario(new URL(FILE, FOLDER), {
-        set: { ...only(clock), ...settings },
-        models: { [stamps.name]: model },
-      }),
-      { runs: 60, shrinkTries: 0 },
-    );
+  const tested =
+    (clock: ClockName, model: AnyModel, settings: Settings, runs = 60) =>
+    () =>
+      assertHolds(
+        loadScenario(new URL(FILE, FOLDER), {
+          set: { ...only(clock), ...settings },
+          models: { [stamps.name]: model },
+        }),
+        { runs, shrinkTries: 0 },
+      );
 
   test.each(['lamport', 'hybrid', 'vector'] as const)(
     'a node that forgets its %s stamp in a crash is found, and one that does not is not accused',
@@ -217,7 +220,7 @@ describe('hunted', () => {
       // A hybrid stamp that is forgotten is missed only while the node's clock has not caught up.
       const settings = { 'hunt.kinds': '[crash]', 'nodes.node.clock.offset': 'uniform(0ms, 1s)' };
       expect(tested(clock, forgetful(clock), settings)).toThrow(/clock-condition/);
-      expect(tested(clock, right, settings)).not.toThrow();
+      expect(tested(clock, right, settings, effort(15, 60))).not.toThrow();
     },
   );
 

@@ -2,9 +2,10 @@
 import { expect, test } from 'vitest';
 import { RULES } from '../../../models/consensus/raft/monitor/watch.js';
 import { raft } from '../../../models/consensus/raft.js';
+import { effort } from '../../support/effort.js';
 import { chaosRecord, chaosVerdict } from './raft-chaos.js';
 
-const SEEDS = 51;
+const SEEDS = effort(6, 51);
 
 test(`nothing is wrong in ${SEEDS} runs of chaos: reads by ReadIndex, by lease and by log, a third each`, () => {
   const wrong: string[] = [];
@@ -26,6 +27,7 @@ test('each of its rules is put to the test, and each fault hits somebody', () =>
 });
 
 test('the same seed gives the same run', () => {
-  expect(chaosRecord(raft, 7).digest).toBe(chaosRecord(raft, 7).digest);
-  expect(chaosRecord(raft, 7).digest).not.toBe(chaosRecord(raft, 8).digest);
+  const { digest } = chaosRecord(raft, 7);
+  expect(chaosRecord(raft, 7).digest).toBe(digest);
+  expect(chaosRecord(raft, 8).digest).not.toBe(digest);
 });

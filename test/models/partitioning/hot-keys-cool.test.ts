@@ -9,6 +9,7 @@ import { read } from '../../../models/partitioning/hot-keys/read.js';
 import type { Ctx, State } from '../../../models/partitioning/hot-keys/state.js';
 import type { Cell } from '../../../models/partitioning/shard.js';
 import type { Ask, Call, CallResult, Json, Process, Request } from '../../../src/model/index.js';
+import { effort } from '../../support/effort.js';
 import { runHotKeys } from './hot-keys.js';
 
 /** Two hot keys, of which others then ask so little that their share falls from 30 % each to 10 %. */
@@ -19,7 +20,7 @@ describe('what is kept', () => {
   test.each(['mitigation: split', 'mitigation: copy, cleanReads: true', 'mitigation: none'])(
     '%s: nobody misses a write while keys become hot and cool down',
     (mitigation) => {
-      for (const seed of ['1', '2', '3']) {
+      for (const seed of ['1', '2', '3'].slice(0, effort(1, 3))) {
         const { figure, linearizable, invariant } = runHotKeys({
           ...cooling,
           params: params(mitigation),

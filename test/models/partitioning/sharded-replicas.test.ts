@@ -4,6 +4,7 @@ import { firstConfig } from '../../../models/partitioning/sharded-store/assignme
 import { ownersKnown, router } from '../../../models/partitioning/sharded-store/router.js';
 import type { Group } from '../../../models/partitioning/sharded-store/types.js';
 import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { effort } from '../../support/effort.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { meanOf, measured, P, S, storeWith } from './sharded-store.js';
 
@@ -64,7 +65,7 @@ describe('copies of a slot', () => {
 });
 
 describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
-  const SEEDS = Array.from({ length: 10 }, (_, i) => `${i + 1}`);
+  const SEEDS = Array.from({ length: effort(2, 10) }, (_, i) => `${i + 1}`);
 
   test.each([2, 3])(
     'costs nothing that was acknowledged, and nobody waits after a while (%i copies)',
@@ -135,7 +136,7 @@ describe('a newcomer that is gone for good in the middle of its copies', { timeo
       "[{ at: 1s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }, { at: 1200ms, crash: store/10 }]",
   };
   const unanswered = (using?: Models) =>
-    Array.from({ length: 10 }, (_, i) => {
+    Array.from({ length: effort(4, 10) }, (_, i) => {
       const { clients } = lossOf(GONE, `${i + 1}`, using);
       const late = clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 3 * S);
       expect(late.length).toBeGreaterThan(500);

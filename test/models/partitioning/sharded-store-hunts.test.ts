@@ -1,5 +1,6 @@
 /** Hunts of the sharded store: one store whatever goes wrong while slots move and nodes fall, with any number of copies. */
 import { describe, expect, test } from 'vitest';
+import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { storeWith } from './sharded-store.js';
 
@@ -27,11 +28,13 @@ describe('the store is linearizable, and nothing committed is lost', () => {
       ['a slot is given away while a request for it waits for the server'],
     ],
   ])('%s', { timeout: TIMEOUT }, (_, settings, idle) => {
-    const { failures, unknown, judged, missed } = hunted(FILE, settings, SEEDS);
+    const { failures, unknown, judged, missed } = hunted(FILE, settings, SEEDS, {
+      seedsMin: effort(25, SEEDS),
+      rare: [...RARE, ...idle],
+    });
     expect({ failures, unknown }).toEqual({ failures: {}, unknown: [] });
     expect([...judged]).toEqual(['invariant(db)', 'linearizable(app)']);
-    const allowed: readonly string[] = [...RARE, ...idle];
-    expect(missed.filter((each) => !allowed.includes(each))).toEqual([]);
+    expect(missed).toEqual([]);
   });
 });
 

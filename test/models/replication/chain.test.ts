@@ -1,13 +1,14 @@
 /** Chain replication: one store whatever goes wrong, by its conditions, and what its length costs. */
 import { describe, expect, test } from 'vitest';
-import { answeredOk, hunted, MS, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
+import { effort } from '../../support/effort.js';
+import { answeredOk, covered, hunted, MS, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
 
 const SEEDS = 300;
 const TIMEOUT = 120_000;
 
 describe('a chain is linearizable, and each node has what its successor has', () => {
   test.each(['tail', 'any'])('reads: %s', { timeout: TIMEOUT }, (reads) => {
-    const { failures, unknown, judged, missed } = hunted('chain-hunt', { [`${P}.reads`]: reads }, SEEDS);
+    const { failures, unknown, judged, missed } = covered('chain-hunt', { [`${P}.reads`]: reads }, SEEDS);
     expect({ failures, unknown, missed }).toEqual({ failures: {}, unknown: [], missed: [] });
     expect([...judged]).toEqual(['invariant(db)', 'linearizable(app)']);
   });
@@ -16,12 +17,17 @@ describe('a chain is linearizable, and each node has what its successor has', ()
   test('but not if clocks drift far beyond the bound', { timeout: TIMEOUT }, () => {
     const faults = (drift: string) =>
       `[{ at: 1s, for: 1500ms, clock: [db/2, db/3, db/4], drift: ${drift} }, { at: 1300ms, for: 1s, partition: 'split(db/4, [db/1, db/2, db/3])' }]`;
-    const invalid = (drift: string) => {
+    const invalid = (drift: string, seeds = 60) => {
       const settings = { [`${P}.driftBound`]: '1%', 'nodes.db.clock.drift': '0%', faults: faults(drift) };
-      return hunted('chain-hunt', { ...settings, 'clients.app.balance': 'random' }, 60).failures;
+      return hunted(
+        'chain-hunt',
+        { ...settings, 'clients.app.balance': 'random' },
+        seeds,
+        'linearizable(app)',
+      ).failures;
     };
     expect(Object.keys(invalid('-80%'))).toContain('linearizable(app)');
-    expect(invalid('0.5%')).toEqual({});
+    expect(invalid('0.5%', effort(20, 60))).toEqual({});
   });
 });
 

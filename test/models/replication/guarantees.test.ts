@@ -4,6 +4,7 @@
  * Two runs each. A finding `violated` is that of a fixed seed; `holds` says that these runs did not break it.
  */
 import { describe, expect, test } from 'vitest';
+import { once } from '../../support/once.js';
 import { load, pointOf } from '../../support/small-scenario.js';
 
 const FILE = 'replication/guarantees.yaml';
@@ -33,10 +34,13 @@ const TABLE: readonly (readonly [mode: string, condition: string, findings: stri
   ['sloppy quorum', 'healthy', 'hhhn'],
 ];
 
-describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
-  const point = pointOf(FILE, { mode: mode!, condition: condition!, seed: seed ?? '1' }, { runs: 2 });
+const pointAt = once((mode: string, condition: string, seed: string) =>
+  pointOf(FILE, { mode, condition, seed }, { runs: 2 }),
+);
 
+describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
   test(`comes out as ${findings}`, () => {
+    const point = pointAt(mode!, condition!, seed ?? '1');
     expect(point.reasons).toEqual([]);
     const found = CLAIMS.map((claim) => point.judged.find(({ text }) => text.startsWith(claim))!);
     expect(found.map(({ finding }) => finding[0]).join('')).toBe(findings);
@@ -46,7 +50,7 @@ describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
 
 test('what is not linearizable is faster, and answers more often in a partition', () => {
   const figure = (mode: string, condition: string, metric: string, operation: string, quantile?: number) =>
-    pointOf(FILE, { mode, condition }, { runs: 2 }).rows.find(
+    pointAt(mode, condition, '1').rows.find(
       (row) => row.metric === metric && row.operation === operation && row.quantile === quantile,
     )!.value!;
   const p90 = (mode: string) => figure(mode, 'healthy', 'latency', 'write', 0.9);
@@ -62,7 +66,7 @@ test('control: a guarantee that is demanded makes the point invalid where it is 
   const at = { mode: 'leader async', condition: 'partition' };
   const demanded = pointOf(FILE, at, { runs: 2, expect: ['linearizable(app)'] });
   expect(demanded.verdict).toBe('invalid');
-  expect(pointOf(FILE, at, { runs: 2 }).verdict).toBe('valid');
+  expect(pointAt(at.mode, at.condition, '1').verdict).toBe('valid');
 });
 
 test('every alternative of the file can be chosen', () => {

@@ -1,6 +1,7 @@
 /** Short hunts and single runs of the replication scenarios, for tests. */
 import { simulate } from '../../../src/experiment/simulate.js';
 import type { RunRecord } from '../../../src/observe/run-record.js';
+import { effort } from '../../support/effort.js';
 import { type Hunted, hunted as huntedFrom } from '../../support/hunted.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 
@@ -11,6 +12,10 @@ export const S = 1_000_000_000;
 /** Seeds 1 to `seeds` of a scenario of replication; no further than the first to fail `until`. */
 export const hunted = (file: string, settings: Settings, seeds: number, until?: string): Hunted =>
   huntedFrom(`replication/${file}.yaml`, settings, seeds, { until });
+
+/** A hunt that should find nothing. Outside of campaigns it ends early, when it has reached all conditions. */
+export const covered = (file: string, settings: Settings, seeds: number): Hunted =>
+  huntedFrom(`replication/${file}.yaml`, settings, seeds, { seedsMin: effort(40, seeds) });
 
 export const recordOf = (file: string, settings: Settings = {}, seed = '1'): RunRecord =>
   simulate(scenarioOf(`replication/${file}.yaml`, settings), models, { seed, freeze: true }).record;

@@ -1,6 +1,6 @@
 /** Hunts of leader and followers: what is promised holds over many seeds, and what is not breaks within as many. */
 import { describe, expect, test } from 'vitest';
-import { hunted, P } from './leader-chain-hunted.js';
+import { covered, hunted, P } from './leader-chain-hunted.js';
 
 const SEEDS = 300;
 const TIMEOUT = 120_000;
@@ -11,7 +11,7 @@ describe('with fencing and enough copies the store is linearizable, and no ackno
     ['semi-sync, one follower of two', { [`${P}.replication`]: 'semi-sync' }],
     ['suspected by phi', { [`${P}.detector`]: 'phi', [`${P}.threshold`]: '3' }],
   ])('%s', { timeout: TIMEOUT }, (_, settings) => {
-    const { failures, unknown, judged, missed } = hunted('leader-hunt', settings, SEEDS);
+    const { failures, unknown, judged, missed } = covered('leader-hunt', settings, SEEDS);
     expect({ failures, unknown }).toEqual({ failures: {}, unknown: [] });
     expect([...judged]).toEqual(['invariant(db)', 'linearizable(app)']);
     expect(missed).toEqual([]);
@@ -19,7 +19,7 @@ describe('with fencing and enough copies the store is linearizable, and no ackno
 });
 
 test('tokens keep all session guarantees over asynchronous followers', { timeout: TIMEOUT }, () => {
-  const { failures, unknown, judged, missed } = hunted('leader-tokens-hunt', {}, SEEDS);
+  const { failures, unknown, judged, missed } = covered('leader-tokens-hunt', {}, SEEDS);
   expect({ failures, unknown, missed }).toEqual({ failures: {}, unknown: [], missed: [] });
   expect(judged.size).toBe(5);
 });

@@ -7,11 +7,15 @@ import { describe, expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
 import { assertHolds, loadScenario } from '../../../src/testing/index.js';
+import { effort } from '../../support/effort.js';
 import { load, models } from '../../support/small-scenario.js';
 
 const FILE = 'scenarios/replication/leaderless-hunt.yaml';
 const DELETES = 'scenarios/replication/leaderless-deletes.yaml';
 const RUNS = 200;
+/** Cases of a promise that holds, and the operations that they must judge. */
+const CLEAN_RUNS = effort(25, RUNS);
+const OPERATIONS_MIN = 50 * CLEAN_RUNS;
 const SESSIONS = [
   'read-your-writes(app)',
   'monotonic-reads(app)',
@@ -23,7 +27,7 @@ const param = (name: string) => `nodes.db.params.${name}`;
 
 type Settings = Readonly<Record<string, string>>;
 const holds = (file: string, set: Settings, claims: readonly string[]) =>
-  assertHolds(loadScenario(file, { set }), { claims, runs: RUNS }).operations;
+  assertHolds(loadScenario(file, { set }), { claims, runs: CLEAN_RUNS }).operations;
 const fails = (file: string, set: Settings, claims: readonly string[]) =>
   expect(() =>
     assertHolds(loadScenario(file, { set }), { claims, runs: RUNS, shrinkTries: 0, out: 'out/tests' }),
@@ -33,25 +37,27 @@ describe('holds whatever goes wrong', () => {
   // Attiya, Bar-Noy and Dolev 1995.
   test('r + w > N with blocking repair: registers, and all that sessions want', { timeout: 60_000 }, () => {
     const settings = { [param('readRepair')]: 'blocking' };
-    expect(holds(FILE, settings, ['linearizable(app)', ...SESSIONS, ...ALWAYS])).toBeGreaterThan(10_000);
+    expect(holds(FILE, settings, ['linearizable(app)', ...SESSIONS, ...ALWAYS])).toBeGreaterThan(
+      OPERATIONS_MIN,
+    );
   });
 
   test('asking as few as are needed promises the same', { timeout: 60_000 }, () => {
     const settings = { [param('send')]: 'quorum' };
-    expect(holds(FILE, settings, ['linearizable(app)', 'invariant(db)'])).toBeGreaterThan(10_000);
+    expect(holds(FILE, settings, ['linearizable(app)', 'invariant(db)'])).toBeGreaterThan(OPERATIONS_MIN);
   });
 
   test('r + w <= N promises that replicas become equal, no more', { timeout: 60_000 }, () => {
     const settings = { [param('r')]: '1', [param('w')]: '1', [param('context')]: 'coordinator' };
-    expect(holds(FILE, settings, ALWAYS)).toBeGreaterThan(10_000);
+    expect(holds(FILE, settings, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 
   test('so does the last write by the clock', { timeout: 60_000 }, () => {
-    expect(holds(FILE, { [param('versions')]: 'lww' }, ALWAYS)).toBeGreaterThan(10_000);
+    expect(holds(FILE, { [param('versions')]: 'lww' }, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 
   test('what was deleted stays deleted while it is remembered', { timeout: 60_000 }, () => {
-    expect(holds(DELETES, {}, ALWAYS)).toBeGreaterThan(10_000);
+    expect(holds(DELETES, {}, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 });
 

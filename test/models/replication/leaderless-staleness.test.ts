@@ -10,6 +10,7 @@ import type { Distribution } from '../../../src/distributions/index.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { mean } from '../../../src/stats/interval.js';
 import { kStaleness, type WarsResult, wars } from '../../../src/stats/theory.js';
+import { once } from '../../support/once.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 
 const MS = 1_000_000;
@@ -17,7 +18,7 @@ const ERRORS = 3.5;
 const TRIALS = 50_000;
 const param = (name: string) => `nodes.db.params.${name}`;
 
-const theory = (file: string, r: number, w: number): WarsResult => {
+const theory = once((file: string, r: number, w: number): WarsResult => {
   const { params } = scenarioOf(file).nodes[0]!;
   const leg = (name: string) => (params[name] as { readonly distribution: Distribution }).distribution;
   return wars({
@@ -30,7 +31,7 @@ const theory = (file: string, r: number, w: number): WarsResult => {
     response: leg('responseDelay'),
     trials: TRIALS,
   });
-};
+});
 
 /** Standard errors between a share of so many and that of the trials. */
 function apart(share: number, of: number, expected: number): number {
@@ -41,7 +42,7 @@ function apart(share: number, of: number, expected: number): number {
 describe('t-visibility', () => {
   const FILE = 'replication/quorum-visibility.yaml';
   /** By the time after the acknowledgement, in ms; each coordinator takes the times of the file in turn. */
-  const measured = (r: number, w: number) => {
+  const measured = once((r: number, w: number) => {
     const settings = {
       [param('r')]: String(r),
       [param('w')]: String(w),
@@ -54,7 +55,7 @@ describe('t-visibility', () => {
     return new Map(
       probes.map(({ after, values }) => [after! / MS, { share: mean(values), of: values.length }]),
     );
-  };
+  });
 
   test.each([
     [1, 1],
@@ -83,7 +84,7 @@ describe('t-visibility', () => {
 
 describe('latency', () => {
   const FILE = 'replication/quorum-price.yaml';
-  const latencies = (r: number, w: number, f: string) => {
+  const latencies = (r: number, w: number) => {
     const settings = {
       [param('r')]: String(r),
       [param('w')]: String(w),
@@ -92,9 +93,10 @@ describe('latency', () => {
       'clients.app.until': '18s',
     };
     const { clients } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
-    return clients[0]!.operations
-      .filter((each) => each.f === f && each.outcome === 'ok')
-      .map(({ invokedAt, completedAt }) => completedAt! - invokedAt);
+    return (f: string) =>
+      clients[0]!.operations
+        .filter((each) => each.f === f && each.outcome === 'ok')
+        .map(({ invokedAt, completedAt }) => completedAt! - invokedAt);
   };
   const beyond = (all: readonly number[], at: number) => all.filter((each) => each > at).length / all.length;
 
@@ -104,8 +106,8 @@ describe('latency', () => {
     [3, 3],
   ])('R = %i, W = %i', { timeout: 60_000 }, (r, w) => {
     const model = theory(FILE, r, w);
-    const reads = latencies(r, w, 'read');
-    const writes = latencies(r, w, 'write');
+    const of = latencies(r, w);
+    const [reads, writes] = [of('read'), of('write')];
     for (const p of [0.5, 0.9, 0.99]) {
       expect(apart(beyond(reads, model.readLatency(p).value), reads.length, 1 - p)).toBeLessThan(ERRORS);
       expect(apart(beyond(writes, model.writeLatency(p).value), writes.length, 1 - p)).toBeLessThan(ERRORS);

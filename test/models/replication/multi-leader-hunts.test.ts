@@ -9,11 +9,13 @@ import { join } from '../../../models/replication/multi-leader/version-vector.js
 import { multiLeader, multiLeaderWith } from '../../../models/replication/multi-leader.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { assertHolds, loadScenario } from '../../../src/testing/index.js';
+import { effort } from '../../support/effort.js';
 import { MS } from '../../support/scenario.js';
 import { counterMergedBySum, lastWriteTiesByArrival, setRemovesUnseen } from './broken.js';
 
 const FILE = new URL('../../../scenarios/replication/multi-leader-hunt.yaml', import.meta.url);
 const CONVERGES = 'converges(db) within 4s';
+const RUNS = 60;
 const INVARIANT = 'invariant(db)';
 const SESSIONS = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'].map(
   (guarantee) => `${guarantee}(app)`,
@@ -62,7 +64,7 @@ interface Case {
 }
 
 /** What the file expects of registers is not said of other objects. */
-const hold = ({ set = {}, claims, model = multiLeader, runs = 60, network = true }: Case) =>
+const hold = ({ set = {}, claims, model = multiLeader, runs = RUNS, network = true }: Case) =>
   assertHolds(
     loadScenario(FILE, { set: { expect: `[${CONVERGES}]`, ...set }, models: { [model.name]: model } }),
     {
@@ -113,7 +115,8 @@ describe('holds', () => {
       { set: { ...LIST, ...params({ conflicts: 'lww' }) }, claims: [CONVERGES, INVARIANT] },
     ],
   ])('%s', (_name, each) => {
-    expect(hold(each).operations).toBeGreaterThan(1000);
+    const { runs = RUNS } = each;
+    expect(hold({ ...each, runs: effort(runs / 5, runs) }).operations).toBeGreaterThan(1000);
   });
 
   // Then what it sees is what one node does.
@@ -126,12 +129,12 @@ describe('holds', () => {
     hold({
       set: { ...alone(object, operations), ...params({ conflicts: 'crdt' }) },
       claims: ['linearizable(app)'],
-      runs: 30,
+      runs: effort(8, 30),
     });
     hold({
       set: { ...alone(object, operations), ...params({ conflicts: 'merge' }) },
       claims: ['linearizable(app)'],
-      runs: 30,
+      runs: effort(8, 30),
     });
   });
 });
