@@ -84,8 +84,9 @@ import { expect, test, vi } from 'vitest';
 expect.extend(matchers);
 vi.setConfig({ testTimeout: 600_000 });
 const FILE = 'node_modules/foretell/scenarios/consensus/raft-leader-partition.yaml';
-testScenario(FILE, { runs: 1, timeout: 600_000 });
-test('a run', () => expect(runScenario(loadScenario(FILE))).toBeLinearizable());
+const set = { 'clients.app.arrivals': 'poisson(20/s)' };
+testScenario(FILE, { set, runs: 1, timeout: 600_000 });
+test('a run', () => expect(runScenario(loadScenario(FILE, { set }))).toBeLinearizable());
 test('a property', () => assertHolds(loadScenario(FILE), { runs: 1 }));
 `;
 

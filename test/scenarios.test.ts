@@ -5,6 +5,7 @@
  * What a file sweeps over is run at the first and at the last point, where its expectations must hold too.
  */
 import { readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { chartNames } from '../reports/index.js';
 import { createExperiment } from '../src/experiment/experiment.js';
@@ -14,7 +15,17 @@ import { scenarioJsonSchema } from '../src/scenario/json-schema.js';
 import { parseScenario } from '../src/scenario/parse.js';
 import { validate } from './scenario/json-schema-validator.js';
 import { effort } from './support/effort.js';
-import { FOLDER, files, load, models, pointOf, type Settings, textOf } from './support/small-scenario.js';
+import { once } from './support/once.js';
+import {
+  FOLDER,
+  files,
+  load,
+  models,
+  pointOf,
+  type Settings,
+  scenarioOf,
+  textOf,
+} from './support/small-scenario.js';
 
 /** Enough to see that it works; the files' own numbers are for people. */
 const RUNS = effort(1, 2);
@@ -24,6 +35,23 @@ const MORE: Readonly<Record<string, number>> = {
   'queueing/hockey-stick.yaml': 4,
   'queueing/priority.yaml': 2,
   'queueing/variability.yaml': 2,
+};
+const rate = (group: string, perS: number): Settings => ({
+  [`clients.${group}.arrivals`]: `poisson(${perS}/s)`,
+});
+/** Outside of campaigns, these run with fewer operations still: a few thousand decide what they expect. */
+const FEWER: Readonly<Record<string, Settings>> = {
+  'capacity/ad-serving.yaml': { duration: '6s', warmUp: '1s' },
+  'clocks/size.yaml': rate('app', 100),
+  'consensus/raft-membership-change.yaml': { ...rate('app', 60), ...rate('anybody', 30) },
+  'examples/distributions.yaml': { duration: '8s' },
+  'partitioning/celebrity-reads.yaml': { duration: '2s', warmUp: '1s' },
+  'partitioning/celebrity-writes.yaml': { duration: '2s', warmUp: '1s' },
+  'queueing/tail-at-scale.yaml': { duration: '3s', 'clients.users.until': '1s' },
+  'replication/quorum-price.yaml': { duration: '8s', 'clients.app.until': '6s' },
+  'replication/quorum-visibility.yaml': { duration: '8s', 'clients.app.until': '6s' },
+  'services/frontend.yaml': rate('visitors', 80),
+  'services/lost-leader.yaml': rate('shoppers', 80),
 };
 /** Models that share a message or a record of a disk throw, and the queue must make no difference. */
 const STRICT = { queue: 'heap', freeze: true } as const;
@@ -43,7 +71,8 @@ describe.each(files)('%s', (file) => {
   const text = textOf(file);
   const few = MORE[file] ?? RUNS;
   const full = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
-  const parsed = load(file);
+  const fewer = effort(FEWER[file], {});
+  const parsed = load(file, fewer);
 
   test('opens with its question and names the schema', () => {
     expect(full).toMatchObject({ ok: true });
@@ -51,16 +80,20 @@ describe.each(files)('%s', (file) => {
     expect(text).toMatch(/^# yaml-language-server: \$schema=\.\.\/foretell\.schema\.json\n#/);
   });
 
-  test('comes out as it says, and the same when run again', () => {
+  const asWritten = once(() => {
     if (!parsed.ok) throw new Error(`${file} has problems`);
     const { scenario } = parsed;
-    const expected = /EXPECTED: invalid/.test(text) ? 'invalid' : 'valid';
     const runs = Math.min(few, scenario.runs);
     const seeds = seedsOf(scenario.seed, runs);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file });
     for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
     // Runs the one to show again with the other queue, and throws if that is another run.
-    const { result } = experiment.conclude();
+    return experiment.conclude().result;
+  });
+
+  test('comes out as it says, and the same when run again', () => {
+    const expected = /EXPECTED: invalid/.test(text) ? 'invalid' : 'valid';
+    const result = asWritten();
     expect({ verdict: result.verdict, reasons: expected === 'valid' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
@@ -74,7 +107,10 @@ describe.each(files)('%s', (file) => {
     Object.fromEntries(swept.map(({ path, values }) => [path, values.at(at)!])),
   );
   test.each(swept.length === 0 ? [] : ends)('is as it expects at an end of its sweep: %j', (settings) => {
-    const { verdict, reasons } = pointOf(file, settings, { runs: few });
+    const at = { ...fewer, ...settings };
+    const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
+    const { verdict, reasons } =
+      isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
     expect({ verdict, reasons }).toEqual({ verdict: 'valid', reasons: [] });
   });
 });

@@ -1,11 +1,11 @@
 /** Bounds on times and queues are judged as of the long run: runs that grow or are too short prove little. */
 import { describe, expect, test } from 'vitest';
-import { parsed, type QueueText, queueText, results } from './queues.js';
+import { parsed, type QueueText, queueText, resultOf } from './queues.js';
 
 /** A verdict and what is told of it, by the text of each expectation. */
 function judged(of: QueueText, ...expected: readonly string[]) {
   const more = `expect: [ ${expected.map((text) => `"${text}"`).join(', ')} ]`;
-  const { expectations, reasons } = results(parsed(queueText({ warmUp: '0s', more, ...of })), 1).result;
+  const { expectations, reasons } = resultOf(parsed(queueText({ warmUp: '0s', more, ...of })), 1);
   return { verdicts: expectations.map(({ verdict }) => verdict), expectations, reasons };
 }
 

@@ -1,9 +1,12 @@
 /** Scenarios of one station as text, for tests that lay simulations beside theory. */
 import { builtinModels } from '../../models/index.js';
+import { CURVE_QUANTILES } from '../../src/experiment/aggregate/figures.js';
+import { createAggregate } from '../../src/experiment/aggregate.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
-import type { ReportData, Row } from '../../src/observe/result.js';
+import { theoryOf } from '../../src/experiment/theory.js';
+import type { ReportData, Result, Row } from '../../src/observe/result.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
@@ -50,6 +53,13 @@ export function results(scenario: Scenario, runs: number, first = '1'): ReportDa
   const experiment = createExperiment(scenario, models, { seeds, version: '0', file: 'queue.yaml' });
   for (const seed of seeds) experiment.add(runOne(scenario, models, seed));
   return experiment.conclude().report;
+}
+
+/** Only the result, which needs no second run for the report. */
+export function resultOf(scenario: Scenario, runs: number, first = '1'): Result {
+  const aggregate = createAggregate(scenario, '0', theoryOf(scenario, models, CURVE_QUANTILES));
+  for (const seed of seedsOf(first, runs)) aggregate.add(runOne(scenario, models, seed).summary);
+  return aggregate.result();
 }
 
 export const rowIn = (

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { summaryTables } from '../../src/report/summary.js';
 import { writeTerminal } from '../../src/report/terminal.js';
 import { effort } from '../support/effort.js';
-import { parsed, type QueueText, queueText, results, rowIn } from './queues.js';
+import { parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 
 /** Figures as the terminal prints them, in ms where they are times. */
 function printed(of: QueueText): { readonly text: string; readonly figure: (name: string) => number } {
-  const { result } = results(parsed(queueText(of)), 2);
+  const result = resultOf(parsed(queueText(of)), 2);
   const blocks = summaryTables({ result, measures: [], theories: [] });
   const text = writeTerminal({ title: '', blocks }, { width: 100, color: false });
   const figure = (name: string) => {
@@ -58,7 +58,7 @@ test('the busiest node is told of where nodes differ', () => {
 
 test('the utilisation at the peak is told where the load changes', () => {
   const peak = (arrivals: string) => {
-    const { rows } = results(parsed(queueText({ arrivals, duration: '60s' })), 1).result;
+    const { rows } = resultOf(parsed(queueText({ arrivals, duration: '60s' })), 1);
     return rowIn(rows, 'utilisation at peak', 'server')?.value;
   };
   const busy = peak('profile(0s 100/s, 20s 100/s, 20s 800/s, 30s 800/s, 30s 100/s)');
@@ -89,7 +89,7 @@ describe('figures that cannot be told', () => {
 
 describe('a mean that does not exist', () => {
   const of = (service: string, more = '') =>
-    results(parsed(queueText({ station: `service: "${service}"`, more })), 5).result;
+    resultOf(parsed(queueText({ station: `service: "${service}"`, more })), 5);
 
   test('has no figure: the mean wait behind service times without a variance', () => {
     const { rows, expectations } = of(
@@ -114,7 +114,7 @@ describe('a mean that does not exist', () => {
 describe('waits by operation', () => {
   test('are known where clients do several things, in whatever order they are served', () => {
     const text = { operations: 'short: 50%, long: 50%', more: 'expect: [ mean(server.wait.short) < 1s ]' };
-    const { rows, expectations } = results(parsed(queueText(text)), 2).result;
+    const { rows, expectations } = resultOf(parsed(queueText(text)), 2);
     expect(expectations[0]!.verdict).toBe('valid');
     const [all, short, long] = ['all', 'short', 'long'].map(
       (operation) => rowIn(rows, 'wait', 'server', { operation })!.value!,
@@ -130,7 +130,7 @@ describe('waits by operation', () => {
         /params: \{.*\} \}/,
         'params: { rounds: 2, compute: { short: 100us, long: 900us, other: 1ms }, wait: 1ms } }',
       );
-    const { rows } = results(parsed(text), 1).result;
+    const { rows } = resultOf(parsed(text), 1);
     const sojourn = (operation: string) => rowIn(rows, 'sojourn', 'server cores', { operation })!.value!;
     expect(sojourn('short')).toBeLessThan(0.5);
     expect(sojourn('long')).toBeGreaterThanOrEqual(0.9);

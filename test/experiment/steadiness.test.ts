@@ -4,7 +4,7 @@ import { runOne } from '../../src/experiment/run-one.js';
 import { changeOf } from '../../src/experiment/steadiness/constant-load.js';
 import { ANY_LENGTH, watchSteadiness } from '../../src/experiment/steadiness.js';
 import { theoryOf } from '../../src/experiment/theory.js';
-import { models, parsed, type QueueText, queueText, results, rowIn } from './queues.js';
+import { models, parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 
 const SHORT = { duration: '10s', warmUp: '0s' };
 
@@ -31,7 +31,7 @@ describe('a run', () => {
   });
 
   test('that is too short has no latencies, and rows say why; rates it has', () => {
-    const { result } = results(parsed(queueText({ ...SHORT, arrivals: 'poisson(900/s)' })), 1);
+    const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(900/s)' })), 1);
     expect(result.steadiness).toMatchObject({ kind: 'too short', needs_s: 240 });
     expect(result.steadiness.text).toContain('--set duration=240s');
     expect(result.steadiness.text).toContain('the busiest queue (servers of server)');
@@ -45,7 +45,7 @@ describe('a run', () => {
   });
 
   test('that is long enough has an interval with every latency up to p99', () => {
-    const { result } = results(
+    const result = resultOf(
       parsed(queueText({ duration: '20s', warmUp: '0s', arrivals: 'poisson(500/s)' })),
       1,
     );
@@ -93,7 +93,7 @@ describe('a backlog', () => {
   test('of those who wait longest spares who goes first', () => {
     const station = 'service: exponential(1ms), discipline: priority, priorities: [ urgent ]';
     const text = { ...SHORT, station, arrivals: 'poisson(1500/s)', operations: 'urgent: 30%, other: 70%' };
-    const { rows } = results(parsed(queueText(text)), 2).result;
+    const { rows } = resultOf(parsed(queueText(text)), 2);
     const wait = (operation: string) => rowIn(rows, 'wait', 'server', { operation })!;
     expect(wait('other')).toMatchObject({ value: null, missing: 'growing' });
     expect(wait('urgent').value).toBeGreaterThan(0.5);
@@ -103,7 +103,7 @@ describe('a backlog', () => {
   });
 
   test('that grows leaves no times, and is told with its size', () => {
-    const { result } = results(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
+    const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
     expect(result.steadiness).toMatchObject({ kind: 'growing' });
     expect(result.steadiness.text).toMatch(/^The backlog of server grows without end, from [\d,]+ to [\d,]+/);
     expect(rowIn(result.rows, 'sojourn', 'server')).toMatchObject({ value: null, missing: 'growing' });
@@ -116,7 +116,7 @@ describe('a station that begins empty', () => {
     station: 'service: exponential(4s), servers: unlimited',
     arrivals: 'poisson(50/s)',
   };
-  const rowsOf = (more: QueueText) => results(parsed(queueText({ ...text, ...more })), 2).result.rows;
+  const rowsOf = (more: QueueText) => resultOf(parsed(queueText({ ...text, ...more })), 2).rows;
   test('is told how long customers stay, but not how many there are, before it is full', () => {
     const rows = rowsOf({});
     expect(rowIn(rows, 'sojourn', 'server')!.value).toBeGreaterThan(3500);
@@ -139,7 +139,7 @@ test('clients are not told of queues that their requests never come to', () => {
     'clients:',
     `  ${other}\nclients:`,
   );
-  const { rows } = results(parsed(text), 1).result;
+  const { rows } = resultOf(parsed(text), 1);
   expect(rowIn(rows, 'latency mean', 'others')).toMatchObject({ value: null, missing: 'too short' });
   expect(Math.abs(rowIn(rows, 'latency mean', 'users')!.value! / 2 - 1)).toBeLessThan(0.3);
 });
@@ -167,7 +167,7 @@ describe('a scenario that changes by design', () => {
   });
 
   test('has figures of its runs, without an interval from one', () => {
-    const { result } = results(
+    const result = resultOf(
       parsed(queueText({ ...SHORT, clients: ', until: 9s', arrivals: 'poisson(900/s)' })),
       1,
     );

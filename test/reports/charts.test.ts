@@ -1,17 +1,12 @@
 /** Every chart: a valid Vega-Lite specification, pure, golden, with source and faults on it. */
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { z } from 'zod';
 import { chartNames, charts, chooseCharts } from '../../reports/index.js';
-import type { Json } from '../../src/kernel/json.js';
 import type { ReportData } from '../../src/observe/result.js';
 import { severalClients, smallRun } from '../report/fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from '../report/fixtures.js';
-
-const schemaFile = createRequire(import.meta.url).resolve('vega-lite/vega-lite-schema.json');
-const vegaLite = z.fromJSONSchema(JSON.parse(readFileSync(schemaFile, 'utf8')));
+import { deepFreeze, texts, vegaLite } from './contract.js';
 
 const fixtures: readonly (readonly [string, ReportData])[] = [
   ['healthy', healthyRun()],
@@ -19,14 +14,6 @@ const fixtures: readonly (readonly [string, ReportData])[] = [
   ['small', smallRun()],
   ['several clients', severalClients()],
 ];
-
-function deepFreeze<T>(value: T): T {
-  if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
-    Object.freeze(value);
-    Object.values(value).forEach(deepFreeze);
-  }
-  return value;
-}
 
 test('names are unique, and those that scenario files may have stay', () => {
   expect(new Set(chartNames).size).toBe(chartNames.length);
@@ -69,12 +56,6 @@ for (const chart of charts) {
     const text = `${JSON.stringify(chart.spec(smallRun()), null, 1)}\n`;
     await expect(text).toMatchFileSnapshot(`../golden/reports/${chart.name}.vl.json`);
   });
-}
-
-function texts(value: Json): string[] {
-  if (typeof value === 'string') return [value];
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.values(value).flatMap(texts);
 }
 
 test('every chart says scenario, seeds and version', () => {

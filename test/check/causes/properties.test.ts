@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkCausal } from '../../../src/check/causal.js';
 import { checkSequential } from '../../../src/check/sequential.js';
 import type { Operation } from '../../../src/observe/history.js';
+import { effort } from '../../support/effort.js';
 import { atomicHistory, type Random, randomFrom, withOneAnswerChanged } from '../atomic.js';
 import { atomicList } from '../atomic-objects.js';
 import { randomHistory } from '../sessions/random.js';
@@ -50,7 +51,7 @@ describe.each([
   ] as const)('%s: exactly as defined (%o)', (guarantee, create) => {
     const counts = { valid: 0, invalid: 0 };
     const wrong: number[] = [];
-    for (let seed = 0; seed < 1500; seed++) {
+    for (let seed = 0; seed < effort(600, 1500); seed++) {
       const operations = create(randomFrom(seed), isList);
       const expected = definitions[guarantee](operations, isList) ? 'valid' : 'invalid';
       counts[expected]++;

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { checkHistoryGuarantee } from '../../../src/check/check-history.js';
 import { GUARANTEE_NAMES, type GuaranteeName } from '../../../src/observe/guarantee-names.js';
 import type { Json } from '../../../src/observe/history.js';
+import { effort } from '../../support/effort.js';
 import { type Random, randomFrom } from '../atomic.js';
 
 const [RYW, MR, MW, WFR] = GUARANTEE_NAMES;
@@ -53,7 +54,7 @@ function historyOf(random: Random, { inOrder, answers, told }: Store, isList: bo
 
 function accused(store: Store, guarantee: GuaranteeName, isList = false): number {
   let count = 0;
-  for (let seed = 0; seed < 150; seed++) {
+  for (let seed = 0; seed < effort(40, 150); seed++) {
     const text = historyOf(randomFrom(seed), store, isList);
     const model = isList ? 'list-append' : 'register';
     const checked = checkHistoryGuarantee(text, { kind: 'session', name: guarantee }, { model, keyed: true });

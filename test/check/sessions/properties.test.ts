@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { checkSessionGuarantee } from '../../../src/check/session-guarantees.js';
 import { GUARANTEE_NAMES, type GuaranteeName } from '../../../src/observe/guarantee-names.js';
 import type { Json, Operation } from '../../../src/observe/history.js';
+import { effort } from '../../support/effort.js';
 import {
   type AtomicObject,
   atomicHistory,
@@ -80,7 +81,7 @@ describe.each([
       broken: { told: 0, missed: 0 },
       senseless: { told: 0, missed: 0 },
     };
-    for (let seed = 0; seed < 3000; seed++) {
+    for (let seed = 0; seed < effort(1500, 3000); seed++) {
       const operations = create(randomFrom(seed), isList);
       const told = invalid(operations, guarantee, object);
       counts[oracle(operations, isList).verdict(guarantee)][told ? 'told' : 'missed']++;
@@ -114,7 +115,7 @@ describe.each([
   const shape = { clients: 4, operations: 60, infoPercent: 10, keys: 3 };
 
   test('never break any', () => {
-    for (let seed = 0; seed < 400; seed++) {
+    for (let seed = 0; seed < effort(100, 400); seed++) {
       const operations = atomicHistory(shape, randomFrom(seed), create);
       for (const guarantee of GUARANTEE_NAMES)
         expect({

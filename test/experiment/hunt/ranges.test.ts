@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { drawScenario } from '../../../src/experiment/hunt/draw.js';
 import { stillVaried } from '../../../src/experiment/hunt/run.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import { once } from '../../support/once.js';
 import { casesOf, drawn, models, read } from './systems.js';
 
 const shop = (vary: string) => `
@@ -19,8 +20,9 @@ hunt:
 `;
 
 const SEEDS = 200;
+const drawnWith = once((vary: string) => drawn(casesOf(shop(vary)), SEEDS));
 const valuesOf = (vary: string, figureOf: (scenario: Scenario) => number): readonly number[] =>
-  drawn(casesOf(shop(vary)), SEEDS).map(figureOf);
+  drawnWith(vary).map(figureOf);
 
 const rateOf = ({ clients: [users] }: Scenario): number => {
   const { arrivals } = users!;

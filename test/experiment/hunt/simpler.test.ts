@@ -17,6 +17,7 @@ import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { base, parsed, scenarios } from '../../scenario/arbitrary.js';
 import { models } from '../../scenario/models.js';
+import { effort } from '../../support/effort.js';
 
 const candidates = (scenario: Scenario, failedAt?: number): readonly Simpler[] =>
   PASSES.flatMap(({ propose }) => [...propose(scenario, { models, failedAt, first: scenario })]);
@@ -45,7 +46,7 @@ test('every candidate prints and reads back as the same scenario', () => {
       for (const { scenario: candidate } of some(simpler, 12, from))
         expect(parsed(printScenario(candidate, models))).toEqual(candidate);
     }),
-    { numRuns: 20, seed: 1 },
+    { numRuns: effort(6, 20), seed: 1 },
   );
 });
 
@@ -54,14 +55,15 @@ test('every candidate is smaller, keeps the seed and says what became simpler', 
     fc.property(scenarios, (scenario) => {
       const before = measure(scenario);
       for (const { scenario: candidate, what } of candidates(scenario)) {
-        expect(isSmaller(measure(candidate), before)).toBe(true);
-        expect(isSmaller(before, measure(candidate))).toBe(false);
+        const after = measure(candidate);
+        expect(isSmaller(after, before)).toBe(true);
+        expect(isSmaller(before, after)).toBe(false);
         expect(candidate.seed).toBe(scenario.seed);
         expect(what).not.toBe('');
-        for (const fault of candidate.faults) expect(fault.text).toBe(faultText(fault));
+        expect(candidate.faults.filter((fault) => fault.text !== faultText(fault))).toEqual([]);
       }
     }),
-    { numRuns: 60, seed: 2 },
+    { numRuns: effort(12, 60), seed: 2 },
   );
 });
 
@@ -84,7 +86,7 @@ test('following candidates ends, whichever one takes', () => {
       for (const group of scenario.nodes)
         expect(changedParams(group, defaultSettings(models.get(group.model)!))).toEqual([]);
     }),
-    { numRuns: 25, seed: 3 },
+    { numRuns: effort(4, 25), seed: 3 },
   );
 });
 

@@ -1,16 +1,15 @@
 /** Raft with all its rules, through everything at once: every property holds, over many seeds. */
 import { expect, test } from 'vitest';
 import { RULES } from '../../../models/consensus/raft/monitor/watch.js';
-import { raft } from '../../../models/consensus/raft.js';
 import { effort } from '../../support/effort.js';
-import { chaosRecord, chaosVerdict } from './raft-chaos.js';
+import { chaosRecord, chaosVerdict, runChaos } from './raft-chaos.js';
 
 const SEEDS = effort(6, 51);
 
 test(`nothing is wrong in ${SEEDS} runs of chaos: reads by ReadIndex, by lease and by log, a third each`, () => {
   const wrong: string[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const found = chaosVerdict(raft, seed);
+    const found = chaosVerdict(seed);
     if (found !== undefined) wrong.push(found);
   }
   expect(wrong).toEqual([]);
@@ -19,7 +18,7 @@ test(`nothing is wrong in ${SEEDS} runs of chaos: reads by ReadIndex, by lease a
 test('each of its rules is put to the test, and each fault hits somebody', () => {
   const judged = new Map<string, number>();
   for (const seed of [1, 2, 3]) {
-    const record = chaosRecord(raft, seed);
+    const record = chaosRecord(seed);
     for (const rule of record.rules) judged.set(rule.rule, (judged.get(rule.rule) ?? 0) + rule.judged);
     expect(record.faults.filter(({ touched }) => touched === 0).map(({ text }) => text)).toEqual([]);
   }
@@ -27,7 +26,7 @@ test('each of its rules is put to the test, and each fault hits somebody', () =>
 });
 
 test('the same seed gives the same run', () => {
-  const { digest } = chaosRecord(raft, 7);
-  expect(chaosRecord(raft, 7).digest).toBe(digest);
-  expect(chaosRecord(raft, 8).digest).not.toBe(digest);
+  const { digest } = chaosRecord(1);
+  expect(runChaos(1).digest).toBe(digest);
+  expect(chaosRecord(2).digest).not.toBe(digest);
 });

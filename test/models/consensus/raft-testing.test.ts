@@ -17,12 +17,12 @@ describe('conditions', () => {
 
   test('are all reached by a few runs of chaos', () => {
     // Seeds in a row read by lease, by log and by ReadIndex.
-    const reached = reachedBy([1, 2, 3, 4, 5, 6].flatMap((seed) => chaosRecord(raft, seed).conditions));
+    const reached = reachedBy([1, 2, 3, 4, 5, 6].flatMap((seed) => chaosRecord(seed).conditions));
     expect(everything.filter((condition) => !reached.has(condition))).toEqual([]);
   });
 
   test('are reached while faults were active, and those are named', () => {
-    const { conditions } = chaosRecord(raft, 1);
+    const { conditions } = chaosRecord(1);
     const during = (condition: string) => conditions.find((each) => each.condition === condition)!.during;
     expect(during('a leader is elected')).toEqual(expect.arrayContaining(['crash', 'partition']));
     expect(during('a membership change is joint')).toContain('partition');

@@ -20,7 +20,7 @@ describe('what is kept', () => {
   test.each(['mitigation: split', 'mitigation: copy, cleanReads: true', 'mitigation: none'])(
     '%s: nobody misses a write while keys become hot and cool down',
     (mitigation) => {
-      for (const seed of ['1', '2', '3'].slice(0, effort(1, 3))) {
+      for (const seed of effort(['1'], ['1', '2', '3'])) {
         const { figure, linearizable, invariant } = runHotKeys({
           ...cooling,
           params: params(mitigation),

@@ -6,20 +6,23 @@ import {
   noteWrite,
 } from '../../../models/partitioning/hot-keys/staleness.js';
 import { hotKeys } from '../../../models/partitioning/hot-keys.js';
+import { effort } from '../../support/effort.js';
+import { once } from '../../support/once.js';
 import { watched } from '../../support/watched.js';
 import { runHotKeys } from './hot-keys.js';
 
-const run = (params: string, keys?: string, seed?: string, latency?: string) =>
+const run = once((params: string, keys?: string, seed?: string, latency?: string) =>
   runHotKeys({
     params,
     ...(keys === undefined ? {} : { keys }),
     ...(seed === undefined ? {} : { seed }),
     ...(latency === undefined ? {} : { latency }),
-  });
+  }),
+);
 
 describe('what is kept', () => {
   test.each(['none', 'split'])('%s: nobody misses a write, hot or not', (mitigation) => {
-    for (const seed of ['1', '2', '3']) {
+    for (const seed of effort(['1'], ['1', '2', '3'])) {
       const { figure, linearizable, invariant } = run(`mitigation: ${mitigation}`, undefined, seed);
       expect({ linearizable, invariant }).toEqual({ linearizable: 'valid', invariant: 'valid' });
       expect(figure('requests for keys found hot')).toBeGreaterThan(0.2);

@@ -1,6 +1,7 @@
 /** Chain replication: one store whatever goes wrong, by its conditions, and what its length costs. */
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
+import { once } from '../../support/once.js';
 import { answeredOk, covered, hunted, MS, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
 
 const SEEDS = 300;
@@ -72,11 +73,10 @@ test('all reads go to the tail, or are spread over the chain (CRAQ)', () => {
 });
 
 test('a write down the chain takes longer than one to all followers at once, and a longer chain longer', () => {
+  const run = once((count: string) => recordOf('chain-latency', { 'nodes.chain.count': count }));
   const write = (client: number, count: string) =>
     medianMs(
-      answeredOk(recordOf('chain-latency', { 'nodes.chain.count': count }), 'write', client).map(
-        ({ completedAt, invokedAt }) => completedAt - invokedAt,
-      ),
+      answeredOk(run(count), 'write', client).map(({ completedAt, invokedAt }) => completedAt - invokedAt),
     );
   expect(write(0, '4')).toBeGreaterThan(write(1, '4') + 1);
   // Each node more is one disk of 1 ms and one link with a median of 1 ms more.
