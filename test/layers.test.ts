@@ -1,7 +1,9 @@
 /** The walls of the house: imports point one way. The rules are data, in `dependency-cruiser.json`. */
 import { type ExecFileSyncOptionsWithStringEncoding, execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { SHORT_LIVED } from './support/foretell.js';
 
 const ROOT = new URL('..', import.meta.url).pathname;
 const TRESPASSER = new URL('../src/kernel/trespasser.test-only.ts', import.meta.url).pathname;
@@ -26,7 +28,9 @@ function cruise(...paths: readonly string[]): Cruise {
     stdio: ['ignore', 'pipe', 'ignore'],
   };
   try {
-    return JSON.parse(execFileSync('node_modules/.bin/depcruise', args, options)) as Cruise;
+    return JSON.parse(
+      execFileSync('node', [SHORT_LIVED, 'node_modules/.bin/depcruise', ...args], options),
+    ) as Cruise;
   } catch (error) {
     return JSON.parse((error as { stdout: string }).stdout) as Cruise; // exits with the number of violations
   }
@@ -49,7 +53,9 @@ test('an import that crosses a wall is caught', () => {
     TRESPASSER,
     "/** Nobody lets it in. */\nimport { readFileSync } from 'node:fs';\nimport '../world/world.js';\nimport '../experiment/executors/in-process.js';\nimport '../files/read-write.js';\nimport '../testing/index.js';\nexport { readFileSync };\n",
   );
-  const rules = cruise('src/kernel').summary.violations.map(({ rule }) => rule.name);
+  const rules = cruise('--max-depth', '1', relative(ROOT, TRESPASSER)).summary.violations.map(
+    ({ rule }) => rule.name,
+  );
   expect(rules).toContain('kernel-stands-alone');
   expect(rules).toContain('node-only-at-the-edge');
   expect(rules).toContain('only-the-command-line-chooses-executors');

@@ -89,7 +89,7 @@ test('nothing is claimed of a dispatcher that waits for connections or asks agai
 
 test('the power of two choices is a limit, and near for twenty servers', () => {
   const data = results(
-    parsed(file(dispatcher('policy: power-of-d', 20), 'lb', 'poisson(14000/s)', effort(3, 20))),
+    parsed(file(dispatcher('policy: power-of-d', 20), 'lb', 'poisson(14000/s)', effort(8, 20))),
     3,
   );
   expect(data.theories).toMatchObject([{ exact: false, limit: 'of infinitely many servers' }]);

@@ -204,7 +204,6 @@ describe('toConverge', () => {
       loadScenario('scenarios/consensus/raft-leader-partition.yaml', {
         set: {
           duration: '12s',
-          'clients.app.arrivals': 'poisson(50/s)',
           'clients.app.until': '8s',
           faults: `[{ at: 3s, for: ${until}, partition: isolate(db/1) }]`,
         },

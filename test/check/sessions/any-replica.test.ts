@@ -54,7 +54,7 @@ function historyOf(random: Random, { inOrder, answers, told }: Store, isList: bo
 
 function accused(store: Store, guarantee: GuaranteeName, isList = false): number {
   let count = 0;
-  for (let seed = 0; seed < effort(40, 150); seed++) {
+  for (let seed = 0; seed < effort(75, 150); seed++) {
     const text = historyOf(randomFrom(seed), store, isList);
     const model = isList ? 'list-append' : 'register';
     const checked = checkHistoryGuarantee(text, { kind: 'session', name: guarantee }, { model, keyed: true });

@@ -81,7 +81,7 @@ describe.each([
       broken: { told: 0, missed: 0 },
       senseless: { told: 0, missed: 0 },
     };
-    for (let seed = 0; seed < effort(1500, 3000); seed++) {
+    for (let seed = 0; seed < 3000; seed++) {
       const operations = create(randomFrom(seed), isList);
       const told = invalid(operations, guarantee, object);
       counts[oracle(operations, isList).verdict(guarantee)][told ? 'told' : 'missed']++;

@@ -4,7 +4,6 @@ import type { Assumption } from '../../../src/check/transactions/versions.js';
 import { checkTransactions } from '../../../src/check/transactions.js';
 import type { Json } from '../../../src/observe/history.js';
 import type { Transaction } from '../../../src/observe/transaction.js';
-import { effort } from '../../support/effort.js';
 import { numbers, runStore, type Store } from './store.js';
 
 const STORES: readonly Store[] = [
@@ -57,7 +56,7 @@ function execute(
 
 function campaign(lists: boolean, inRealTime: boolean, assume: readonly Assumption[] = []) {
   const counts = { serial: 0, accused: 0, other: 0, found: 0 };
-  for (let seed = 1; seed <= effort(750, 1500); seed++) {
+  for (let seed = 1; seed <= 1500; seed++) {
     const store = STORES[seed % STORES.length] as Store;
     const load = { transactions: 3 + (seed % 4), clients: 1 + (seed % 3), keys: 1 + (seed % 2), lists };
     const history = runStore(store, load, numbers(seed));

@@ -3,10 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { IsolationLevel } from '../../../src/check/transactions/levels.js';
 import type { Assumption } from '../../../src/check/transactions/versions.js';
 import { checkTransactions } from '../../../src/check/transactions.js';
-import { effort } from '../../support/effort.js';
 import { numbers, runStore, type Store } from './store.js';
 
-const RUNS = effort(75, 150);
+const RUNS = 150;
 
 interface Outcomes {
   readonly verdicts: ReadonlySet<string>;

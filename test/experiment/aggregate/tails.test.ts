@@ -5,6 +5,7 @@ import type { What } from '../../../src/observe/measure.js';
 import { measure } from '../../../src/observe/measure.js';
 import { createMetrics, emptyMetrics, mergeMetrics } from '../../../src/observe/metrics.js';
 import { exponential, stream, times } from '../../stats/experiments.js';
+import { once } from '../../support/once.js';
 
 const MS = 1e6;
 const p = (quantile: number): What => ({
@@ -26,21 +27,26 @@ function run(draw: () => number, count: number) {
 }
 
 describe('of independent values', () => {
-  test.each([0.5, 0.9, 0.99])(
-    'the interval of quantile %d holds the truth in about 95 of 100 experiments',
-    (q) => {
-      const draw = stream(`tails/${q}`);
-      const truth = -100 * MS * Math.log(1 - q);
-      const held = times(300, () => {
-        const tails = createTails([p(q)]);
-        for (let i = 0; i < 10; i++) tails.add(run(draw, 1000));
-        const { low, high } = tails.interval(p(q), q)!;
-        return low <= truth && truth <= high;
-      }).filter((holds) => holds).length;
-      // 99.9 %: 3.29 standard deviations of a binomial with 300 trials of 0.95.
-      expect(Math.abs(held - 285)).toBeLessThan(3.29 * Math.sqrt(300 * 0.95 * 0.05));
-    },
-  );
+  const QUANTILES = [0.5, 0.9, 0.99];
+  /** For each experiment, the interval of each quantile. */
+  const experiments = once(() => {
+    const draw = stream('tails');
+    return times(300, () => {
+      const tails = createTails(QUANTILES.map(p));
+      for (let i = 0; i < 10; i++) tails.add(run(draw, 1000));
+      return new Map(QUANTILES.map((q) => [q, tails.interval(p(q), q)!]));
+    });
+  });
+
+  test.each(QUANTILES)('the interval of quantile %d holds the truth in about 95 of 100 experiments', (q) => {
+    const truth = -100 * MS * Math.log(1 - q);
+    const held = experiments().filter((intervals) => {
+      const { low, high } = intervals.get(q)!;
+      return low <= truth && truth <= high;
+    }).length;
+    // 99.9 %: 3.29 standard deviations of a binomial with 300 trials of 0.95.
+    expect(Math.abs(held - 285)).toBeLessThan(3.29 * Math.sqrt(300 * 0.95 * 0.05));
+  });
 
   test('control: a truth of another distribution is not held', () => {
     const draw = stream('tails/control');

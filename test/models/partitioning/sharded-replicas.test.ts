@@ -136,7 +136,7 @@ describe('a newcomer that is gone for good in the middle of its copies', { timeo
       "[{ at: 1s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }, { at: 1200ms, crash: store/10 }]",
   };
   const unanswered = (using?: Models) =>
-    Array.from({ length: effort(4, 10) }, (_, i) => {
+    Array.from({ length: 10 }, (_, i) => {
       const { clients } = lossOf(GONE, `${i + 1}`, using);
       const late = clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 3 * S);
       expect(late.length).toBeGreaterThan(500);

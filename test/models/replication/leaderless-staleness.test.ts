@@ -41,14 +41,16 @@ function apart(share: number, of: number, expected: number): number {
 
 describe('t-visibility', () => {
   const FILE = 'replication/quorum-visibility.yaml';
-  /** By the time after the acknowledgement, in ms; each coordinator takes the times of the file in turn. */
+  const AFTER_MS = [0, 1, 5, 20];
+  /** By the time after the acknowledgement, in ms; each coordinator takes these times in turn. */
   const measured = once((r: number, w: number) => {
     const settings = {
       [param('r')]: String(r),
       [param('w')]: String(w),
       'clients.app.arrivals': 'poisson(1200/s)',
       'clients.app.keys': 'uniform(50000)',
-      duration: '30s',
+      [param('probeAfter')]: `[${AFTER_MS.map((ms) => `${ms}ms`).join(', ')}]`,
+      duration: '15s',
     };
     const { measures } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
     const probes = measures.filter(({ after }) => after !== undefined);
@@ -65,14 +67,21 @@ describe('t-visibility', () => {
   ])('R = %i, W = %i', { timeout: 60_000 }, (r, w) => {
     const model = theory(FILE, r, w);
     const shares = measured(r, w);
-    expect([...shares.keys()]).toEqual([0, 1, 2, 5, 10, 20, 50, 100]);
-    for (const ms of [0, 1, 5, 20]) {
+    expect([...shares.keys()]).toEqual(AFTER_MS);
+    for (const ms of AFTER_MS) {
       const { share, of } = shares.get(ms)!;
       expect(of).toBeGreaterThan(4000);
       expect(apart(share, of, model.consistentAt(ms * MS).value), `${share} at ${ms} ms`).toBeLessThan(
         ERRORS,
       );
     }
+  });
+
+  test('the file itself probes at eight times', () => {
+    const short = scenarioOf(FILE, { duration: '2s', 'clients.app.until': '1s' });
+    const { measures } = simulate(short, models, { seed: '1' }).record;
+    const times = measures.flatMap(({ after }) => (after === undefined ? [] : [after / MS]));
+    expect(times).toEqual([0, 1, 2, 5, 10, 20, 50, 100]);
   });
 
   test('another quorum is told apart', { timeout: 60_000 }, () => {
