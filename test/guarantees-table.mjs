@@ -35,7 +35,8 @@ function costs([healthy, partition]) {
 }
 
 const modes = process.argv.slice(2);
-const some = modes.length === 0 ? [] : ['--set', `mode=${modes.join(',')}`, '--set', CONDITIONS];
+const some =
+  modes.length === 0 ? [] : ['--set', `mode=${modes.join(',')}`, '--set', CONDITIONS, '--jobs', '1'];
 const args = [
   'dist/bundle/cli.js',
   'sweep',

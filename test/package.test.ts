@@ -84,7 +84,7 @@ import { expect, test, vi } from 'vitest';
 expect.extend(matchers);
 vi.setConfig({ testTimeout: 600_000 });
 const FILE = 'node_modules/foretell/scenarios/consensus/raft-leader-partition.yaml';
-const set = { 'clients.app.arrivals': 'poisson(20/s)' };
+const set = { 'clients.app.arrivals': 'poisson(70/s)' };
 testScenario(FILE, { set, runs: 1, timeout: 600_000 });
 test('a run', () => expect(runScenario(loadScenario(FILE, { set }))).toBeLinearizable());
 test('a property', () => assertHolds(loadScenario(FILE), { runs: 1 }));

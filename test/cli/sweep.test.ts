@@ -30,7 +30,7 @@ writeFileSync(
   `
 name: queue
 question: How many servers?
-duration: 2s
+duration: 5s
 runs: 3
 nodes: { server: { model: examples/station, params: { servers: 1, service: exponential(1ms) } } }
 network: { latency: 0ms }
@@ -179,7 +179,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
 
 test('runs go on until their mean is known, whatever the number of jobs, and it is said if there are too few', () => {
   const run = (...more: string[]) => foretell('run', 'queue.yaml', '--json', '--no-report', ...more);
-  const [one, two] = [run('--until-ci', '5%', '--jobs', '1'), run('--until-ci', '5%', '--jobs', '2')];
+  const [one, two] = [run('--until-ci', '3%', '--jobs', '1'), run('--until-ci', '3%', '--jobs', '2')];
   expect(two).toEqual(one);
   const runs = JSON.parse(one.stdout).seeds.length;
   expect(runs).toBeGreaterThan(9);

@@ -16,7 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import ts from 'typescript';
+import { transformSync } from 'rolldown/utils';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -65,12 +65,8 @@ export async function loadParts(dist = join(ROOT, 'dist')) {
   return { models, runCase, drawScenario, minimise };
 }
 
-const transpiled = (text, fileName) =>
-  ts.transpileModule(text, {
-    fileName,
-    compilerOptions: {
-      target: ts.ScriptTarget.ES2022,
-      module: ts.ModuleKind.ESNext,
-      verbatimModuleSyntax: true,
-    },
-  }).outputText;
+function transpiled(text, file) {
+  const { code, errors } = transformSync(file, text);
+  if (errors.length > 0) throw errors[0];
+  return code;
+}
