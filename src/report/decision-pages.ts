@@ -32,6 +32,7 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
+import { systemVariants, variantsOfComparison } from './system-page.js';
 import { printed } from './terminal.js';
 
 const ROWS_MAX = 200;
@@ -52,6 +53,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
       },
       sides(result),
       ...chartBlocks(drawn),
+      ...systemVariants(variantsOfComparison(result), drawn),
       ...comparedTable(result.rows),
       ...reproduce(result, {
         rerun: result.rerun,

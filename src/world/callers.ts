@@ -34,6 +34,7 @@ export class Callers {
       },
       answers: (node) => node in nodes && handlerOf(nodes[node]!.group, 'request') !== undefined,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
+      spans: world.spans?.calls,
     });
   }
 
@@ -176,6 +177,7 @@ export class Callers {
 
   /** The request as a handler receives it, with its deadline on this node's clock. */
   received(node: Node, request: Request): Request {
+    this.world.spans?.requests.received(node, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
@@ -220,6 +222,7 @@ export class Callers {
     this.seen.delete(id);
     // A forwarded request cannot be cancelled here.
     for (const step of steps) if (step.node === node) step.stop();
+    this.world.spans?.requests.cancelled(node, id);
   }
 
   /** Notifies the sender that work on a request has begun, so that it can cancel the others. */
