@@ -12,7 +12,6 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../src/experiment/hunt/draw.js';
 import { casesOf } from '../experiment/hunt/systems.js';
-import { effort } from '../support/effort.js';
 import { SHORT_LIVED } from '../support/foretell.js';
 import { models } from '../support/small-scenario.js';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
@@ -74,8 +73,8 @@ const SAMPLE = [
   'a snapshot without the sessions',
 ];
 const SEEDS = 20;
-/** Of each hunt. Over all hunts a checker is noticed that accuses one run in fifteen for nothing (campaigns: in thirty). */
-const CLEAN_SEEDS = effort(3, 6);
+/** Of each hunt. Over all hunts a checker is noticed that accuses one run in thirty for nothing. */
+const CLEAN_SEEDS = 6;
 
 const catalogue = readCatalogue();
 const sample = catalogue.filter(({ name }) => SAMPLE.includes(name));

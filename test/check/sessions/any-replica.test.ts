@@ -10,6 +10,7 @@ import { effort } from '../../support/effort.js';
 import { type Random, randomFrom } from '../atomic.js';
 
 const [RYW, MR, MW, WFR] = GUARANTEE_NAMES;
+const SEEDS = 150;
 
 interface Store {
   /** Whether each replica applies writes in the order of the log; else the newest first. */
@@ -52,9 +53,9 @@ function historyOf(random: Random, { inOrder, answers, told }: Store, isList: bo
   return lines.join('\n');
 }
 
-function accused(store: Store, guarantee: GuaranteeName, isList = false): number {
+function accused(store: Store, guarantee: GuaranteeName, isList: boolean, seeds = effort(75, SEEDS)): number {
   let count = 0;
-  for (let seed = 0; seed < effort(75, 150); seed++) {
+  for (let seed = 0; seed < seeds; seed++) {
     const text = historyOf(randomFrom(seed), store, isList);
     const model = isList ? 'list-append' : 'register';
     const checked = checkHistoryGuarantee(text, { kind: 'session', name: guarantee }, { model, keyed: true });
@@ -81,8 +82,8 @@ describe.each([
 
   test('replicas that apply the newest writes first are found out', () => {
     const store: Store = { inOrder: false, answers: 'the first', told: 'who answered' };
-    expect(accused(store, MW, isList)).toBeGreaterThan(10);
-    expect(accused(store, WFR, isList)).toBeGreaterThan(0);
+    expect(accused(store, MW, isList, SEEDS)).toBeGreaterThan(10);
+    expect(accused(store, WFR, isList, SEEDS)).toBeGreaterThan(0);
   });
 
   test('a session that stays with one replica reads forwards', () => {
