@@ -7,7 +7,7 @@
  */
 import type { Duration } from '../kernel/time.js';
 import type { WorkOptions } from './context.js';
-import type { Ask, CallResult } from './message.js';
+import type { Ask, CallResult, Request } from './message.js';
 import type { Callee, Policy } from './policy.js';
 
 /** One outgoing call. */
@@ -22,6 +22,8 @@ export interface Call {
 export type Wait =
   | { readonly kind: 'sleep'; readonly duration: Duration }
   | ({ readonly kind: 'call' } & Call)
+  /** A call that keeps the identity of the request. */
+  | ({ readonly kind: 'relay'; readonly ask: Request } & Call)
   /** All calls, or until `need` of them are answered `ok`. */
   | { readonly kind: 'calls'; readonly calls: readonly Call[]; readonly need: number | undefined }
   | {

@@ -9,7 +9,7 @@ import type { Answer, Operation } from '../calls/operation.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Duration } from '../kernel/time.js';
 import type { Ticket, WorkOptions } from '../model/context.js';
-import { type CallResult, doubt, type Request } from '../model/message.js';
+import { type CallResult, doubt, type Relayed, type Request } from '../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../model/process.js';
 
 export interface ProcessPort {
@@ -162,6 +162,9 @@ export class Processes {
       case 'call':
         this.call(running, wait);
         return;
+      case 'relay':
+        this.relay(running, wait, wait.ask);
+        return;
       case 'calls':
         this.makeCalls(running, wait.calls, wait.need);
         return;
@@ -222,6 +225,14 @@ export class Processes {
 
   private call(running: Running, call: Call): void {
     const operation = this.makeCall(running, call, (answer) => this.resume(running, resultOf(answer)));
+    running.held?.operations.push(operation);
+  }
+
+  private relay(running: Running, call: Call, request: Request): void {
+    const operation = this.port.ask(call, request, request, (answer) =>
+      this.resume(running, relayedOf(answer)),
+    );
+    operation.relayed = true;
     running.held?.operations.push(operation);
   }
 
@@ -331,4 +342,10 @@ function resultOf({ status, value, error = status, degraded }: Answer): CallResu
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };
   if (status === 'unknown') return { ok: false, status, error: doubt(error) };
   return { ok: false, status: status === 'no' ? status : 'failed', error };
+}
+
+function relayedOf(answer: Answer): Relayed {
+  const timedOut = answer.status === 'unknown' && answer.from === undefined;
+  const broken = timedOut ? 'timeout' : answer.connection;
+  return broken === undefined ? resultOf(answer) : { ...resultOf(answer), broken };
 }
