@@ -59,6 +59,8 @@ const PICTURES = [
   ],
   ['sweep', 'capacity/scalability', [], { scalability: 'scalability' }],
   ['run', 'capacity/ad-serving', [], { 'latency-budget': 'ad-serving' }],
+  ['run', 'capacity/above-the-limit', [], { 'stations-over-time': 'above-the-limit' }],
+  ['limit', 'services/orders', [], { limit: 'order-service-limit' }],
   ['run', 'services/slow-dependency', [], { 'system-graph': 'slow-dependency' }],
   ['sweep', 'services/slow-dependency', [], { 'critical-path': 'slow-dependency-variants' }],
   [
