@@ -10,6 +10,7 @@ import type { Distribution } from '../../../src/distributions/index.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { mean } from '../../../src/stats/interval.js';
 import { kStaleness, type WarsResult, wars } from '../../../src/stats/theory.js';
+import { once } from '../../support/once.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 
 const MS = 1_000_000;
@@ -17,7 +18,7 @@ const ERRORS = 3.5;
 const TRIALS = 50_000;
 const param = (name: string) => `nodes.db.params.${name}`;
 
-const theory = (file: string, r: number, w: number): WarsResult => {
+const theory = once((file: string, r: number, w: number): WarsResult => {
   const { params } = scenarioOf(file).nodes[0]!;
   const leg = (name: string) => (params[name] as { readonly distribution: Distribution }).distribution;
   return wars({
@@ -30,7 +31,7 @@ const theory = (file: string, r: number, w: number): WarsResult => {
     response: leg('responseDelay'),
     trials: TRIALS,
   });
-};
+});
 
 /** Standard errors between a share of so many and that of the trials. */
 function apart(share: number, of: number, expected: number): number {
@@ -40,21 +41,23 @@ function apart(share: number, of: number, expected: number): number {
 
 describe('t-visibility', () => {
   const FILE = 'replication/quorum-visibility.yaml';
-  /** By the time after the acknowledgement, in ms; each coordinator takes the times of the file in turn. */
-  const measured = (r: number, w: number) => {
+  const AFTER_MS = [0, 1, 5, 20];
+  /** By the time after the acknowledgement, in ms; each coordinator takes these times in turn. */
+  const measured = once((r: number, w: number) => {
     const settings = {
       [param('r')]: String(r),
       [param('w')]: String(w),
       'clients.app.arrivals': 'poisson(1200/s)',
       'clients.app.keys': 'uniform(50000)',
-      duration: '30s',
+      [param('probeAfter')]: `[${AFTER_MS.map((ms) => `${ms}ms`).join(', ')}]`,
+      duration: '15s',
     };
     const { measures } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
     const probes = measures.filter(({ after }) => after !== undefined);
     return new Map(
       probes.map(({ after, values }) => [after! / MS, { share: mean(values), of: values.length }]),
     );
-  };
+  });
 
   test.each([
     [1, 1],
@@ -64,14 +67,21 @@ describe('t-visibility', () => {
   ])('R = %i, W = %i', { timeout: 60_000 }, (r, w) => {
     const model = theory(FILE, r, w);
     const shares = measured(r, w);
-    expect([...shares.keys()]).toEqual([0, 1, 2, 5, 10, 20, 50, 100]);
-    for (const ms of [0, 1, 5, 20]) {
+    expect([...shares.keys()]).toEqual(AFTER_MS);
+    for (const ms of AFTER_MS) {
       const { share, of } = shares.get(ms)!;
       expect(of).toBeGreaterThan(4000);
       expect(apart(share, of, model.consistentAt(ms * MS).value), `${share} at ${ms} ms`).toBeLessThan(
         ERRORS,
       );
     }
+  });
+
+  test('the file itself probes at eight times', () => {
+    const short = scenarioOf(FILE, { duration: '2s', 'clients.app.until': '1s' });
+    const { measures } = simulate(short, models, { seed: '1' }).record;
+    const times = measures.flatMap(({ after }) => (after === undefined ? [] : [after / MS]));
+    expect(times).toEqual([0, 1, 2, 5, 10, 20, 50, 100]);
   });
 
   test('another quorum is told apart', { timeout: 60_000 }, () => {
@@ -83,7 +93,7 @@ describe('t-visibility', () => {
 
 describe('latency', () => {
   const FILE = 'replication/quorum-price.yaml';
-  const latencies = (r: number, w: number, f: string) => {
+  const latencies = (r: number, w: number) => {
     const settings = {
       [param('r')]: String(r),
       [param('w')]: String(w),
@@ -92,9 +102,10 @@ describe('latency', () => {
       'clients.app.until': '18s',
     };
     const { clients } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
-    return clients[0]!.operations
-      .filter((each) => each.f === f && each.outcome === 'ok')
-      .map(({ invokedAt, completedAt }) => completedAt! - invokedAt);
+    return (f: string) =>
+      clients[0]!.operations
+        .filter((each) => each.f === f && each.outcome === 'ok')
+        .map(({ invokedAt, completedAt }) => completedAt! - invokedAt);
   };
   const beyond = (all: readonly number[], at: number) => all.filter((each) => each > at).length / all.length;
 
@@ -104,8 +115,8 @@ describe('latency', () => {
     [3, 3],
   ])('R = %i, W = %i', { timeout: 60_000 }, (r, w) => {
     const model = theory(FILE, r, w);
-    const reads = latencies(r, w, 'read');
-    const writes = latencies(r, w, 'write');
+    const of = latencies(r, w);
+    const [reads, writes] = [of('read'), of('write')];
     for (const p of [0.5, 0.9, 0.99]) {
       expect(apart(beyond(reads, model.readLatency(p).value), reads.length, 1 - p)).toBeLessThan(ERRORS);
       expect(apart(beyond(writes, model.writeLatency(p).value), writes.length, 1 - p)).toBeLessThan(ERRORS);
