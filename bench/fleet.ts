@@ -6,22 +6,23 @@
  * Needs `redis-server` and two idle cores. Redis, the workers and the sender share them. Each turn has new workers, so
  * that their threads start and warm up within the measured time, like those of `--jobs`.
  */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { CLI, withFleet } from './fleet/local.js';
 
 const TARGET = 1.15;
 const WORK = [
-  ['sweep', 'scenarios/queueing/hockey-stick.yaml', '--runs', '14'],
+  ['sweep', 'scenarios/queueing/hockey-stick.yaml', '--runs', '12'],
   ['hunt', 'scenarios/consensus/raft-hunt.yaml', '--seeds', '1000'],
 ];
 const turns = Number(process.argv[2] ?? 2);
 
 function timed(args: readonly string[]): { readonly seconds: number; readonly result: string } {
   const began = performance.now();
-  const result = execFileSync(process.execPath, [CLI, ...args, '--json', '--no-report'], {
+  const { stdout: result, stderr } = spawnSync(process.execPath, [CLI, ...args, '--json', '--no-report'], {
     encoding: 'utf8',
     maxBuffer: 1e9,
   });
+  if (result === '') throw new Error(stderr); // any verdict will do
   return { seconds: (performance.now() - began) / 1000, result };
 }
 

@@ -59,6 +59,8 @@ const PICTURES = [
   ],
   ['sweep', 'capacity/scalability', [], { scalability: 'scalability' }],
   ['run', 'capacity/ad-serving', [], { 'latency-budget': 'ad-serving' }],
+  ['run', 'capacity/above-the-limit', [], { 'stations-over-time': 'above-the-limit' }],
+  ['limit', 'services/orders', [], { limit: 'order-service-limit' }],
   ['run', 'services/slow-dependency', [], { 'system-graph': 'slow-dependency' }],
   ['sweep', 'services/slow-dependency', [], { 'critical-path': 'slow-dependency-variants' }],
   [
@@ -79,6 +81,10 @@ const PICTURES = [
   ['sweep', 'services/lost-leader', [], { 'latency-by-variant': 'lost-leader' }],
   ['sweep', 'services/frontend', [], { 'latency-by-variant': 'missing-part' }],
   ['sweep', 'services/scatter-gather', [], { 'latency-by-variant': 'scatter-gather' }],
+  ['sweep', 'services/hedging', [], { 'latency-by-variant': 'hedging' }],
+  ['run', 'services/five-layers', [], { 'stations-over-time': 'five-layers' }],
+  ['sweep', 'services/timeout-outside-breaker', [], { 'latency-by-variant': 'timeout-outside-breaker' }],
+  ['sweep', 'services/client-libraries', [], { 'latency-by-variant': 'client-libraries' }],
   [
     'size',
     'services/orders',

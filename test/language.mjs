@@ -43,17 +43,23 @@ const PARTS = {
   partition: ['Partitions', 'a partition'],
   expectation: ['Expectations', 'expectations'],
   step: ['Steps of a service', 'steps'],
+  like: ['Client libraries', 'a library'],
+  retry: ['Retry rules', 'a retry rule'],
   backoff: ['Backoff', 'a backoff'],
+  pushback: ['Pauses that servers ask for', 'a rule'],
   budget: ['Retry budgets', 'a budget'],
+  pace: ['Pacing', 'a pace'],
   hedge: ['Hedged requests', 'a hedge'],
   breaker: ['Circuit breakers', 'a breaker'],
   limit: ['Limits of calls', 'a limit'],
   balance: ['Load balancing', 'a balance'],
+  eject: ['Outlier detection', 'an ejection'],
   fallback: ['Fallbacks', 'a fallback'],
 };
 const EXPRESSIONS = [
   ...['distribution', 'arrivals', 'keys', 'selector', 'partition', 'expectation', 'step'],
-  ...['backoff', 'budget', 'hedge', 'breaker', 'limit', 'balance', 'fallback'],
+  ...['like', 'retry', 'backoff', 'pushback', 'budget', 'pace', 'hedge', 'breaker'],
+  ...['limit', 'balance', 'eject', 'fallback'],
 ];
 /** Kinds of quantity, and what people call them. */
 const QUANTITIES = {

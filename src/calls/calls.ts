@@ -2,16 +2,18 @@
  * The engine for calls: sends an operation to a group of nodes under a policy.
  *
  * Used by clients, services and models, so that policies mean the same everywhere. Layers from the outside in:
- * deadline, fallback, attempts with backoff and budget, hedging, breaker, limit, timeout, balancing. Outcomes are
- * values; simulated failures never throw.
+ * deadline, fallback, attempts with backoff and budget, pace, hedging, breaker, limit, timeout, balancing. Outcomes
+ * are values; simulated failures never throw.
  */
 import type { Kernel } from '../kernel/kernel.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Ask, Message, NodeId, Reply } from '../model/message.js';
-import type { Policy } from '../model/policy.js';
+import type { Cause, Policy } from '../model/policy.js';
 import { after } from './balance.js';
 import type { Edge } from './edge.js';
+import { type Engine, nothing, TIMEOUT } from './engine.js';
 import { joined, wasAsked } from './fallback.js';
+import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
 import {
   type Answer,
@@ -25,7 +27,7 @@ import {
 } from './operation.js';
 import type { CallsPort } from './port.js';
 import { choose, oneWayRequest, requestOf } from './request.js';
-import { pauseBeforeRetry, REST } from './retry.js';
+import { goesOn, REST, sendHedge } from './retry.js';
 import { Timeouts } from './timeouts.js';
 import { Waiting } from './waiting.js';
 
@@ -34,19 +36,18 @@ const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are more than ${DEPTH_MAX} deep, as in a circle`;
-export const TIMEOUT = 'timeout';
 /** Kinds of messages between engines: an attempt is no longer needed; work on one has begun. */
 export const CANCEL = 'cancel call';
 export const BEGUN = 'call begun';
 
-export class Calls {
+export class Calls implements Engine {
   private readonly waiting = new Waiting();
   private readonly kernel: Kernel;
   private nextId = 1;
   private readonly timeouts: Timeouts;
   private readonly event: number;
 
-  constructor(private readonly port: CallsPort) {
+  constructor(readonly port: CallsPort) {
     const { kernel } = port;
     this.kernel = kernel;
     this.timeouts = new Timeouts(kernel, this.waiting, (attempt) =>
@@ -84,7 +85,8 @@ export class Calls {
     if (reply.twice) attempt.operation.doubt ??= 'the other copy of the request may have arrived';
     if (status === 'redirect') this.redirected(attempt, reply);
     else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Answer);
-    else if (status === 'fail' || status === 'unknown') this.failed(attempt, reply as Answer, false);
+    else if (status === 'fail' || status === 'unknown')
+      this.failed(attempt, reply as Answer, reply.failure?.kind ?? 'error');
     // Anything else is a corrupted message.
   }
 
@@ -109,12 +111,17 @@ export class Calls {
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
   }
 
-  /** The callee has crashed: resets the connections of relayed requests. */
+  /** The callee has crashed: resets the connections of relayed requests, and of callers that retry by cause. */
   reset(from: NodeId): void {
     if (this.waiting.size === 0) return;
-    const reply = { kind: 'reply', from, ...nothing('unknown', 'connection reset'), connection: 'reset' };
+    const reply = {
+      kind: 'reply',
+      from,
+      ...nothing('unknown', 'connection reset'),
+      failure: { kind: 'reset' },
+    };
     for (const { operation, to, id } of this.waiting.all())
-      if (operation.relayed && to === from)
+      if (to === from && (operation.relayed || typeof operation.policy.retry !== 'string'))
         this.port.send(from, operation.edge.asker, { ...reply, id } as Reply);
   }
 
@@ -129,24 +136,28 @@ export class Calls {
 
   // ---- attempts
 
-  private attempt(operation: Operation): void {
+  attempt(operation: Operation): void {
     operation.tries++;
+    if (operation.edge.hasGates) passGates(this, operation);
+    else this.start(operation);
+  }
+
+  start(operation: Operation): void {
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why === undefined) return;
     this.port.spans?.attemptRefused(operation, why);
-    this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), false));
+    this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), 'unsent'));
   }
 
-  /** Starts an attempt; returns the reason if that is impossible. */
-  private begin(operation: Operation): string | undefined {
+  begin(operation: Operation): string | undefined {
     const { edge, policy } = operation;
     const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.kernel.now);
     if (period === undefined) return `the circuit to ${edge.group} is open`;
     const attempt = new Attempt(operation, period);
     const place = edge.pool?.enter(attempt);
     if (place === 'refused') {
-      edge.breaker?.withdrawn(period);
+      edge.breaker?.overflowed(period, this.kernel.now);
       return `no connection to ${edge.group} is free`;
     }
     this.port.spans?.attemptBegan(attempt);
@@ -165,14 +176,14 @@ export class Calls {
 
   private send(attempt: Attempt): void {
     const { operation } = attempt;
-    const { edge, policy, until, tries } = operation;
+    const { edge, policy, until, tries, hedges } = operation;
     const { now } = this.kernel;
     attempt.sentAt = now;
     attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
     this.transmit(attempt, choose(operation));
     const { hedge } = edge;
-    const delay = hedge !== undefined && operation.hedges < hedge.most ? hedge.delay() : undefined;
-    if (delay !== undefined) this.later(edge, delay, this.hedge.bind(this, operation, tries));
+    const delay = hedge !== undefined && hedges < hedge.most ? hedge.delay() : undefined;
+    if (delay !== undefined) this.later(edge, delay, sendHedge.bind(null, this, operation, tries + hedges));
   }
 
   private transmit(attempt: Attempt, to: NodeId): void {
@@ -189,18 +200,6 @@ export class Calls {
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
     this.port.send(edge.asker, to, requestOf(edge, question, id, policy, left));
-  }
-
-  /**
-   * Sends the same request to another member, if the attempt is still in progress and no member has answered or,
-   * depending on the policy, started.
-   */
-  private hedge(operation: Operation, nth: number): void {
-    const { over, tries, last } = operation;
-    if (over || tries !== nth || last === undefined || last.begun || this.isLate(operation)) return;
-    operation.hedges++;
-    this.port.count(operation.edge.asker, 'hedges');
-    this.begin(operation);
   }
 
   private redirected(attempt: Attempt, { to, news }: Reply): void {
@@ -233,6 +232,7 @@ export class Calls {
     const latency = now - sentAt;
     const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
     edge.breaker?.ended(period, !isSlow, now);
+    edge.pace?.ended(false);
     edge.hedge?.answered(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
     // A redirect may lead to a node that is no member.
@@ -243,22 +243,30 @@ export class Calls {
   }
 
   /** An attempt ended without an answer. */
-  private failed(attempt: Attempt, answer: Answer, afterTimeout: boolean): void {
+  private failed(attempt: Attempt, answer: Answer, cause: Cause): void {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
-    const seen = !afterTimeout || policy.breaker.kind === 'none' || policy.breaker.timeouts;
+    const other = edge.balancer.failed?.(to, cause, operation.question.ask);
+    if (other !== undefined && attempt.hops++ < edge.members.length) {
+      this.waiting.remove(attempt);
+      edge.balancer.ended?.(to, undefined, this.kernel.now);
+      this.transmit(attempt, other);
+      return;
+    }
+    edge.pace?.ended(cause === 'throttled');
+    const seen = cause !== 'timeout' || policy.breaker.kind === 'none' || policy.breaker.timeouts;
     if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
     this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, undefined);
-    this.ended(operation, answer, afterTimeout);
+    this.ended(operation, answer, cause);
   }
 
   private timedOut(attempt: Attempt): void {
     if (attempt.over) return;
     this.takeBack(attempt);
-    this.failed(attempt, nothing('unknown', TIMEOUT), true);
+    this.failed(attempt, nothing('unknown', TIMEOUT), 'timeout');
   }
 
   /** An attempt was never sent. */
@@ -268,7 +276,7 @@ export class Calls {
     this.port.spans?.attemptEnded(attempt, nothing('fail', why));
     attempt.over = true;
     remove(operation, attempt);
-    this.ended(operation, nothing('fail', why), false);
+    this.ended(operation, nothing('fail', why), 'unsent');
   }
 
   /** Cancels an attempt that is no longer needed. */
@@ -308,33 +316,21 @@ export class Calls {
 
   // ---- how operations go on
 
-  /** An attempt failed: retries if the policy allows it. */
-  private ended(operation: Operation, answer: Answer, afterTimeout: boolean): void {
-    if (operation.over) return;
+  ended(operation: Operation, answer: Answer, cause: Cause): void {
+    if (operation.over || operation.retries?.givenUp) return;
     operation.tokens = joinTokens(operation.tokens, answer.tokens);
     if (answer.status === 'unknown') operation.doubt = answer.error ?? TIMEOUT;
-    if (operation.last !== undefined || this.again(operation, answer, afterTimeout)) return;
+    if (!goesOn(this, operation, answer, cause)) this.giveUp(operation, answer);
+  }
+
+  giveUp(operation: Operation, answer: Answer): void {
+    if (operation.retries !== undefined) operation.retries.givenUp = true;
+    // A hedged request that is still in progress may take effect.
+    if (operation.last !== undefined) operation.doubt ??= answer.error;
+    while (operation.last !== undefined) this.withdraw(operation.last);
     const { doubt, tokens } = operation;
     const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };
     this.fallBack(operation, { ...weakest, tokens });
-  }
-
-  private again(operation: Operation, answer: Answer, afterTimeout: boolean): boolean {
-    const { edge } = operation;
-    const pause = pauseBeforeRetry(operation, answer, afterTimeout);
-    if (pause === undefined) return false;
-    if (this.inTime(edge, pause) >= operation.until) return false;
-    const paid = edge.budget === undefined ? 0 : edge.budget.take(afterTimeout);
-    if (paid === undefined) return false;
-    operation.paid = paid;
-    this.port.count(edge.asker, 'retries');
-    operation.pause = pause;
-    if (pause === 0) this.attempt(operation);
-    else
-      this.later(edge, pause, () => {
-        if (!operation.over) this.attempt(operation);
-      });
-    return true;
   }
 
   private fallBack(operation: Operation, answer: Answer): void {
@@ -367,20 +363,19 @@ export class Calls {
    * Whether the deadline is over. A delayed node may process an event after the deadline, but before the event that
    * ends the operation.
    */
-  private isLate({ until }: Operation): boolean {
+  isLate({ until }: Operation): boolean {
     return this.kernel.now >= until;
   }
 
-  /** The instant after `duration` on the caller's clock. */
-  private inTime(edge: Edge, duration: Duration): Instant {
+  inTime(edge: Edge, duration: Duration): Instant {
     return this.kernel.now + edge.clock.inVirtualTime(duration);
   }
 
-  private later(edge: Edge, duration: Duration, go: () => void): void {
+  later(edge: Edge, duration: Duration, go: () => void): void {
     this.laterAt(edge, this.inTime(edge, duration), go);
   }
 
-  private laterAt(edge: Edge, at: Instant, go: () => void): void {
+  laterAt(edge: Edge, at: Instant, go: () => void): void {
     const step: Step = { edge, go };
     this.kernel.post(at, this.event, edge.asker, 0, step);
   }
@@ -395,6 +390,3 @@ interface Step {
   readonly edge: Edge;
   readonly go: () => void;
 }
-
-/** The outcome without a reply. */
-const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({ status, value: null, error });

@@ -19,10 +19,10 @@ export function choose(operation: Operation): NodeId {
 }
 
 function chooseAnother(operation: Operation): NodeId {
-  const { edge, policy, question, asked } = operation;
+  const { edge, question, asked } = operation;
   const { members, balancer } = edge;
   let to = balancer.next?.(asked) ?? balancer.pick(question.ask);
-  if (policy.balance.kind === 'pinned') return to;
+  if (balancer.isFinal) return to;
   const taken = (id: NodeId) => id === asked || underWay(operation).some((each) => each.to === id);
   // Some balancers draw again, others would always return the same member.
   for (let i = 0; i < PICKS_MAX && balancer.next === undefined && taken(to); i++)

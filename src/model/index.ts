@@ -12,6 +12,7 @@ export type {
   Ask,
   CallResult,
   Doubt,
+  Failure,
   Message,
   NodeId,
   Received,

@@ -17,6 +17,7 @@ import { checkResult } from '../observe/check-result.js';
 import { modelsResult, partitionResult, theoryResult } from '../observe/command-results.js';
 import { determinismResult } from '../observe/determinism.js';
 import { huntResult } from '../observe/hunt.js';
+import { limitResult } from '../observe/limit.js';
 import { result } from '../observe/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../observe/sweep.js';
 import { system } from '../observe/system.js';
@@ -105,7 +106,7 @@ export function scenarioJsonSchema(
       policy: {
         ...section(fields.call),
         description:
-          'How requests are sent: by a node group, under calls for each group that it calls, and by clients. From the outermost to the innermost: deadline, fallback, attempts with backoff and budget, hedge, breaker, limit, timeout, balance. So a breaker counts each attempt, and a request that waits for a connection has not been counted yet. Each client and each node keeps breakers, budgets, connections and past latencies of its own.',
+          'How requests are sent: by a node group, under calls for each group that it calls, and by clients. From the outermost to the innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, balance with eject and reconnect. So a breaker counts each attempt, and a request that waits for a connection has not been counted yet. Each client and each node keeps breakers, budgets, connections and past latencies of its own.',
       },
       network: section(fields.network, {
         links: {
@@ -132,6 +133,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   sweep: sweepResult,
   comparison: comparisonResult,
   sizing: sizingResult,
+  capacity: limitResult, // limit is a word of call policies
   hunt: huntResult,
   theory: theoryResult,
   determinism: determinismResult,

@@ -195,8 +195,8 @@ function clientTree(group: ClientGroup, runDuration: number): Tree {
     operations: Object.fromEntries(operations),
     keys: unless(printKeys(group.keys), 'uniform(10)'),
     object: unless(group.object, usualObject(group)),
-    timeout: durationNotation(group.timeout),
-    ...printPolicy(group, { ...CLIENT_DEFAULTS, timeout: group.timeout }),
+    ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),
+    ...printPolicy(group, CLIENT_DEFAULTS),
     priority: group.priority,
     from: unless(durationNotation(group.from), '0s'),
     until: group.until === runDuration ? undefined : durationNotation(group.until),
@@ -221,10 +221,11 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
   }
 }
 
-function faultTree({ at, duration, action }: Fault): Tree {
+function faultTree({ at, duration, every, action }: Fault): Tree {
   return {
     at: durationNotation(at),
     for: duration === undefined ? undefined : durationNotation(duration),
+    every: every === undefined ? undefined : durationNotation(every),
     ...printAction(action),
   };
 }

@@ -5,13 +5,13 @@
  */
 import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
 import { Edge } from '../calls/edge.js';
+import { REFUSED } from '../calls/engine.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
 import type { Answer, Operation, Question } from '../calls/operation.js';
 import { HANDSHAKE } from '../calls/request.js';
-import { REFUSED } from '../calls/retry.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
-import type { Ask, Message, Reply, Request } from '../model/message.js';
+import type { Ask, Failure, Message, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import { handlerOf } from './handlers.js';
 import { type Node, ownSession } from './node.js';
@@ -66,6 +66,7 @@ export class Callers {
           invariant(router !== undefined, `whoever asks ${group} can find keys`);
           return router;
         },
+        now: () => world.kernel.now,
       },
       node.group.calls[group] ?? {},
       given,
@@ -128,9 +129,11 @@ export class Callers {
   private readonly forwarded = (answer: Answer, { edge, question }: Operation): void => {
     const node = this.world.nodes[edge.asker]!;
     const request = question.ask as Request;
-    const { status, value, error, degraded } = answer;
+    const { status, value, error, degraded, failure } = answer;
+    // The connection to this node is intact, whatever happened to the next one.
+    const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
     this.keepTokens(request, answer);
-    this.answer(node, request, status, value, error, undefined, degraded);
+    this.answer(node, request, status, value, error, undefined, degraded, isPassed ? { failure } : undefined);
   };
 
   /** Sends a request without waiting for an answer. */
@@ -139,7 +142,7 @@ export class Callers {
     this.calls.tell(this.edge(node, to, undefined), ask, session);
   }
 
-  /** Sends an answer with the tokens received meanwhile. `where`: target of a redirect. */
+  /** Sends an answer with the tokens received meanwhile. `where`: details of a redirect or a failure. */
   answer(
     node: Node,
     request: Request,
@@ -148,7 +151,7 @@ export class Callers {
     error?: string,
     token?: Json,
     degraded?: true,
-    where?: Pick<Reply, 'to' | 'news'>,
+    where?: Pick<Reply, 'to' | 'news' | 'failure'>,
   ): void {
     const { id, twice } = request;
     let tokens: Tokens | undefined;
@@ -174,6 +177,7 @@ export class Callers {
       to: where?.to,
       news: where?.news,
     };
+    if (where?.failure !== undefined) Object.assign(reply, { failure: where.failure });
     this.world.send(node.id, request.from, reply);
   }
 
@@ -192,7 +196,7 @@ export class Callers {
         this.calls.reply(node.id, message as Reply);
         return true;
       case HANDSHAKE:
-        if (node.mode === 'down') this.refuse(node, message as Request, REFUSED);
+        if (node.mode === 'down') this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
         else this.answer(node, message as Request, 'ok', null);
         return true;
       case CANCEL:
@@ -207,18 +211,9 @@ export class Callers {
   }
 
   /** Answers a request without a handler, because the node is down or a fault makes it fail. */
-  refuse(node: Node, { id, from, twice }: Request, error: string): void {
-    const connection = error === REFUSED ? 'refused' : undefined;
-    const refusal = {
-      kind: 'reply',
-      from: node.id,
-      id,
-      status: 'fail',
-      value: null,
-      error,
-      twice,
-      connection,
-    };
+  refuse(node: Node, { id, from, twice }: Request, error: string, failure: Failure): void {
+    const status = failure.kind === 'reset' ? 'unknown' : 'fail';
+    const refusal = { kind: 'reply', from: node.id, id, status, value: null, error, twice, failure };
     this.world.send(node.id, from, refusal);
   }
 

@@ -346,6 +346,7 @@ function resultOf({ status, value, error = status, degraded }: Answer): CallResu
 
 function relayedOf(answer: Answer): Relayed {
   const timedOut = answer.status === 'unknown' && answer.from === undefined;
-  const broken = timedOut ? 'timeout' : answer.connection;
+  const kind = answer.failure?.kind;
+  const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
   return broken === undefined ? resultOf(answer) : { ...resultOf(answer), broken };
 }

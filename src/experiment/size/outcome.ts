@@ -1,18 +1,22 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
-import type { Metric } from '../../expectations/metrics.js';
+
 import { formatDuration } from '../../observe/format.js';
+import type { Measurable } from '../../observe/measure.js';
 import type { SizingResult, SizingStep } from '../../observe/sweep.js';
 import type { BoundFigure, Judged } from './judge.js';
 import { contradiction, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
-  'unit' | 'bound' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes'
+  'unit' | 'bound' | 'deciding' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes'
 > & {
   /** Whether the bounds may hold for some value, but the runs did not suffice to decide. */
   readonly undecided: boolean;
   /** Whether the search was interrupted. */
   readonly interrupted: boolean;
+  /** All values, in the order of `steps`, and the one that is the answer. */
+  readonly tried: readonly Tried[];
+  readonly chosen: Tried | undefined;
 };
 
 export interface Tried {
@@ -44,6 +48,7 @@ export function outcomeOf(
   return {
     unit,
     bound: bound === undefined ? 0 : bound.bound / scale,
+    ...(bound !== undefined && tried[0]!.judged.bounds.length > 1 && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
     nextCheaper: stepOf(at(found?.nextCheaper)),
@@ -51,6 +56,8 @@ export function outcomeOf(
     notes: notesOf(goal, answer, tried, describe),
     undecided: found?.answer == null && tried.some(({ judged }) => judged.verdict === 'undecided'),
     interrupted: found === undefined,
+    tried,
+    chosen: answer,
   };
 }
 
@@ -119,7 +126,7 @@ function notesOf(
       `${meets} meets though ${fails} fails: more does not always help here, so look at a sweep before you trust the answer`,
     );
   }
-  const { caution } = answer?.judged ?? {};
+  const { caution } = (answer ?? tried[0])?.judged ?? {};
   if (caution !== undefined) notes.push(caution);
   return [...notes, ...lengthNote(tried, describe)];
 }
@@ -142,7 +149,7 @@ const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
 
 /** The unit of the results, and the divisor to convert to it. */
-function unitOf(metric: Metric | undefined): { readonly unit: string; readonly scale: number } {
+export function unitOf(metric: Measurable | undefined): { readonly unit: string; readonly scale: number } {
   switch (metric?.kind) {
     case 'quantile':
     case 'mean':
