@@ -31,7 +31,8 @@ export function partColors(rows: readonly { readonly part: string }[]): Spec {
   );
 }
 
-export const ms = (value: number): string => quantity(value, 'ms');
+/** A mean below a nanosecond comes from the least pause before a retry. */
+export const ms = (value: number): string => quantity(value < 1e-6 ? 0 : value, 'ms');
 
 /** Two digits, but never 0 % or 100 % by rounding. */
 export const percent = (share: number): string =>

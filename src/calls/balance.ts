@@ -46,7 +46,7 @@ export const BALANCES: readonly Variant[] = [
   {
     name: 'round-robin',
     about:
-      'Each in turn. Operations that are redirected go to the member that was named, until that one fails.',
+      'Each in turn; retries are spread over the other members. Operations that are redirected go to the member that was named, until that one fails.',
     example: 'round-robin',
     arguments: {},
   },
@@ -109,6 +109,8 @@ export interface Balancer {
   prefer?(member: NodeId): void;
   /** The member did not answer. */
   avoid?(member: NodeId): void;
+  /** The member for the second request of an operation, if not that of `next`. */
+  second?(first: NodeId): NodeId;
   /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
   failed?(member: NodeId, cause: Cause, ask: Ask): NodeId | undefined;
   /** Whether the caller knows that no member accepts connections. */
@@ -212,8 +214,12 @@ function pickFirst(members: readonly NodeId[]): Balancer {
 function inTurn(members: readonly NodeId[], place: number): Balancer {
   const leaders = new Map<string, NodeId>();
   let turn = place;
+  let second = place;
   return {
     pick: ({ f }) => (leaders.size === 0 ? undefined : leaders.get(f)) ?? members[turn++ % members.length]!,
+    // Not always the neighbour, which would get the whole share of a member that is down.
+    second: (first) =>
+      members[(members.indexOf(first) + 1 + (second++ % (members.length - 1))) % members.length]!,
     next: (member) => after(members, member),
     named: (member, { f }) => void leaders.set(f, member),
     avoid(member) {

@@ -46,6 +46,8 @@ export class Operation {
   relayed = false;
   /** The member asked last; -1 if none. */
   asked: NodeId = -1;
+  /** The member of the first request, from the second on; -1 before. */
+  askedFirst: NodeId = -1;
   /** The operation that this one is a fallback for. */
   insteadOf: Operation | undefined = undefined;
   /** The last attempt in progress; attempts form a linked list. */

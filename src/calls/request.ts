@@ -21,14 +21,27 @@ export function choose(operation: Operation): NodeId {
 function chooseAnother(operation: Operation): NodeId {
   const { edge, question, asked } = operation;
   const { members, balancer } = edge;
-  let to = balancer.next?.(asked) ?? balancer.pick(question.ask);
-  if (balancer.isFinal) return to;
+  if (balancer.isFinal) return balancer.next?.(asked) ?? balancer.pick(question.ask);
+  let to = spread(operation) ?? balancer.next?.(asked) ?? balancer.pick(question.ask);
   const taken = (id: NodeId) => id === asked || underWay(operation).some((each) => each.to === id);
   // Some balancers draw again, others would always return the same member.
   for (let i = 0; i < PICKS_MAX && balancer.next === undefined && taken(to); i++)
     to = balancer.pick(question.ask);
   for (let i = 1; i < members.length && taken(to); i++) to = after(members, to);
   return to;
+}
+
+/** For balancers that spread second requests: each other member gets one before the first is asked again. */
+function spread(operation: Operation): NodeId | undefined {
+  const { edge, asked, askedFirst, tries, hedges } = operation;
+  const { members, balancer } = edge;
+  if (balancer.second === undefined || tries + hedges > members.length) return undefined;
+  if (askedFirst < 0) {
+    operation.askedFirst = asked;
+    return balancer.second(asked);
+  }
+  const next = after(members, asked);
+  return next === askedFirst ? after(members, next) : next;
 }
 
 /** `left`: time until the deadline, if it is passed on. */

@@ -129,4 +129,8 @@ export type CallResult =
   | { readonly ok: false; readonly status: 'unknown'; readonly error: Doubt };
 
 /** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
-export type Relayed = CallResult & { readonly broken?: 'refused' | 'reset' | 'timeout' | undefined };
+export type Relayed = CallResult & {
+  readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
+  /** Details of the server's error, which `ctx.answer` passes on. */
+  readonly failure?: Failure | undefined;
+};

@@ -134,11 +134,20 @@ export class NodeContext implements Context<any> {
     );
   }
 
-  answer(request: Request, result: CallResult): void {
-    if (!result.ok)
-      this.reply(request, result.status === 'failed' ? 'fail' : result.status, null, String(result.error));
-    else if (result.degraded) this.degraded(request, result.value);
-    else this.reply(request, 'ok', result.value);
+  answer(request: Request, result: Relayed): void {
+    if (result.ok)
+      this.world.callers.answer(
+        this.node,
+        request,
+        'ok',
+        result.value,
+        undefined,
+        undefined,
+        result.degraded || undefined,
+      );
+    else if (result.status === 'unknown') this.unknown(request, result.error, result.failure);
+    else if (result.status === 'no') this.no(request, result.error);
+    else this.fail(request, String(result.error), result.failure);
   }
 
   redirect(request: Request, to: NodeId | undefined, news?: Json): void {

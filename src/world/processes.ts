@@ -348,5 +348,6 @@ function relayedOf(answer: Answer): Relayed {
   const timedOut = answer.status === 'unknown' && answer.from === undefined;
   const kind = answer.failure?.kind;
   const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
-  return broken === undefined ? resultOf(answer) : { ...resultOf(answer), broken };
+  if (broken !== undefined) return { ...resultOf(answer), broken };
+  return kind === undefined ? resultOf(answer) : { ...resultOf(answer), failure: answer.failure };
 }

@@ -122,6 +122,10 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
       toAny(callee);
       ctx.forward(request, callee, policy);
     },
+    relay(request, node, policy) {
+      to(node);
+      return ctx.relay(request, node, policy);
+    },
     tell(callee, ask) {
       toAny(callee);
       ctx.tell(callee, ask);

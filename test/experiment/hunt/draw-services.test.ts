@@ -94,3 +94,12 @@ test('many faults last about as long as the longest of these times', () => {
   const others = drawn(casesOf(hasty), 400).flatMap(({ faults }) => faults);
   expect(within(1.5, 6, plan)).toBeGreaterThan(1.3 * within(1.5, 6, others));
 });
+
+test('the edge from a load balancer to its servers is known', () => {
+  const { habits } = casesOf(`
+duration: 1s
+nodes: { lb: { model: traffic/load-balancer, params: { servers: api } }, api: { model: service } }
+clients: { users: { target: lb, arrivals: poisson(50/s) } }
+`);
+  expect(habits?.groups.map(({ sendsTo }) => sendsTo)).toEqual([['api'], []]);
+});

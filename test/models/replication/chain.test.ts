@@ -81,5 +81,5 @@ test('a write down the chain takes longer than one to all followers at once, and
   expect(write(0, '4')).toBeGreaterThan(write(1, '4') + 1);
   // Each node more is one disk of 1 ms and one link with a median of 1 ms more.
   expect(write(0, '6') - write(0, '4')).toBeGreaterThan(3);
-  expect(write(0, '6') - write(0, '4')).toBeLessThan(3 * MS);
+  expect(write(0, '6') - write(0, '4')).toBeLessThan(6);
 });
