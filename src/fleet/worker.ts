@@ -23,7 +23,7 @@ export interface WorkerOptions {
 export interface FleetWorker {
   /** Name of its queue, which contains the build. */
   readonly queue: string;
-  /** Completes the chunks in progress, and ends. */
+  /** Completes the chunks in progress, unless Redis is away, and ends. */
   end(): Promise<void>;
 }
 
@@ -82,7 +82,8 @@ export async function startWorker(
   return {
     queue: name,
     async end() {
-      await worker.close(connection.status !== 'ready');
+      // Without Redis, closing never ends.
+      await Promise.race([worker.close(), new Promise((lost) => connection.once('close', lost))]);
       connection.disconnect();
       await Promise.all([...pools.values()].map((pool) => pool.end()));
       rmSync(folder, { recursive: true });

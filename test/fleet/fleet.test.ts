@@ -109,9 +109,10 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     const [first, sender] = [worker(), foretell('run', 'own.yaml', '--on', url)];
     await until(active);
     await Promise.all([first.kill(), redis.kill()]);
-    startRedis(false);
-    worker();
+    const rest = [startRedis(false), worker()];
     expect(JSON.parse((await sender.ended).stdout).seeds).toEqual(['1', '2', '3', '4']);
+    // A worker ends although Redis ends at the same moment.
+    expect(await Promise.all(rest.map(({ kill }) => kill('SIGTERM')))).toMatchObject([{}, { code: 0 }]);
   });
 
   test('a seed that kills its worker each time is named', async () => {

@@ -31,5 +31,5 @@ export async function worker({
   });
   await started.end();
   process.stderr.write(`${runs} runs\n`);
-  return EXIT.valid;
+  return process.exit(EXIT.valid); // BullMQ may still wait for a Redis that is gone
 }
