@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { once } from '../../support/once.js';
-import { answeredOk, covered, hunted, MS, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
+import { answeredOk, covered, hunted, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
 
 const SEEDS = 300;
 const TIMEOUT = 120_000;
