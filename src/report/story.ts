@@ -1,4 +1,4 @@
-/** The timeline of one run: faults, changes of leadership, outages, and failing operations. */
+/** The timeline of one run: faults, changes of leadership and of a balancer's servers, outages, and failing operations. */
 import { period } from '../../reports/fault-bands.js';
 import { capital, number, operationText, processName, seconds } from '../../reports/words.js';
 import type { OutageRow, ReportData, RunDetail } from '../observe/result.js';
@@ -29,7 +29,7 @@ export function tellStory(data: ReportData): Story {
   );
   // The story of a system tells what clients saw, so the longest outage is enough.
   const gaps = outages(detail).slice(0, system.length > 0 ? 1 : undefined);
-  const byWeight = [...failing(detail), ...gaps, ...events];
+  const byWeight = [...failing(detail), ...gaps, ...events, ...rotations(detail)];
   const lines = byWeight.slice(0, LINES_MAX).map((line, i) => ({ line, i }));
   lines.sort((a, b) => a.line.time_s - b.line.time_s || b.i - a.i);
   return { lines: lines.map(({ line }) => line), dropped: byWeight.length - lines.length };
@@ -92,6 +92,18 @@ function leaders(detail: RunDetail): StoryLine[] {
         tone: 'plain',
       };
     });
+}
+
+/** When a load balancer takes servers out or brings them back. */
+function rotations({ series }: RunDetail): StoryLine[] {
+  const last = new Map<string, number>();
+  return series.flatMap(({ series: name, node, value, from_s, to_s }): StoryLine[] => {
+    if (name !== 'servers in rotation' || typeof value !== 'number' || to_s === from_s) return [];
+    const before = last.get(node) ?? value;
+    last.set(node, value);
+    const text = `Servers in rotation at ${node}: ${value} instead of ${before}.`;
+    return value === before ? [] : [{ time_s: from_s, text, tone: 'plain' }];
+  });
 }
 
 /** The group in a node's name: `db` for `db/3`. */

@@ -73,7 +73,7 @@ export function resourceTable(nodes: readonly Served[], edges: readonly EdgeFigu
     [right('per node'), ({ size }) => some(size, number)],
     [right('busy'), ({ utilisation }) => some(utilisation, percent)],
     [right('time with all in use'), ({ saturation }) => percent(saturation)],
-    [right('mean queue'), ({ queue }) => number(queue)],
-    [right('longest queue'), ({ queueMax }) => number(queueMax)],
+    [right('mean queue, in total'), ({ queue }) => number(queue)],
+    [right('longest at a node'), ({ queueMax }) => number(queueMax)],
   ]);
 }

@@ -307,7 +307,7 @@ function paramSchema(spec: ParamSpec): Schema {
     case 'flag':
       return { ...common, type: 'boolean' };
     case 'choice':
-      return { ...common, enum: spec.options };
+      return { ...common, enum: [...new Set(spec.options.flatMap((each) => [each.split('@')[0]!, each]))] };
     case 'nodes':
       return {
         description: spec.doc,

@@ -44,7 +44,7 @@ const FAR = 1024;
 const AROUND = 32;
 
 const RANGE = new RegExp(String.raw`${FROM}\s*\.\.\s*${NUMBER}`);
-const ONE = new RegExp(String.raw`(?<![\w./-])${NUMBER}(?![\w./])`, 'g');
+const ONE = new RegExp(String.raw`(?<![\w./@-])${NUMBER}(?![\w./])`, 'g');
 
 /**
  * Parses `path` or `path=range`.
@@ -82,7 +82,7 @@ export interface NumberIn extends Pick<Varied, 'before' | 'after'> {
   readonly unit: string;
 }
 
-/** The numbers of a value, without those in names such as `db/1` and `p99`. */
+/** The numbers of a value, without those in names such as `db/1`, `p99` and `got@16`. */
 export const numbersIn = (value: string): readonly NumberIn[] =>
   [...value.matchAll(ONE)].map(({ 1: digits = '', 2: unit = '', index }) => ({
     number: Number(digits),

@@ -11,7 +11,16 @@ import { Gauge } from './gauge.js';
 import type { EdgeRecord, Ledger } from './ledger.js';
 import type { Operations } from './operations.js';
 import { addValue, isMeasured } from './series.js';
-import { hasFailed, isHandshake, isRepeated, type Outcome, outcomeOf, Span, stepOf } from './span.js';
+import {
+  connects,
+  hasFailed,
+  isHandshake,
+  isRepeated,
+  type Outcome,
+  outcomeOf,
+  Span,
+  stepOf,
+} from './span.js';
 import { timesOf } from './tally.js';
 import type { Visits } from './visits.js';
 
@@ -134,12 +143,18 @@ export class CallSpans implements CallObserver {
     const name =
       operation.last !== undefined ? 'hedge' : operation.tries > 1 || repeated ? 'retry' : 'attempt';
     const span = new Span('attempt', name, call.node, record.hops.network, this.now, call);
-    addValue(record.retrying, this.now, Number(name === 'retry'));
-    if (name !== 'attempt' && isMeasured(this.ledger.period, call.from)) {
-      record.counts[name === 'retry' ? 'retries' : 'hedges']++;
-      if (repeated) record.counts.repeated++;
-    }
+    // A handshake counts as an attempt only once it has failed.
+    if (!connects(call)) this.countStart(span, record);
     return { span, guards, record, sent: false };
+  }
+
+  private countStart(attempt: Span, { retrying, counts }: EdgeRecord): void {
+    const { name, from } = attempt;
+    const call = attempt.parent!;
+    addValue(retrying, from, Number(name === 'retry'));
+    if (name === 'attempt' || !isMeasured(this.ledger.period, call.from)) return;
+    counts[name === 'retry' ? 'retries' : 'hedges']++;
+    if (call.children[0] === attempt) counts.repeated++;
   }
 
   private endAttempt(attempt: Attempt, outcome: Outcome, error?: string): void {
@@ -156,7 +171,9 @@ export class CallSpans implements CallObserver {
     if (!isHandshake(span)) this.countAttempt(open);
   }
 
-  private countAttempt({ span, sent, record: { failing, counts } }: Open): void {
+  private countAttempt({ span, sent, record }: Open): void {
+    const { failing, counts } = record;
+    if (connects(span.parent!)) this.countStart(span, record);
     const failed = Number(hasFailed(span));
     if (span.outcome !== 'unfinished') addValue(failing, span.to, failed, span.error);
     if (!isMeasured(this.ledger.period, span.from)) return;
@@ -170,7 +187,12 @@ export class CallSpans implements CallObserver {
     if (open === undefined) return;
     this.calls.delete(operation);
     open.span.end(this.now, outcome, error);
-    if (open.span.parent?.kind === 'visit') this.visits.resumed(open.span.parent);
+    const { parent, node } = open.span;
+    if (parent?.kind === 'visit') {
+      this.visits.resumed(parent);
+      // A balancer does no work: its time outside queues and calls is the pause before a retry.
+      if (hasFailed(open.span) && node.group.model?.queue?.kind === 'front') parent.hop = open.span.hop;
+    }
     this.countCall(open.span, open.record);
   }
 

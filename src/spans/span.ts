@@ -5,7 +5,7 @@
  * further calls. B. Sigelman et al., "Dapper, a Large-Scale Distributed Systems Tracing Infrastructure", 2010.
  */
 import type { Instant } from '../kernel/time.js';
-import type { Reply } from '../model/message.js';
+import { CONNECT, type Reply } from '../model/message.js';
 import type { Part, SpanRow } from '../observe/system.js';
 import type { Node } from '../world/node.js';
 
@@ -69,13 +69,17 @@ export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded
 export const isHandshake = ({ kind, outcome, children }: Span): boolean =>
   outcome === 'ok' && (kind === 'call' ? children.every(isHandshake) : children.length === 0);
 
-/** Whether the model makes this call because the same one has just failed, as a load balancer does. */
+/** Whether a call is to open a connection. */
+export const connects = ({ name }: Span): boolean => name === CONNECT.f;
+
+/** Whether the model makes this call because the same one, or its handshake, has just failed, as a load balancer does. */
 export function isRepeated(call: Span): boolean {
   if (call.parent?.kind !== 'visit') return false;
   const before = call.parent.children.findLast(
     (each) => each !== call && each.kind === 'call' && !isHandshake(each),
   );
-  return before?.name === call.name && before.hop === call.hop && !isOpen(before) && hasFailed(before);
+  if (before?.hop !== call.hop || isOpen(before) || !hasFailed(before)) return false;
+  return before.name === call.name || connects(before) || connects(call);
 }
 
 /** Whether a caller anywhere above has stopped waiting for it. */

@@ -2,7 +2,7 @@
 import { greatest } from '../kernel/collect.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import { OF_CLIENTS } from '../observe/first-to-give.js';
-import { formatDuration } from '../observe/format.js';
+import { formatDuration, formatInstant } from '../observe/format.js';
 import type { StoryEvent } from '../observe/system.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
 import type { ClientRecord } from './operations.js';
@@ -70,7 +70,8 @@ function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end:
   if (last === undefined) return [];
   const before = triggers.filter(({ from }) => from <= last.to);
   const trigger = greatest(before, ({ to }) => to)!;
-  const what = trigger.kind === 'fault' ? 'the fault' : 'the higher load';
+  const which = triggers.length > 1 ? ` that began at ${formatInstant(trigger.from)}` : '';
+  const what = `${trigger.kind === 'fault' ? 'the fault' : 'the higher load'}${which}`;
   const since = (at: Instant) =>
     trigger.to >= end || at < trigger.to
       ? `before ${what} is over`

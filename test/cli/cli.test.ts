@@ -220,6 +220,11 @@ test('models service lists the steps, as a new service file says', () => {
   expect(foretell('models', 'queueing/station').stdout).not.toContain('Steps');
 });
 
+test('models finds a model by a program that it can be like', () => {
+  for (const name of ['nginx', 'haproxy@2.6'])
+    expect(foretell('models', name).stdout).toMatch(/^traffic\/load-balancer/);
+});
+
 test('who stops reading is no bug of ours, and the exit code still tells', () => {
   const { status, stderr } = spawnSync(
     'bash',

@@ -64,13 +64,19 @@ test('size searches again: threads follow Little’s law', () => {
   ]);
 });
 
+test('a value that fails names only the bounds that it misses', () => {
+  const slos = ['--slo', 'utilisation(api) < 48%', '--slo', 'mean(users) < 1s'];
+  const { json } = ask('size', SUM, '--vary', 'nodes.api.params.threads=14..15', '--runs', '5', ...slos);
+  expect(sizingResult.parse(json).nextCheaper!.observed).toMatch(/^utilisation[^;]*$/);
+});
+
 test('guesses use the ranges of the file, stay whole and valid, and scale a profile as one', async () => {
   const source = openScenario(
     write(`
 nodes:
   api: { model: service, count: 2, params: { threads: 32, cores: 4, operations: [ wait lognormal(p50=9ms, p99=10ms) ] } }
 clients:
-  users: { target: api, arrivals: profile(0s 1/s, 5s 2/s, 9s 1/s), operations: { get: 90%, put: 10% }, timeout: 1s }
+  users: { target: api, arrivals: profile(0s 1/s, 5s 2/s, 9s 1/s), operations: { get: 90%, put: 10% }, timeout: 1s, like: got@16 }
 sweep: { nodes.api.params.cores: [ 8, 1, 2 ] }
 hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
 `),
@@ -83,7 +89,6 @@ hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
     'api wait p50=9ms': ['7.2ms'],
     'api wait p99=10ms': ['12ms'],
     'users arrivals: all rates': ['× 0.8', '× 1.2'],
-    'users get 90%': ['72%'],
     'users put 10%': ['8%', '12%'],
     'users timeout 1s': ['100ms', '5000ms'],
   });

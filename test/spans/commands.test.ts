@@ -30,6 +30,19 @@ test('run shows the system with its report, or with --spans', () => {
   expect(read(spans.files.perfetto)).toContain('read at b/1');
 });
 
+test('the timeline tells when health checks take a server out and bring it back', () => {
+  const params = { servers: 'b', check: 'connect', checkInterval: '100ms' };
+  const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
+  const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
+  const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
+  writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
+  foretell('run', 'checks.yaml');
+  expect(read('out/checks/latest/report.md').match(/(?<=in rotation at a\/1: ).*/g)).toEqual([
+    '1 instead of 2.',
+    '2 instead of 1.',
+  ]);
+});
+
 test('sweep and compare show each variant, the same from any thread', () => {
   const swept = json('sweep', '--set', 'nodes.b.params.servers=1,3', '--jobs', '2');
   const { a, b } = json('compare', '--set', 'nodes.b.params.servers=3', '--jobs', '1');

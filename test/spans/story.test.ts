@@ -90,3 +90,19 @@ test('without a time to compare with, nothing is called unnoticed', () => {
     kinds(followed({ a: service(['wait 1ms']) }, {}, { faults: [{ at: '0s', slow: 'a', by: 9 }] })),
   ).toEqual(['fault']);
 });
+
+test('the size that a pool needs is not capped by the threads before it', () => {
+  const nodes = {
+    a: service(['call b'], { calls: { b: { limit: 'pool(2)' } } }, { threads: 4 }),
+    b: service(['wait 10ms']),
+  };
+  const faults = [{ at: '3s', for: '4s', slow: 'b', by: 9.8 }];
+  const { story } = followed(nodes, { arrivals: 'constant(50/s)' }, { faults });
+  // 50/s × 100 ms
+  expect(Number(/the usual \S+ need (\S+)/.exec(firstToGive(story)!.text)![1])).toBeCloseTo(5, 0);
+});
+
+test('of several faults, the recovery names the one that it follows', () => {
+  const faults = ['3s', '7s'].map((at) => ({ at, for: '1s', fail: 'a' }));
+  expect(followed(SERVER, LOAD, { faults }).story.at(-1)!.text).toContain('the fault that began at 7');
+});

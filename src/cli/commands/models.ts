@@ -20,13 +20,15 @@ export function models(name: string | undefined, options: { readonly json?: bool
   process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
 }
 
+/** Its own name and those of the programs that it can be like, with and without versions. */
+const namesOf = ({ name, like = {} }: Pick<AnyModel, 'name' | 'like'>): readonly string[] =>
+  [name, ...Object.keys(like)].flatMap((each) => [each.split('@')[0]!, each]);
+
 function named(name: string): readonly [json: object, text: string] {
-  const names = new Set(
-    [...builtinModels, ...PROGRAMS].flatMap((each) => [each.name.split('@')[0]!, each.name]),
-  );
-  const program = programOf(name) ?? programOf(known('model', name, [...names]));
+  known('model', name, [...new Set([...builtinModels, ...PROGRAMS].flatMap(namesOf))]);
+  const program = programOf(name);
   if (program !== undefined) return [describeLibrary(program), libraryText(program)];
-  const model = builtinModel(name);
+  const model = builtinModels.find((each) => namesOf(each).includes(name))!;
   return [describe(model), modelText(model)];
 }
 

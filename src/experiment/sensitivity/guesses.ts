@@ -54,7 +54,9 @@ export function guessesOf({ source, settings }: Design, ranges: readonly SweptPa
     return numbers.flatMap((one, i) => {
       const [low, high] = range.map((all) => (all.length === numbers.length ? all[i] : undefined));
       const isRanged = low !== undefined && high !== undefined && shown(low) !== shown(high);
-      if (one.number === 0 && !isRanged) return [];
+      // 80 % to 96 % would cut the rest of a mix to a fifth, so the main share only makes room for the others.
+      const isMainShare = MIX.test(path) && shareOf(value) > 0.5;
+      if ((one.number === 0 || isMainShare) && !isRanged) return [];
       const candidates = isRanged
         ? [[shown(low)], [shown(high)]]
         : FACTORS.map((by) =>

@@ -50,7 +50,7 @@ export function readParams(
     sound = false;
   }
   const like = given.get('like')?.value;
-  const defaults = like && model.like?.[String(plain(like))];
+  const defaults = like && model.like?.[withVersion(String(plain(like)), Object.keys(model.like))];
   const settings: Record<string, ParamSetting> = {};
   for (const [name, param] of Object.entries(spec)) {
     const value = given.get(name)?.value;
@@ -65,6 +65,10 @@ export function readParams(
   }
   return sound && checkTogether(context, model, settings, given, path, at) ? settings : undefined;
 }
+
+/** `nginx@1.22` for `nginx`; any other word stays. */
+const withVersion = (word: string, options: readonly string[]): string =>
+  options.find((option) => option.split('@')[0] === word) ?? word;
 
 /** Names of the resources of each node; the first one is the station. */
 export const resourcesOf = (model: AnyModel, settings: Settings): readonly string[] =>
@@ -157,7 +161,7 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
     case 'flag':
       return typeof given === 'boolean' ? { ok: true, value: given } : wrong('true or false');
     case 'choice': {
-      const word = String(given);
+      const word = withVersion(String(given), spec.options);
       return isText(given) && spec.options.includes(word)
         ? { ok: true, value: word }
         : wrong(oneOf(spec.options), didYouMean(word, spec.options));

@@ -69,6 +69,13 @@ export class Detector {
     return [...groupedBy(episodes, ({ from }) => after(from)).values()].map(spanning);
   }
 
+  /** The part of an episode in which its trigger lasts; all of it if the series has too few values there. */
+  whileStruck(series: Series, episode: Episode): Range {
+    const end = this.triggers.findLast(({ from }) => from <= episode.from)?.to ?? Infinity;
+    const part = { ...episode, last: Math.min(episode.last, Math.floor(end / series.width) - 1) };
+    return summaryOf(series, part).weight < USUAL_MIN ? episode : part;
+  }
+
   /** The windows before the first trigger. */
   private calm(series: Series): Range {
     const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;

@@ -38,17 +38,11 @@ export function groupSymptoms(group: GroupRecord, detector: Detector): Symptom[]
 }
 
 export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
-  const { name, failing, retrying, holding, pools, breakers } = edge;
+  const { name, failing, retrying, pools, breakers } = edge;
   const open = detector.merged(breakers.flatMap(({ full }) => detector.above(full, 0, 0)));
   const closed = breakers.length > 0 && open.length === 0 ? ' The breaker never opens.' : '';
   return [
-    ...filled(name, pools, detector, (episode) => {
-      const { mean, weight } = summaryOf(holding, episode);
-      if (weight === 0) return ' No call returns its connection.';
-      const { rate } = summaryOf(retrying, episode);
-      const needed = `${formatNumber((rate * mean) / pools.length)}${pools.length > 1 ? ' in each pool' : ''}`;
-      return ` A call holds a connection for ${formatDuration(mean)}, so ${formatRate(rate * SECOND)} need ${needed} on average.`;
-    }),
+    ...filled(name, pools, detector, (episode, nodes) => whyEmpty(edge, episode, nodes, detector)),
     ...told(
       'failing',
       name,
@@ -88,7 +82,12 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
 }
 
 /** The times when a resource was full on any of its nodes, with the figures of the fullest. */
-function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (episode: Episode) => string) {
+function filled(
+  at: string,
+  gauges: readonly Gauge[],
+  detector: Detector,
+  why: (episode: Episode, nodes: number) => string,
+) {
   const each = gauges.map((gauge) => ({ gauge, episodes: detector.full(gauge) }));
   return told('full', at, detector.merged(each.flatMap(({ episodes }) => episodes)), (episode) => {
     const hit = each
@@ -111,7 +110,7 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (
       gauge.size === 0
         ? `Requests queue at ${at}${where}`
         : `The ${gauge.name} of ${at} run out${where}: ${all} in use`;
-    return `${what} ${percent(mean)} of the time${queue}.${why(growing)}`;
+    return `${what} ${percent(mean)} of the time${queue}.${why(growing, hit.length)}`;
   });
 }
 
@@ -129,6 +128,27 @@ function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: 
       : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
   const waste = wasted < 0.1 ? '' : ` ${percent(wasted)} are served for callers that have given up.`;
   return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${use}.${waste}`;
+}
+
+/** The connections that are needed, by Little's law. `empty`: the number of pools that ran out. */
+function whyEmpty(
+  { holding, retrying, pools }: EdgeRecord,
+  episode: Episode,
+  empty: number,
+  detector: Detector,
+) {
+  const range = detector.whileStruck(holding, episode);
+  const { mean, weight } = summaryOf(holding, range);
+  if (weight === 0) return ' No call returns its connection.';
+  // Callers that wait for a connection make fewer calls, so their rate would always seem to fit the pool.
+  const seen = summaryOf(retrying, range).rate;
+  const rate = Math.max(seen, detector.usual(retrying)?.rate ?? 0);
+  const calls = `${rate > seen ? 'the usual ' : ''}${formatRate(rate * SECOND)}`;
+  const needed =
+    empty < pools.length
+      ? `${formatNumber(rate * mean)} in all pools together`
+      : `${formatNumber((rate * mean) / empty)}${empty > 1 ? ' in each pool' : ''}`;
+  return ` A call holds a connection for ${formatDuration(mean)}, so ${calls} need ${needed} on average.`;
 }
 
 /** `12 % of the attempts a → b fail: timeout.` */
