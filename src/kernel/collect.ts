@@ -12,6 +12,16 @@ export function countHolding(length: number, holds: (index: number) => boolean):
   return low;
 }
 
+/**
+ * An empty list for objects, for hot code. V8 creates `[]` as a list of integers and converts it at the first object; code
+ * that has seen both kinds is compiled again, and no longer inlines `push` (the rows `raft` and `hunt` of `bench/beside.ts`).
+ */
+export function objectList<T>(): T[] {
+  const list = [undefined as T];
+  list.pop();
+  return list;
+}
+
 /** Appends an item to the list with that name, creating it if necessary. */
 export function pushTo<K, T>(lists: Map<K, T[]>, name: K, item: T): void {
   const known = lists.get(name);

@@ -1,5 +1,7 @@
 /** The API for models: everything that a model may import. */
 
+export { objectList } from '../kernel/collect.js';
+export { Fifo } from '../kernel/fifo.js';
 export { invariant } from '../kernel/invariant.js';
 export type { Json } from '../kernel/json.js';
 export { log } from '../kernel/math.js';

@@ -4,12 +4,14 @@
  * The node reads its own writes at once. A crash reverts the pending ones, except, on a disk that tears, a random
  * prefix of them. Syncs run one after the other.
  */
+import { objectList } from '../kernel/collect.js';
 import { Fifo } from '../kernel/fifo.js';
 import type { Stream } from '../kernel/random.js';
 import type { Instant } from '../kernel/time.js';
 import type { Draw } from '../model/params.js';
 
 interface Log {
+  readonly name: string;
   records: unknown[];
   /** Removes the last record. */
   readonly revertAppend: () => void;
@@ -30,125 +32,129 @@ export interface DiskTrouble {
   records: number;
 }
 
-export interface NodeDisk {
-  /** Active faults, in the order of their start; faults add and remove themselves. */
-  readonly troubles: DiskTrouble[];
+const NO_RECORDS: readonly unknown[] = objectList();
 
-  write(name: string, value: unknown): void;
-  read(name: string): unknown;
-  append(name: string, record: unknown): void;
-  truncate(name: string, length: number): void;
-  discard(name: string, records: number): void;
-  log(name: string): readonly unknown[];
+export class NodeDisk {
+  /** Active faults, in the order of their start; faults add and remove themselves. */
+  readonly troubles = objectList<DiskTrouble>();
+  private readonly values = new Map<string, unknown>();
+  private readonly logs = new Map<string, Log>();
+  private lastLog: Log | undefined = undefined;
+  /** For each pending write, the function that reverts it. */
+  private readonly pending = new Fifo<() => void>();
+  /** Number of the first pending write. */
+  private firstPending = 0;
+  private busyUntil: Instant = -Infinity;
+  private lastDone: Instant = -Infinity;
+
+  constructor(private readonly syncTime: Draw) {}
+
+  write(name: string, value: unknown): void {
+    const { values } = this;
+    const before = values.get(name);
+    values.set(name, value);
+    this.pending.push(() => void values.set(name, before));
+  }
+
+  read(name: string): unknown {
+    return this.values.get(name);
+  }
+
+  append(name: string, record: unknown): void {
+    const { lastLog } = this;
+    const log = lastLog !== undefined && lastLog.name === name ? lastLog : this.logOf(name);
+    log.records.push(record);
+    this.pending.push(log.revertAppend);
+  }
+
+  truncate(name: string, length: number): void {
+    const log = this.logOf(name);
+    const removed = log.records.splice(length);
+    this.pending.push(() => {
+      log.records = log.records.concat(removed);
+    });
+  }
+
+  discard(name: string, records: number): void {
+    const log = this.logOf(name);
+    const removed = log.records.splice(0, records);
+    this.pending.push(() => {
+      log.records = removed.concat(log.records);
+    });
+  }
+
+  log(name: string): readonly unknown[] {
+    return this.logs.get(name)?.records ?? NO_RECORDS;
+  }
+
   /**
    * Starts a sync of all writes so far, which takes `slowness` times the usual duration. Returns when it completes;
    * `undefined` if the disk is full.
    */
-  startSync(now: Instant, slowness?: number): { readonly at: Instant; readonly upTo: number } | undefined;
+  startSync(now: Instant, slowness = 1): { readonly at: Instant; readonly upTo: number } | undefined {
+    const sync = this.troubles.length === 0 ? this.syncTime : syncIn(this.troubles, this.syncTime);
+    if (sync === undefined) return undefined;
+    this.busyUntil = Math.max(now, this.busyUntil) + Math.round(sync() * slowness);
+    // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
+    this.lastDone = Math.max(this.busyUntil, this.lastDone + 1);
+    return { at: this.lastDone, upTo: this.firstPending + this.pending.length };
+  }
+
   /** The sync up to this write is complete. */
-  completeSync(upTo: number): void;
+  completeSync(upTo: number): void {
+    for (; this.firstPending < upTo; this.firstPending++) this.pending.shift();
+  }
+
   /** Restores the state that survives a crash. `keep`: share of the pending writes that survive, 0..1. */
-  crash(keep: number): { readonly kept: number; readonly lost: number };
+  crash(keep: number): { readonly kept: number; readonly lost: number } {
+    const { pending } = this;
+    const kept = Math.min(Math.floor(keep * (pending.length + 1)), pending.length);
+    this.completeSync(this.firstPending + kept);
+    const lost = pending.length;
+    const reverts = Array.from({ length: lost }, () => pending.shift()!);
+    for (const revert of reverts.reverse()) revert();
+    this.firstPending += lost;
+    this.busyUntil = -Infinity;
+    this.lastDone = -Infinity;
+    // The state before the crash may still refer to the old list.
+    for (const log of this.logs.values()) log.records = log.records.slice();
+    return { kept, lost };
+  }
+
   /**
    * Called when the node restarts: truncates each log before its first lost record. Returns the number of lost records.
    */
-  restart(): number;
-  pendingWrites(): number;
-}
-
-const NO_RECORDS: readonly unknown[] = [];
-
-export function createDisk(syncTime: Draw): NodeDisk {
-  const values = new Map<string, unknown>();
-  const logs = new Map<string, Log>();
-  /** For each pending write, the function that reverts it. */
-  const pending = new Fifo<() => void>();
-  /** Number of the first pending write. */
-  let firstPending = 0;
-  let busyUntil: Instant = 0;
-  let lastDone: Instant = -1;
-  const troubles: DiskTrouble[] = [];
-
-  const logOf = (name: string): Log => {
-    const known = logs.get(name);
-    if (known !== undefined) return known;
-    const log: Log = { records: [], revertAppend: () => void log.records.pop() };
-    logs.set(name, log);
-    return log;
-  };
-  const harden = (count: number) => {
-    for (let i = 0; i < count; i++) pending.shift();
-    firstPending += count;
-  };
-
-  return {
-    troubles,
-    write(name, value) {
-      const before = values.get(name);
-      values.set(name, value);
-      pending.push(() => void values.set(name, before));
-    },
-    read: (name) => values.get(name),
-    append(name, record) {
-      const log = logOf(name);
-      log.records.push(record);
-      pending.push(log.revertAppend);
-    },
-    truncate(name, length) {
-      const log = logOf(name);
-      const removed = log.records.splice(length);
-      pending.push(() => {
-        log.records = log.records.concat(removed);
-      });
-    },
-    discard(name, records) {
-      const log = logOf(name);
-      const removed = log.records.splice(0, records);
-      pending.push(() => {
-        log.records = removed.concat(log.records);
-      });
-    },
-    log: (name) => logs.get(name)?.records ?? NO_RECORDS,
-    startSync(now, slowness = 1) {
-      const sync = syncIn(troubles, syncTime);
-      if (sync === undefined) return undefined;
-      busyUntil = Math.max(now, busyUntil) + Math.round(sync() * slowness);
-      // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
-      lastDone = Math.max(busyUntil, lastDone + 1);
-      return { at: lastDone, upTo: firstPending + pending.length };
-    },
-    completeSync(upTo) {
-      if (upTo > firstPending) harden(upTo - firstPending);
-    },
-    crash(keep) {
-      const kept = Math.min(Math.floor(keep * (pending.length + 1)), pending.length);
-      harden(kept);
-      const lost = pending.length;
-      const reverts = Array.from({ length: lost }, () => pending.shift()!);
-      for (const revert of reverts.reverse()) revert();
-      firstPending += lost;
-      busyUntil = 0;
-      lastDone = -1;
-      // The state before the crash may still refer to the old list.
-      for (const log of logs.values()) log.records = log.records.slice();
-      return { kept, lost };
-    },
-    restart() {
-      let lost = 0;
-      for (const trouble of troubles) {
-        if (trouble.corrupt === 0) continue;
-        for (const { records } of logs.values()) {
-          const keep = firstLost(records.length, trouble);
-          trouble.records += records.length - keep;
-          lost += records.length - keep;
-          records.length = keep;
-        }
+  restart(): number {
+    let lost = 0;
+    for (const trouble of this.troubles) {
+      if (trouble.corrupt === 0) continue;
+      for (const { records } of this.logs.values()) {
+        const keep = firstLost(records.length, trouble);
+        trouble.records += records.length - keep;
+        lost += records.length - keep;
+        records.length = keep;
       }
-      return lost;
-    },
-    pendingWrites: () => pending.length,
-  };
+    }
+    return lost;
+  }
+
+  pendingWrites(): number {
+    return this.pending.length;
+  }
+
+  private logOf(name: string): Log {
+    const log: Log = this.logs.get(name) ?? {
+      name,
+      records: objectList(),
+      revertAppend: () => void log.records.pop(),
+    };
+    this.logs.set(name, log);
+    this.lastLog = log;
+    return log;
+  }
 }
+
+export const createDisk = (syncTime: Draw): NodeDisk => new NodeDisk(syncTime);
 
 /**
  * Draws the duration of a sync under the active faults; `undefined` if the disk is full. Counts it for the faults that

@@ -12,8 +12,10 @@ export function applyCommitted(state: State, ctx: Ctx): void {
     if (entry === undefined) break;
     state.lastApplied += 1;
     if (entry.command.kind !== 'operation') continue;
+    if (entry.command.f === 'read' && state.pending.size === 0) continue; // no client waits for it here
     const { outcome, left } = applyAndTell(state.machine, entry.command);
-    if (left !== undefined) ctx.version(entry.command.key, left, [entry.index]);
+    // A leader applies each entry before any follower does.
+    if (left !== undefined && state.role === 'leader') ctx.version(entry.command.key, left, [entry.index]);
     if (state.pending.size > 0) answerPending(state, entry.index, outcome, ctx);
   }
   const every = ctx.params.snapshotEvery;

@@ -3,6 +3,7 @@
  *
  * Indices start at 1; a lookup outside the log returns `undefined` or term -1.
  */
+import { objectList } from '../../../src/model/index.js';
 import type { Entry } from './types.js';
 
 export interface Log {
@@ -18,8 +19,10 @@ export const lastIndex = (log: Log): number => log.snapshotIndex + log.entries.l
 export const lastTerm = (log: Log): number =>
   log.entries.length === 0 ? log.snapshotTerm : log.entries[log.entries.length - 1]!.term;
 
-export const entryAt = (log: Log, index: number): Entry | undefined =>
-  log.entries[index - log.snapshotIndex - 1];
+export function entryAt({ entries, snapshotIndex }: Log, index: number): Entry | undefined {
+  const at = index - snapshotIndex - 1;
+  return at >= 0 && at < entries.length ? entries[at] : undefined;
+}
 
 /** Term of the entry at `index`, -1 if it is not in the log. */
 export function termAt(log: Log, index: number): number {
@@ -38,7 +41,8 @@ export function isUpToDate(log: Log, candidateIndex: number, candidateTerm: numb
 /** At most `max` entries, from `index` on. */
 export function entriesFrom(log: Log, index: number, max: number): readonly Entry[] {
   const start = index - log.snapshotIndex - 1;
-  if (start >= log.entries.length) return NOTHING;
+  if (start >= log.entries.length || max === 0) return NOTHING;
+  if (start === log.entries.length - 1) return [log.entries[start]!];
   return log.entries.slice(start, start + max);
 }
 
@@ -67,4 +71,4 @@ export function compact(log: Log, index: number, term: number): void {
   log.snapshotTerm = term;
 }
 
-const NOTHING: readonly Entry[] = [];
+const NOTHING: readonly Entry[] = objectList();

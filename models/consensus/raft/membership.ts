@@ -38,7 +38,7 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
     logged: false,
   };
   trackPeers(state, voters, ctx);
-  for (const peer of state.peers.values()) if (peer.match === 0) sendAppend(state, peer, ctx);
+  for (const peer of state.peers.all) if (peer.match === 0) sendAppend(state, peer, ctx);
   advanceChange(state, ctx);
 }
 

@@ -4,13 +4,15 @@
  *
  * Checks only what changed since the last handler.
  */
-import type { Instant, Monitor, Watched } from '../../../src/model/index.js';
+
+import { type Instant, type Monitor, objectList, type Watched } from '../../../src/model/index.js';
+import { ByNode } from './by-node.js';
 import {
   checkAcknowledgedKept,
   checkApplied,
   checkCommit,
   checkCommitted,
-  checkFollowers,
+  checkFollower,
   checkRestored,
   checkSnapshotTerm,
 } from './monitor/commits.js';
@@ -32,12 +34,14 @@ import { newLedger } from './monitor/ledger.js';
 import { checkDurable, checkLog } from './monitor/logs.js';
 import { measureElections } from './monitor/measures.js';
 import {
+  beginLeading,
   checkForfeited,
   checkQuorumHeard,
   checkReadRounds,
   checkRoundAnswered,
-  checkRoundsBegun,
+  noteAnswer,
   noteRounds,
+  roundNotBegun,
 } from './monitor/rounds.js';
 import { endOf, type Found, lastOf, newSeen, type Seen, type Watch } from './monitor/watch.js';
 import type { State } from './state.js';
@@ -50,13 +54,14 @@ export function monitor({ members, name, check, judged, measure }: Watched<Raft>
     check,
     judged,
     measure,
-    nodes: new Map(members.map((id) => [id, newSeen(id)])),
+    nodes: new ByNode(),
     ledger: newLedger(),
     leaders: new Map(),
     handovers: new Map(),
     ballots: new Map(),
-    variants: [],
+    variants: [undefined],
   };
+  for (const id of members) watch.nodes.add(newSeen(id));
   const elections = measureElections(measure);
   return {
     crashed: (node, now) => {
@@ -65,17 +70,44 @@ export function monitor({ members, name, check, judged, measure }: Watched<Raft>
     },
     after: (node, state, now) => {
       const seen = watch.nodes.get(node)!;
-      const isStart = seen.state !== state;
+      if (isSteady(seen, state)) return replicated(watch, seen, state, now);
       if (state.role !== seen.role || state.term !== seen.term)
         elections.saw(node, state.role, state.term, now);
-      const found = (isStart ? started(watch, seen, state) : undefined) ?? handled(watch, seen, state, now);
+      const found =
+        (seen.state !== state ? started(watch, seen, state) : undefined) ?? handled(watch, seen, state, now);
       remember(seen, state);
       return found;
     },
   };
 }
 
-const NOTHING: readonly Entry[] = [];
+const NOTHING: readonly Entry[] = objectList();
+
+/** Whether the step changed nothing that the rules about starts, elections and snapshots depend on. Most steps do not. */
+const isSteady = (seen: Seen, state: State): boolean =>
+  state === seen.state &&
+  state.role === seen.role &&
+  state.term === seen.term &&
+  (state.votedFor ?? NOBODY) === (seen.votedFor ?? NOBODY) &&
+  (state.leader ?? NOBODY) === (seen.leader ?? NOBODY) &&
+  state.attempt === seen.attempt &&
+  state.votes.size === seen.votes &&
+  state.snapshot === seen.snapshot &&
+  state.log.snapshotIndex === seen.base;
+
+/** V8 compares two numbers inline, but calls a function if one may be `undefined`. */
+const NOBODY = -1;
+
+/** Checks a steady step. */
+function replicated(watch: Watch, seen: Seen, state: State, now: Instant): Found {
+  noteHeard(seen, state, now);
+  const found =
+    checkStored(watch, seen, state) ??
+    checkCommits(watch, seen, state, NOTHING, seen.base) ??
+    (state.role === 'leader' ? checkLeading(watch, seen, state, now) : undefined);
+  rememberProgress(seen, state);
+  return found;
+}
 
 /** A node has started with the state from its disk. */
 function started(watch: Watch, seen: Seen, state: State): Found {
@@ -97,18 +129,14 @@ function started(watch: Watch, seen: Seen, state: State): Found {
   seen.attempt = state.attempt;
   seen.heardNote = state.heardAt;
   seen.snapshot = undefined;
-  seen.matches.length = 0;
   return checkVoteKept(watch, seen, state) ?? checkAcknowledgedKept(watch, seen, state);
 }
 
+/** Checks any other step. */
 function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
-  if (state.heardAt !== seen.heardNote) {
-    seen.heardNote = state.heardAt;
-    seen.heardAt = now;
-  }
+  noteHeard(seen, state, now);
   if (state.attempt !== seen.attempt) noteAttempt(watch, seen, state, now);
   if (state.role === 'candidate' && state.byTransfer) seen.transferTerm = state.term;
-  if (state.role === 'leader') noteLeading(watch, seen, state, now);
   const { base } = seen;
   const end = base + seen.entries.length;
   const endTerm = lastOf(seen.entries)?.term ?? seen.baseTerm;
@@ -116,33 +144,41 @@ function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   // Entries that are compacted away in the same step exist only in the copy.
   const before = isCommitting ? compactedAway(seen, state) : NOTHING;
   const hasNewTerm = state.role !== seen.role || state.term !== seen.term;
+  if (hasNewTerm && state.role === 'leader') beginLeading(watch, seen);
   return (
     (state.snapshot !== seen.snapshot ? checkSnapshotTerm(watch, seen, state) : undefined) ??
-    (hasLogChanged(seen, state) ? checkLog(watch, seen, state) : undefined) ??
-    (state.durableIndex > seen.durableIndex ? checkDurable(watch, seen, state) : undefined) ??
+    checkStored(watch, seen, state) ??
     (hasNewTerm && state.role === 'candidate' ? checkCampaign(watch, seen, state, now) : undefined) ??
     (hasNewTerm || state.votes.size !== seen.votes ? checkBallots(watch, seen, state) : undefined) ??
     (hasNewTerm && state.role === 'leader' ? checkElected(watch, seen, state, end, endTerm) : undefined) ??
-    (isCommitting ? checkCommit(watch, seen, state) : undefined) ??
-    (isCommitting ? checkCommitted(watch, seen, state, before, base) : undefined) ??
-    (state.lastApplied !== seen.lastApplied ? checkApplied(watch, seen, state) : undefined) ??
+    checkCommits(watch, seen, state, before, base) ??
     (state.snapshot !== seen.snapshot ? checkRestored(watch, seen, state) : undefined) ??
     (hasVoted(seen, state) ? checkUndisturbed(watch, seen, state, now) : undefined) ??
-    (state.role === 'leader' ? checkFollowers(watch, seen, state) : undefined) ??
     (state.leader !== seen.leader ? checkFollowed(watch, seen, state) : undefined) ??
-    (state.role === 'leader' ? checkRounds(watch, seen, state, hasNewTerm) : undefined)
+    (state.role === 'leader' ? checkLeading(watch, seen, state, now) : undefined)
   );
 }
 
-/** Records what a leader knows about its followers. */
-function noteLeading(watch: Watch, seen: Seen, state: State, now: Instant): void {
-  noteRounds(watch, seen, state, now);
-  const { transfer, term } = state;
-  if (!transfer?.sent) return;
-  const asked = watch.handovers.get(term);
-  if (asked === undefined) watch.handovers.set(term, new Set([transfer.target]));
-  else asked.add(transfer.target);
+function noteHeard(seen: Seen, state: State, now: Instant): void {
+  if (state.heardAt === seen.heardNote) return;
+  seen.heardNote = state.heardAt;
+  seen.heardAt = now;
 }
+
+const checkStored = (watch: Watch, seen: Seen, state: State): Found =>
+  (hasLogChanged(seen, state) ? checkLog(watch, seen, state) : undefined) ??
+  (state.durableIndex > seen.durableIndex ? checkDurable(watch, seen, state) : undefined);
+
+const checkCommits = (
+  watch: Watch,
+  seen: Seen,
+  state: State,
+  before: readonly Entry[],
+  base: number,
+): Found =>
+  (state.commitIndex !== seen.commitIndex
+    ? (checkCommit(watch, seen, state) ?? checkCommitted(watch, seen, state, before, base))
+    : undefined) ?? (state.lastApplied !== seen.lastApplied ? checkApplied(watch, seen, state) : undefined);
 
 /** A new term must begin with pre-votes, or at the request of a leader. */
 function checkCampaign(watch: Watch, seen: Seen, state: State, now: Instant): Found {
@@ -161,18 +197,24 @@ function compactedAway(seen: Seen, state: State): readonly Entry[] {
   return covered?.term === snapshotTerm ? seen.entries.slice() : NOTHING;
 }
 
-/** Checks a leader's heartbeat rounds, which are numbered from its election. */
-function checkRounds(watch: Watch, seen: Seen, state: State, isNew: boolean): Found {
-  if (isNew) {
-    seen.round = 0;
-    seen.confirmedRound = 0;
-    seen.lastRead = undefined;
+/** Checks what a leader knows about its followers, and its heartbeat rounds. */
+function checkLeading(watch: Watch, seen: Seen, state: State, now: Instant): Found {
+  if (state.round !== seen.round) noteRounds(seen, state, now);
+  const peers = state.peers.all;
+  let found: Found;
+  for (let i = 0; i < peers.length; i++) {
+    const peer = peers[i]!;
+    const known = seen.followers.get(peer.id)!;
+    if (peer.match !== known.match || peer.refused !== Infinity)
+      found ??= checkFollower(watch, state, peer, known);
+    if (peer.round !== known.round) noteAnswer(watch, seen, peer, known);
+    if (peer.round > state.round) found ??= roundNotBegun(watch, state, peer);
   }
   const { reads, confirmedRound } = state;
   const isAsked = reads.length > 0 && reads[reads.length - 1] !== seen.lastRead;
   return (
-    checkRoundsBegun(watch, seen, state) ??
-    checkForfeited(watch, seen, state) ??
+    found ??
+    (state.transfer !== undefined ? checkForfeited(watch, seen, state) : undefined) ??
     (state.roundBegan.length > 1 ? checkQuorumHeard(watch, seen, state) : undefined) ??
     (confirmedRound > seen.confirmedRound ? checkRoundAnswered(watch, seen, state) : undefined) ??
     (isAsked ? checkReadRounds(watch, seen, state) : undefined)
@@ -182,7 +224,8 @@ function checkRounds(watch: Watch, seen: Seen, state: State, isNew: boolean): Fo
 function hasLogChanged(seen: Seen, state: State): boolean {
   const { snapshotIndex, entries } = state.log;
   if (snapshotIndex !== seen.base || entries.length !== seen.entries.length) return true;
-  return lastOf(entries) !== lastOf(seen.entries);
+  const last = entries.length - 1;
+  return last >= 0 && entries[last] !== seen.entries[last];
 }
 
 /** Checks the votes of a candidate, or those that elected a leader. */
@@ -192,7 +235,6 @@ function checkBallots(watch: Watch, seen: Seen, state: State): Found {
 }
 
 function checkElected(watch: Watch, seen: Seen, state: State, end: number, endTerm: number): Found {
-  seen.matches.length = 0;
   return (
     checkElectionSafety(watch, seen, state) ??
     checkElectedByMajority(watch, seen, state) ??
@@ -207,13 +249,17 @@ function remember(seen: Seen, state: State): void {
   seen.role = state.role;
   seen.votedFor = state.votedFor;
   seen.leader = state.leader;
+  seen.votes = state.votes.size;
+  seen.snapshot = state.snapshot;
+  rememberProgress(seen, state);
+}
+
+function rememberProgress(seen: Seen, state: State): void {
   seen.round = state.round;
   seen.confirmedRound = state.confirmedRound;
   if (state.reads.length > 0) seen.lastRead = state.reads[state.reads.length - 1];
-  seen.votes = state.votes.size;
   seen.durableIndex = state.durableIndex;
   seen.commitIndex = state.commitIndex;
   seen.lastApplied = state.lastApplied;
-  seen.snapshot = state.snapshot;
   seen.config = state.configs[state.configs.length - 1]!.config;
 }

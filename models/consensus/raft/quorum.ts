@@ -34,6 +34,9 @@ export function voteResult(config: Config, votes: ReadonlyMap<NodeId, boolean>):
   return incoming === 'won' && outgoing === 'won' ? 'won' : 'pending';
 }
 
+/** Scratch space, used only within a call of `majorityReached`. */
+const descending: number[] = [];
+
 /**
  * The highest value that a majority of `voters` has reached; `reached(source, voter)` returns that of each. `Infinity`
  * without voters.
@@ -44,14 +47,10 @@ export function majorityReached<S>(
   reached: (source: S, voter: NodeId) => number,
 ): number {
   if (voters.length === 0) return Infinity;
-  const descending: number[] = [];
-  for (const voter of voters) {
-    const value = reached(source, voter);
-    let at = descending.length;
-    while (at > 0 && descending[at - 1]! < value) {
-      descending[at] = descending[at - 1]!;
-      at -= 1;
-    }
+  for (let i = 0; i < voters.length; i++) {
+    const value = reached(source, voters[i]!);
+    let at = i;
+    for (; at > 0 && descending[at - 1]! < value; at--) descending[at] = descending[at - 1]!;
     descending[at] = value;
   }
   return descending[majorityOf(voters.length) - 1]!;
@@ -63,6 +62,7 @@ export function quorumReached<S>(
   source: S,
   reached: (source: S, voter: NodeId) => number,
 ): number {
+  if (config.outgoing.length === 0) return majorityReached(config.voters, source, reached);
   return Math.min(
     majorityReached(config.voters, source, reached),
     majorityReached(config.outgoing, source, reached),

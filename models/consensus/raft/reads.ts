@@ -40,6 +40,7 @@ const knowsCommits = (state: State): boolean => state.lastApplied >= state.noopI
 /** Answers the reads whose round is complete and whose entry is applied. */
 export function answerReads(state: State, ctx: Ctx): void {
   const { reads } = state;
+  if (reads.length === 0) return;
   let done = 0;
   while (done < reads.length) {
     const read = reads[done]!;

@@ -29,7 +29,9 @@ export function replicate(state: State, ctx: Ctx): void {
   const last = lastIndex(state.log);
   const window = ctx.params.maxBatch * ctx.params.pipeline;
   let message: Received<Append> | undefined;
-  for (const peer of state.peers.values()) {
+  const peers = state.peers.all;
+  for (let i = 0; i < peers.length; i++) {
+    const peer = peers[i]!;
     if (peer.probing || peer.snapshotRound > 0 || peer.next > last) continue;
     if (peer.next - peer.match > window) continue;
     // Followers that keep up need the same entries, so they share one message.
@@ -47,7 +49,7 @@ export function replicate(state: State, ctx: Ctx): void {
 
 /** Sends a heartbeat to all others, with entries for those that lack some; starts no round. */
 export function sendHeartbeats(state: State, ctx: Ctx): void {
-  for (const peer of state.peers.values()) sendAppend(state, peer, ctx);
+  for (const peer of state.peers.all) sendAppend(state, peer, ctx);
 }
 
 /** Sends the next batch to a follower, which may be empty, or probes after a refusal. */
@@ -83,7 +85,7 @@ function appendFor(state: State, next: number, max: number): Received<Append> {
 }
 
 /** A heartbeat without information about the log, for a follower that waits for a snapshot. */
-const presence = (state: State): Append => ({
+const presence = (state: State): Received<Append> => ({
   kind: 'append',
   term: state.term,
   prevIndex: 0,
@@ -91,6 +93,7 @@ const presence = (state: State): Append => ({
   entries: [],
   commit: 0,
   round: state.round,
+  from: state.id,
 });
 
 /** §7: the follower needs entries that the leader has compacted away. */
@@ -113,7 +116,8 @@ type FromLeader = Received<Append | InstallSnapshot>;
 
 /** Follows the sender, who is the leader of this term. */
 export function followSender(state: State, { term, from }: FromLeader, ctx: Ctx): void {
-  becomeFollower(state, term, from, ctx);
+  if (term > state.term || state.role !== 'follower') becomeFollower(state, term, from, ctx);
+  state.leader = from;
   state.heardAt = ctx.monotonicClock();
   resetElectionTimer(state, ctx);
 }
@@ -127,7 +131,8 @@ export function takeEntries(state: State, message: Append, ctx: Ctx): number {
   const { prevIndex, prevTerm, entries } = message;
   // Entries covered by the snapshot are committed, and so equal to the leader's.
   if (prevIndex >= log.snapshotIndex && termAt(log, prevIndex) !== prevTerm) return -1; // §5.3 consistency check
-  for (const entry of entries) {
+  for (let i = 0; i < entries.length; i++) {
+    const entry = entries[i]!;
     if (entry.index <= log.snapshotIndex) continue;
     const own = entryAt(log, entry.index);
     if (own !== undefined) {
@@ -222,7 +227,7 @@ export function trackPeers(state: State, learners: readonly NodeId[], ctx: Ctx):
     if (!wanted) state.peers.delete(id);
     else if (!state.peers.has(id)) {
       const next = lastIndex(state.log) + 1;
-      state.peers.set(id, {
+      state.peers.add({
         id,
         next,
         match: 0,

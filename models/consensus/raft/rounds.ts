@@ -23,7 +23,7 @@ export function confirmRounds(state: State): boolean {
   const newer = answered - state.confirmedRound;
   if (newer <= 0) return false;
   state.quorumAt = state.roundBegan[newer - 1]!; // counts from when it was sent, not from when it was answered
-  state.roundBegan.splice(0, newer);
+  for (let i = 0; i < newer; i++) state.roundBegan.shift();
   state.confirmedRound = answered;
   return true;
 }

@@ -5,8 +5,10 @@
  * and a leader's lease may depend on it (dissertation §4.2.3).
  */
 
+import { Fifo, objectList } from '../../../src/model/index.js';
 import { emptyMachine } from '../../kit/key-value.js';
 import { restore } from './apply.js';
+import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';
 import { resetElectionTimer } from './role.js';
 import type { State } from './state.js';
@@ -60,14 +62,14 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   preVotes: new Map(),
   votes: new Map(),
   byTransfer: false,
-  peers: new Map(),
+  peers: new ByNode(),
   noopIndex: 0,
   round: 0,
   confirmedRound: 0,
-  roundBegan: [],
-  quorumAt: 0,
+  roundBegan: objectList(),
+  quorumAt: -Infinity,
   quorumTimeout: 0,
-  reads: [],
+  reads: objectList(),
   change: undefined,
   transfer: undefined,
   leaseForfeited: false,
@@ -75,10 +77,10 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   durableWrites: 0,
   voteWrite: 0,
   syncingWrites: 0,
-  syncingSince: 0,
+  syncingSince: -Infinity,
   durableIndex: 0,
   syncingIndex: 0,
   diskFirst: stored.diskFirst,
   snapshotWrite: 0,
-  outbox: [],
+  outbox: new Fifo(),
 });

@@ -3,8 +3,10 @@
  *
  * `storage.ts` writes everything that must survive a crash.
  */
-import type { Duration, NodeId, Request } from '../../../src/model/index.js';
+
+import type { Duration, Fifo, NodeId, Request } from '../../../src/model/index.js';
 import type { Machine } from '../../kit/key-value.js';
+import type { ByNode } from './by-node.js';
 import type { Log } from './log.js';
 import { quorumReached } from './quorum.js';
 import type { Config, RaftMessage, Snapshot } from './types.js';
@@ -104,7 +106,7 @@ export interface State {
   byTransfer: boolean;
 
   // Leaders.
-  readonly peers: Map<NodeId, Peer>;
+  readonly peers: ByNode<Peer>;
   /** Index of the first entry of this leader's term. */
   noopIndex: number;
   /** Heartbeat rounds: the latest one, the latest one that a quorum has answered, and when each began. */
@@ -134,7 +136,7 @@ export interface State {
   diskFirst: number;
   /** Number of the write that stored `snapshot`; the entries that it covers stay on disk until it is durable. */
   snapshotWrite: number;
-  readonly outbox: Held[];
+  readonly outbox: Fifo<Held>;
 }
 
 /** The configuration in force: the latest in the log, committed or not (§6). */

@@ -5,7 +5,7 @@
  * tear unsynced writes, so `sendDurably` delays a message until the state that it depends on is durable (figure 2:
  * "updated on stable storage before responding").
  */
-import { type Duration, type NodeId, SECOND } from '../../../src/model/index.js';
+import { type Duration, type NodeId, objectList, type Received, SECOND } from '../../../src/model/index.js';
 import { compact, type Log, lastIndex } from './log.js';
 import type { State } from './state.js';
 import type { Ctx, Entry, RaftMessage, Snapshot } from './types.js';
@@ -86,7 +86,8 @@ export function startSync(state: State, ctx: Ctx): void {
   state.syncingWrites = state.writes;
   state.syncingSince = ctx.monotonicClock();
   state.syncingIndex = lastIndex(state.log);
-  ctx.disk.sync({ kind: 'synced', writes: state.writes });
+  const done: Received<RaftMessage> = { kind: 'synced', writes: state.writes, from: state.id };
+  ctx.disk.sync(done);
 }
 
 /** A sync is complete: sends the messages that waited for it. */
@@ -96,13 +97,11 @@ export function finishSync(state: State, writes: number, ctx: Ctx): void {
   state.syncingWrites = 0;
   state.durableIndex = Math.max(state.durableIndex, state.syncingIndex);
   dropCovered(state, ctx);
-  let sent = 0;
-  while (sent < state.outbox.length && state.outbox[sent]!.writes <= writes) {
-    const held = state.outbox[sent]!;
+  const { outbox } = state;
+  while (outbox.length > 0 && outbox.first!.writes <= writes) {
+    const held = outbox.shift()!;
     ctx.send(held.to, held.message);
-    sent += 1;
   }
-  if (sent > 0) state.outbox.splice(0, sent);
 }
 
 /** Removes entries from disk that a durable snapshot covers. */
@@ -133,7 +132,7 @@ export function load(ctx: Ctx): Stored {
   const snapshot = ctx.disk.read(SNAPSHOT) as Snapshot | undefined;
   const records = ctx.disk.log(LOG) as readonly Entry[];
   const base = snapshot?.index ?? 0;
-  const log: Log = { snapshotIndex: base, snapshotTerm: snapshot?.term ?? 0, entries: [] };
+  const log: Log = { snapshotIndex: base, snapshotTerm: snapshot?.term ?? 0, entries: objectList() };
   const diskFirst = records[0]?.index ?? base + 1;
   let usable = 0;
   while (usable < records.length && records[usable]!.index === diskFirst + usable) usable += 1;

@@ -2,44 +2,59 @@
  * Rules about commitment: by a majority that has the entry on disk, and only in the leader's own term (§5.4.2); state
  * machine safety (§5.4.3); acknowledgements survive crashes; log back-up (§5.3); snapshots (§7).
  */
-import type { Json, NodeId } from '../../../../src/model/index.js';
-import type { State } from '../state.js';
+import type { NodeId } from '../../../../src/model/index.js';
+import type { Peer, State } from '../state.js';
 import type { Config, Entry } from '../types.js';
 import { checkLeadersHold } from './elections.js';
-import { enter, keyOf, matches, show } from './ledger.js';
-import { describe, endOf, type Found, isQuorum, isSame, type Seen, termIn, type Watch } from './watch.js';
+import { enter, isUsedAgain, keyOf, matches, show } from './ledger.js';
+import {
+  describe,
+  endOf,
+  type Found,
+  isQuorum,
+  isSame,
+  type KnownPeer,
+  type Seen,
+  termIn,
+  type Watch,
+} from './watch.js';
 
 /** Replicas drop old sessions beyond this number, so it is not compared then. */
 const SESSIONS_COMPARED = 100_000;
 
 /** §5.3, §5.4.2: a leader commits an entry of its own term that a quorum has on disk. */
-export function checkCommit(watch: Watch, seen: Seen, state: State): Found {
+export function checkCommit(watch: Watch, { role, config }: Seen, state: State): Found {
+  const isLeading = role === 'leader' && state.role === 'leader';
+  return isLeading && config !== undefined ? checkCounted(watch, state, config) : undefined;
+}
+
+function checkCounted(watch: Watch, state: State, config: Config): Found {
   const index = state.commitIndex;
-  const { config } = seen;
-  if (seen.role !== 'leader' || state.role !== 'leader' || config === undefined) return undefined;
   watch.judged['commit-by-majority'] += 1;
   const term = termIn(state, index);
-  const who = () => `${watch.name(seen.id)}, leader of term ${state.term}, committed index ${index}`;
   if (term !== undefined && term !== state.term) {
     return {
       rule: 'commit-by-majority',
-      explanation: `${who()}, whose entry is of term ${term}: an entry of an earlier term is not committed by counting.`,
+      explanation: `${commitOf(watch, state)}, whose entry is of term ${term}: an entry of an earlier term is not committed by counting.`,
     };
   }
   const latest = state.configs[state.configs.length - 1]!;
-  if (latest.index <= index && !isMember(latest.config, seen.id)) {
+  if (latest.index <= index && !isMember(latest.config, state.id)) {
     return {
       rule: 'membership-by-joint',
-      explanation: `${who()} and with it members that it is not one of, and still leads.`,
+      explanation: `${commitOf(watch, state)} and with it members that it is not one of, and still leads.`,
     };
   }
   if (isQuorum(config, (voter) => hasOnDisk(watch, voter, index, state.term))) return undefined;
-  const holders = [...watch.nodes.keys()].filter((id) => hasOnDisk(watch, id, index, state.term));
+  const holders = watch.nodes.keys().filter((id) => hasOnDisk(watch, id, index, state.term));
   return {
     rule: 'commit-by-majority',
-    explanation: `${who()}, which only ${holders.map(watch.name).join(', ') || 'nobody'} had on disk; the voters are ${JSON.stringify(config)}.`,
+    explanation: `${commitOf(watch, state)}, which only ${holders.map(watch.name).join(', ') || 'nobody'} had on disk; the voters are ${JSON.stringify(config)}.`,
   };
 }
+
+const commitOf = (watch: Watch, { id, term, commitIndex }: State): string =>
+  `${watch.name(id)}, leader of term ${term}, committed index ${commitIndex}`;
 
 const isMember = ({ voters, outgoing }: Config, node: NodeId): boolean =>
   voters.includes(node) || outgoing.includes(node);
@@ -92,14 +107,11 @@ export function checkApplied(watch: Watch, seen: Seen, state: State): Found {
       `${watch.name(seen.id)} applied up to index ${state.lastApplied} after ${seen.lastApplied}, with ${state.commitIndex} committed.`,
     );
   }
-  const isOne = state.lastApplied === seen.lastApplied + 1;
-  const checked: Json[] = isOne ? NONE : [];
   for (let index = Math.min(state.lastApplied, committed.length); index > seen.lastApplied; index--) {
     const { entry, after } = committed[index - 1]!;
     if (entry.command.kind !== 'operation') continue;
     const key = keyOf(entry.command.key);
-    if (checked.includes(key)) continue;
-    if (!isOne) checked.push(key);
+    if (isUsedAgain(watch.ledger, key, index, state.lastApplied)) continue;
     watch.judged['state-machine-safety'] += 1;
     const actual = state.machine.data.get(key) ?? null;
     if (matches(after, actual)) continue;
@@ -159,36 +171,32 @@ export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
 }
 
 /** §5.3: a leader counts no entry that its follower does not have, and does not repeat a refused probe. */
-export function checkFollowers(watch: Watch, seen: Seen, state: State): Found {
-  for (const peer of state.peers.values()) {
-    if (peer.probing && peer.next > peer.refused) {
-      return {
-        rule: 'back-up',
-        explanation: `${watch.name(seen.id)} was refused by ${watch.name(peer.id)} after index ${peer.refused} and goes on from ${peer.next} nevertheless: their logs never meet.`,
-      };
-    }
-    if (peer.refused !== Infinity) watch.judged['back-up'] += 1;
-    const before = seen.matches[peer.id] ?? 0;
-    if (before === peer.match) continue;
-    seen.matches[peer.id] = peer.match;
-    if (peer.match === 0) continue; // it was removed and is a member again
-    if (peer.match < before) {
-      return {
-        rule: 'back-up',
-        explanation: `${watch.name(seen.id)}, leader of term ${state.term}, knew that ${watch.name(peer.id)} had everything up to index ${before}, and now only up to ${peer.match}: a late answer made it forget (figure 2: it only grows).`,
-      };
-    }
-    const follower = watch.nodes.get(peer.id);
-    if (follower?.state === undefined || !follower.up) continue;
-    const found = checkAcknowledged(watch, seen.id, state, peer.id, follower.state);
-    if (found !== undefined) return found;
+export function checkFollower(watch: Watch, state: State, peer: Peer, known: KnownPeer): Found {
+  if (peer.probing && peer.next > peer.refused) {
+    return {
+      rule: 'back-up',
+      explanation: `${watch.name(state.id)} was refused by ${watch.name(peer.id)} after index ${peer.refused} and goes on from ${peer.next} nevertheless: their logs never meet.`,
+    };
   }
-  return undefined;
+  if (peer.refused !== Infinity) watch.judged['back-up'] += 1;
+  const before = known.match;
+  if (before === peer.match) return undefined;
+  known.match = peer.match;
+  if (peer.match === 0) return undefined; // it was removed and is a member again
+  if (peer.match < before) {
+    return {
+      rule: 'back-up',
+      explanation: `${watch.name(state.id)}, leader of term ${state.term}, knew that ${watch.name(peer.id)} had everything up to index ${before}, and now only up to ${peer.match}: a late answer made it forget (figure 2: it only grows).`,
+    };
+  }
+  const follower = watch.nodes.get(peer.id);
+  if (follower?.state === undefined || !follower.up) return undefined;
+  return checkAcknowledged(watch, state.id, state, peer.id, follower.state);
 }
 
 /** Figure 2: entries that a node has acknowledged survive a crash. */
 export function checkAcknowledgedKept(watch: Watch, seen: Seen, state: State): Found {
-  for (const other of watch.nodes.values()) {
+  for (const other of watch.nodes.all) {
     if (!other.up || other.state?.role !== 'leader' || other.id === seen.id) continue;
     const found = checkAcknowledged(watch, other.id, other.state, seen.id, state);
     if (found !== undefined) return found;
@@ -216,7 +224,5 @@ function checkAcknowledged(
     explanation: `${watch.name(leader)}, leader of term ${leading.term}, counts on ${watch.name(follower)} up to index ${match}, but its log (term ${following.term}) ends at ${endOf(following)} and holds ${held === undefined || held < 0 ? 'nothing' : `term ${held}`} there.`,
   };
 }
-
-const NONE: Json[] = [];
 
 const unsafe = (explanation: string): Found => ({ rule: 'state-machine-safety', explanation });

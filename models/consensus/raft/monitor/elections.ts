@@ -76,7 +76,7 @@ export function checkVoteKept(watch: Watch, seen: Seen, state: State): Found {
       explanation: `${watch.name(seen.id)} restarted in term ${state.term} although its log has entries of term ${logTerm}: it forgot the term and may vote in it again.`,
     };
   }
-  for (const other of watch.nodes.values()) {
+  for (const other of watch.nodes.all) {
     const candidate = other.state;
     if (!other.up || candidate === undefined || other.id === seen.id) continue;
     if (candidate.role !== 'candidate' && candidate.role !== 'leader') continue;
@@ -140,7 +140,7 @@ export function checkLeaderCompleteness(watch: Watch, seen: Seen, state: State):
 
 /** §5.4.3 for an entry that is found to be committed after leaders of later terms were elected. */
 export function checkLeadersHold(watch: Watch, committed: Committed): Found {
-  for (const other of watch.nodes.values()) {
+  for (const other of watch.nodes.all) {
     if (!other.up || other.state?.role !== 'leader') continue;
     const found = checkHolds(watch, other.id, other.state, committed);
     if (found !== undefined) return found;
@@ -165,7 +165,7 @@ function checkHolds(watch: Watch, id: NodeId, state: State, committed: Committed
 export function noteAttempt(watch: Watch, seen: Seen, state: State, now: Instant): void {
   seen.attempt = state.attempt;
   seen.attemptAt = now;
-  seen.heardByThen = [...watch.nodes.values()].map((node) => node.heardAt);
+  seen.heardByThen = watch.nodes.all.map((node) => node.heardAt);
 }
 
 /**

@@ -5,7 +5,7 @@
  * Deliberately independent of the replicas' store (`../../../kit/key-value.ts`). Lists are stored once per key, because
  * they only grow; each record has the length at its time.
  */
-import type { Json } from '../../../../src/model/index.js';
+import { type Json, objectList } from '../../../../src/model/index.js';
 import type { Entry } from '../types.js';
 
 export interface Committed {
@@ -36,13 +36,22 @@ export interface Ledger {
   readonly sessions: Map<number, number>;
 }
 
-export const newLedger = (): Ledger => ({ committed: [], values: new Map(), sessions: new Map() });
+export const newLedger = (): Ledger => ({ committed: objectList(), values: new Map(), sessions: new Map() });
 
 /** Adds the next committed entry. */
 export function enter(ledger: Ledger, entry: Entry, inTerm: number): void {
   const after = applied(ledger, entry);
   const { values, sessions } = ledger;
   ledger.committed.push({ entry, inTerm, after, keys: values.size, sessions: sessions.size });
+}
+
+/** Whether an entry after `index`, up to `last`, has this key. */
+export function isUsedAgain({ committed }: Ledger, key: Json, index: number, last: number): boolean {
+  for (let at = index; at < last && at < committed.length; at++) {
+    const { command } = committed[at]!.entry;
+    if (command.kind === 'operation' && keyOf(command.key) === key) return true;
+  }
+  return false;
 }
 
 function applied(ledger: Ledger, entry: Entry): Value | undefined {
@@ -69,7 +78,7 @@ function changed(
   if (f === 'cas') {
     const [expected, wanted] = input as readonly [Json, Json];
     const now = before === undefined ? null : before.list === undefined ? before.value : before.list;
-    return JSON.stringify(now) === JSON.stringify(expected) ? single(key, index, wanted) : before;
+    return isEqual(now, expected) ? single(key, index, wanted) : before;
   }
   if (before !== undefined && before.list === undefined && before.value !== null) return before;
   const list = (before?.list ?? []) as Json[];
@@ -90,12 +99,13 @@ export const keyOf = (key: Json): Json =>
 export function matches(expected: Value | undefined, actual: Json): boolean {
   if (expected === undefined) return actual === null;
   const { list, length } = expected;
-  if (list === undefined) {
-    return actual === expected.value || JSON.stringify(actual) === JSON.stringify(expected.value);
-  }
+  if (list === undefined) return isEqual(actual, expected.value);
   if (!Array.isArray(actual) || actual.length !== length) return false;
-  return length === 0 || JSON.stringify(actual[length - 1]) === JSON.stringify(list[length - 1]);
+  return length === 0 || isEqual(actual[length - 1], list[length - 1]!);
 }
+
+const isEqual = (a: Json, b: Json): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
 export const show = (value: Value | undefined): string => {
   if (value === undefined) return 'nothing';

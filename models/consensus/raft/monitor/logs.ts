@@ -5,14 +5,44 @@
  */
 import type { NodeId } from '../../../../src/model/index.js';
 import type { State } from '../state.js';
-import type { Entry } from '../types.js';
-import { describe, endOf, type Found, isSame, type Seen, type Variant, type Watch } from './watch.js';
+import type { Config, Entry } from '../types.js';
+import { describe, type Found, isSame, type Seen, type Variant, type Watch } from './watch.js';
 
 /** The whole log is compared after this many changes, plus a number proportional to its length. */
 const CHANGES_MIN = 64;
 const CHANGES_PER_ENTRY = 4;
 
 export function checkLog(watch: Watch, seen: Seen, state: State): Found {
+  const { snapshotIndex, entries } = state.log;
+  const last = seen.entries.length - 1;
+  const hasGrown =
+    snapshotIndex === seen.base &&
+    last < entries.length &&
+    (last < 0 || entries[last] === seen.entries[last]);
+  seen.changes += 1;
+  if (staysLeader(seen, state)) watch.judged['leader-append-only'] += 1;
+  let found = hasGrown && !isComparedWhole(seen, state) ? undefined : checkRemoved(watch, seen, state);
+  seen.baseTerm = state.log.snapshotTerm;
+  for (let i = seen.entries.length; i < entries.length; i++) {
+    const entry = entries[i]!;
+    const index = snapshotIndex + 1 + i;
+    seen.entries.push(entry);
+    seen.wrote.push(index <= seen.foundUpTo ? 0 : state.writes);
+    found ??= checkEntry(watch, seen, entry, index);
+    if (entry.command.kind === 'config')
+      found ??= checkConfig(watch, seen, state, entry, entry.command.config);
+  }
+  return found ?? checkConfigInForce(watch, seen, state);
+}
+
+const isComparedWhole = (seen: Seen, state: State): boolean =>
+  seen.changes > CHANGES_MIN + CHANGES_PER_ENTRY * state.log.entries.length;
+
+const staysLeader = (seen: Seen, state: State): boolean =>
+  seen.role === 'leader' && state.role === 'leader' && seen.term === state.term;
+
+/** Checks the entries that were replaced, truncated or compacted, and removes them from the copy. */
+function checkRemoved(watch: Watch, seen: Seen, state: State): Found {
   const end = seen.base + seen.entries.length;
   const from = firstChange(seen, state);
   const found =
@@ -20,21 +50,13 @@ export function checkLog(watch: Watch, seen: Seen, state: State): Found {
     checkReplaced(watch, seen, state, from, end) ??
     checkKept(watch, seen, state, from);
   if (state.log.snapshotIndex !== seen.base) moveBase(seen, state);
-  seen.baseTerm = state.log.snapshotTerm;
   if (from <= end) seen.foundUpTo = Math.min(seen.foundUpTo, from - 1);
   const kept = Math.max(0, from - seen.base - 1);
   if (seen.entries.length > kept) {
     seen.entries.length = kept;
     seen.wrote.length = kept;
   }
-  let first: Found;
-  for (let index = seen.base + seen.entries.length + 1; index <= endOf(state); index++) {
-    const entry = state.log.entries[index - seen.base - 1]!;
-    seen.entries.push(entry);
-    seen.wrote.push(index <= seen.foundUpTo ? 0 : state.writes);
-    first ??= checkEntry(watch, seen, entry, index) ?? checkConfig(watch, seen, state, entry);
-  }
-  return found ?? first ?? checkConfigInForce(watch, seen, state);
+  return found;
 }
 
 /** The first index at which the log differs from the copy; one after both ends if nothing changed. */
@@ -42,8 +64,7 @@ function firstChange(seen: Seen, state: State): number {
   const { snapshotIndex, entries } = state.log;
   const common = Math.min(seen.base + seen.entries.length, snapshotIndex + entries.length);
   const floor = Math.max(seen.base, snapshotIndex);
-  seen.changes += 1;
-  if (seen.changes > CHANGES_MIN + CHANGES_PER_ENTRY * entries.length) {
+  if (isComparedWhole(seen, state)) {
     seen.changes = 0;
     let index = floor + 1;
     while (index <= common && at(seen, index) === entries[index - snapshotIndex - 1]) index += 1;
@@ -66,9 +87,7 @@ function moveBase(seen: Seen, state: State): void {
 
 /** §5.3: a leader never overwrites or deletes entries in its log. */
 function checkAppendOnly(watch: Watch, seen: Seen, state: State, from: number, end: number): Found {
-  if (seen.role !== 'leader' || state.role !== 'leader' || seen.term !== state.term) return undefined;
-  watch.judged['leader-append-only'] += 1;
-  if (from > end || state.log.snapshotIndex >= end) return undefined;
+  if (!staysLeader(seen, state) || from > end || state.log.snapshotIndex >= end) return undefined;
   return {
     rule: 'leader-append-only',
     explanation: `${watch.name(seen.id)}, leader of term ${state.term}, changed its own log at index ${from}.`,
@@ -144,9 +163,7 @@ function mismatch(
 }
 
 /** §6: membership changes in two steps, from C_old to C_old,new to C_new. */
-function checkConfig(watch: Watch, seen: Seen, state: State, entry: Entry): Found {
-  if (entry.command.kind !== 'config') return undefined;
-  const next = entry.command.config;
+function checkConfig(watch: Watch, seen: Seen, state: State, entry: Entry, next: Config): Found {
   const change = changeBefore(state, entry.index);
   if (change === undefined) return undefined;
   const before = change.config;

@@ -3,49 +3,52 @@
  * a quorum of voters, reads that wait for a round (§6.4).
  */
 import type { Instant } from '../../../../src/model/index.js';
-import type { State } from '../state.js';
-import { type Found, isQuorum, type Seen, type Watch } from './watch.js';
+import type { Peer, State } from '../state.js';
+import { type Found, isQuorum, type KnownPeer, lastOf, type Seen, type Watch } from './watch.js';
+
+/** A new leader numbers its rounds from 1, and knows nothing about its followers. */
+export function beginLeading(watch: Watch, seen: Seen): void {
+  seen.rounds.length = 0;
+  seen.round = 0;
+  seen.confirmedRound = 0;
+  seen.lastRead = undefined;
+  seen.followers.clear();
+  for (const id of watch.members) seen.followers.add({ id, match: 0, round: 0 });
+}
+
+/** Records when the leader's new rounds began. */
+export function noteRounds({ rounds }: Seen, state: State, now: Instant): void {
+  for (let round = (lastOf(rounds)?.round ?? 0) + 1; round <= state.round; round++)
+    rounds.push({ round, at: now });
+  while (rounds.length > 1 && now - rounds[0]!.at > state.lease) rounds.shift();
+}
 
 /**
  * Records that a follower that answered a round has heard from its leader, at the earliest when the round began. The
  * follower's own record is not used, because it may be wrong.
  */
-export function noteRounds(watch: Watch, seen: Seen, state: State, now: Instant): void {
-  const { rounds, answered } = seen;
-  if (seen.role !== 'leader' || seen.term !== state.term) {
-    rounds.length = 0;
-    answered.length = 0;
-  }
-  for (let round = (rounds.at(-1)?.round ?? 0) + 1; round <= state.round; round++)
-    rounds.push({ round, at: now });
-  while (rounds.length > 1 && now - rounds[0]!.at > state.lease) rounds.shift();
-  for (const { id, round } of state.peers.values()) {
-    if (answered[id] === round) continue;
-    answered[id] = round;
-    const began = rounds[round - rounds[0]!.round];
-    const follower = watch.nodes.get(id)!;
-    if (began !== undefined && began.at > follower.heardAt) follower.heardAt = began.at;
-  }
+export function noteAnswer(watch: Watch, { rounds }: Seen, { id, round }: Peer, known: KnownPeer): void {
+  known.round = round;
+  const first = rounds[0]?.round ?? Infinity;
+  const began = round < first ? undefined : rounds[round - first];
+  const follower = watch.nodes.get(id)!;
+  if (began !== undefined && began.at > follower.heardAt) follower.heardAt = began.at;
 }
 
 /** A follower answers only rounds that have begun: not those of another term, or none at all. */
-export function checkRoundsBegun(watch: Watch, seen: Seen, state: State): Found {
-  for (const { id, round } of state.peers.values()) {
-    if (round <= state.round) continue;
-    return {
-      rule: 'check-quorum',
-      explanation: `${watch.name(seen.id)}, leader of term ${state.term}, has begun ${state.round} rounds, and takes round ${round} for answered by ${watch.name(id)}.`,
-    };
-  }
-  return undefined;
-}
+export const roundNotBegun = (watch: Watch, state: State, { id, round }: Peer): Found => ({
+  rule: 'check-quorum',
+  explanation: `${watch.name(state.id)}, leader of term ${state.term}, has begun ${state.round} rounds, and takes round ${round} for answered by ${watch.name(id)}.`,
+});
 
 /**
  * Dissertation §3.10, §6.4.1: a leader that has asked another node to take over has no lease, because it may be
- * replaced at any time.
+ * replaced at any time. Also records which node it has asked.
  */
 export function checkForfeited(watch: Watch, seen: Seen, state: State): Found {
   if (!state.transfer?.sent) return undefined;
+  const asked = watch.handovers.get(state.term) ?? new Set();
+  watch.handovers.set(state.term, asked.add(state.transfer.target));
   watch.judged['undisturbed-leader'] += 1;
   if (state.leaseForfeited) return undefined;
   return {
@@ -77,7 +80,7 @@ export function checkRoundAnswered(watch: Watch, seen: Seen, state: State): Foun
   if (isQuorum(config, answered) || (seen.config !== undefined && isQuorum(seen.config, answered))) {
     return undefined;
   }
-  const who = [...state.peers.keys()].filter(answered).map(watch.name);
+  const who = state.peers.keys().filter(answered).map(watch.name);
   return {
     rule: 'check-quorum',
     explanation: `${watch.name(seen.id)}, leader of term ${state.term}, took round ${round} for answered by a quorum, but only ${who.join(', ') || 'nobody'} answered; the voters are ${JSON.stringify(config)}.`,

@@ -3,8 +3,16 @@
  *
  * It uses only the nodes' states and none of the handlers' functions, so that it does not share their bugs.
  */
-import type { Instant, NodeId, Violation, Watched } from '../../../../src/model/index.js';
-import type { PendingRead, State } from '../state.js';
+
+import {
+  type Instant,
+  type NodeId,
+  objectList,
+  type Violation,
+  type Watched,
+} from '../../../../src/model/index.js';
+import { ByNode } from '../by-node.js';
+import type { Peer, PendingRead, State } from '../state.js';
 import type { Config, Entry, Raft, Snapshot } from '../types.js';
 import type { Ledger } from './ledger.js';
 
@@ -69,18 +77,19 @@ export interface Seen {
    */
   heardNote: number;
   heardAt: Instant;
-  /** For a leader: its rounds within the last lease, and the latest one that each follower has answered. */
+  /** For a leader: its rounds within the last lease. */
   readonly rounds: { readonly round: number; readonly at: Instant }[];
-  readonly answered: number[];
   /** For a leader: the latest round, the latest complete one, and the last read. */
   round: number;
   confirmedRound: number;
   lastRead: PendingRead | undefined;
-  /** For a leader: the last entry that it considers stored by each follower. */
-  readonly matches: number[];
+  /** For a leader: what it knew about each node. */
+  readonly followers: ByNode<KnownPeer>;
   /** Number of log changes since the last full comparison. */
   changes: number;
 }
+
+export type KnownPeer = Pick<Peer, 'id' | 'match' | 'round'>;
 
 /** An entry, the term of the previous one, and other data about its index. */
 export interface Variant {
@@ -91,7 +100,7 @@ export interface Variant {
 
 /** State that all rules share. */
 export interface Watch extends Watched<Raft> {
-  readonly nodes: ReadonlyMap<NodeId, Seen>;
+  readonly nodes: ByNode<Seen>;
   readonly ledger: Ledger;
   /** Leader by term. */
   readonly leaders: Map<number, NodeId>;
@@ -115,7 +124,7 @@ export const newSeen = (id: NodeId): Seen => ({
   leader: undefined,
   base: 0,
   baseTerm: 0,
-  entries: [],
+  entries: objectList(),
   wrote: [],
   foundUpTo: 0,
   durableIndex: 0,
@@ -124,18 +133,17 @@ export const newSeen = (id: NodeId): Seen => ({
   snapshot: undefined,
   config: undefined,
   votes: 0,
-  attempt: 0,
+  attempt: -Infinity,
   transferTerm: 0,
-  attemptAt: 0,
+  attemptAt: -Infinity,
   heardByThen: [],
-  heardNote: 0,
+  heardNote: -Infinity,
   heardAt: -Infinity,
-  rounds: [],
-  answered: [],
+  rounds: objectList(),
   round: 0,
   confirmedRound: 0,
   lastRead: undefined,
-  matches: [],
+  followers: new ByNode(),
   changes: 0,
 });
 
@@ -156,7 +164,7 @@ export const endOf = (state: State): number => state.log.snapshotIndex + state.l
 /** Whether more than half of `voters` satisfy `holds`; true without voters. */
 export function moreThanHalf(voters: readonly NodeId[], holds: (voter: NodeId) => boolean): boolean {
   let holding = 0;
-  for (const voter of voters) if (holds(voter)) holding += 1;
+  for (let i = 0; i < voters.length; i++) if (holds(voters[i]!)) holding += 1;
   return voters.length === 0 || holding * 2 > voters.length;
 }
 
