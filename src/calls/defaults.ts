@@ -27,5 +27,8 @@ export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 's
 const KEYS = Object.keys(POLICY_DEFAULTS) as readonly (keyof Policy)[];
 
 /** The fields of a policy among other values, without undefined ones. */
-export const policyOf = (values: { readonly [K in keyof Policy]?: Policy[K] | undefined }): Partial<Policy> =>
-  Object.fromEntries(KEYS.flatMap((key) => (values[key] === undefined ? [] : [[key, values[key]]])));
+export function policyOf(values: { readonly [K in keyof Policy]?: Policy[K] | undefined }): Partial<Policy> {
+  const policy: Record<string, unknown> = {};
+  for (const key of KEYS) if (values[key] !== undefined) policy[key] = values[key];
+  return policy;
+}

@@ -41,7 +41,7 @@ export function judgeLinearizable(
 ): Judgement {
   return judgeHistory(client, evidence, ({ object }, history) =>
     linearizable(
-      history.map(({ operation }, id) => ({ ...operation, id })),
+      history.map(({ operation }, id) => (operation.id === id ? operation : { ...operation, id })),
       object,
     ),
   );
@@ -205,9 +205,10 @@ function judgeHistory(
  * without their writes a correct history would look wrong.
  */
 function sharedHistory({ target }: JudgedClients, { scenario, record }: HistoryEvidence): Owned[] {
-  const sharing = new Set(scenario.clients.filter((each) => each.target === target).map(({ name }) => name));
-  return record.clients
-    .filter(({ name }) => sharing.has(name))
-    .flatMap(({ name, operations }) => operations.map((operation): Owned => ({ client: name, operation })))
-    .sort((a, b) => a.operation.start - b.operation.start);
+  const histories = record.clients
+    .filter(({ name }) => scenario.clients.some((each) => each.name === name && each.target === target))
+    .map(({ name, operations }) => operations.map((operation): Owned => ({ client: name, operation })));
+  return histories.length === 1
+    ? histories[0]!
+    : histories.flat().sort((a, b) => a.operation.start - b.operation.start);
 }

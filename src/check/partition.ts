@@ -30,7 +30,11 @@ export interface Partition {
 export function partition(operations: readonly Operation[], byKey = true): Partition[] {
   const nameOf = ({ key }: Operation) => (byKey && key !== undefined ? jsonKey(key) : undefined);
   return [...groupedBy(operations, nameOf).values()].map((own) => ({
-    ...{ key: byKey ? own[0]!.key : undefined, operations: own, search: undefined },
-    ...{ verdict: 'unknown', steps: 0, entries: 0 },
+    key: byKey ? own[0]!.key : undefined,
+    operations: own,
+    search: undefined,
+    verdict: 'unknown',
+    steps: 0,
+    entries: 0,
   }));
 }

@@ -4,12 +4,13 @@
  * An event is a handler's number, two integers and a payload. Events run in the order `(at, seq)`: simultaneous ones
  * first come first served, and work scheduled for the present instant after the current event.
  */
+import { objectList } from './collect.js';
 import { createDigest, type Digest } from './digest.js';
 import { invariant } from './invariant.js';
 import type { EventQueue } from './queue.js';
 import type { Stream } from './random.js';
 import { END_OF_TIME, type Instant } from './time.js';
-import { Timers } from './timers.js';
+import { Timer } from './timers.js';
 
 /** Runs an event, with the integers and the payload it was scheduled with. */
 export type EventHandler = (a: number, b: number, payload: unknown) => void;
@@ -33,7 +34,7 @@ export interface KernelOptions {
   readonly shuffleTies?: Stream | undefined;
 }
 
-const FIRST_CAPACITY = 1024;
+const FIRST_CAPACITY = 64;
 /** Slots have 25 bits, so that slot * 2 + 1 fits in an int32, and slot and generation in a double. */
 const MAX_PENDING = 2 ** 25;
 const CANCELLED = 0;
@@ -64,7 +65,7 @@ export class Kernel {
   private readonly shuffle: Stream | undefined;
   private readonly handlers: EventHandler[] = [];
   private readonly stories = new Map<number, EventStory>();
-  private readonly timers = new Timers();
+  private readonly timers = objectList<Timer>();
   private seq = 0;
   private stopping = false;
 
@@ -74,7 +75,7 @@ export class Kernel {
   private freeSlots = new Int32Array(FIRST_CAPACITY);
   /** For each slot: the event's handler and integers, and how often the slot was used. */
   private cells = new Int32Array(FIRST_CAPACITY * CELLS);
-  private readonly payload: unknown[] = [];
+  private readonly payload = objectList<unknown>();
 
   constructor(options: KernelOptions) {
     this.queue = options.queue;
@@ -142,28 +143,28 @@ export class Kernel {
 
   /** Creates a timer that runs `handler(a, b, undefined)`, and can be set and cancelled repeatedly. */
   timer(handler: number, a: number, b: number): number {
-    return this.timers.add(handler, a, b);
+    return this.timers.push(new Timer(handler, a, b)) - 1;
   }
 
   /** Sets the timer to `at`. Needs no new queue entry if it only moves to a later time. */
   setTimer(timer: number, at: Instant): void {
     if (at > END_OF_TIME) {
-      this.timers.disarm(timer);
+      this.timers[timer]!.disarm();
       return;
     }
     this.checkInstant(at);
     const seq = this.nextSeq();
-    if (this.timers.arm(timer, at, seq)) this.queue.push(at, seq, timer * 2 + 1);
+    if (this.timers[timer]!.arm(at, seq)) this.queue.push(at, seq, timer * 2 + 1);
   }
 
   /** Disarms the timer, if armed. */
   cancelTimer(timer: number): void {
-    this.timers.disarm(timer);
+    this.timers[timer]!.disarm();
   }
 
   /** True if the timer is armed. */
   timerArmed(timer: number): boolean {
-    return this.timers.armed(timer);
+    return this.timers[timer]!.armed();
   }
 
   /** Ends {@link run} after the current event. */
@@ -217,16 +218,15 @@ export class Kernel {
 
   /** Whether the timer fires now. If it was moved to a later time, adds an entry for that. */
   private timerDue(timer: number): boolean {
-    const { queue, timers } = this;
-    if (timers.comesUp(timer, queue.at, queue.seq)) return true;
-    if (timers.mustRequeue(timer)) queue.push(timers.dueAt(timer), timers.dueSeq(timer), timer * 2 + 1);
+    const { queue } = this;
+    const due = this.timers[timer]!;
+    if (due.comesUp(queue.seq)) return true;
+    if (due.mustRequeue()) queue.push(due.at, due.seq, timer * 2 + 1);
     return false;
   }
 
   protected fireTimer(timer: number): void {
-    const what = this.timers.handlerOf(timer);
-    const a = this.timers.aOf(timer);
-    const b = this.timers.bOf(timer);
+    const { handler: what, a, b } = this.timers[timer]!;
     if (this.digesting) this.digest.event(this.now, what, a, b);
     this.handlers[what]!(a, b, undefined);
   }

@@ -54,7 +54,8 @@ export function formatRate(perS: number, digits: number = DIGITS): string {
 
 /** Formats a count, optionally with a noun: `4,820`, `1 run`, `20 runs`. */
 export function formatCount(count: number, noun?: string): string {
-  const number = formatNumber(count, DIGITS_MAX).replace(/\.0+$/, '');
+  const isPlain = Number.isInteger(count) && Math.abs(count) < 1000;
+  const number = isPlain ? String(count) : formatNumber(count, DIGITS_MAX).replace(/\.0+$/, '');
   return noun === undefined ? number : `${number} ${count === 1 ? noun : `${noun}s`}`;
 }
 

@@ -55,19 +55,16 @@ export const isClaim = (expectation: Expectation): boolean => !isFigure(expectat
 /** Runs a scenario with its own seed, and judges it. */
 export function runCase(scenario: Scenario, models: Models, options: CaseOptions = {}): CaseOutcome {
   const { seed } = scenario;
-  const { record } = simulate(scenario, models, { ...options, seed });
-  return { ...judged(scenario, record, troubleOf(scenario, record, models, options)), seed };
+  const { record } = simulate(scenario, models, { seed, ...options });
+  const needsTrouble = scenario.expect.some(({ kind }) => kind === 'recovers' || kind === 'own');
+  return judged(scenario, record, needsTrouble ? troubleOf(scenario, record, models, options) : undefined);
 }
 
 export type CaseOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies' | 'freeze'>;
 
-function judged(
-  scenario: Scenario,
-  record: RunRecord,
-  trouble: Trouble | undefined,
-): Omit<CaseOutcome, 'seed'> {
-  const { digest, events, faults, conditions } = record;
-  const broken = [...record.violations].map(
+function judged(scenario: Scenario, record: RunRecord, trouble: Trouble | undefined): CaseOutcome {
+  const { seed, digest, events, faults, conditions } = record;
+  const broken = record.violations.map(
     ({ group, rule, at, node, explanation }): Failure => ({
       signature: `invariant(${group}): ${rule}`,
       explanation: `${rule} broken on ${node}: ${explanation}`,
@@ -79,7 +76,8 @@ function judged(
     }),
   );
   const unknown: string[] = record.stopped === undefined || broken.length > 0 ? [] : [record.stopped];
-  const { metrics } = createMetrics({ ...scenario, endedAt: record.endedAt, faults });
+  const { warmUp, duration, clients } = scenario;
+  const { metrics } = createMetrics({ warmUp, duration, clients, endedAt: record.endedAt, faults });
   const claims = scenario.expect.filter((each) => isClaim(each) && each.kind !== 'invariant');
   const counts: { claim: string; judged: number }[] = [];
   const evidence = { scenario, record, metrics, linearizable: linearizableObject, trouble };
@@ -100,6 +98,7 @@ function judged(
   const operations = record.clients.reduce((sum, client) => sum + client.operations.length, 0);
   return {
     kind: 'case',
+    seed,
     digest,
     events,
     operations,
@@ -108,7 +107,8 @@ function judged(
     unknown: unknown[0],
     conditions,
     faults: faults.map(({ kind, touched }, i) => ({
-      ...{ kind, hit: touched > 0 },
+      kind,
+      hit: touched > 0,
       length: lengthOf(scenario.faults[i]!, scenario.duration),
     })),
   };
@@ -123,10 +123,9 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Dur
 
 /** Claims for each group with a monitor, and how often any of its rules was checked. */
 function watched({ rules }: RunRecord): CaseOutcome['claims'] {
-  const groups = [...new Set(rules.map(({ group }) => group))];
-  const times = (group: string) =>
-    rules.reduce((sum, rule) => sum + (rule.group === group ? rule.judged : 0), 0);
-  return groups.map((group) => ({ claim: `invariant(${group})`, judged: times(group) }));
+  const times = new Map<string, number>();
+  for (const { group, judged } of rules) times.set(group, (times.get(group) ?? 0) + judged);
+  return [...times].map(([group, judged]) => ({ claim: `invariant(${group})`, judged }));
 }
 
 /** The first failure of each signature. */

@@ -4,7 +4,9 @@
  * Swarm testing (Groce et al., ISSTA 2012): each seed first draws which kinds of faults occur at all, so that some runs
  * have many of one kind and none of another. All scenarios are valid, and respect the assumptions of their models.
  */
+
 import type { Expectation } from '../../expectations/index.js';
+import { cached } from '../../kernel/cached.js';
 import { type Choose, chance, chooseBy, oneOf } from '../../kernel/choose.js';
 import { createStreams } from '../../kernel/random.js';
 import { durationNotation } from '../../model/quantity-format.js';
@@ -52,12 +54,13 @@ export function drawScenario(cases: Cases, models: Models, seed: string): Scenar
   const choose = (purpose: string): Choose => chooseBy(streams.named(`hunt/${purpose}`));
   const drawn = readable && drawVariant(choose, hunting.vary, readable, models);
   // A property test may have other expectations than the file.
-  const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : oneOf(choose('vary'), variants);
-  const known = chance(choose('habits'), BY_HABITS) ? habits : undefined;
-  const [longest] = timesWithin(variant, models);
-  const longer = habits && longest !== undefined && mayBeLonger(variant, hunting);
-  const base = longer ? longerRun(variant, longest, habits) : variant;
-  const cluster = clusterOf(base, models, hunting, known?.groups);
+  const variant = drawn
+    ? { ...drawn, expect: variants[0]!.expect }
+    : variants.length === 1
+      ? variants[0]!
+      : oneOf(choose('vary'), variants);
+  const { base, expect, observed, assumed } = groundOf(variant, models, hunting, habits);
+  const cluster = observed !== undefined && chance(choose('habits'), BY_HABITS) ? observed : assumed;
   return {
     ...base,
     seed,
@@ -74,10 +77,23 @@ export function drawScenario(cases: Cases, models: Models, seed: string): Scenar
         }))
       : base.clients,
     faults: [...base.faults, ...drawFaults(choose('faults'), cluster, hunting.faults)],
-    expect: [...base.expect, ...promisesOf(base, hunting)],
+    expect,
     judge: [], // a hunt looks for violations
   };
 }
+
+/** What all seeds of a variant share: its length, its expectations, and its cluster with and without observed behaviour. */
+const groundOf = cached((variant: Scenario, models: Models, hunting: Hunting, habits: Habits | undefined) => {
+  const [longest] = timesWithin(variant, models);
+  const longer = habits && longest !== undefined && mayBeLonger(variant, hunting);
+  const base = longer ? longerRun(variant, longest, habits) : variant;
+  return {
+    base,
+    expect: [...base.expect, ...promisesOf(base, hunting)],
+    observed: habits && clusterOf(base, models, hunting, habits.groups),
+    assumed: clusterOf(base, models, hunting),
+  };
+});
 
 /** Whether the run may be longer, with slower clients: not if their rate matters or is drawn itself. */
 const mayBeLonger = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>

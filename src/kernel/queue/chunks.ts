@@ -12,11 +12,14 @@ export const CHUNK_SHIFT = 4;
 export const CHUNK_SIZE = 1 << CHUNK_SHIFT;
 export const CHUNK_MASK = CHUNK_SIZE - 1;
 
+/** Allocated at the first use: most short runs never need the ladder. */
+const FIRST_CHUNKS = 64;
+
 export class ChunkPool {
   /** The entry at position `p` is `(at, seq, item)` at `3p`, `3p + 1` and `3p + 2`. */
-  data = new Float64Array(64 * CHUNK_SIZE * 3);
+  data = new Float64Array(0);
   /** The next chunk in its chain, or in the free list. */
-  next = new Int32Array(64);
+  next = new Int32Array(0);
   private free = 0;
   private used = 1;
 
@@ -31,7 +34,7 @@ export class ChunkPool {
       this.free = this.next[chunk]!;
       return chunk;
     }
-    if (this.used === this.next.length) this.grow();
+    if (this.used >= this.next.length) this.grow();
     return this.used++;
   }
 
@@ -41,7 +44,7 @@ export class ChunkPool {
   }
 
   private grow(): void {
-    const chunks = this.next.length * 2;
+    const chunks = Math.max(FIRST_CHUNKS, this.next.length * 2);
     invariant(
       chunks * CHUNK_SIZE <= ENTRIES_MAX * 4,
       'the event queue holds no more entries than its maximum',

@@ -27,7 +27,7 @@ export class Ladder {
   /** Lower bound of all entries. Infinite while the ladder is empty. */
   frontier = Number.POSITIVE_INFINITY;
   private readonly pool = new ChunkPool();
-  private readonly rungs = [new Rung()];
+  private readonly rungs: Rung[] = [];
   private depth = 0;
   private readonly spread = new Spread();
 

@@ -3,6 +3,7 @@
  *
  * First draws which kinds occur (swarm testing), then the number of faults, their times and their effects.
  */
+
 import { crash } from '../../../faults/crash.js';
 import type { Cluster, Target } from '../../../faults/drawing/cluster.js';
 import { groupOf } from '../../../faults/drawing/nodes.js';
@@ -17,6 +18,7 @@ import {
 import type { Fault } from '../../../faults/index.js';
 import { type AnyFault, drawAction, faultText } from '../../../faults/index.js';
 import { restart } from '../../../faults/restart.js';
+import { cached } from '../../../kernel/cached.js';
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import type { Hunting } from '../../../scenario/scenario.js';
 import { drawGone } from './gone.js';
@@ -53,7 +55,12 @@ export function drawFaults(
     .map(withText);
 }
 
-const withText = (fault: Drawn): Fault => ({ text: faultText(fault), ...fault });
+const withText = (fault: Drawn): Fault => ({
+  text: faultText(fault),
+  at: fault.at,
+  duration: fault.duration,
+  action: fault.action,
+});
 
 /**
  * Share of periodic plans: larger if the models' own times are long, because few faults of that length fit into a run.
@@ -63,8 +70,9 @@ const rhythmOf = ({ duration, times }: Cluster): number => (times[0]! > duration
 /** Probability of each kind to occur in a plan. */
 const ON = 0.4;
 
-const possibleKinds = (cluster: Cluster): readonly AnyFault[] =>
-  cluster.kinds.filter((kind) => cluster.groups.some((group) => kind.canDraw(cluster, group)));
+const possibleKinds = cached((cluster: Cluster): readonly AnyFault[] =>
+  cluster.kinds.filter((kind) => cluster.groups.some((group) => kind.canDraw(cluster, group))),
+);
 
 /** Draws the kinds of a plan, at least one. */
 function drawKinds(choose: Choose, cluster: Cluster): readonly AnyFault[] {

@@ -63,7 +63,10 @@ export function drawRhythm(
     const lasts = Math.min(rounded(short ? spread(choose, beat / 1000, beat) : beat), span.endsBy - at);
     const duration = kind.instant ? undefined : lasts;
     const action = drawAction(choose, kind, cluster, group, {
-      ...{ at, duration, nodes: undefined, others: plan },
+      at,
+      duration,
+      nodes: undefined,
+      others: plan,
       jumps: true,
     });
     const jumps = action !== undefined && isJump(action);
