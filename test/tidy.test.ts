@@ -60,9 +60,10 @@ const HABITS: readonly Habit[] = [
   },
   {
     // V8 allocates such a function in the old generation. There it keeps a whole run alive until the next full collection.
+    // Initialisers of class fields are compiled to such assignments.
     name: 'no function literal is assigned to a property in code that runs',
     applies: isPure,
-    breach: forbids(/\.\w+ = (function\b|(\([^()]*\)|\w+) =>)/),
+    breach: forbids(/(\.\w+|^ {2}(private|readonly) .*) = (function\b|(\([^()]*\)(: \w+)?|\w+) =>)/m),
     bad: { path: 'src/world/x.ts', text: 'this.next = (at) => at + 1;' },
   },
   {

@@ -250,5 +250,5 @@ function result(
     steps,
   }));
   const steps = partitions.reduce((sum, each) => sum + each.steps, 0);
-  return { verdict, ...more, judged, skipped, partitions: shown, steps };
+  return { verdict, judged, skipped, partitions: shown, steps, ...more };
 }

@@ -3,9 +3,11 @@
  *
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
+
 import { targetsOf } from '../expectations/index.js';
 import { type FaultPlan, scheduleFaults } from '../faults/schedule.js';
-import { greatest, groupedBy } from '../kernel/collect.js';
+import { cached } from '../kernel/cached.js';
+import { greatest, groupedBy, numbersFrom } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import { createFastQueue } from '../kernel/queue/fast.js';
 import { createReferenceQueue } from '../kernel/queue/reference.js';
@@ -77,7 +79,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const watch =
     scenario.clients.length === 0 ? watched(stations.watch, options.watcher, () => world) : stations.watch;
   const steps: StepTimes = new Map(scenario.nodes.map(({ name }) => [name, new Map()]));
-  const world: World = buildWorld(scenario, models, { ...options, trace, watch, steps });
+  const world: World = buildWorld(scenario, models, options, { trace, watch, steps });
   const positions = { next: 0 };
   let sessions = 0;
   const live = emptyMetrics(scenario);
@@ -107,13 +109,12 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const looking = createLooking(scenario, world);
   looking.runTo(scenario.duration);
   const audits = world.stations.audits();
-  const counters = world.nodes.flatMap((node) =>
-    [...node.counters].map(([counter, value]) => ({ node: node.name, name: counter, value })),
-  );
+  const counters = countersOf(world);
   world.stations.endMeasuring();
   awaitAnswers(scenario, { looking, clients, stations });
   const contents = looking.finish();
   for (const { monitor } of world.groups.values()) monitor?.ended?.();
+  const metrics = stations.metrics();
   return {
     record: {
       seed: options.seed,
@@ -128,13 +129,14 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       counters,
       measures: world.figures.records(),
       violations: [...world.violations, ...audited(world, audits)],
-      rules: [...world.groups.values()].flatMap(({ name, judged }) =>
-        Object.entries(judged).map(([rule, times]) => ({ group: name, rule, judged: times })),
-      ),
+      rules: rulesOf(world),
       conditions: world.conditions.records(),
       orders: [...world.orders.values()].map((each) => each.record()),
       contents,
-      stations: withMoments(withSteps(withBusiest(stations.metrics(), audits), steps), scenario, models),
+      stations:
+        metrics.length === 0
+          ? []
+          : withMoments(withSteps(withBusiest(metrics, audits), steps), scenario, models),
       audits,
     },
     trace,
@@ -146,15 +148,29 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
 export const seedsOf = (seed: string, runs: number): readonly string[] =>
   Array.from({ length: runs }, (_, i) => seedAt(seed, i));
 
+function countersOf({ nodes }: World): RunRecord['counters'] {
+  const all = [];
+  for (const node of nodes)
+    for (const [name, value] of node.counters) all.push({ node: node.name, name, value });
+  return all;
+}
+
+function rulesOf({ groups }: World): RunRecord['rules'] {
+  const all = [];
+  for (const { name, judged } of groups.values())
+    for (const rule in judged) all.push({ group: name, rule, judged: judged[rule]! });
+  return all;
+}
+
 /** Records the order of versions if expectations need it, or to explain how stale a read is. */
 function askForOrders(scenario: Scenario, world: World): void {
   for (const claim of claimsOf(scenario))
     for (const target of targetsOf(claim, 'orders', scenario.clients))
-      for (const group of reachedFrom(scenario, target)) world.orders.set(group, createOrders(group));
+      for (const group of reachedFrom(scenario.nodes, target)) world.orders.set(group, createOrders(group));
 }
 
 /** A node group, and all groups that its requests may be forwarded to. */
-function reachedFrom({ nodes }: Scenario, target: string): ReadonlySet<string> {
+const reachedFrom = cached((nodes: readonly NodeGroup[], target: string): ReadonlySet<string> => {
   const reached = new Set([target]);
   for (const name of reached) {
     const { params = {}, calls = {} } = nodes.find((group) => group.name === name) ?? {};
@@ -164,7 +180,7 @@ function reachedFrom({ nodes }: Scenario, target: string): ReadonlySet<string> {
     for (const next of [...named, ...Object.keys(calls)]) reached.add(next);
   }
   return reached;
-}
+});
 
 /** Adds to each station which moments of its times exist. */
 function withMoments(
@@ -282,7 +298,9 @@ function watchedClients(live: Watch, name: string, watcher: Watcher | undefined,
  * time.
  */
 const asksByOperation = (scenario: Scenario): boolean =>
-  new Set(scenario.clients.flatMap(({ operations }) => operations.map(({ f }) => f))).size > 1 ||
+  scenario.clients.some(({ operations }) =>
+    operations.some(({ f }) => f !== scenario.clients[0]!.operations[0]!.f),
+  ) ||
   claimsOf(scenario).some(
     (each) => each.kind === 'bound' && each.station !== undefined && each.operation !== undefined,
   );
@@ -290,13 +308,14 @@ const asksByOperation = (scenario: Scenario): boolean =>
 function buildWorld(
   scenario: Scenario,
   models: Models,
-  options: Omit<SimulateOptions, 'trace'> & {
+  options: SimulateOptions,
+  observers: {
     readonly trace: Trace | undefined;
     readonly watch: WatchFor;
     readonly steps: StepTimes;
   },
 ): World {
-  const { trace, watch, steps } = options;
+  const { trace, watch, steps } = observers;
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const world: World = new World({
     seed: options.seed,
@@ -334,8 +353,13 @@ function buildWorld(
 
 /** Numbers of the nodes in each group, in the order of the groups. */
 function numberNodes(groups: readonly NodeGroup[]): ReadonlyMap<string, readonly NodeId[]> {
+  const numbers = new Map<string, readonly NodeId[]>();
   let next = 0;
-  return new Map(groups.map(({ name, count }) => [name, Array.from({ length: count }, () => next++)]));
+  for (const { name, count } of groups) {
+    numbers.set(name, numbersFrom(next, count));
+    next += count;
+  }
+  return numbers;
 }
 
 /** Rules for links with their own properties. Their ends are resolved when the first message is sent. */

@@ -5,7 +5,7 @@
  * long as it would have lasted. Each fault draws from its own stream, so removing one does not change the others.
  */
 import { createDigest } from '../kernel/digest.js';
-import type { Stream } from '../kernel/random.js';
+import { onFirstUse, type Stream } from '../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../kernel/time.js';
 import { wordOf } from '../language/word.js';
 import type { FaultRecord, Leftovers } from '../observe/run-record.js';
@@ -73,12 +73,12 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
 
 /** Each fault with its stream, named by its time and action, so that it does not depend on other faults in the plan. */
 function planned(world: World, faults: readonly Fault[]): Planned[] {
-  const alike = new Map<string, number>();
-  return faults.map((fault) => {
-    const name = nameOf(fault);
-    const ordinal = alike.get(name) ?? 0;
-    alike.set(name, ordinal + 1);
-    const draw = world.stream(`faults/${name}/${ordinal}`);
+  return faults.map((fault, i) => {
+    const draw = onFirstUse(() => {
+      const name = nameOf(fault);
+      const alike = faults.slice(0, i).filter((other) => other.at === fault.at && nameOf(other) === name);
+      return world.stream(`faults/${name}/${alike.length}`);
+    });
     return { fault, draw, active: undefined, startedAt: undefined, endedAt: undefined, left: undefined };
   });
 }

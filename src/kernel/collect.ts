@@ -22,6 +22,13 @@ export function objectList<T>(): T[] {
   return list;
 }
 
+/** `count` consecutive whole numbers. */
+export function numbersFrom(first: number, count: number): number[] {
+  const numbers: number[] = [];
+  for (let i = 0; i < count; i++) numbers.push(first + i);
+  return numbers;
+}
+
 /** Appends an item to the list with that name, creating it if necessary. */
 export function pushTo<K, T>(lists: Map<K, T[]>, name: K, item: T): void {
   const known = lists.get(name);

@@ -34,6 +34,15 @@ export function createStreams(seed: string): Streams {
   };
 }
 
+/** A stream that is created when it is first drawn from. */
+export function onFirstUse(create: () => Stream): Stream {
+  let stream: Stream | undefined;
+  return () => {
+    stream ??= create();
+    return stream();
+  };
+}
+
 /**
  * Moves `count` items, drawn at random without replacement, to the front (Fisher and Yates; Knuth, The Art of Computer
  * Programming, volume 2, §3.4.2, algorithm P). The draw is uniform for any order of the items.

@@ -66,6 +66,8 @@ export function addClients(
   };
 }
 
+const nothing = () => undefined;
+
 class Driver {
   /** A copy with one hidden class in all runs. */
   private readonly group: Pick<
@@ -81,12 +83,12 @@ class Driver {
   private underWay = 0;
   /** `ended` is called for operations with lower numbers. */
   private awaitedBelow = 0;
-  private awaited: () => void = () => {};
+  private awaited: () => void = nothing;
   private asked = 0;
   private readonly event: { readonly arrive: number; readonly think: number };
   private readonly thinkTime: () => Duration;
   /** In an open loop: when somebody asks next, and who. */
-  private next: (previous: Instant) => Instant | undefined = () => undefined;
+  private next: (previous: Instant) => Instant | undefined = nothing;
   private readonly who: Stream;
 
   constructor(
@@ -182,7 +184,9 @@ class Driver {
     world.callers.calls.ask(this.edges[client]!, question, this.answered);
   }
 
-  private readonly answered = (answer: Answer, { question }: Operation): void => {
+  private readonly answered = this.onAnswer.bind(this);
+
+  private onAnswer(answer: Answer, { question }: Operation): void {
     const { ask, of: session, client, recorded, ordinal } = question as PendingOperation;
     const { status, value, error, from, tokens, degraded } = answer;
     const { world } = this;
@@ -194,7 +198,7 @@ class Driver {
     if (outcome === 'ok' && this.mix.compares) this.learn(ask, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
     this.finish(client, session, outcome !== 'info' && outcome !== 'degraded');
-  };
+  }
 
   /** Ends an operation. Its session continues only if the outcome is known. */
   private finish(client: number, session: Session, known: boolean): void {

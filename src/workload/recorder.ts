@@ -4,6 +4,7 @@
  * Positions in the history are shared by all groups of a run and so define a total order. Every record enters the
  * digest, whether or not the history is kept.
  */
+import { objectList } from '../kernel/collect.js';
 import type { Digest } from '../kernel/digest.js';
 import type { Json } from '../kernel/json.js';
 import type { Instant } from '../kernel/time.js';
@@ -49,7 +50,7 @@ export interface Positions {
 }
 
 export function createRecorder(name: string, positions: Positions, digest: Digest): Recorder {
-  const operations: Recording[] = [];
+  const operations = objectList<Recording>();
   return {
     invoke(process, ask, now, intendedAt) {
       const id = operations.length;

@@ -123,13 +123,15 @@ export class Callers {
       this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }
 
-  private readonly forwarded = (answer: Answer, { edge, question }: Operation): void => {
+  private readonly forwarded = this.passOn.bind(this);
+
+  private passOn(answer: Answer, { edge, question }: Operation): void {
     const node = this.world.nodes[edge.asker]!;
     const request = question.ask as Request;
     const { status, value, error, degraded } = answer;
     this.keepTokens(request, answer);
     this.answer(node, request, status, value, error, undefined, degraded);
-  };
+  }
 
   /** Sends a request without waiting for an answer. */
   tell(node: Node, to: Callee, ask: Ask): void {
@@ -202,7 +204,20 @@ export class Callers {
 
   /** Answers a request without a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, { id, from, twice }: Request, error: string): void {
-    const refusal = { kind: 'reply', from: node.id, id, status: 'fail', value: null, error, twice };
+    // With all fields of other replies, so that they share a hidden class.
+    const refusal = {
+      kind: 'reply',
+      from: node.id,
+      id,
+      status: 'fail',
+      value: null,
+      error,
+      tokens: undefined,
+      degraded: undefined,
+      twice,
+      to: undefined,
+      news: undefined,
+    };
     this.world.send(node.id, from, refusal);
   }
 

@@ -3,8 +3,10 @@ import { invariant } from '../kernel/invariant.js';
 import type { ConditionRecord } from '../observe/run-record.js';
 
 interface Condition {
+  readonly group: string;
+  readonly condition: string;
   times: number;
-  readonly during: Set<string>;
+  readonly during: string[];
 }
 
 /** Events that can happen to nodes of any model. Recorded if they occur, but not required. */
@@ -15,61 +17,54 @@ export type Misfortune =
   | 'a record is lost from the disk';
 
 export class Conditions {
-  /** Number of active faults by kind. */
-  private readonly active = new Map<string, number>();
-  private readonly groups = new Map<string, Map<string, Condition>>();
+  /** The kind of each active fault. */
+  private readonly active: string[] = [];
+  private readonly groups = new Map<string, Condition[]>();
 
   /** Registers conditions with count 0, to report those that are never reached. */
   declare(group: string, conditions: readonly string[]): void {
-    this.groups.set(group, new Map(conditions.map((name) => [name, never()])));
+    this.groups.set(
+      group,
+      conditions.map((name) => never(group, name)),
+    );
   }
 
   /** A condition was reached in the group. */
   reached(group: string, condition: string): void {
-    const found = this.groups.get(group)?.get(condition);
-    invariant(
-      found !== undefined,
-      `"${condition}" is not among what the model of ${group} lists as sometimes`,
-    );
-    this.note(found);
+    const found = this.groups.get(group)?.find((each) => each.condition === condition);
+    if (found === undefined)
+      invariant(false, `"${condition}" is not among what the model of ${group} lists as sometimes`);
+    found.times += 1;
+    for (const kind of this.active) {
+      if (found.during.includes(kind)) continue;
+      found.during.push(kind);
+      found.during.sort();
+    }
   }
 
   /** An event happened to a node of the group; it need not be declared. */
   befell(group: string, misfortune: Misfortune): void {
     const conditions = this.groups.get(group);
     invariant(conditions !== undefined, `group ${group} declared its conditions`);
-    const found = conditions.get(misfortune) ?? never();
-    conditions.set(misfortune, found);
-    this.note(found);
-  }
-
-  private note(condition: Condition): void {
-    condition.times += 1;
-    if (this.active.size === 0) return;
-    for (const kind of this.active.keys()) condition.during.add(kind);
+    if (!conditions.some(({ condition }) => condition === misfortune))
+      conditions.push(never(group, misfortune));
+    this.reached(group, misfortune);
   }
 
   faultBegins(kind: string): void {
-    this.active.set(kind, (this.active.get(kind) ?? 0) + 1);
+    this.active.push(kind);
   }
 
   faultEnds(kind: string): void {
-    const left = (this.active.get(kind) ?? 0) - 1;
-    invariant(left >= 0, 'a fault ends once, after it has begun');
-    if (left === 0) this.active.delete(kind);
-    else this.active.set(kind, left);
+    const at = this.active.indexOf(kind);
+    invariant(at >= 0, 'a fault ends once, after it has begun');
+    this.active.splice(at, 1);
   }
 
   records(): readonly ConditionRecord[] {
-    return [...this.groups].flatMap(([group, conditions]) =>
-      [...conditions].map(([condition, { times, during }]) => ({
-        group,
-        condition,
-        times,
-        during: [...during].sort(),
-      })),
-    );
+    const records: ConditionRecord[] = [];
+    return records.concat(...this.groups.values());
   }
 }
 
-const never = (): Condition => ({ times: 0, during: new Set() });
+const never = (group: string, condition: string): Condition => ({ group, condition, times: 0, during: [] });

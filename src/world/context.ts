@@ -3,7 +3,9 @@
  *
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
+
 import { drawFrom } from '../calls/identity.js';
+import { objectList } from '../kernel/collect.js';
 import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
@@ -19,12 +21,15 @@ import type {
 import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
+import { signed, signedIn } from './signed.js';
 import { track } from './track.js';
 import type { World } from './world.js';
 
 interface NamedTimer {
+  readonly kind: string;
   readonly timer: number;
   message: Message;
   /** Number of times the timer was set or cancelled, to detect a firing that became obsolete during a pause. */
@@ -38,8 +43,7 @@ export class NodeContext implements Context<any> {
   readonly disk: Disk<Message>;
   // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's parameters
   params: any = undefined;
-  private readonly timers: NamedTimer[] = [];
-  private readonly timerOf = new Map<string, number>();
+  private readonly timers = objectList<NamedTimer>();
   private uniform: Stream | undefined = undefined;
   private lastStation: Station | undefined = undefined;
   private node!: Node;
@@ -51,7 +55,7 @@ export class NodeContext implements Context<any> {
   ) {
     this.self = id;
     this.members = members;
-    this.disk = diskOf(world, id);
+    this.disk = new ContextDisk(world, id);
   }
 
   /** For the world: the node has been added. */
@@ -145,24 +149,34 @@ export class NodeContext implements Context<any> {
   }
 
   setTimer(message: Message, after: Duration): void {
-    let index = this.timerOf.get(message.kind);
-    if (index === undefined) {
-      index = this.timers.length;
-      this.timers.push({ timer: this.world.addTimer(this.self, index), message, epoch: 0 });
-      this.timerOf.set(message.kind, index);
-    }
-    const timer = this.timers[index]!;
+    const timer = this.timerOf(message.kind) ?? this.addTimer(message);
     timer.message = message;
     timer.epoch++;
     this.world.armTimer(this.self, timer.timer, after);
   }
 
   cancelTimer(kind: string): void {
-    const index = this.timerOf.get(kind);
-    if (index === undefined) return;
-    const timer = this.timers[index]!;
+    const timer = this.timerOf(kind);
+    if (timer === undefined) return;
     timer.epoch++;
     this.world.kernel.cancelTimer(timer.timer);
+  }
+
+  private timerOf(kind: string): NamedTimer | undefined {
+    const { timers } = this;
+    for (let i = 0; i < timers.length; i++) if (timers[i]!.kind === kind) return timers[i];
+    return undefined;
+  }
+
+  private addTimer(message: Message): NamedTimer {
+    const timer = {
+      kind: message.kind,
+      timer: this.world.addTimer(this.self, this.timers.length),
+      message,
+      epoch: 0,
+    };
+    this.timers.push(timer);
+    return timer;
   }
 
   /** For the world: the message of the timer that fires. */
@@ -311,44 +325,4 @@ export class NodeContext implements Context<any> {
     this.lastStation = station;
     return station;
   }
-}
-
-/**
- * Adds the sender to a message, in place if possible. A forwarded request keeps its original sender, who gets the
- * answer.
- */
-export function signed(message: Message, from: NodeId): Message {
-  const { from: known } = message as { readonly from?: NodeId };
-  if (known === from || message.kind === 'request') return message;
-  if (known === undefined)
-    try {
-      (message as { from?: NodeId }).from = from;
-      return message;
-    } catch {
-      // The message is frozen. Asking `Object.isExtensible` first would cost more than sending it.
-    }
-  return { ...message, from } as Message;
-}
-
-const signedIn = (options: ServeOptions<Message>, from: NodeId): ServeOptions<Message> => ({
-  ...options,
-  ...(options.gaveUp && { gaveUp: signed(options.gaveUp, from) }),
-  ...(options.started && { started: signed(options.started, from) }),
-  ...(options.comesBack?.refused && {
-    comesBack: { ...options.comesBack, refused: signed(options.comesBack.refused, from) },
-  }),
-});
-
-function diskOf(world: World, id: NodeId): Disk<Message> {
-  const disk = () => world.nodes[id]!.disk;
-  const kept = (value: unknown) => (world.freeze ? deepFreeze(value) : value);
-  return {
-    write: (name, value) => disk().write(name, kept(value)),
-    read: (name) => disk().read(name),
-    append: (name, record) => disk().append(name, kept(record)),
-    truncate: (name, length) => disk().truncate(name, length),
-    discard: (name, records) => disk().discard(name, records),
-    log: (name) => disk().log(name),
-    sync: (done) => world.sync(id, signed(done, id)),
-  };
 }

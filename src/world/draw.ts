@@ -1,5 +1,7 @@
 /** Draws durations from a distribution and a random stream. */
+
 import { type Distribution, quantile } from '../distributions/index.js';
+import { cached } from '../kernel/cached.js';
 import { Exponentials } from '../kernel/exponentials.js';
 import type { Stream } from '../kernel/random.js';
 import { wholeNs } from '../kernel/time.js';
@@ -15,7 +17,9 @@ export interface DrawFactory {
   readonly constant: boolean;
 }
 
-export function compileDraw(distribution: Distribution): DrawFactory {
+export const compileDraw = cached(compile);
+
+function compile(distribution: Distribution): DrawFactory {
   if (distribution.kind === 'constant') {
     const value = Math.max(0, Math.round(distribution.value));
     return { bind: () => () => value, of: () => value, constant: true };

@@ -1,13 +1,13 @@
 /** Finds the handler for a message, and the operation that it belongs to. */
+import { cached } from '../kernel/cached.js';
 import type { Message, Request } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
 import type { CompiledHandler, Group } from './node.js';
 
-export function compileHandlers(model: AnyModel | undefined): CompiledHandler[] {
-  if (model === undefined) return [];
+export const compileHandlers = cached((model: AnyModel): readonly CompiledHandler[] => {
   const kinds = Object.entries(model.on as Record<string, CompiledHandler['run']>);
   return kinds.map(([kind, run], id) => ({ kind, id, run: withHooks(model, run) }));
-}
+});
 
 /** Models have few kinds of messages, so a search is faster than a map. */
 export function handlerOf({ handlers }: Group, kind: string): CompiledHandler | undefined {

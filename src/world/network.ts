@@ -5,8 +5,11 @@
  * latency, order and duplication. Every sender has its own random streams, one per purpose, so that nodes do not affect
  * each other's draws. Memory per pair of nodes is needed only for links with limited bandwidth or ordered delivery.
  */
+
+import { cached } from '../kernel/cached.js';
+import { objectList } from '../kernel/collect.js';
 import type { Kernel } from '../kernel/kernel.js';
-import type { Stream } from '../kernel/random.js';
+import { onFirstUse, type Stream } from '../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import type { Link } from '../links/link.js';
 import type { Message, NodeId } from '../model/message.js';
@@ -73,7 +76,21 @@ interface Sender {
   readonly corrupt: Stream;
 }
 
-export const compileLink = (link: Link): CompiledLink => ({ ...link, ...compileLatency(link.latency) });
+export const compileLink = cached(
+  (link: Link): CompiledLink => withChanges({ ...link, ...compileLatency(link.latency) }, {}),
+);
+
+/** Field by field, so that all links share a hidden class. */
+const withChanges = (link: CompiledLink, changes: Partial<CompiledLink>): CompiledLink => ({
+  fixed: changes.fixed ?? link.fixed,
+  latency: changes.latency ?? link.latency,
+  loss: changes.loss ?? link.loss,
+  duplicate: changes.duplicate ?? link.duplicate,
+  corrupt: changes.corrupt ?? link.corrupt,
+  checksum: changes.checksum ?? link.checksum,
+  order: changes.order ?? link.order,
+  bandwidth: changes.bandwidth ?? link.bandwidth,
+});
 
 /** Compiles the link properties that a fault changes. */
 export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial<CompiledLink> {
@@ -90,11 +107,11 @@ const isPlain = ({ fixed, loss, duplicate, corrupt, bandwidth, order }: Compiled
   fixed >= 0 && loss === 0 && duplicate === 0 && corrupt === 0 && bandwidth === Infinity && order === 'any';
 
 export class Network {
-  readonly rules: Rule[] = [];
-  readonly overrides: Override[] = [];
+  readonly rules = objectList<Rule>();
+  readonly overrides = objectList<Override>();
   /** Number of messages sent so far. */
   sent = 0;
-  private readonly senders: (Sender | undefined)[] = [];
+  private readonly senders = objectList<Sender | undefined>();
   private readonly linkFree = new Map<number, Instant>();
   private readonly lastArrival = new Map<number, Instant>();
   /** The latency of all messages without faults; -1 if it is not constant. */
@@ -154,6 +171,21 @@ export class Network {
       port.trace?.(from, to, message, undefined, 'loss');
       return;
     }
+    if (link.corrupt === 0 && link.duplicate === 0 && this.overrides.length === 0)
+      this.carry(link, from, to, message, latency);
+    else this.carryDegraded(link, from, to, message, latency);
+  }
+
+  /** Carries a message over a link that may corrupt or duplicate it, or that a fault may have changed. */
+  private carryDegraded(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+  ): void {
+    const { port } = this;
+    const sender = this.senders[from]!;
     let carried = message;
     if (link.corrupt > 0 && sender.corrupt() < link.corrupt) {
       if (link.checksum) {
@@ -175,7 +207,22 @@ export class Network {
 
   private carry(link: CompiledLink, from: NodeId, to: NodeId, message: Message, latency: Duration): Instant {
     const { kernel } = this.port;
-    let at = kernel.now;
+    const isFree = link.bandwidth === Infinity && link.order === 'any';
+    const at = isFree ? kernel.now + latency : this.arrivalInTurn(link, from, to, message, latency);
+    this.port.trace?.(from, to, message, at, 'delivered');
+    kernel.post(at, this.port.deliver, to, from, message);
+    return at;
+  }
+
+  /** When a message arrives that may have to wait for earlier ones. */
+  private arrivalInTurn(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+  ): Instant {
+    let at = this.port.kernel.now;
     if (link.bandwidth !== Number.POSITIVE_INFINITY) {
       const pair = from * PAIR + to;
       const start = Math.max(at, this.linkFree.get(pair) ?? 0);
@@ -189,8 +236,6 @@ export class Network {
       at = Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1);
       this.lastArrival.set(pair, at);
     }
-    if (this.port.trace !== undefined) this.port.trace(from, to, message, at, 'delivered');
-    kernel.post(at, this.port.deliver, to, from, message);
     return at;
   }
 
@@ -207,7 +252,7 @@ export class Network {
       const override = this.overrides[i]!;
       if (!override.applies(from, to)) continue;
       override.touched++;
-      link = { ...link, ...override.link };
+      link = withChanges(link, override.link);
     }
     return link;
   }
@@ -224,15 +269,6 @@ export class Network {
     this.senders[from] = sender;
     return sender;
   }
-}
-
-/** A stream that is created when it is first drawn from. */
-function onFirstUse(create: () => Stream): Stream {
-  let stream: Stream | undefined;
-  return () => {
-    stream ??= create();
-    return stream();
-  };
 }
 
 /**

@@ -1,4 +1,5 @@
 /** A group of nodes as its monitor sees it, with counts of how often each rule was checked. */
+import { cached } from '../kernel/cached.js';
 import type { NodeId } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
 import type { Watched } from '../model/monitor.js';
@@ -8,11 +9,13 @@ import type { World } from './world.js';
 // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's names
 export type AnyWatched = Watched<any>;
 
+const zeros = cached((rules: readonly string[]) => Object.fromEntries(rules.map((rule) => [rule, 0])));
+
 export function watchedBy(
   { name: model, rules = [] }: AnyModel,
   { members, name, measure }: Pick<AnyWatched, 'members' | 'name' | 'measure'>,
 ): AnyWatched {
-  const judged: Record<string, number> = Object.fromEntries(rules.map((rule) => [rule, 0]));
+  const judged: Record<string, number> = { ...zeros(rules) };
   return {
     members,
     name,

@@ -4,7 +4,9 @@
  * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
  * It contains neither lost messages nor the contents of messages, only their effects.
  */
+
 import { REFUSED } from '../calls/retry.js';
+import { numbersFrom, objectList } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
 import type { EventQueue } from '../kernel/queue.js';
@@ -64,7 +66,7 @@ export class World {
   readonly kernel: Kernel;
   readonly streams: Streams;
   readonly network: Network;
-  readonly nodes: Node[] = [];
+  readonly nodes = objectList<Node>();
   readonly groups = new Map<string, Group>();
   readonly inboxes: Inboxes;
   readonly stations: Stations;
@@ -104,15 +106,9 @@ export class World {
     const settings = { queue, digest, shuffleTies };
     this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
     const { kernel, nodes } = this;
-    /** Wraps handlers of a node's own events, which a crash cancels. */
-    const own = <T>(run: (node: Node, payload: T) => void) =>
-      kernel.handler((id, incarnation, payload) => {
-        const node = nodes[id]!;
-        if (node.incarnation === incarnation) run(node, payload as T);
-      });
+    // A crash cancels a node's own events, so they carry its incarnation.
     this.event = {
       deliver: kernel.handler((to, from, message) => this.deliver(nodes[to]!, from, message as Message)),
-      // Written out, because it handles most events.
       self: kernel.handler((id, incarnation, message) => {
         const node = nodes[id]!;
         if (node.incarnation !== incarnation) return;
@@ -120,8 +116,12 @@ export class World {
         else this.intercept(node, id, message as Message);
       }),
       timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
-      synced: own((node, sync: Sync) => this.synced(node, sync)),
-      callback: own((node, run: () => void) => this.callback(node, run)),
+      synced: kernel.handler((id, incarnation, sync) => {
+        if (nodes[id]!.incarnation === incarnation) this.synced(nodes[id]!, sync as Sync);
+      }),
+      callback: kernel.handler((id, incarnation, run) => {
+        if (nodes[id]!.incarnation === incarnation) this.callback(nodes[id]!, run as () => void);
+      }),
     };
     describeEvents(kernel, this.event, nodes);
     this.inboxes = new Inboxes(kernel, nodes);
@@ -145,14 +145,16 @@ export class World {
   addGroup(options: GroupOptions): Group {
     const { name, model } = options;
     invariant(!this.groups.has(name), `group ${name} exists already`);
-    const members = Array.from({ length: options.count }, (_, i) => this.nodes.length + i);
+    const members = numbersFrom(this.nodes.length, options.count);
+    const { monitor, judged } = monitored(this, name, members, model);
     const group: Group = {
       name,
       members,
       model,
-      handlers: compileHandlers(model),
+      handlers: model === undefined ? objectList() : compileHandlers(model).slice(),
       hasClasses: this.byOperation && model?.resources !== undefined,
-      ...monitored(this, name, members, model),
+      monitor,
+      judged,
       onCrash: options.disk?.onCrash ?? 'lose',
       calls: options.calls ?? {},
     };
@@ -384,7 +386,7 @@ export class World {
     const sync = node.disk.startSync(this.kernel.now, node.slowness);
     if (sync === undefined) return;
     if (node.slowness !== 1) noteSlowed(node);
-    this.kernel.schedule(sync.at, this.event.synced, id, node.incarnation, { upTo: sync.upTo, done });
+    this.kernel.post(sync.at, this.event.synced, id, node.incarnation, { upTo: sync.upTo, done });
   }
 
   private synced(node: Node, { upTo, done }: Sync): void {

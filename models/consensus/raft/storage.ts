@@ -136,7 +136,7 @@ export function load(ctx: Ctx): Stored {
   const diskFirst = records[0]?.index ?? base + 1;
   let usable = 0;
   while (usable < records.length && records[usable]!.index === diskFirst + usable) usable += 1;
-  const covering = records[base - diskFirst];
+  const covering = base < diskFirst ? undefined : records[base - diskFirst];
   const fits = diskFirst === base + 1 || (base > 0 && covering?.term === snapshot?.term);
   if (!fits || base - diskFirst >= usable) usable = 0;
   for (let i = base + 1 - diskFirst; i < usable; i++) log.entries.push(records[i]!);

@@ -34,35 +34,31 @@ export function compileParams(
   numbers: ReadonlyMap<string, readonly NodeId[]>,
   steps: StepRecorder = { times: new Map(), from: 0, until: 0 },
 ): (id: NodeId, name: string) => unknown {
-  const shared: [string, unknown][] = [];
-  const drawn: [string, Bind][] = [];
-  for (const [name, setting] of Object.entries(group.params)) {
+  // Has all names: a copy that gets further ones has another hidden class in each run, and V8 would compile the model anew.
+  const shared: Record<string, unknown> = { ...group.params };
+  const drawn: { readonly name: string; readonly bind: Bind }[] = [];
+  for (const name in group.params) {
+    const setting = group.params[name]!;
     const kind = specs[name]?.kind;
-    if (kind === 'delay') drawn.push([name, bindDelay(world, setting)]);
-    else if (kind === 'delays') drawn.push([name, bindDelays(world, setting)]);
-    else if (kind === 'steps') drawn.push([name, bindOperations(world, setting, numbers, steps)]);
-    else shared.push([name, sharedValue(kind, setting, numbers)]);
+    if (kind === 'delay') drawn.push({ name, bind: bindDelay(world, setting) });
+    else if (kind === 'delays') drawn.push({ name, bind: bindDelays(world, setting) });
+    else if (kind === 'steps') drawn.push({ name, bind: bindOperations(world, setting, numbers, steps) });
+    else if (typeof setting === 'object') shared[name] = sharedValue(kind, setting, numbers);
   }
-  if (drawn.length === 0) {
-    const constants = Object.fromEntries(shared);
-    return () => constants;
-  }
+  if (drawn.length === 0) return () => shared;
   return (_, node) => {
-    // Copied one by one: a spread object gets another hidden class in each run, and V8 would compile the model anew.
-    const params: Record<string, unknown> = {};
-    for (const [name, value] of shared) params[name] = value;
-    for (const [name, bind] of drawn) params[name] = bind(`params/${node}/${name}`);
+    const params = { ...shared };
+    for (const { name, bind } of drawn) params[name] = bind(`params/${node}/${name}`);
     return params;
   };
 }
 
 function sharedValue(
   kind: ParamSpec['kind'] | undefined,
-  setting: ParamSetting,
+  setting: ParamSetting & object,
   numbers: ReadonlyMap<string, readonly NodeId[]>,
 ): unknown {
   const members = (group: string): readonly NodeId[] => numbers.get(group) ?? [];
-  if (typeof setting !== 'object') return setting;
   if (kind === 'nodes') {
     invariant('nodes' in setting, 'nodes are set by names of groups');
     return setting.nodes.flatMap(members);

@@ -10,10 +10,11 @@ import type { State } from '../../../models/consensus/raft/state.js';
 import type { Ctx, Params, RaftMessage } from '../../../models/consensus/raft/types.js';
 import { raft } from '../../../models/consensus/raft.js';
 import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
-import { type NodeContext, signed } from '../../../src/world/context.js';
+import type { NodeContext } from '../../../src/world/context.js';
 import { createDisk, type NodeDisk } from '../../../src/world/disk.js';
 import { compileHandlers } from '../../../src/world/handlers.js';
 import { deepFreeze } from '../../../src/world/node.js';
+import { signed } from '../../../src/world/signed.js';
 import { watchedBy } from '../../../src/world/watched.js';
 import { MS, S } from '../../support/scenario.js';
 
