@@ -53,23 +53,24 @@ export const raft: Model<Raft> = {
   ],
   init: (_durable, ctx) => start(ctx),
   after: startSync,
+  // The most frequent kinds first: they are looked up in this order.
   on: {
-    request: onRequest,
-    preVote: onPreVote,
-    preVoteReply: onPreVoteReply,
-    vote: onVote,
-    voteReply: onVoteReply,
     append: onAppend,
     appendReply: onAppendReply,
-    installSnapshot: onInstallSnapshot,
-    timeoutNow: onTimeoutNow,
-    election: (state, _message, ctx) => onElectionTimeout(state, ctx),
-    heartbeat: (state, _message, ctx) => onHeartbeatTimer(state, ctx),
     synced: (state, { writes }, ctx) => {
       finishSync(state, writes, ctx);
       countOwnVote(state, ctx);
       countOwnEntries(state, ctx);
     },
+    request: onRequest,
+    preVote: onPreVote,
+    preVoteReply: onPreVoteReply,
+    vote: onVote,
+    voteReply: onVoteReply,
+    installSnapshot: onInstallSnapshot,
+    timeoutNow: onTimeoutNow,
+    election: (state, _message, ctx) => onElectionTimeout(state, ctx),
+    heartbeat: (state, _message, ctx) => onHeartbeatTimer(state, ctx),
   },
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),

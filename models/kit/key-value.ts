@@ -151,10 +151,7 @@ function remember({ sessions }: Machine, operation: Operation, outcome: Outcome)
   sessions.delete(operation.client);
   sessions.set(operation.client, { operation, outcome });
   if (sessions.size <= SESSIONS_MAX) return;
-  for (const oldest of sessions.keys()) {
-    sessions.delete(oldest);
-    break;
-  }
+  sessions.delete(sessions.keys().next().value!);
 }
 
 const same = (a: Json, b: Json): boolean =>

@@ -93,8 +93,8 @@ function lognormalLaw(mu: number, sigma: number): Law {
  * units in the last place, so that between neighbouring 53-bit uniforms it may step back; between these not.
  */
 export function to44Bits(u: number): number {
-  const v = u > 0.5 ? 1 - u : u;
+  const end = Math.floor(u + 0.5); // without a branch, which the processor could not predict
+  const v = u - end;
   const spread = v * 513; // 2^9 + 1: Veltkamp's split
-  const rounded = spread - (spread - v);
-  return u > 0.5 ? 1 - rounded : rounded;
+  return end + (spread - (spread - v));
 }

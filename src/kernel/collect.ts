@@ -16,11 +16,8 @@ export function countHolding(length: number, holds: (index: number) => boolean):
  * An empty list for objects, for hot code. V8 creates `[]` as a list of integers and converts it at the first object; code
  * that has seen both kinds is compiled again, and no longer inlines `push` (the rows `raft` and `hunt` of `bench/beside.ts`).
  */
-export function objectList<T>(): T[] {
-  const list = [undefined as T];
-  list.pop();
-  return list;
-}
+export const objectList = <T>(): T[] => NO_OBJECTS.slice();
+const NO_OBJECTS = [undefined].slice(1) as never[];
 
 /** `count` consecutive whole numbers. */
 export function numbersFrom(first: number, count: number): number[] {

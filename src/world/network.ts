@@ -9,11 +9,12 @@
 import { cached } from '../kernel/cached.js';
 import { objectList } from '../kernel/collect.js';
 import type { Kernel } from '../kernel/kernel.js';
-import { onFirstUse, type Stream } from '../kernel/random.js';
+import type { Stream } from '../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import type { Link } from '../links/link.js';
 import type { Message, NodeId } from '../model/message.js';
 import { compileDraw } from './draw.js';
+import { Sender } from './sender.js';
 
 /** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
 export interface Rule {
@@ -63,18 +64,6 @@ export interface NetworkPort {
 const MAX_HELD = 1_000_000;
 /** Pairs of nodes have the key from * 2^24 + to. */
 const PAIR = 2 ** 24;
-
-/**
- * The random streams of one sender, each created at its first draw. The n-th message always gets the n-th latency,
- * whatever happened to earlier ones, and duplicates draw their latencies from another stream.
- */
-interface Sender {
-  readonly latency: Stream;
-  readonly loss: Stream;
-  readonly duplicate: Stream;
-  readonly secondLatency: Stream;
-  readonly corrupt: Stream;
-}
 
 export const compileLink = cached(
   (link: Link): CompiledLink => withChanges({ ...link, ...compileLatency(link.latency) }, {}),
@@ -166,8 +155,8 @@ export class Network {
     const link = this.linkOf(from, to);
     const { port } = this;
     const sender = this.senders[from] ?? this.addSender(from);
-    const latency = link.fixed >= 0 ? link.fixed : link.latency(sender.latency());
-    if (link.loss > 0 && sender.loss() < link.loss) {
+    const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
+    if (link.loss > 0 && sender.loses(link.loss)) {
       port.trace?.(from, to, message, undefined, 'loss');
       return;
     }
@@ -258,14 +247,9 @@ export class Network {
   }
 
   private addSender(from: NodeId): Sender {
-    const stream = (purpose: string) => onFirstUse(() => this.port.stream(from, purpose));
-    const sender: Sender = {
-      latency: stream('latency'),
-      loss: stream('loss'),
-      duplicate: stream('duplicate'),
-      secondLatency: stream('duplicate latency'),
-      corrupt: stream('corrupt'),
-    };
+    const usual = this.linkRules.length === 0 ? this.byDefault.latency : undefined;
+    const sender = new Sender((purpose) => this.port.stream(from, purpose), usual);
+    while (this.senders.length <= from) this.senders.push(undefined);
     this.senders[from] = sender;
     return sender;
   }

@@ -12,21 +12,18 @@ export function applyCommitted(state: State, ctx: Ctx): void {
     if (entry === undefined) break;
     state.lastApplied += 1;
     if (entry.command.kind !== 'operation') continue;
-    if (entry.command.f === 'read' && state.pending.size === 0) continue; // no client waits for it here
+    if (entry.command.f === 'read' && state.pending.length === 0) continue; // no client waits for it here
     const { outcome, left } = applyAndTell(state.machine, entry.command);
     // A leader applies each entry before any follower does.
     if (left !== undefined && state.role === 'leader') ctx.version(entry.command.key, left, [entry.index]);
-    if (state.pending.size > 0) answerPending(state, entry.index, outcome, ctx);
+    if (state.pending.length > 0) answerPending(state, entry.index, outcome, ctx);
   }
   const every = ctx.params.snapshotEvery;
   if (every > 0 && state.lastApplied - state.snapshot.index >= every) takeSnapshot(state, ctx);
 }
 
 function answerPending(state: State, index: number, outcome: Outcome | NoOutcome, ctx: Ctx): void {
-  const request = state.pending.get(index);
-  if (request === undefined) return;
-  state.pending.delete(index);
-  answer(request, outcome, ctx);
+  if (state.pending.first!.index === index) answer(state.pending.shift()!.request, outcome, ctx);
 }
 
 /**
@@ -34,10 +31,11 @@ function answerPending(state: State, index: number, outcome: Outcome | NoOutcome
  * their clients get `unknown`.
  */
 export function forgetPending(state: State, from: number, ctx: Ctx): void {
-  for (const [index, request] of state.pending) {
-    if (index < from) continue;
-    state.pending.delete(index);
-    ctx.unknown(request, 'overwritten by another leader');
+  const { pending } = state;
+  for (let left = pending.length; left > 0; left--) {
+    const { index, request } = pending.shift()!;
+    if (index < from) pending.push({ index, request });
+    else ctx.unknown(request, 'overwritten by another leader');
   }
 }
 

@@ -46,6 +46,6 @@ function propose(state: State, request: Request, ctx: Ctx): void {
     return;
   }
   const entry = appendCommand(state, operation, ctx);
-  state.pending.set(entry.index, request);
+  state.pending.push({ index: entry.index, request });
   replicate(state, ctx);
 }

@@ -51,9 +51,7 @@ export function onInstallSnapshot(state: State, message: Received<InstallSnapsho
 
 /** Requests whose entries the snapshot covers: they took effect, but their results are not known here. */
 function forgetApplied(state: State, ctx: Ctx): void {
-  for (const [index, request] of state.pending) {
-    if (index > state.lastApplied) continue;
-    state.pending.delete(index);
-    ctx.unknown(request, 'applied by a snapshot');
-  }
+  const { pending } = state;
+  while (pending.length > 0 && pending.first!.index <= state.lastApplied)
+    ctx.unknown(pending.shift()!.request, 'applied by a snapshot');
 }

@@ -212,13 +212,15 @@ function checkLeading(watch: Watch, seen: Seen, state: State, now: Instant): Fou
   }
   const { reads, confirmedRound } = state;
   const isAsked = reads.length > 0 && reads[reads.length - 1] !== seen.lastRead;
-  return (
-    found ??
+  found ??=
     (state.transfer !== undefined ? checkForfeited(watch, seen, state) : undefined) ??
     (state.roundBegan.length > 1 ? checkQuorumHeard(watch, seen, state) : undefined) ??
     (confirmedRound > seen.confirmedRound ? checkRoundAnswered(watch, seen, state) : undefined) ??
-    (isAsked ? checkReadRounds(watch, seen, state) : undefined)
-  );
+    (isAsked ? checkReadRounds(watch, seen, state) : undefined);
+  seen.round = state.round;
+  seen.confirmedRound = confirmedRound;
+  if (isAsked) seen.lastRead = reads[reads.length - 1];
+  return found;
 }
 
 function hasLogChanged(seen: Seen, state: State): boolean {
@@ -255,9 +257,6 @@ function remember(seen: Seen, state: State): void {
 }
 
 function rememberProgress(seen: Seen, state: State): void {
-  seen.round = state.round;
-  seen.confirmedRound = state.confirmedRound;
-  if (state.reads.length > 0) seen.lastRead = state.reads[state.reads.length - 1];
   seen.durableIndex = state.durableIndex;
   seen.commitIndex = state.commitIndex;
   seen.lastApplied = state.lastApplied;

@@ -56,7 +56,7 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   lastApplied: 0,
   machine: emptyMachine(),
   configs: [{ index: snapshot.index, config: snapshot.config }],
-  pending: new Map(),
+  pending: new Fifo(),
   // Not reset to 0, because a late answer to an attempt before the crash must not count.
   attempt: ctx.wallClock(),
   preVotes: new Map(),

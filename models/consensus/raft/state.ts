@@ -94,8 +94,8 @@ export interface State {
    * Configurations in the log, oldest first. The first one applies at the start of the log, the last one is in force.
    */
   readonly configs: { readonly index: number; readonly config: Config }[];
-  /** Requests for which this node appended an entry as leader, by index. */
-  readonly pending: Map<number, Request>;
+  /** Requests for which this node appended an entry as leader, in the order of the log. */
+  readonly pending: Fifo<{ readonly index: number; readonly request: Request }>;
 
   // Candidates.
   /** Number of the latest pre-vote round. */

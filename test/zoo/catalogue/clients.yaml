@@ -33,10 +33,10 @@ mutants:
     source: Raft §8
     seen: 'CurvineIO/curvine issue 676'
     file: models/consensus/raft/apply.ts
-    find: if (state.pending.size > 0) answerPending
+    find: if (state.pending.length > 0) answerPending
     replace: |-
       if (state.role !== 'leader') state.machine.sessions.delete(entry.command.client);
-          if (state.pending.size > 0) answerPending
+          if (state.pending.length > 0) answerPending
     foundBy: [snapshot-complete, state-machine-safety, linearizable(app)]
   - name: an answer to an earlier operation is taken for this one's
     source: 'Raft §8: an answer is to one request'
@@ -81,7 +81,7 @@ mutants:
     scenario: scenarios/consensus/raft-hunt-once.yaml
     find: '  for (const read of state.reads) ctx.redirect(read.request, state.leader);'
     replace: |2-
-        for (const request of state.pending.values()) ctx.fail(request, 'deposed');
+        while (state.pending.length > 0) ctx.fail(state.pending.shift().request, 'deposed');
         state.pending.clear();
         for (const read of state.reads) ctx.redirect(read.request, state.leader);
     foundBy: [linearizable(app)]
@@ -97,10 +97,10 @@ mutants:
     source: Raft §5.3 and §8
     seen: 'MongoDB with write concern 1 (Kingsbury, Jepsen, 2013)'
     file: models/consensus/raft/client.ts
-    find: state.pending.set(entry.index, request);
+    find: state.pending.push({ index: entry.index, request });
     replace: |-
       if (operation.f === 'write') ctx.ok(request, null);
-        else state.pending.set(entry.index, request);
+        else state.pending.push({ index: entry.index, request });
     foundBy: [linearizable(app)]
   - name: a client is answered with what became of another entry at its index
     source: Raft §8

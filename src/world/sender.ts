@@ -1,0 +1,80 @@
+/**
+ * The random numbers of one sender in the network: a stream for each purpose, created at its first draw.
+ *
+ * The n-th message always gets the n-th latency, whatever happened to earlier ones, and duplicates draw their latencies
+ * from another stream. Latencies and losses are drawn in batches, for the reason given in `kernel/exponentials.ts`.
+ */
+import { onFirstUse, type Stream } from '../kernel/random.js';
+import type { Duration } from '../kernel/time.js';
+
+const BATCH_MAX = 64;
+
+type Quantile = (u: number) => Duration;
+
+export class Sender {
+  readonly duplicate: Stream;
+  readonly secondLatency: Stream;
+  readonly corrupt: Stream;
+  private readonly forLatency: ReadAhead;
+  private readonly forLoss: ReadAhead;
+  /** The latencies of the usual link for the current batch, if they have been computed. */
+  private readonly latencies = [Number.NaN];
+  private hasLatencies = false;
+
+  /** `usual`: the latency of most messages, if there is one. */
+  constructor(
+    stream: (purpose: string) => Stream,
+    private readonly usual: Quantile | undefined,
+  ) {
+    const lazy = (purpose: string) => onFirstUse(() => stream(purpose));
+    this.duplicate = lazy('duplicate');
+    this.secondLatency = lazy('duplicate latency');
+    this.corrupt = lazy('corrupt');
+    this.forLatency = new ReadAhead(lazy('latency'));
+    this.forLoss = new ReadAhead(lazy('loss'));
+  }
+
+  /** The latency of the next message, in ns. */
+  latency(quantile: Quantile): Duration {
+    const at = this.forLatency.next();
+    if (at === 0) this.computeLatencies(quantile);
+    return this.hasLatencies === true && quantile === this.usual
+      ? this.latencies[at]!
+      : quantile(this.forLatency.batch[at]!);
+  }
+
+  /** Whether the next message is lost. */
+  loses(probability: number): boolean {
+    const at = this.forLoss.next();
+    return this.forLoss.batch[at]! < probability;
+  }
+
+  private computeLatencies(quantile: Quantile): void {
+    const { batch } = this.forLatency;
+    this.hasLatencies = quantile === this.usual;
+    if (!this.hasLatencies) return;
+    while (this.latencies.length < batch.length) this.latencies.push(Number.NaN);
+    for (let i = 0; i < batch.length; i++) this.latencies[i] = quantile(batch[i]!);
+  }
+}
+
+/** Batches start small, so that a stream with few draws wastes few. */
+class ReadAhead {
+  readonly batch = [Number.NaN];
+  private taken = 1;
+
+  constructor(private readonly stream: Stream) {}
+
+  /** The index of the stream's next number in `batch`. */
+  next(): number {
+    if (this.taken === this.batch.length) this.refill();
+    return this.taken++;
+  }
+
+  private refill(): void {
+    const { batch, stream } = this;
+    if (batch.length < BATCH_MAX) batch.push(Number.NaN);
+    for (let i = 0; i < batch.length; i++) batch[i] = stream();
+    this.taken = 0;
+  }
+}
