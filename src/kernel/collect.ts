@@ -19,6 +19,9 @@ export function countHolding(length: number, holds: (index: number) => boolean):
 export const objectList = <T>(): T[] => NO_OBJECTS.slice();
 const NO_OBJECTS = [undefined].slice(1) as never[];
 
+/** A shallow copy with the same hidden class in every run. That of `{ ...object }` changes, and V8 compiles its readers anew. */
+export const copyOf = <T extends object>(object: T): T => Object.assign({}, object);
+
 /** `count` consecutive whole numbers. */
 export function numbersFrom(first: number, count: number): number[] {
   const numbers: number[] = [];

@@ -1,4 +1,5 @@
 /** A group of nodes as its monitor sees it, with counts of how often each rule was checked. */
+import { copyOf } from '../kernel/collect.js';
 import { cached } from '../kernel/cached.js';
 import type { NodeId } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
@@ -15,7 +16,7 @@ export function watchedBy(
   { name: model, rules = [] }: AnyModel,
   { members, name, measure }: Pick<AnyWatched, 'members' | 'name' | 'measure'>,
 ): AnyWatched {
-  const judged: Record<string, number> = { ...zeros(rules) };
+  const judged: Record<string, number> = copyOf(zeros(rules));
   return {
     members,
     name,

@@ -3,6 +3,7 @@
  *
  * The parser has checked the settings, so any mismatch here is a bug in Foretell.
  */
+import { copyOf } from '../../kernel/collect.js';
 import type { Distribution } from '../../distributions/index.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Stream } from '../../kernel/random.js';
@@ -34,8 +35,7 @@ export function compileParams(
   numbers: ReadonlyMap<string, readonly NodeId[]>,
   steps: StepRecorder = { times: new Map(), from: 0, until: 0 },
 ): (id: NodeId, name: string) => unknown {
-  // Has all names: a copy that gets further ones has another hidden class in each run, and V8 would compile the model anew.
-  const shared: Record<string, unknown> = { ...group.params };
+  const shared: Record<string, unknown> = copyOf(group.params);
   const drawn: { readonly name: string; readonly bind: Bind }[] = [];
   for (const name in group.params) {
     const setting = group.params[name]!;
@@ -47,7 +47,7 @@ export function compileParams(
   }
   if (drawn.length === 0) return () => shared;
   return (_, node) => {
-    const params = { ...shared };
+    const params = copyOf(shared);
     for (const { name, bind } of drawn) params[name] = bind(`params/${node}/${name}`);
     return params;
   };

@@ -82,7 +82,6 @@ mutants:
     find: '  for (const read of state.reads) ctx.redirect(read.request, state.leader);'
     replace: |2-
         while (state.pending.length > 0) ctx.fail(state.pending.shift().request, 'deposed');
-        state.pending.clear();
         for (const read of state.reads) ctx.redirect(read.request, state.leader);
     foundBy: [linearizable(app)]
   - name: an overwritten entry is told as failed to a client that tries elsewhere
