@@ -41,7 +41,8 @@ export interface Machine {
 
 /**
  * Maximum number of sessions. Beyond it, all replicas drop the least recently used session at the same operation. A
- * retry that arrives after that would be applied again.
+ * retry that arrives after that would be applied again. Until the table is half full, only the first use of a session
+ * counts, because moving it to the end of a map is slow.
  */
 export const SESSIONS_MAX = 100_000;
 
@@ -148,7 +149,7 @@ function change({ data }: Machine, { f, key, value }: Operation): Outcome {
 }
 
 function remember({ sessions }: Machine, operation: Operation, outcome: Outcome): void {
-  sessions.delete(operation.client);
+  if (2 * sessions.size >= SESSIONS_MAX) sessions.delete(operation.client);
   sessions.set(operation.client, { operation, outcome });
   if (sessions.size <= SESSIONS_MAX) return;
   sessions.delete(sessions.keys().next().value!);

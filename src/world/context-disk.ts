@@ -45,6 +45,6 @@ export class ContextDisk implements Disk<Message> {
   }
 
   private kept(value: unknown): unknown {
-    return this.world.freeze ? deepFreeze(value) : value;
+    return this.world.freeze === true ? deepFreeze(value) : value;
   }
 }

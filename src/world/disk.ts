@@ -7,7 +7,7 @@
 import { objectList } from '../kernel/collect.js';
 import { Fifo } from '../kernel/fifo.js';
 import type { Stream } from '../kernel/random.js';
-import type { Instant } from '../kernel/time.js';
+import { type Instant, wholeNs } from '../kernel/time.js';
 import type { Draw } from '../model/params.js';
 
 interface Log {
@@ -94,7 +94,7 @@ export class NodeDisk {
   startSync(now: Instant, slowness = 1): { readonly at: Instant; readonly upTo: number } | undefined {
     const sync = this.troubles.length === 0 ? this.syncTime : syncIn(this.troubles, this.syncTime);
     if (sync === undefined) return undefined;
-    this.busyUntil = Math.max(now, this.busyUntil) + Math.round(sync() * slowness);
+    this.busyUntil = Math.max(now, this.busyUntil) + wholeNs(sync() * slowness);
     // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
     this.lastDone = Math.max(this.busyUntil, this.lastDone + 1);
     return { at: this.lastDone, upTo: this.firstPending + this.pending.length };

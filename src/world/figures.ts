@@ -50,11 +50,15 @@ export class Figures {
 
   /** In the order of the models' declarations. */
   records(): readonly MeasureRecord[] {
-    return [...this.groups.values()].flatMap((measures) =>
-      [...measures.values()].flatMap((measure) => {
-        const points = [...(this.points.get(measure)?.values() ?? [])];
-        return points.length === 0 ? [measure] : points.sort((a, b) => a.after! - b.after!);
-      }),
-    );
+    const records: MeasureRecord[] = [];
+    for (const measures of this.groups.values()) {
+      for (const measure of measures.values()) {
+        const points = this.points.get(measure);
+        if (points === undefined) records.push(measure);
+        else
+          for (const point of [...points.values()].sort((a, b) => a.after! - b.after!)) records.push(point);
+      }
+    }
+    return records;
   }
 }

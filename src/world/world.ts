@@ -231,7 +231,7 @@ export class World {
   send(from: NodeId, to: NodeId, message: Message): void {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
-    if (this.freeze) deepFreeze(message);
+    if (this.freeze === true) deepFreeze(message);
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
@@ -338,7 +338,7 @@ export class World {
   }
 
   tellSelfLater(id: NodeId, delay: Duration, message: Message): void {
-    if (this.freeze) deepFreeze(message);
+    if (this.freeze === true) deepFreeze(message);
     const { kernel } = this;
     const node = this.nodes[id]!;
     kernel.post(kernel.now + node.clock.inVirtualTime(delay), this.event.self, id, node.incarnation, message);
@@ -382,7 +382,7 @@ export class World {
 
   sync(id: NodeId, done: Message): void {
     const node = this.nodes[id]!;
-    if (this.freeze) deepFreeze(done);
+    if (this.freeze === true) deepFreeze(done);
     const sync = node.disk.startSync(this.kernel.now, node.slowness);
     if (sync === undefined) return;
     if (node.slowness !== 1) noteSlowed(node);

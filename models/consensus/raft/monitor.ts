@@ -56,6 +56,7 @@ export function monitor({ members, name, check, judged, measure }: Watched<Raft>
     measure,
     nodes: new ByNode(),
     ledger: newLedger(),
+    latestTerm: 0,
     leaders: new Map(),
     handovers: new Map(),
     ballots: new Map(),
@@ -135,6 +136,7 @@ function started(watch: Watch, seen: Seen, state: State): Found {
 /** Checks any other step. */
 function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   noteHeard(seen, state, now);
+  watch.latestTerm = Math.max(watch.latestTerm, state.term);
   if (state.attempt !== seen.attempt) noteAttempt(watch, seen, state, now);
   if (state.role === 'candidate' && state.byTransfer) seen.transferTerm = state.term;
   const { base } = seen;

@@ -20,9 +20,9 @@ export function start(ctx: Ctx): State {
   const snapshot = stored.snapshot ?? beginning(ctx);
   const state = fresh(stored, snapshot, ctx);
   restore(state, snapshot);
-  for (const { index, command } of state.log.entries) {
+  state.log.entries.forEach(({ index, command }) => {
     if (command.kind === 'config') state.configs.push({ index, config: command.config });
-  }
+  });
   state.durableIndex = lastIndex(state.log);
   if (stored.snapshot !== undefined) ctx.sometimes('a node starts from a snapshot');
   dropUnusable(state, stored, ctx);

@@ -140,6 +140,7 @@ export function checkLeaderCompleteness(watch: Watch, seen: Seen, state: State):
 
 /** §5.4.3 for an entry that is found to be committed after leaders of later terms were elected. */
 export function checkLeadersHold(watch: Watch, committed: Committed): Found {
+  if (committed.inTerm >= watch.latestTerm) return undefined;
   for (const other of watch.nodes.all) {
     if (!other.up || other.state?.role !== 'leader') continue;
     const found = checkHolds(watch, other.id, other.state, committed);

@@ -26,8 +26,8 @@ export function checkLog(watch: Watch, seen: Seen, state: State): Found {
   for (let i = seen.entries.length; i < entries.length; i++) {
     const entry = entries[i]!;
     const index = snapshotIndex + 1 + i;
-    seen.entries.push(entry);
-    seen.wrote.push(index <= seen.foundUpTo ? 0 : state.writes);
+    seen.entries[i] = entry;
+    seen.wrote[i] = index <= seen.foundUpTo ? 0 : state.writes;
     found ??= checkEntry(watch, seen, entry, index);
     if (entry.command.kind === 'config')
       found ??= checkConfig(watch, seen, state, entry, entry.command.config);
@@ -139,6 +139,7 @@ function checkEntry(watch: Watch, seen: Seen, entry: Entry, index: number): Foun
   while (same !== undefined && same.entry.term !== entry.term) same = same.other;
   if (same === undefined) watch.variants[index] = { entry, prevTerm, other: watch.variants[index] };
   else watch.judged['log-matching'] += 1;
+  if (same?.entry === entry && same.prevTerm === prevTerm) return undefined; // checked when it was first seen
   const wrong = mismatch(entry, index, prevTerm, same);
   if (wrong === undefined) return undefined;
   const where = `${watch.name(seen.id)} holds at index ${index} of term ${entry.term}`;

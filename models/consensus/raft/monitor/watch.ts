@@ -102,6 +102,8 @@ export interface Variant {
 export interface Watch extends Watched<Raft> {
   readonly nodes: ByNode<Seen>;
   readonly ledger: Ledger;
+  /** The highest term that any node has reached. */
+  latestTerm: number;
   /** Leader by term. */
   readonly leaders: Map<number, NodeId>;
   /** Nodes that the leader of each term asked to take over. */
