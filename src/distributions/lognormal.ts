@@ -81,6 +81,10 @@ function lognormalLaw(mu: number, sigma: number): Law {
   if (sigma === 0) return constantLaw(exp(mu));
   return {
     quantile: (u) => exp(mu + sigma * normalQuantile(to44Bits(u))),
+    quantiles(batch) {
+      for (let i = 0; i < batch.length; i++) batch[i] = normalQuantile(to44Bits(batch[i]!));
+      for (let i = 0; i < batch.length; i++) batch[i] = exp(mu + sigma * batch[i]!);
+    },
     below: (x) => (x <= 0 ? 0 : normalCdf((log(x) - mu) / sigma)),
     above: (x) => (x <= 0 ? 1 : normalCdf((mu - log(x)) / sigma)),
     mean: exp(mu + (sigma * sigma) / 2),

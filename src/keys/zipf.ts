@@ -1,5 +1,7 @@
 /** Zipf-distributed popularity: rank i has probability proportional to (i + 1)^-exponent. */
+
 import { zipfLaw } from '../distributions/zipf.js';
+import { cached } from '../kernel/cached.js';
 import { andThen, numberOf } from '../language/arguments.js';
 import { type Expression, ok, show } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
@@ -24,11 +26,13 @@ export const zipf: KeyChoice<ZipfKeys> = {
       ),
     ),
   print: ({ count, exponent }) => `zipf(${count}, ${exponent})`,
-  picker({ count, exponent }, draw) {
-    const { quantile } = zipfLaw(count, exponent);
+  picker(keys, draw) {
+    const { quantile } = lawOf(keys);
     return () => quantile(draw());
   },
 };
+
+const lawOf = cached(({ count, exponent }: ZipfKeys) => zipfLaw(count, exponent));
 
 const exponentOf = (expression: Expression): Read<number> =>
   show(expression) === '0' ? ok(0) : numberOf(expression, 'an exponent', 0);

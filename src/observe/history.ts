@@ -67,7 +67,7 @@ export interface Operation {
   readonly completedAt: Instant | undefined;
   readonly error?: Json;
   /** Name of the node that answered, if known. */
-  readonly node?: string;
+  readonly node?: string | undefined;
   /** Whether it was meant as a final read, after all faults had ended (Jepsen's `final?`). */
   readonly final?: true;
 }

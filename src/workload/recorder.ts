@@ -68,6 +68,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
         invokedAt: now,
         intendedAt,
         completedAt: undefined,
+        node: undefined,
       });
       return id;
     },
@@ -81,7 +82,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       if (outcome === 'ok') operation.output = value;
       if (outcome !== 'info') operation.end = positions.next;
       positions.next++;
-      if (node !== undefined) operation.node = node;
+      operation.node = node;
       if (error !== undefined) operation.error = error;
       digestAnswer(digest, told, value);
     },

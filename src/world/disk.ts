@@ -89,18 +89,23 @@ export class NodeDisk {
 
   /**
    * Starts a sync of all writes so far, which takes `slowness` times the usual duration. Returns when it completes;
-   * `undefined` if the disk is full.
+   * `Infinity` if the disk is full.
    */
-  startSync(now: Instant, slowness = 1): { readonly at: Instant; readonly upTo: number } | undefined {
+  startSync(now: Instant, slowness = 1): Instant {
     const sync = this.troubles.length === 0 ? this.syncTime : syncIn(this.troubles, this.syncTime);
-    if (sync === undefined) return undefined;
+    if (sync === undefined) return Infinity;
     this.busyUntil = Math.max(now, this.busyUntil) + wholeNs(sync() * slowness);
     // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
     this.lastDone = Math.max(this.busyUntil, this.lastDone + 1);
-    return { at: this.lastDone, upTo: this.firstPending + this.pending.length };
+    return this.lastDone;
   }
 
-  /** The sync up to this write is complete. */
+  /** Number of writes so far. */
+  writes(): number {
+    return this.firstPending + this.pending.length;
+  }
+
+  /** The sync of the first `upTo` writes is complete. */
   completeSync(upTo: number): void {
     for (; this.firstPending < upTo; this.firstPending++) this.pending.shift();
   }

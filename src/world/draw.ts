@@ -1,6 +1,6 @@
 /** Draws durations from a distribution and a random stream. */
 
-import { type Distribution, quantile } from '../distributions/index.js';
+import { type Distribution, lawOf } from '../distributions/index.js';
 import { cached } from '../kernel/cached.js';
 import { Exponentials } from '../kernel/exponentials.js';
 import type { Stream } from '../kernel/random.js';
@@ -13,6 +13,8 @@ export interface DrawFactory {
   bind(stream: () => Stream): Draw;
   /** Converts a uniform number to a duration in whole ns, never negative. */
   readonly of: (u: number) => number;
+  /** Converts each number of a batch, in place; only where that is faster than `of`. */
+  readonly ofAll: ((batch: number[]) => void) | undefined;
   /** Whether all draws are equal, so that no random number is needed. */
   readonly constant: boolean;
 }
@@ -22,11 +24,12 @@ export const compileDraw = cached(compile);
 function compile(distribution: Distribution): DrawFactory {
   if (distribution.kind === 'constant') {
     const value = Math.max(0, Math.round(distribution.value));
-    return { bind: () => () => value, of: () => value, constant: true };
+    return { bind: () => () => value, of: () => value, ofAll: undefined, constant: true };
   }
-  const inverse = quantile(distribution);
-  const of = (u: number) => Math.max(0, wholeNs(inverse(u)));
-  if (distribution.kind === 'exponential') return { ...exponential(distribution.mean), of };
+  const { quantile, quantiles } = lawOf(distribution);
+  const of = (u: number) => Math.max(0, wholeNs(quantile(u)));
+  if (distribution.kind === 'exponential')
+    return { bind: exponential(distribution.mean), of, ofAll: undefined, constant: false };
   return {
     bind(stream) {
       let bound: Stream | undefined;
@@ -36,16 +39,19 @@ function compile(distribution: Distribution): DrawFactory {
       };
     },
     of,
+    ofAll:
+      quantiles &&
+      ((batch) => {
+        quantiles(batch);
+        for (let i = 0; i < batch.length; i++) batch[i] = Math.max(0, wholeNs(batch[i]!));
+      }),
     constant: false,
   };
 }
 
-function exponential(mean: number): Pick<DrawFactory, 'bind' | 'constant'> {
-  return {
-    bind(stream) {
-      const values = new Exponentials(mean, stream);
-      return () => values.next();
-    },
-    constant: false,
+function exponential(mean: number): DrawFactory['bind'] {
+  return (stream) => {
+    const values = new Exponentials(mean, stream);
+    return () => values.next();
   };
 }

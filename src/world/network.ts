@@ -13,7 +13,7 @@ import type { Stream } from '../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import type { Link } from '../links/link.js';
 import type { Message, NodeId } from '../model/message.js';
-import { compileDraw } from './draw.js';
+import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
 /** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
@@ -29,7 +29,7 @@ export interface Rule {
 export interface CompiledLink extends Omit<Link, 'latency'> {
   /** The constant latency in ns, or -1 if `latency` draws it. */
   readonly fixed: number;
-  readonly latency: (u: number) => number;
+  readonly latency: DrawFactory;
 }
 
 /** A temporary change of links; later ones take precedence. */
@@ -88,7 +88,7 @@ export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial
 
 function compileLatency(latency: Link['latency']): Pick<CompiledLink, 'fixed' | 'latency'> {
   const draw = compileDraw(latency);
-  return { fixed: draw.constant ? draw.of(0) : -1, latency: draw.of };
+  return { fixed: draw.constant ? draw.of(0) : -1, latency: draw };
 }
 
 /** Whether the link has only a constant latency. */
@@ -189,7 +189,7 @@ export class Network {
     for (const override of this.overrides)
       if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
     if (twice) {
-      const another = link.fixed >= 0 ? link.fixed : link.latency(sender.secondLatency());
+      const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
       this.carry(link, from, to, carried, another);
     }
   }
@@ -247,8 +247,7 @@ export class Network {
   }
 
   private addSender(from: NodeId): Sender {
-    const usual = this.linkRules.length === 0 ? this.byDefault.latency : undefined;
-    const sender = new Sender((purpose) => this.port.stream(from, purpose), usual);
+    const sender = new Sender((purpose) => this.port.stream(from, purpose));
     while (this.senders.length <= from) this.senders.push(undefined);
     this.senders[from] = sender;
     return sender;

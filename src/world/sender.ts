@@ -6,10 +6,9 @@
  */
 import { onFirstUse, type Stream } from '../kernel/random.js';
 import type { Duration } from '../kernel/time.js';
+import type { DrawFactory } from './draw.js';
 
 const BATCH_MAX = 64;
-
-type Quantile = (u: number) => Duration;
 
 export class Sender {
   readonly duplicate: Stream;
@@ -17,15 +16,11 @@ export class Sender {
   readonly corrupt: Stream;
   private readonly forLatency: ReadAhead;
   private readonly forLoss: ReadAhead;
-  /** The latencies of the usual link for the current batch, if they have been computed. */
+  /** The latencies of the current batch, by the distribution of its first message, if that converts batches. */
   private readonly latencies = [Number.NaN];
-  private hasLatencies = false;
+  private convertedBy: DrawFactory | undefined = undefined;
 
-  /** `usual`: the latency of most messages, if there is one. */
-  constructor(
-    stream: (purpose: string) => Stream,
-    private readonly usual: Quantile | undefined,
-  ) {
+  constructor(stream: (purpose: string) => Stream) {
     const lazy = (purpose: string) => onFirstUse(() => stream(purpose));
     this.duplicate = lazy('duplicate');
     this.secondLatency = lazy('duplicate latency');
@@ -35,12 +30,10 @@ export class Sender {
   }
 
   /** The latency of the next message, in ns. */
-  latency(quantile: Quantile): Duration {
+  latency(draw: DrawFactory): Duration {
     const at = this.forLatency.next();
-    if (at === 0) this.computeLatencies(quantile);
-    return this.hasLatencies === true && quantile === this.usual
-      ? this.latencies[at]!
-      : quantile(this.forLatency.batch[at]!);
+    if (at === 0) this.convert(draw);
+    return draw === this.convertedBy ? this.latencies[at]! : draw.of(this.forLatency.batch[at]!);
   }
 
   /** Whether the next message is lost. */
@@ -49,12 +42,13 @@ export class Sender {
     return this.forLoss.batch[at]! < probability;
   }
 
-  private computeLatencies(quantile: Quantile): void {
+  private convert(draw: DrawFactory): void {
+    this.convertedBy = undefined;
+    if (draw.ofAll === undefined) return;
     const { batch } = this.forLatency;
-    this.hasLatencies = quantile === this.usual;
-    if (!this.hasLatencies) return;
-    while (this.latencies.length < batch.length) this.latencies.push(Number.NaN);
-    for (let i = 0; i < batch.length; i++) this.latencies[i] = quantile(batch[i]!);
+    for (let i = 0; i < batch.length; i++) this.latencies[i] = batch[i]!;
+    draw.ofAll(this.latencies);
+    this.convertedBy = draw;
   }
 }
 

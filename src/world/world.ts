@@ -383,10 +383,10 @@ export class World {
   sync(id: NodeId, done: Message): void {
     const node = this.nodes[id]!;
     if (this.freeze === true) deepFreeze(done);
-    const sync = node.disk.startSync(this.kernel.now, node.slowness);
-    if (sync === undefined) return;
+    const at = node.disk.startSync(this.kernel.now, node.slowness);
+    if (at === Infinity) return;
     if (node.slowness !== 1) noteSlowed(node);
-    this.kernel.post(sync.at, this.event.synced, id, node.incarnation, { upTo: sync.upTo, done });
+    this.kernel.post(at, this.event.synced, id, node.incarnation, { upTo: node.disk.writes(), done });
   }
 
   private synced(node: Node, { upTo, done }: Sync): void {

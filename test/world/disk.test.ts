@@ -49,7 +49,7 @@ const instantDisk = () => createDisk(() => 0);
 function crashed(synced: readonly Write[], pending: readonly Write[], keep: number) {
   const disk = instantDisk();
   for (const w of synced) carryOut(disk, w);
-  disk.completeSync(disk.startSync(0)!.upTo);
+  disk.completeSync(disk.writes());
   for (const w of pending) carryOut(disk, w);
   expect(contentOf(disk)).toEqual(meaningOf([...synced, ...pending])); // a node sees its own writes
   const { lost } = disk.crash(keep);
@@ -106,7 +106,7 @@ describe('a crash', () => {
       fc.property(writes, writes, writes, (first, second, third) => {
         const { disk } = crashed(first, second, 0);
         for (const w of third) carryOut(disk, w);
-        disk.completeSync(disk.startSync(0)!.upTo);
+        disk.completeSync(disk.writes());
         disk.crash(0);
         expect(contentOf(disk)).toEqual(meaningOf([...first, ...third]));
       }),
@@ -119,9 +119,9 @@ describe('syncs', () => {
   test('are served one after the other; each covers what was written before it', () => {
     const disk = createDisk(() => 10);
     disk.append('a', 1);
-    const first = disk.startSync(100)!;
+    const first = { at: disk.startSync(100), upTo: disk.writes() };
     disk.append('a', 2);
-    const second = disk.startSync(103)!;
+    const second = { at: disk.startSync(103), upTo: disk.writes() };
     disk.append('a', 3);
     expect([first.at, second.at, second.upTo - first.upTo]).toEqual([110, 120, 1]);
     disk.completeSync(first.upTo);
@@ -129,7 +129,7 @@ describe('syncs', () => {
     disk.completeSync(second.upTo);
     disk.completeSync(first.upTo); // an older one changes nothing
     expect(disk.pendingWrites()).toBe(1);
-    expect(disk.startSync(500)!.at).toBe(510);
+    expect(disk.startSync(500)).toBe(510);
   });
 
   test('complete in order even where they take no time and ties are shuffled', () => {
@@ -210,13 +210,13 @@ describe('trouble', () => {
     const disk = createDisk(() => 10);
     const [slow, slower] = [trouble({ sync: () => 50 }), trouble({ sync: () => 70 })];
     disk.troubles.push(slow);
-    expect(disk.startSync(0)!.at).toBe(50);
+    expect(disk.startSync(0)).toBe(50);
     disk.troubles.push(slower);
-    expect(disk.startSync(1000)!.at).toBe(1070);
+    expect(disk.startSync(1000)).toBe(1070);
     disk.troubles.shift(); // the first ends, the second goes on
-    expect(disk.startSync(2000)!.at).toBe(2070);
+    expect(disk.startSync(2000)).toBe(2070);
     disk.troubles.shift();
-    expect(disk.startSync(3000)!.at).toBe(3010);
+    expect(disk.startSync(3000)).toBe(3010);
     expect([slow.syncs, slower.syncs]).toEqual([1, 2]);
   });
 
@@ -225,10 +225,11 @@ describe('trouble', () => {
     const full = trouble({ full: true });
     disk.troubles.push(full);
     disk.append('a', 1);
-    expect(disk.startSync(0)).toBeUndefined();
+    expect(disk.startSync(0)).toBe(Infinity);
     expect([disk.pendingWrites(), full.syncs]).toEqual([1, 1]);
     disk.troubles.length = 0;
-    disk.completeSync(disk.startSync(5)!.upTo);
+    expect(disk.startSync(5)).toBeLessThan(Infinity);
+    disk.completeSync(disk.writes());
     expect(disk.crash(0)).toEqual({ kept: 0, lost: 0 });
     expect(disk.log('a')).toEqual([1]);
   });
@@ -240,7 +241,7 @@ describe('trouble', () => {
       const disk = instantDisk();
       for (let n = 0; n < 10; n++) disk.append('a', n);
       disk.write('v', 1);
-      disk.completeSync(disk.startSync(0)!.upTo);
+      disk.completeSync(disk.writes());
       const corrupts = trouble({ corrupt: 0.1 });
       disk.troubles.push(corrupts);
       disk.crash(0);

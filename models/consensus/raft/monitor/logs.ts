@@ -27,7 +27,7 @@ export function checkLog(watch: Watch, seen: Seen, state: State): Found {
     const entry = entries[i]!;
     const index = snapshotIndex + 1 + i;
     seen.entries[i] = entry;
-    seen.wrote[i] = index <= seen.foundUpTo ? 0 : state.writes;
+    if (index > seen.foundUpTo) seen.wrote.push(state.writes);
     found ??= checkEntry(watch, seen, entry, index);
     if (entry.command.kind === 'config')
       found ??= checkConfig(watch, seen, state, entry, entry.command.config);
@@ -53,8 +53,8 @@ function checkRemoved(watch: Watch, seen: Seen, state: State): Found {
   if (from <= end) seen.foundUpTo = Math.min(seen.foundUpTo, from - 1);
   const kept = Math.max(0, from - seen.base - 1);
   if (seen.entries.length > kept) {
+    seen.wrote.length = Math.max(0, seen.wrote.length - (seen.entries.length - kept));
     seen.entries.length = kept;
-    seen.wrote.length = kept;
   }
   return found;
 }
@@ -81,7 +81,7 @@ const at = (seen: Seen, index: number): Entry | undefined =>
 /** The log starts at a later index, because a snapshot was taken or installed. */
 function moveBase(seen: Seen, state: State): void {
   seen.entries.splice(0, state.log.snapshotIndex - seen.base);
-  seen.wrote.splice(0, state.log.snapshotIndex - seen.base);
+  seen.wrote.splice(0, Math.max(0, seen.wrote.length - seen.entries.length));
   seen.base = state.log.snapshotIndex;
 }
 
@@ -106,13 +106,15 @@ function checkReplaced(watch: Watch, seen: Seen, state: State, from: number, end
 /** Figure 2: entries that a node considers durable were written before a completed sync. */
 export function checkDurable(watch: Watch, seen: Seen, state: State): Found {
   const index = state.durableIndex;
-  const wrote = index > seen.base ? seen.wrote[index - seen.base - 1] : undefined;
-  if (wrote === undefined) return undefined;
+  const { wrote } = seen;
+  const later = seen.base + seen.entries.length - index;
+  if (index <= seen.base || later < 0) return undefined;
   watch.judged['acknowledged-is-stored'] += 1;
-  if (wrote <= state.durableWrites) return undefined;
+  while (wrote.length > 0 && wrote[0]! <= state.durableWrites) wrote.shift();
+  if (wrote.length <= later) return undefined;
   return {
     rule: 'acknowledged-is-stored',
-    explanation: `${watch.name(seen.id)} takes its log for stored up to index ${index}, which was its write ${wrote}, but only ${state.durableWrites} writes are on disk.`,
+    explanation: `${watch.name(seen.id)} takes its log for stored up to index ${index}, which was its write ${wrote.at(-1 - later)}, but only ${state.durableWrites} writes are on disk.`,
   };
 }
 

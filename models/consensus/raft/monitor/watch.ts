@@ -54,7 +54,7 @@ export interface Seen {
   base: number;
   baseTerm: number;
   readonly entries: Entry[];
-  /** For each entry, the number of disk writes at the time when it was written; 0 if it was on disk at the start. */
+  /** For the last entries, the number of disk writes when each was written. Entries before them are on disk. */
   readonly wrote: number[];
   /** The last entry that was on disk at the start and has not changed since. */
   foundUpTo: number;
