@@ -7,7 +7,7 @@
  */
 
 import { cached } from '../kernel/cached.js';
-import { objectList } from '../kernel/collect.js';
+import { copyOf, objectList } from '../kernel/collect.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { Stream } from '../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
@@ -184,7 +184,7 @@ export class Network {
       carried = corrupted(message, sender.corrupt);
     }
     const twice = link.duplicate > 0 && sender.duplicate() < link.duplicate;
-    if (twice && message.kind === 'request') carried = { ...carried, twice } as Message;
+    if (twice && message.kind === 'request') carried = Object.assign(copyOf(carried), { twice });
     const at = this.carry(link, from, to, carried, latency);
     for (const override of this.overrides)
       if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);

@@ -116,9 +116,7 @@ export class World {
         else this.intercept(node, id, message as Message);
       }),
       timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
-      synced: kernel.handler((id, incarnation, sync) => {
-        if (nodes[id]!.incarnation === incarnation) this.synced(nodes[id]!, sync as Sync);
-      }),
+      synced: kernel.handler((id, incarnation, sync) => this.synced(nodes[id]!, incarnation, sync as Sync)),
       callback: kernel.handler((id, incarnation, run) => {
         if (nodes[id]!.incarnation === incarnation) this.callback(nodes[id]!, run as () => void);
       }),
@@ -389,7 +387,8 @@ export class World {
     this.kernel.post(at, this.event.synced, id, node.incarnation, { upTo: node.disk.writes(), done });
   }
 
-  private synced(node: Node, { upTo, done }: Sync): void {
+  private synced(node: Node, incarnation: number, { upTo, done }: Sync): void {
+    if (node.incarnation !== incarnation) return;
     node.disk.completeSync(upTo);
     this.deliver(node, node.id, done);
   }

@@ -96,7 +96,7 @@ mutants:
     source: Raft §5.3 and §8
     seen: 'MongoDB with write concern 1 (Kingsbury, Jepsen, 2013)'
     file: models/consensus/raft/client.ts
-    find: state.pending.push({ index: entry.index, request });
+    find: 'state.pending.push({ index: entry.index, request });'
     replace: |-
       if (operation.f === 'write') ctx.ok(request, null);
         else state.pending.push({ index: entry.index, request });
