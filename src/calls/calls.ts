@@ -297,9 +297,8 @@ export class Calls {
     if (answer.status === 'unknown') operation.doubt = answer.error ?? TIMEOUT;
     if (operation.last !== undefined || this.again(operation, answer, afterTimeout)) return;
     const { doubt, tokens } = operation;
-    const { status, value, error, from, degraded } = answer;
-    const weakest = doubt === undefined ? status : 'unknown';
-    this.fallBack(operation, { status: weakest, value, error: doubt ?? error, from, degraded, tokens });
+    const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };
+    this.fallBack(operation, { ...weakest, tokens });
   }
 
   private again(operation: Operation, answer: Answer, afterTimeout: boolean): boolean {
