@@ -41,8 +41,7 @@ export interface Machine {
 
 /**
  * Maximum number of sessions. Beyond it, all replicas drop the least recently used session at the same operation. A
- * retry that arrives after that would be applied again. Until the table is half full, only the first use of a session
- * counts, because moving it to the end of a map is slow.
+ * retry that arrives after that would be applied again.
  */
 export const SESSIONS_MAX = 100_000;
 
@@ -149,10 +148,13 @@ function change({ data }: Machine, { f, key, value }: Operation): Outcome {
 }
 
 function remember({ sessions }: Machine, operation: Operation, outcome: Outcome): void {
-  if (2 * sessions.size >= SESSIONS_MAX) sessions.delete(operation.client);
+  sessions.delete(operation.client);
   sessions.set(operation.client, { operation, outcome });
   if (sessions.size <= SESSIONS_MAX) return;
-  sessions.delete(sessions.keys().next().value!);
+  for (const oldest of sessions.keys()) {
+    sessions.delete(oldest);
+    break;
+  }
 }
 
 const same = (a: Json, b: Json): boolean =>
