@@ -53,12 +53,9 @@ export function drawScenario(cases: Cases, models: Models, seed: string): Scenar
   const streams = createStreams(seed);
   const choose = (purpose: string): Choose => chooseBy(streams.named(`hunt/${purpose}`));
   const drawn = readable && drawVariant(choose, hunting.vary, readable, models);
+  const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
   // A property test may have other expectations than the file.
-  const variant = drawn
-    ? { ...drawn, expect: variants[0]!.expect }
-    : variants.length === 1
-      ? variants[0]!
-      : oneOf(choose('vary'), variants);
+  const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : listed;
   const { base, expect, observed, assumed } = groundOf(variant, models, hunting, habits);
   const cluster = observed !== undefined && chance(choose('habits'), BY_HABITS) ? observed : assumed;
   return {

@@ -127,13 +127,24 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
       ctx.tell(callee, ask);
     },
     disk: {
-      ...disk,
+      ...plain(disk),
       sync(done) {
         acts?.add('sync');
         disk.sync(done);
       },
     },
   };
-  // All other properties are the context's own, such as `from`, which changes with each message.
-  return Object.assign(Object.create(ctx), own);
+  return Object.assign(plain(ctx), own);
+}
+
+/**
+ * The fields and bound methods of an instance, as a plain object. Objects that inherited from it would each have their
+ * own hidden class, and the model's code would stay slow for the whole hunt.
+ */
+function plain<T extends object>(instance: T): T {
+  const methods = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance)));
+  return Object.fromEntries([
+    ...Object.entries(instance),
+    ...methods.map(([name, { value }]) => [name, value.bind(instance)]),
+  ]);
 }

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { raft } from '../../../models/consensus/raft.js';
+import { habitsOf } from '../../../src/experiment/hunt/habits.js';
+import type { AnyModel } from '../../../src/model/index.js';
+import { parseScenario } from '../../../src/scenario/parse.js';
+
+test('the trial run of a hunt sees that Raft syncs its disk, reads its clock and sends to its peers', () => {
+  const models = new Map<string, AnyModel>([[raft.name, raft]]);
+  const text = 'duration: 1s\nnodes: { db: { model: consensus/raft, count: 3 } }';
+  const parsed = parseScenario(text, { file: 'raft.yaml', models, readFile: () => undefined });
+  expect(parsed.ok && habitsOf([parsed.scenario], models).groups).toEqual([
+    { group: 'db', readsWallClock: true, syncsDisk: true, sendsTo: ['db'] },
+  ]);
+});
