@@ -12,10 +12,13 @@ import { type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
 import { POLICY_DEFAULTS } from './defaults.js';
+import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
 import { hashOf } from './identity.js';
 import { createPool, type Pool } from './limit.js';
 import type { Attempt } from './operation.js';
+import { Pace } from './pace.js';
+import { withProgram } from './programs.js';
 
 /** Converts durations between the caller's clock and virtual time. */
 interface Clock {
@@ -35,6 +38,7 @@ export interface EdgePort {
   /** The edge's own random stream, for jitter and balancing. */
   readonly stream: () => Stream;
   readonly router: () => Router;
+  readonly now: () => number;
 }
 
 export class Edge {
@@ -49,6 +53,9 @@ export class Edge {
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
+  readonly pace: Pace | undefined;
+  /** Whether attempts must pass `gates.ts`. */
+  readonly hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
   /** False after the caller has crashed. */
   alive = true;
@@ -66,8 +73,9 @@ export class Edge {
     private readonly stated: Partial<Policy>,
     given: Partial<Policy> | undefined,
   ) {
-    this.base = complete(undefined, stated);
-    const policy = given === undefined ? this.base : complete(given, stated);
+    this.stated = withProgram(stated);
+    this.base = complete(undefined, this.stated);
+    const policy = given === undefined ? this.base : complete(given, this.stated);
     const { asker, group, members, place, router } = port;
     this.asker = asker;
     this.clock = port.clock;
@@ -75,7 +83,11 @@ export class Edge {
     this.group = group;
     this.members = members;
     this.step = hashOf(group);
-    this.balancer = createBalancer(policy.balance, { members, place, router, uniform: () => this.uniform() });
+    const balancing = { members, place, router, now: port.now, uniform: () => this.uniform() };
+    this.balancer = withHealth(createBalancer(policy.balance, balancing), policy, balancing);
+    this.pace = policy.pace.kind === 'none' ? undefined : new Pace(policy.pace, port.now);
+    const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
+    this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
     this.breaker = createBreaker(policy.breaker);
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
@@ -103,4 +115,4 @@ export class Edge {
 
 /** Without a spread, which gives each policy its own hidden class and so makes every access slow. */
 const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): Policy =>
-  Object.assign({}, POLICY_DEFAULTS, given, stated);
+  Object.assign({}, POLICY_DEFAULTS, given && withProgram(given), stated);

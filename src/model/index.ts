@@ -4,12 +4,24 @@ export { objectList } from '../kernel/collect.js';
 export { Fifo } from '../kernel/fifo.js';
 export { invariant } from '../kernel/invariant.js';
 export type { Json } from '../kernel/json.js';
-export { log } from '../kernel/math.js';
+export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
-export type { Ask, CallResult, Doubt, Message, NodeId, Received, Reply, Request } from './message.js';
+export type {
+  Ask,
+  CallResult,
+  Doubt,
+  Failure,
+  Message,
+  NodeId,
+  Received,
+  Relayed,
+  Reply,
+  Request,
+} from './message.js';
+export { CONNECT, READS } from './message.js';
 export type {
   AdminRequest,
   AnyModel,
@@ -41,6 +53,7 @@ export {
   bandwidth,
   choice,
   count,
+  counts,
   delay,
   delays,
   duration,

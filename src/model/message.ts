@@ -73,6 +73,8 @@ export interface Reply extends Message {
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect';
   readonly value: Json;
   readonly error?: string | undefined;
+  /** With `fail` or `unknown`; absent for an ordinary error. */
+  readonly failure?: Failure | undefined;
   readonly to?: NodeId | undefined;
   /** With a redirect: an update for the client's `router`. */
   readonly news?: Json | undefined;
@@ -82,6 +84,17 @@ export interface Reply extends Message {
   readonly degraded?: true | undefined;
   /** As in the request. */
   readonly twice?: true | undefined;
+}
+
+/** The details of a failure that retry policies look at. */
+export interface Failure {
+  /**
+   * `error`: as HTTP 503; `throttled`: as 429; `permanent`: as 400, a retry will not help; `refused`: no connection;
+   * `reset`: the connection broke after the request was sent.
+   */
+  readonly kind: 'error' | 'throttled' | 'permanent' | 'refused' | 'reset';
+  /** The pause that the server asks for, as in the header `Retry-After`. */
+  readonly retryAfter?: Duration | undefined;
 }
 
 /**
@@ -94,6 +107,12 @@ export interface Doubt {
 }
 
 export const doubt = (why: string): Doubt => ({ why, toString: () => why });
+
+/**
+ * A TCP handshake: `ctx.call(node, CONNECT)`. The node's operating system answers, so a paused or failing node accepts,
+ * a crashed one refuses, and one that is cut off is silent.
+ */
+export const CONNECT: Ask = { f: 'connect' };
 
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
@@ -108,3 +127,10 @@ export type CallResult =
   | { readonly ok: true; readonly value: Json; readonly degraded: boolean }
   | { readonly ok: false; readonly status: 'no' | 'failed'; readonly error: string }
   | { readonly ok: false; readonly status: 'unknown'; readonly error: Doubt };
+
+/** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
+export type Relayed = CallResult & {
+  readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
+  /** Details of the server's error, which `ctx.answer` passes on. */
+  readonly failure?: Failure | undefined;
+};

@@ -103,7 +103,9 @@ const amount = (value: number): string | number => (value === Infinity ? 'unlimi
 function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): Tree {
   const spec: Readonly<Record<string, ParamSpec>> = models.get(group.model)?.params ?? {};
   const params = Object.entries(group.params)
-    .filter(([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited')
+    .filter(
+      ([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited' || 'like' in spec,
+    )
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
   return {
     model: group.model,
@@ -157,6 +159,7 @@ function paramSection(setting: Extract<ParamSetting, object>): Tree {
     return setting.durations.length === 0
       ? undefined
       : setting.durations.map((each) => notation('duration', each));
+  if ('counts' in setting) return unlessEmpty(setting.counts);
   if ('steps' in setting) {
     const [first, ...more] = setting.steps;
     if (first?.operation === OTHER && more.length === 0) return printSteps(first.steps);
@@ -192,8 +195,8 @@ function clientTree(group: ClientGroup, runDuration: number): Tree {
     operations: Object.fromEntries(operations),
     keys: unless(printKeys(group.keys), 'uniform(10)'),
     object: unless(group.object, usualObject(group)),
-    timeout: durationNotation(group.timeout),
-    ...printPolicy(group, { ...CLIENT_DEFAULTS, timeout: group.timeout }),
+    ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),
+    ...printPolicy(group, CLIENT_DEFAULTS),
     priority: group.priority,
     from: unless(durationNotation(group.from), '0s'),
     until: group.until === runDuration ? undefined : durationNotation(group.until),
@@ -218,10 +221,11 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
   }
 }
 
-function faultTree({ at, duration, action }: Fault): Tree {
+function faultTree({ at, duration, every, action }: Fault): Tree {
   return {
     at: durationNotation(at),
     for: duration === undefined ? undefined : durationNotation(duration),
+    every: every === undefined ? undefined : durationNotation(every),
     ...printAction(action),
   };
 }

@@ -1,6 +1,7 @@
 /** Follows calls and their attempts at the caller, with its pools and breakers. */
-import { TIMEOUT } from '../calls/calls.js';
+
 import type { Edge } from '../calls/edge.js';
+import { TIMEOUT } from '../calls/engine.js';
 import type { CallObserver } from '../calls/observer.js';
 import type { Answer, Attempt, Operation } from '../calls/operation.js';
 import { put } from '../kernel/collect.js';

@@ -18,7 +18,17 @@ import type {
   Ticket,
   WorkOptions,
 } from '../model/context.js';
-import type { Ask, CallResult, Doubt, Message, NodeId, Reply, Request } from '../model/message.js';
+import type {
+  Ask,
+  CallResult,
+  Doubt,
+  Failure,
+  Message,
+  NodeId,
+  Relayed,
+  Reply,
+  Request,
+} from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
 import { ContextDisk } from './context-disk.js';
@@ -99,21 +109,49 @@ export class NodeContext implements Context<any> {
     this.reply(request, 'no', null, why);
   }
 
-  fail(request: Request, error: string): void {
+  fail(request: Request, error: string, failure?: Failure): void {
     if (typeof error !== 'string')
       throw new Error('what may have happened cannot be answered with fail: use ctx.answer or ctx.unknown');
-    this.reply(request, 'fail', null, error);
+    this.world.callers.answer(
+      this.node,
+      request,
+      'fail',
+      null,
+      error,
+      undefined,
+      undefined,
+      failure && { failure },
+    );
   }
 
-  unknown(request: Request, error: string | Doubt): void {
-    this.reply(request, 'unknown', null, String(error));
+  unknown(request: Request, error: string | Doubt, failure?: Failure): void {
+    const details = failure && { failure };
+    this.world.callers.answer(
+      this.node,
+      request,
+      'unknown',
+      null,
+      String(error),
+      undefined,
+      undefined,
+      details,
+    );
   }
 
-  answer(request: Request, result: CallResult): void {
-    if (!result.ok)
-      this.reply(request, result.status === 'failed' ? 'fail' : result.status, null, String(result.error));
-    else if (result.degraded) this.degraded(request, result.value);
-    else this.reply(request, 'ok', result.value);
+  answer(request: Request, result: Relayed): void {
+    if (result.ok)
+      this.world.callers.answer(
+        this.node,
+        request,
+        'ok',
+        result.value,
+        undefined,
+        undefined,
+        result.degraded || undefined,
+      );
+    else if (result.status === 'unknown') this.unknown(request, result.error, result.failure);
+    else if (result.status === 'no') this.no(request, result.error);
+    else this.fail(request, String(result.error), result.failure);
   }
 
   redirect(request: Request, to: NodeId | undefined, news?: Json): void {
@@ -291,6 +329,10 @@ export class NodeContext implements Context<any> {
 
   *call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult> {
     return (yield { kind: 'call', to, ask, policy }) as CallResult;
+  }
+
+  *relay(request: Request, to: NodeId, policy?: Partial<Policy>): Process<Relayed> {
+    return (yield { kind: 'relay', to, ask: request, policy }) as Relayed;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

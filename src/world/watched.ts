@@ -1,6 +1,7 @@
 /** A group of nodes as its monitor sees it, with counts of how often each rule was checked. */
-import { copyOf } from '../kernel/collect.js';
+
 import { cached } from '../kernel/cached.js';
+import { copyOf } from '../kernel/collect.js';
 import type { NodeId } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
 import type { Watched } from '../model/monitor.js';

@@ -5,7 +5,8 @@
  * It contains neither lost messages nor the contents of messages, only their effects.
  */
 
-import { REFUSED } from '../calls/retry.js';
+import { REFUSED } from '../calls/engine.js';
+import { HANDSHAKE } from '../calls/request.js';
 import { numbersFrom, objectList } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
@@ -38,8 +39,6 @@ import { Stations } from './stations.js';
 import type { Trace } from './trace.js';
 import { monitored } from './watched.js';
 
-/** The error of requests that a fault makes fail. */
-const FAILED = 'internal error';
 /** Maximum number of violations kept. */
 const MAX_VIOLATIONS = 20;
 
@@ -229,13 +228,16 @@ export class World {
   /** Delivers to a node under a fault. */
   private intercept(node: Node, from: NodeId, message: Message): void {
     this.spans?.requests.held(node, message);
-    if (node.mode === 'down') {
+    if (message.kind === HANDSHAKE) this.callers.receive(node, message);
+    else if (node.mode === 'down') {
       this.trace?.missed(from, node.id, message, this.kernel.now);
-      if (message.kind === 'request') this.callers.refuse(node, message as Request, REFUSED);
+      if (message.kind === 'request')
+        this.callers.refuse(node, message as Request, REFUSED, { kind: 'refused' });
     } else
       this.admit(node, () => {
-        if (message.kind === 'request' && fails(node)) this.callers.refuse(node, message as Request, FAILED);
-        else this.handle(node, from, message);
+        const by = message.kind === 'request' ? fails(node) : undefined;
+        if (by !== undefined) this.callers.refuse(node, message as Request, by.error, by.failure);
+        if (by === undefined || by.failure.kind === 'reset') this.handle(node, from, message);
       });
   }
 

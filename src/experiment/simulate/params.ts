@@ -3,8 +3,9 @@
  *
  * The parser has checked the settings, so any mismatch here is a bug in Foretell.
  */
-import { copyOf } from '../../kernel/collect.js';
+
 import type { Distribution } from '../../distributions/index.js';
+import { copyOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
@@ -68,6 +69,7 @@ function sharedValue(
     return setting.routes.map((route): Route => ({ ...route, members: members(route.group) }));
   }
   if ('durations' in setting) return setting.durations;
+  if ('counts' in setting) return setting.counts;
   invariant(kind === 'names' && 'names' in setting, 'a section is set where a section is expected');
   return setting.names;
 }
