@@ -71,22 +71,21 @@ export const ROWS: Readonly<Record<string, Row>> = {
   },
   raft: {
     unit: 'simulated s',
-    target: 1.05,
+    target: 0.5,
     rounds: 12,
     prepare: (build) => simulating(build, RAFT, RAFT_SECONDS),
   },
   hunt: {
-    // Not per seed: hunts draw other faults than they did, and a node that is down refuses requests, which are then repeated.
-    unit: 'event',
-    target: 1.05,
-    rounds: 600,
+    unit: 'seed',
+    target: 1 / 3,
+    rounds: 1000, // as many as `foretell hunt` tries by default
     prepare(build) {
       const { models, parsed } = read(build, HUNT);
       const cases = { variants: [parsed.scenario], hunting: parsed.hunt };
       return (seed) => {
-        const { failures, events } = build.runCase(build.drawScenario(cases, models, seed), models);
+        const { failures } = build.runCase(build.drawScenario(cases, models, seed), models);
         if (failures.length > 0) throw new Error(`seed ${seed}: ${failures[0]!.explanation}`);
-        return events;
+        return 1;
       };
     },
   },

@@ -12,6 +12,23 @@ export function countHolding(length: number, holds: (index: number) => boolean):
   return low;
 }
 
+/**
+ * An empty list for objects, for hot code. V8 creates `[]` as a list of integers and converts it at the first object; code
+ * that has seen both kinds is compiled again, and no longer inlines `push` (the rows `raft` and `hunt` of `bench/beside.ts`).
+ */
+export const objectList = <T>(): T[] => NO_OBJECTS.slice();
+const NO_OBJECTS = [undefined].slice(1) as never[];
+
+/** A shallow copy with the same hidden class in every run. That of `{ ...object }` changes, and V8 compiles its readers anew. */
+export const copyOf = <T extends object>(object: T): T => Object.assign({}, object);
+
+/** `count` consecutive whole numbers. */
+export function numbersFrom(first: number, count: number): number[] {
+  const numbers: number[] = [];
+  for (let i = 0; i < count; i++) numbers.push(first + i);
+  return numbers;
+}
+
 /** Appends an item to the list with that name, creating it if necessary. */
 export function pushTo<K, T>(lists: Map<K, T[]>, name: K, item: T): void {
   const known = lists.get(name);

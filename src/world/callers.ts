@@ -126,7 +126,9 @@ export class Callers {
       this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }
 
-  private readonly forwarded = (answer: Answer, { edge, question }: Operation): void => {
+  private readonly forwarded = this.passOn.bind(this);
+
+  private passOn(answer: Answer, { edge, question }: Operation): void {
     const node = this.world.nodes[edge.asker]!;
     const request = question.ask as Request;
     const { status, value, error, degraded, failure } = answer;
@@ -134,7 +136,7 @@ export class Callers {
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
     this.keepTokens(request, answer);
     this.answer(node, request, status, value, error, undefined, degraded, isPassed ? { failure } : undefined);
-  };
+  }
 
   /** Sends a request without waiting for an answer. */
   tell(node: Node, to: Callee, ask: Ask): void {

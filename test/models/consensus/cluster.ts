@@ -10,10 +10,11 @@ import type { State } from '../../../models/consensus/raft/state.js';
 import type { Ctx, Params, RaftMessage } from '../../../models/consensus/raft/types.js';
 import { raft } from '../../../models/consensus/raft.js';
 import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
-import { type NodeContext, signed } from '../../../src/world/context.js';
+import type { NodeContext } from '../../../src/world/context.js';
 import { createDisk, type NodeDisk } from '../../../src/world/disk.js';
 import { compileHandlers } from '../../../src/world/handlers.js';
 import { deepFreeze } from '../../../src/world/node.js';
+import { signed } from '../../../src/world/signed.js';
 import { watchedBy } from '../../../src/world/watched.js';
 import { MS, S } from '../../support/scenario.js';
 
@@ -149,13 +150,13 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       monotonicClock: () => now - member.startedAt,
       random: absent,
       disk: {
-        write: disk.write,
-        read: disk.read,
-        append: disk.append,
-        truncate: disk.truncate,
-        discard: disk.discard,
-        log: disk.log,
-        sync: (done) => void member.syncs.push({ upTo: disk.startSync(now)!.upTo, done }),
+        write: disk.write.bind(disk),
+        read: disk.read.bind(disk),
+        append: disk.append.bind(disk),
+        truncate: disk.truncate.bind(disk),
+        discard: disk.discard.bind(disk),
+        log: disk.log.bind(disk),
+        sync: (done) => void member.syncs.push({ upTo: disk.writes(), done }),
       },
       persist: absent,
       count: () => {},
