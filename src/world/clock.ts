@@ -10,17 +10,19 @@ const SLOWEST = -0.5;
 const FASTEST = 1;
 
 export class Clock {
-  private rate: number;
-  private since: Instant = 0;
+  // -0 is no integer to V8. So these are doubles from the start, and a fault does not make it compile all models anew.
+  private rate = -0;
+  private since: Instant = -0;
   /** Time on the node's clock up to `since`. */
-  private passed: Duration = 0;
-  private bootedAt: Duration = 0;
+  private passed: Duration = -0;
+  private bootedAt: Duration = -0;
+  private ahead: Duration = -0;
+  /** Sum of all drifts, possibly beyond the limit, so that ending one fault restores the others' effect. */
+  private drifts = -0;
 
-  constructor(
-    private ahead: Duration,
-    /** Sum of all drifts, possibly beyond the limit, so that ending one fault restores the others' effect. */
-    private drifts: number,
-  ) {
+  constructor(ahead: Duration, drifts: number) {
+    this.ahead = ahead;
+    this.drifts = drifts;
     this.rate = 1 + clamp(drifts);
   }
 

@@ -7,6 +7,7 @@
 
 import { REFUSED } from '../calls/engine.js';
 import { HANDSHAKE } from '../calls/request.js';
+import { numbersFrom, objectList } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import { createKernel, type Kernel } from '../kernel/kernel.js';
 import { createStreams, type Stream, type Streams } from '../kernel/random.js';
@@ -45,7 +46,7 @@ export class World {
   readonly kernel: Kernel;
   readonly streams: Streams;
   readonly network: Network;
-  readonly nodes: Node[] = [];
+  readonly nodes = objectList<Node>();
   readonly groups = new Map<string, Group>();
   readonly inboxes: Inboxes;
   readonly stations: Stations;
@@ -87,15 +88,9 @@ export class World {
     const settings = { queue, digest, shuffleTies };
     this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
     const { kernel, nodes } = this;
-    /** Wraps handlers of a node's own events, which a crash cancels. */
-    const own = <T>(run: (node: Node, payload: T) => void) =>
-      kernel.handler((id, incarnation, payload) => {
-        const node = nodes[id]!;
-        if (node.incarnation === incarnation) run(node, payload as T);
-      });
+    // A crash cancels a node's own events, so they carry its incarnation.
     this.event = {
       deliver: kernel.handler((to, from, message) => this.deliver(nodes[to]!, from, message as Message)),
-      // Written out, because it handles most events.
       self: kernel.handler((id, incarnation, message) => {
         const node = nodes[id]!;
         if (node.incarnation !== incarnation) return;
@@ -103,8 +98,10 @@ export class World {
         else this.intercept(node, id, message as Message);
       }),
       timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
-      synced: own((node, sync: Sync) => this.synced(node, sync)),
-      callback: own((node, run: () => void) => this.callback(node, run)),
+      synced: kernel.handler((id, incarnation, sync) => this.synced(nodes[id]!, incarnation, sync as Sync)),
+      callback: kernel.handler((id, incarnation, run) => {
+        if (nodes[id]!.incarnation === incarnation) this.callback(nodes[id]!, run as () => void);
+      }),
     };
     describeEvents(kernel, this.event, nodes);
     this.inboxes = new Inboxes(kernel, nodes);
@@ -129,14 +126,16 @@ export class World {
   addGroup(options: GroupOptions): Group {
     const { name, model } = options;
     invariant(!this.groups.has(name), `group ${name} exists already`);
-    const members = Array.from({ length: options.count }, (_, i) => this.nodes.length + i);
+    const members = numbersFrom(this.nodes.length, options.count);
+    const { monitor, judged } = monitored(this, name, members, model);
     const group: Group = {
       name,
       members,
       model,
-      handlers: compileHandlers(model),
+      handlers: model === undefined ? objectList() : compileHandlers(model).slice(),
       hasClasses: this.byOperation && model?.resources !== undefined,
-      ...monitored(this, name, members, model),
+      monitor,
+      judged,
       onCrash: options.disk?.onCrash ?? 'lose',
       calls: options.calls ?? {},
     };
@@ -214,7 +213,7 @@ export class World {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
     this.spans?.requests.sent(from, to, message);
-    if (this.freeze) deepFreeze(message);
+    if (this.freeze === true) deepFreeze(message);
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
@@ -325,7 +324,7 @@ export class World {
   }
 
   tellSelfLater(id: NodeId, delay: Duration, message: Message): void {
-    if (this.freeze) deepFreeze(message);
+    if (this.freeze === true) deepFreeze(message);
     const { kernel } = this;
     const node = this.nodes[id]!;
     kernel.post(kernel.now + node.clock.inVirtualTime(delay), this.event.self, id, node.incarnation, message);
@@ -369,14 +368,15 @@ export class World {
 
   sync(id: NodeId, done: Message): void {
     const node = this.nodes[id]!;
-    if (this.freeze) deepFreeze(done);
-    const sync = node.disk.startSync(this.kernel.now, node.slowness);
-    if (sync === undefined) return;
+    if (this.freeze === true) deepFreeze(done);
+    const at = node.disk.startSync(this.kernel.now, node.slowness);
+    if (at === Infinity) return;
     if (node.slowness !== 1) noteSlowed(node);
-    this.kernel.schedule(sync.at, this.event.synced, id, node.incarnation, { upTo: sync.upTo, done });
+    this.kernel.post(at, this.event.synced, id, node.incarnation, { upTo: node.disk.writes(), done });
   }
 
-  private synced(node: Node, { upTo, done }: Sync): void {
+  private synced(node: Node, incarnation: number, { upTo, done }: Sync): void {
+    if (node.incarnation !== incarnation) return;
     node.disk.completeSync(upTo);
     this.deliver(node, node.id, done);
   }
