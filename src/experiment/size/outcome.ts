@@ -77,8 +77,8 @@ function step(
   const { verdict, bounds, runs, load, caution, longer } = judged;
   const figure = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
-  const failed = bounds.filter((each) => each.verdict === 'fails');
-  const told = failed.length > 0 ? failed : bounds;
+  const missed = bounds.filter((each) => each.verdict !== 'meets');
+  const told = missed.length > 0 ? missed : bounds;
   // A backlog that grows is why all of them fail.
   const all = figure.beside.missing === 'growing' ? [figure.observed] : told.map(textOf(bounds.length > 1));
   const observed = [...all, ...(caution === undefined ? [] : [caution])];
