@@ -69,7 +69,8 @@ for (const { file, failures, unknown, reasons, files: written } of results) {
 async function hunt(file, ms) {
   const args = [
     ...['hunt', `${FOLDER}/${file}`, '--seed', '1', '--all', '--resume', '--json', '--no-report'],
-    ...['--out', OUT, '--corpus', CORPUS],
+    // The files stop broken protocols early; a few correct runs need more events.
+    ...['--out', OUT, '--corpus', CORPUS, '--set', 'maxEvents=1000000'],
     ...Object.entries(passed).flatMap(([name, value]) => [`--${name}`, value]),
     ...(ms === Infinity ? [] : ['--for', ms > 0 ? `${Math.ceil(ms)}ms` : '1ns']),
   ];
