@@ -22,6 +22,8 @@ import { leaderFollower } from './replication/leader-follower.js';
 import { leaderless } from './replication/leaderless.js';
 import { multiLeader } from './replication/multi-leader.js';
 import { service } from './services/service.js';
+import { gateway } from './traffic/gateway.js';
+import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
 
 export {
@@ -30,10 +32,12 @@ export {
   exampleStation,
   forkJoin,
   frontend,
+  gateway,
   gossip,
   hotKeys,
   leaderFollower,
   leaderless,
+  limiterStore,
   loadBalancer,
   multiLeader,
   placement,
@@ -66,6 +70,8 @@ export const builtinModels: readonly AnyModel[] = [
   secondaryIndex,
   service,
   loadBalancer,
+  gateway,
+  limiterStore,
   station,
   source,
   dispatcher,

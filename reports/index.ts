@@ -26,6 +26,7 @@ import { spaceTime } from './space-time.js';
 import { stationsOverTime } from './stations-over-time.js';
 import { tVisibility } from './t-visibility.js';
 import { throughput } from './throughput.js';
+import { throughputByVariant } from './throughput-by-variant.js';
 
 export type { Chart, Spec } from './chart.js';
 
@@ -47,6 +48,7 @@ export const sweepCharts: readonly Chart<SweepResult>[] = [
   guarantees,
   tVisibility,
   moves,
+  throughputByVariant,
   latencyAgainstLoad,
   latencyByVariant,
   measuresByValue,

@@ -56,13 +56,20 @@ function spec(data: ReportData): Spec {
 }
 
 /** The highest total rate; 1 if no operation ended. */
-function highestRate(rows: readonly Window[]): number {
+export function highestRate(rows: readonly Window[]): number {
   const totals = new Map<number, number>();
   for (const row of rows) totals.set(row.time_s, (totals.get(row.time_s) ?? 0) + row.rate_per_s);
   return highest([...totals.values()]) || 1;
 }
 
-function bars(rows: readonly Window[], step: number, x: Spec, title: string): Spec {
+/** Stacked outcomes, on an axis up to `top` per second. */
+export function bars(
+  rows: readonly Window[],
+  step: number,
+  x: Spec,
+  title: string,
+  top = highestRate(rows),
+): Spec {
   const values = rows
     .filter((row) => row.rate_per_s > 0)
     .map((row) => ({
@@ -84,7 +91,7 @@ function bars(rows: readonly Window[], step: number, x: Spec, title: string): Sp
         type: 'quantitative',
         stack: 'zero',
         // Explicit, because a client group may have no completed operations.
-        scale: { domain: [0, highestRate(rows)], nice: true },
+        scale: { domain: [0, top], nice: true },
         axis: { title, tickCount: 5 },
       },
       order: { field: 'order', type: 'quantitative' },

@@ -57,6 +57,7 @@ const bundle = await rolldown({
   input: {
     cli: 'dist/src/cli/main.js',
     index: 'dist/src/index.js',
+    limiters: 'dist/models/kit/limiters.js',
     model: 'dist/src/model/index.js',
     partitioning: 'dist/src/partitioning/index.js',
     testing: 'dist/src/testing/index.js',

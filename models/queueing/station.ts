@@ -8,6 +8,7 @@
  * closed(think=…)` and one client per member; a closed network is the same with `next`.
  */
 import type { Model, NodeId, Route } from '../../src/model/index.js';
+import { checkOverload, overloadOf } from '../kit/overload.js';
 import { arrive, featuresOf, serve } from './station/admission.js';
 import { params } from './station/params.js';
 import type { Ctx, Station } from './station/types.js';
@@ -26,11 +27,13 @@ export const station: Model<Station> = {
     'have balked or lost patience do not come back; a copy that has gone on to the next station cannot be ' +
     'cancelled; finite populations (use clients with arrivals: closed(think=…))',
   params,
-  resources: ({ servers, queueLimit, discipline, contention, crosstalk }) => ({
+  checkParams: (given) => checkOverload(given, given.queueLimit),
+  resources: ({ servers, queueLimit, discipline, contention, crosstalk, ...rest }) => ({
     servers: {
       servers,
       queueLimit,
       discipline,
+      overload: overloadOf(rest),
       ...(contention > 0 || crosstalk > 0 ? { pace: usl(contention, crosstalk) } : {}),
     },
   }),
@@ -46,7 +49,8 @@ export const station: Model<Station> = {
     retries: 'retries',
     retryAfter: 'retryAfter',
     answer: 'answer',
-    plain: ({ balking, contention, crosstalk }) => balking === 'none' && contention === 0 && crosstalk === 0,
+    plain: ({ balking, contention, crosstalk, ...rest }) =>
+      balking === 'none' && contention === 0 && crosstalk === 0 && overloadOf(rest) === undefined,
   },
   init: (_durable, ctx) => ({ ...featuresOf(ctx), options: new Map() }),
   on: {
@@ -62,8 +66,8 @@ export const station: Model<Station> = {
       if (to !== undefined) ctx.send(to, request);
       else if (ctx.params.answer) ctx.ok(request, null);
     },
-    'gave-up'(_state, { request }, ctx) {
-      if (ctx.params.answer) ctx.fail(request, 'out of patience');
+    'gave-up'({ controlled }, { request }, ctx) {
+      if (ctx.params.answer) ctx.fail(request, controlled ? 'dropped from the queue' : 'out of patience');
     },
   },
 };

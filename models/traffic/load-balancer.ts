@@ -26,7 +26,7 @@ export const loadBalancer: Model<LoadBalancer> = {
     'threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +
     '12(10), 2001; Mirrokni et al., Consistent Hashing with Bounded Loads, SODA 2018; peak EWMA as in Finagle',
   leavesOut:
-    'rate limits, TLS, its own CPU time, reloads, ejection by success rate, agent checks; the hash functions of ' +
+    'rate limits (see traffic/gateway), TLS, its own CPU time, reloads, ejection by success rate, agent checks; the hash functions of ' +
     'nginx and HAProxy (keys spread and move alike, but a given key may have another server); cookies that survive ' +
     'a restart of the balancer or pass between its nodes; servers that close idle connections',
   params,

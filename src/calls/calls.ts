@@ -158,7 +158,7 @@ export class Calls implements Engine {
     const place = edge.pool?.enter(attempt);
     if (place === 'refused') {
       edge.breaker?.overflowed(period, this.kernel.now);
-      return `no connection to ${edge.group} is free`;
+      return edge.pool!.adapt ? `over the limit for ${edge.group}` : `no connection to ${edge.group} is free`;
     }
     this.port.spans?.attemptBegan(attempt);
     add(operation, attempt);
@@ -232,7 +232,8 @@ export class Calls implements Engine {
     const latency = now - sentAt;
     const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
     edge.breaker?.ended(period, !isSlow, now);
-    edge.pace?.ended(false);
+    edge.pace?.ended(undefined);
+    edge.pool?.adapt?.(attempt, latency);
     edge.hedge?.answered(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
     // A redirect may lead to a node that is no member.
@@ -253,7 +254,8 @@ export class Calls implements Engine {
       this.transmit(attempt, other);
       return;
     }
-    edge.pace?.ended(cause === 'throttled');
+    edge.pace?.ended(cause);
+    edge.pool?.adapt?.(attempt, this.kernel.now - attempt.sentAt, cause);
     const seen = cause !== 'timeout' || policy.breaker.kind === 'none' || policy.breaker.timeouts;
     if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);

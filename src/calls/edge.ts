@@ -19,6 +19,7 @@ import { createPool, type Pool } from './limit.js';
 import type { Attempt } from './operation.js';
 import { Pace } from './pace.js';
 import { withProgram } from './programs.js';
+import { Throttle } from './throttle.js';
 
 /** Converts durations between the caller's clock and virtual time. */
 interface Clock {
@@ -53,7 +54,7 @@ export class Edge {
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
-  readonly pace: Pace | undefined;
+  readonly pace: Pace | Throttle | undefined;
   /** Whether attempts must pass `gates.ts`. */
   readonly hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
@@ -85,13 +86,15 @@ export class Edge {
     this.step = hashOf(group);
     const balancing = { members, place, router, now: port.now, uniform: () => this.uniform() };
     this.balancer = withHealth(createBalancer(policy.balance, balancing), policy, balancing);
-    this.pace = policy.pace.kind === 'none' ? undefined : new Pace(policy.pace, port.now);
+    const { pace } = policy;
+    if (pace.kind === 'throttle') this.pace = new Throttle(pace, port.now, balancing.uniform);
+    else this.pace = pace.kind === 'none' ? undefined : new Pace(pace, port.now);
     const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
     this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
     this.breaker = createBreaker(policy.breaker);
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
-    this.pool = createPool(policy.limit);
+    this.pool = createPool(policy.limit, balancing.uniform);
     this.merged = policy;
     this.given = given;
   }

@@ -21,8 +21,12 @@ export function passGates(engine: Engine, operation: Operation): void {
     if (edge.balancer.isDown?.()) engine.later(edge, 0, () => refuse(REFUSED, 'refused'));
     else engine.start(operation);
   };
+  const reject = (): void => {
+    isHeld = false;
+    engine.later(edge, 0, () => refuse('throttled by the caller', 'unsent'));
+  };
   if (edge.pace === undefined) go();
-  else edge.pace.enter({ isWanted, go }, (pause, wake) => engine.later(edge, pause, wake));
+  else edge.pace.enter({ isWanted, go, reject }, (pause, wake) => engine.later(edge, pause, wake));
   if (!isHeld) return;
   // A timeout outside the breaker runs while the call waits for a probe.
   const timeout = policy.breaker.kind === 'none' || policy.breaker.timeouts ? Infinity : policy.timeout;

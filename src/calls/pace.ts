@@ -7,7 +7,7 @@ import { Fifo } from '../kernel/fifo.js';
 import { pow } from '../kernel/math.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import type { Variant } from '../language/variants.js';
-import type { Pace as PaceData } from '../model/policy.js';
+import type { Cause, Pace as PaceData } from '../model/policy.js';
 
 export const PACES: readonly Variant[] = [
   { name: 'none', about: 'No limit.', example: 'none', arguments: {} },
@@ -19,6 +19,16 @@ export const PACES: readonly Variant[] = [
     arguments: {
       keep: { is: 'ratio', byDefault: '70%', positive: true },
       growth: { is: 'number', byDefault: '0.4' },
+    },
+  },
+  {
+    name: 'throttle',
+    about:
+      'Client-side throttling as in Google’s SRE book: an attempt fails unsent with the probability (requests − k × accepts) / (requests + 1), counted over window. Answers and permanent errors are accepts.',
+    example: 'throttle(2, window=2min)',
+    arguments: {
+      k: { is: 'number', byDefault: '2' },
+      window: { is: 'duration', byDefault: '2min', positive: true },
     },
   },
 ];
@@ -60,13 +70,13 @@ export class Pace {
     if (isFirst) this.release(sleep);
   }
 
-  /** An attempt has ended. */
-  ended(isThrottled: boolean): void {
+  /** An attempt has ended; without a cause if it was answered. */
+  ended(cause: Cause | undefined): void {
     const now = this.now();
     const { keep, growth } = this.data;
     this.measure(now);
     this.fill();
-    if (isThrottled) {
+    if (cause === 'throttled') {
       const perS = Math.min(this.measuredPerS, this.limitPerS);
       this.cut = { at: now, perS, backS: pow((perS * (1 - keep)) / growth, 1 / 3) };
     }

@@ -14,7 +14,7 @@ import type { FaultResult, ReportData, Result, Row, RunDetail } from '../observe
 import { isIdle } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { budgetOf, limitsOf } from './aggregate/budget.js';
-import { chartsOf } from './aggregate/charts.js';
+import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
 import { poolJudged } from './aggregate/judged.js';
@@ -48,6 +48,8 @@ export interface Aggregate {
   result(): Result;
   /** The result with its charts, and the details of one run. */
   report(result: Result, detail: RunDetail): ReportData;
+  /** Outcomes over time of all runs so far. */
+  throughput(): ReportData['throughputOverTime'];
   /** The run to show in detail. */
   runToShow(): Shown;
 }
@@ -131,6 +133,7 @@ export function createAggregate(
       const facts = { seed, digest, stopped, faults, measures, outages, violations, judgements, judged };
       runs.push({ ...facts, figures: own, counts });
     },
+    throughput: () => throughputOverTime(scenario, merged),
     lose(run) {
       lost.push(run);
     },

@@ -29,6 +29,7 @@ export type {
   Handler,
   Model,
   NodeView,
+  Overload,
   Queue,
   Quorums,
   Resource,

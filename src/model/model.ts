@@ -44,6 +44,16 @@ export type Discipline =
   | 'processor-sharing'
   | 'srpt';
 
+/** Overload control of a queue. A job that is shed gets its `gaveUp`; a process goes on as if the queue had been full. */
+export interface Overload {
+  /** Adaptive LIFO (Maurer, Fail at Scale, 2015): the newest job is served first while the oldest has waited longer, ns. */
+  readonly lifoAfter?: number;
+  /** RFC 8289, in ns. Judges and sheds the oldest job, whatever the discipline. */
+  readonly codel?: { readonly target: number; readonly interval: number };
+  /** A job that finds the queue full displaces the newest of the least urgent ones, if it is more urgent. */
+  readonly byPriority?: boolean;
+}
+
 export interface Resource {
   /** Number of parallel servers; `Infinity` for no queueing. */
   readonly servers: number;
@@ -51,6 +61,7 @@ export interface Resource {
   readonly queueLimit: number;
   /** Order of service; default `fifo`. */
   readonly discipline?: Discipline;
+  readonly overload?: Overload | undefined;
   /**
    * Speed of each job while `inService` jobs are in service, 1 being full speed; default 1. For contention: locks,
    * caches, coherence traffic. Called when the number in service changes.

@@ -103,7 +103,8 @@ export type Pushback =
 /** Limit on the rate of attempts. Throttling cuts it to the share `keep`; it grows by `growth` per second cubed. */
 export type Pace =
   | { readonly kind: 'none' }
-  | { readonly kind: 'cubic'; readonly keep: number; readonly growth: number };
+  | { readonly kind: 'cubic'; readonly keep: number; readonly growth: number }
+  | { readonly kind: 'throttle'; readonly k: number; readonly window: Duration };
 
 /** Retry budget: limits the number of retries. */
 export type Budget =
@@ -175,6 +176,7 @@ export type Breaker =
 /** Limit of concurrent calls: a connection pool, or a bulkhead. */
 export type Limit =
   | { readonly kind: 'none' }
+  | AdaptiveLimit
   | {
       readonly kind: 'pool';
       readonly size: number;
@@ -183,6 +185,15 @@ export type Limit =
       /** How long they wait; then the attempt fails without having been sent. */
       readonly patience: Duration;
     };
+
+/** A limit on concurrent calls that follows their latency and failures. `keep` and `smoothing` are 0..1. */
+export type AdaptiveLimit = { readonly initial: number; readonly min: number; readonly max: number } & (
+  | { readonly kind: 'aimd'; readonly keep: number; readonly slow: Duration }
+  | ({ readonly kind: 'vegas' } & Readonly<Record<'alpha' | 'beta' | 'smoothing' | 'probe', number>>)
+  | ({ readonly kind: 'gradient' } & Readonly<
+      Record<'tolerance' | 'headroom' | 'smoothing' | 'window', number>
+    >)
+);
 
 /** Load balancing: which member of the callee is called. */
 export type Balance =

@@ -57,7 +57,7 @@ export interface StationMetrics {
   /** Number of customers served completely within the measured time, whenever they arrived. */
   served: number;
   /**
-   * Number of customers who were refused or left without service, by reason: `full`, `balked`, `reneged`, `cancelled`,
+   * Number of customers who were refused or left without service, by reason: `full`, `balked`, `reneged`, `shed`, `cancelled`,
    * `crash`.
    */
   readonly dropped: Map<string, number>;

@@ -56,6 +56,15 @@ const point = record('A point of the grid.', {
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
   system: system.exactOptional(),
+  throughputOverTime: list(
+    'Outcomes over time, if the scenario’s report names throughput-by-variant.',
+    record('One outcome in one time window.', {
+      client: text('Client group.'),
+      time_s: number('Start of the window.'),
+      outcome: oneOf('Answered, failed, or unknown.', ['ok', 'fail', 'info']),
+      rate_per_s: number('Operations that ended so, as a mean over the runs.'),
+    }),
+  ).exactOptional(),
 });
 
 const fit = record('X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {

@@ -32,8 +32,10 @@ const figures = {
 };
 
 const resource = record('Threads, cores, servers or connections, if their number is limited.', {
-  name: text('Its name in the model, or connections.'),
-  size: count('How many each node has; 0 for a queue that the model keeps itself.'),
+  name: text('Its name in the model, connections, or adaptive limit.'),
+  size: count(
+    'How many each node has, for an adaptive limit on average; 0 for a queue that the model keeps itself.',
+  ),
   utilisation: number('Mean share in use, 0..1.'),
   saturation: number('Share of the time in which all were in use, as a mean over the nodes.'),
   queue: number('Mean number waiting, at all nodes together.'),

@@ -136,7 +136,7 @@ const clientFields = (outside: Outside) => ({
   ).optional(),
   ...policyFields(CLIENT_DEFAULTS),
   priority: whole(
-    'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by stations with discipline priority or preemptive.',
+    'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by stations and services that serve or shed by priority.',
     0,
     1000,
   ).optional(),

@@ -76,7 +76,7 @@ export class CallSpans implements CallObserver {
   attemptRefused(operation: Operation, why: string): void {
     const open = this.beginAttempt(operation);
     open.span.end(this.now, 'failed', why);
-    this.readBreaker(operation, open);
+    this.readGuards(operation, open);
     this.countAttempt(open);
   }
 
@@ -104,7 +104,7 @@ export class CallSpans implements CallObserver {
   }
 
   attemptEnded(attempt: Attempt, answer?: Answer): void {
-    this.readBreaker(attempt.operation, this.attempts.get(attempt));
+    this.readGuards(attempt.operation, this.attempts.get(attempt));
     this.endAttempt(attempt, outcomeAtCaller(answer), answer?.error);
   }
 
@@ -123,7 +123,8 @@ export class CallSpans implements CallObserver {
     return this.world.kernel.now;
   }
 
-  private readBreaker({ edge }: Operation, open: Open | undefined): void {
+  private readGuards({ edge }: Operation, open: Open | undefined): void {
+    if (edge.pool?.adapt) open?.guards?.pool?.resize(this.now, edge.pool.size);
     const gauge = open?.guards?.breaker;
     gauge?.shift(this.now, 0, Number(!edge.breaker!.isClosed()) - gauge.busy);
   }
@@ -187,11 +188,7 @@ export class CallSpans implements CallObserver {
     for (const [operation, { span }] of this.calls) if (applies(span)) this.endCall(operation, outcome);
   }
 
-  private guardsOf(
-    { edge, policy: { limit } }: Operation,
-    node: Node,
-    record: EdgeRecord,
-  ): Guards | undefined {
+  private guardsOf({ edge }: Operation, node: Node, record: EdgeRecord): Guards | undefined {
     if (edge.pool === undefined && edge.breaker === undefined) return undefined;
     const known = this.guardsByEdge.get(edge);
     if (known !== undefined) return known;
@@ -204,9 +201,13 @@ export class CallSpans implements CallObserver {
       this.guards.get(key) ??
       put(this.guards, key, {
         node,
-        pool: limit.kind === 'pool' ? gauge(record.pools, 'connections', limit.size) : undefined,
+        pool:
+          edge.pool &&
+          gauge(record.pools, edge.pool.adapt ? 'adaptive limit' : 'connections', edge.pool.size),
         breaker: edge.breaker && gauge(record.breakers, 'breaker', 1),
       });
+    // A restart resets an adaptive limit.
+    if (edge.pool?.adapt) guards.pool?.resize(this.now, edge.pool.size);
     this.guardsByEdge.set(edge, guards);
     return guards;
   }

@@ -2,7 +2,7 @@
 import { sumOf } from '../kernel/collect.js';
 import type { Instant } from '../kernel/time.js';
 import type { ResourceFigures } from '../observe/system.js';
-import { createSeries, type Period, ratio, type Series, windowAt } from './series.js';
+import { addValue, createSeries, type Period, ratio, type Series, windowAt } from './series.js';
 
 export class Gauge {
   busy = 0;
@@ -14,6 +14,9 @@ export class Gauge {
   waitingMax = 0;
   /** Sums: the time with everything in use. Peaks: the longest queue. */
   readonly full: Series;
+  /** The values of an adaptive limit. After the run, its `size` is the mean over the measured time. */
+  sizes: Series | undefined = undefined;
+  private sizeTime = 0;
   private changedAt: Instant = 0;
   private fullSince: Instant | undefined = undefined;
 
@@ -21,7 +24,7 @@ export class Gauge {
   constructor(
     readonly node: string,
     readonly name: string,
-    readonly size: number,
+    public size: number,
     private readonly period: Period,
   ) {
     this.full = createSeries(period);
@@ -33,10 +36,18 @@ export class Gauge {
     this.busy += busy;
   }
 
+  resize(now: Instant, size: number): void {
+    this.shift(now, 0, 0);
+    if (now < this.period.duration) this.size = size;
+    this.sizes ??= createSeries(this.period);
+    addValue(this.sizes, now, size);
+  }
+
   /** The run is over: each window weighs as much as it lasted. */
   close(end: Instant): void {
     this.advance(end);
-    const { full } = this;
+    const { full, period } = this;
+    if (this.sizes !== undefined && end > period.warmUp) this.size = this.sizeTime / (end - period.warmUp);
     if (full.windows.length === 0) return;
     for (let at = 0; at < end; at += full.width) windowAt(full, at)!.weight = Math.min(full.width, end - at);
   }
@@ -46,6 +57,7 @@ export class Gauge {
     const measured = Math.max(0, to - Math.max(from, this.period.warmUp));
     this.changedAt = to;
     this.busyTime += measured * Math.min(busy, size);
+    this.sizeTime += measured * size;
     this.waitingTime += measured * waiting;
     if (measured > 0) this.waitingMax = Math.max(this.waitingMax, waiting);
     this.fullSince = busy < size || busy + waiting === 0 ? undefined : (this.fullSince ?? from);
@@ -64,11 +76,11 @@ export class Gauge {
 
 /** The figures of the same resource on one or more nodes. `time`: the measured time, ns. */
 export function resourceFigures(gauges: readonly Gauge[], time: number): ResourceFigures {
-  const { name, size } = gauges[0]!;
+  const { name } = gauges[0]!;
   const mean = (of: (gauge: Gauge) => number) => ratio(sumOf(gauges, of), time);
   return {
     name,
-    size,
+    size: Math.round(sumOf(gauges, ({ size }) => size) / gauges.length),
     utilisation: mean((gauge) => ratio(gauge.busyTime, gauge.size)) / gauges.length,
     saturation: mean((gauge) => gauge.fullTime) / gauges.length,
     queue: mean((gauge) => gauge.waitingTime),

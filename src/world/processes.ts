@@ -183,7 +183,7 @@ export class Processes {
     options: WorkOptions | undefined,
   ): void {
     const all = this.optionsOf(running, options);
-    const done = () => this.resume(running, true);
+    const done = (how?: 'shed') => this.resume(running, how !== 'shed');
     this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
     // Resumes in an event of its own, because a process must never run inside another one's step.
@@ -195,7 +195,8 @@ export class Processes {
     const onStart = this.onStart(running);
     const all = this.optionsOf(running, options);
     this.port.serves?.(running.request);
-    const ticket = this.port.serve(resource, Number.POSITIVE_INFINITY, undefined, all, () => {
+    const ticket = this.port.serve(resource, Number.POSITIVE_INFINITY, undefined, all, (how?: 'shed') => {
+      if (how === 'shed') return this.resume(running, undefined);
       onStart?.();
       this.resume(running, ticket);
     });

@@ -1,14 +1,16 @@
 /** Admission to a station: balking, full queues, retries, patience. */
 import type { Request, ServeOptions, WorkOptions } from '../../../src/model/index.js';
+import { overloadOf } from '../../kit/overload.js';
 import type { Ctx, State, StationMessage } from './types.js';
 
 /** Which features the parameters use. One draw tells whether patience is unlimited, because then it is constant. */
-export function featuresOf({ params }: Ctx): Pick<State, 'plain' | 'silent'> {
+export function featuresOf({ params }: Ctx): Omit<State, 'options'> {
   const { balking, retries, patience, priorities, service, discipline, answer, next } = params;
   const byUrgency = discipline === 'priority' || discipline === 'preemptive';
   const alike = priorities.length === 0 && service.operations.length === 0 && !byUrgency;
   const plain = alike && balking === 'none' && retries === 0 && patience() === Infinity;
-  return { plain, silent: !answer && next.length === 0 };
+  const controlled = overloadOf(params) !== undefined;
+  return { plain: plain && !controlled, controlled, silent: !answer && next.length === 0 };
 }
 
 /** Serves a request at a station without optional features. */
@@ -55,7 +57,8 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
   // Requests are not served after their deadline.
   const patience = Math.min(ctx.params.patience(), ctx.timeLeft(request));
   const work = workOf(state, request, ctx);
-  return patience === Infinity ? work : { ...work, patience, gaveUp: { kind: 'gave-up', request } };
+  if (patience < Infinity) return { ...work, patience, gaveUp: { kind: 'gave-up', request } };
+  return state.controlled ? { ...work, gaveUp: { kind: 'gave-up', request } } : work;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The parameters of a station. */
 import { choice, count, delay, delays, flag, names, ratio, routes } from '../../../src/model/index.js';
+import { overloadParams } from '../../kit/overload.js';
 
 export const params = {
   servers: count(1, 'number of servers: requests served at the same time', { min: 1, unlimited: true }),
@@ -16,9 +17,10 @@ export const params = {
     'fifo',
     'order of service',
   ),
+  ...overloadParams,
   service: delays('exponential(1ms)', 'service time of a request'),
   priorities: names(
-    'operations by priority, the most urgent first; others come last (disciplines priority and preemptive). If ' +
+    'operations by priority, the most urgent first; others come last (disciplines priority and preemptive, and shed). If ' +
       'none is named, the priority of the clients decides',
   ),
   patience: delay('unlimited', 'waiting time after which a request leaves unserved', {

@@ -14,6 +14,8 @@ export interface State {
   readonly plain: boolean;
   /** Whether requests are neither answered nor passed on. */
   readonly silent: boolean;
+  /** Whether the queue has overload control. */
+  readonly controlled: boolean;
   /** Cached options by operation. */
   readonly options: Map<string, WorkOptions>;
 }

@@ -103,7 +103,7 @@ function latencyOverTime({ clients }: Pick<Scenario, 'clients'>, merged: Metrics
 }
 
 /** Includes zeros, because gaps matter, but no line for outcomes that never occurred. */
-function throughputOverTime(
+export function throughputOverTime(
   { clients }: Pick<Scenario, 'clients'>,
   merged: Metrics,
 ): Charts['throughputOverTime'] {

@@ -38,7 +38,8 @@ export function resourcesOf(
   });
   // A pool has its peak together with its callee.
   const pools = edges.flatMap(({ from, to, pool }) => {
-    if (pool === undefined) return [];
+    // An adaptive limit grows with the load.
+    if (pool?.name !== 'connections') return [];
     const share = pool.utilisation * atPeak(used.find(({ group }) => group === to));
     return [{ group: from, resource: `connections to ${to}`, size: pool.size, share }];
   });

@@ -82,6 +82,9 @@ export function createPointRuns(
         rows,
         steadiness,
         ...(system && { system }),
+        ...(scenario.report?.includes('throughput-by-variant') && {
+          throughputOverTime: aggregate.throughput(),
+        }),
       };
     },
   };

@@ -103,6 +103,10 @@ function filled(at: string, gauges: readonly Gauge[], detector: Detector, why: (
         : hit.length === gauges.length
           ? ' on every node'
           : ` on ${gauge.node}${others}`;
+    if (gauge.sizes !== undefined) {
+      const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
+      return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. It is ${size} on average.`;
+    }
     const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
     // The reason shows while the queue grows, not while it drains.
     const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };

@@ -12,7 +12,7 @@ import type { Entry } from './entry.js';
 import type { Station } from './station.js';
 
 /** A message to the node itself, or a function that resumes a process. */
-export type Done = Message | (() => void);
+export type Done = Message | ((how?: 'shed') => void);
 
 export const FREE = 0;
 export const WAITING = 1;

@@ -15,6 +15,8 @@ export interface Line {
   next(): Job | undefined;
   /** Removes a waiting job. */
   leave(job: Job): void;
+  /** The queue is full: sheds a job in favour of one with this priority, if it can. */
+  makeRoom?(priority: number | undefined): boolean;
   clear(): void;
   /** All waiting jobs. */
   jobs(): readonly Job[];

@@ -18,6 +18,7 @@ import { Counters, type StationAudit } from './counters.js';
 import { AWAY, type Done, type Job, Jobs, NONE, SERVING, WAITING } from './job.js';
 import { createLine, type Line } from './line.js';
 import { Orbit } from './orbit.js';
+import { ControlledLine } from './overload.js';
 import { createServers, type Servers } from './servers.js';
 import type { StationWatch } from './watch.js';
 
@@ -78,7 +79,8 @@ export class Station {
     this.room = spec.servers + spec.queueLimit;
     this.fullSpeed = spec.pace === undefined;
     this.ordered = !['fifo', 'lifo', 'random'].includes(discipline) || spec.pace !== undefined;
-    this.line = createLine(discipline, () => port.stream(`resource/${node.name}/${name}`));
+    const line = createLine(discipline, () => port.stream(`resource/${node.name}/${name}`));
+    this.line = spec.overload === undefined ? line : new ControlledLine(line, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.servers);
@@ -96,7 +98,7 @@ export class Station {
   ): Ticket | undefined {
     if (!(work >= 0)) throw new Error(`${this.name} was given ${work} ns of work`);
     if (options !== undefined) this.check(options);
-    const full = this.present >= this.room;
+    const full = this.present >= this.room && !this.line.makeRoom?.(options?.priority);
     if (full && options?.comesBack === undefined) {
       this.turnAway('full');
       return undefined;
@@ -156,6 +158,12 @@ export class Station {
       if (job.phase === WAITING) this.renege(job);
       else this.comeBack(job);
     } else if (this.servers.comesUp(job)) this.complete(job);
+  }
+
+  /** Overload control drops a waiting job. */
+  shed(job: Job, notice: Done | undefined): void {
+    this.leaveLine(job, 'shed');
+    if (notice !== undefined) this.port.tell(this.node, notice);
   }
 
   timerUp(): void {
@@ -253,7 +261,7 @@ export class Station {
       const { gaveUp } = job;
       this.leaveOrbit(job, 'reneged');
       if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
-    } else if (this.present < this.room) {
+    } else if (this.present < this.room || this.line.makeRoom?.(job.priority)) {
       const patience = this.orbit.leave(job).until - this.kernel.now;
       this.changeAway(-1);
       this.admit(job, patience === Number.POSITIVE_INFINITY ? undefined : patience);

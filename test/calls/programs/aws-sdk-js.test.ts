@@ -74,11 +74,11 @@ test.each([
 ])('adaptive mode at %i/s falls to 0.7 of it, and is back after %f s', (perS, backS) => {
   let now = 0;
   const pace = new Pace({ kind: 'cubic', keep: 0.7, growth: 0.4 }, () => now);
-  for (; now < 10e9; now += 1e9 / perS) pace.ended(false);
+  for (; now < 10e9; now += 1e9 / perS) pace.ended(undefined);
   expect(pace.limitPerS).toBe(Infinity);
-  pace.ended(true);
+  pace.ended('throttled');
   expect(pace.limitPerS / perS).toBeCloseTo(0.7, 3);
-  for (; pace.limitPerS < perS; pace.ended(false)) now += 1e9 / pace.limitPerS;
+  for (; pace.limitPerS < perS; pace.ended(undefined)) now += 1e9 / pace.limitPerS;
   // The limit changes only with an answer, and the measured times are rounded.
   expect(Math.abs(now / 1e9 - 10 - backS)).toBeLessThan(1 / perS + 0.01);
 });

@@ -1,0 +1,52 @@
+/** Limiters that allow a steady rate and a burst. A refused request changes nothing. */
+import { MILLISECOND, SECOND } from '../../../src/model/index.js';
+import { Table } from './table.js';
+import { decision, type Limiter, type Quota } from './types.js';
+
+/** Starts full and refills continuously (Turner, New Directions in Communications, 1986). */
+export const tokenBucket = (quota: Quota): Limiter =>
+  bucket(quota, quota.burst || Math.max(1, quota.limit), Infinity);
+
+/** The leaky bucket as a queue: up to `burst` requests wait, and leave evenly spaced. */
+export const leakyBucket = (quota: Quota): Limiter => bucket(quota, (quota.burst ?? 0) + 1, quota.delay ?? 0);
+
+/** nginx' `limit_req`: a leaky bucket that counts whole ms, and whole thousandths of a request per second. */
+export function nginx(quota: Quota): Limiter {
+  const period = 1000 * SECOND;
+  const limit = Math.max(1, Math.floor((quota.limit * period) / quota.period));
+  const limiter = leakyBucket({ ...quota, limit, period });
+  return (key, now, cost) => limiter(key, now - (now % MILLISECOND), cost);
+}
+
+/** A request adds `period` to the level and each ns drains `limit`, so whole numbers stay exact. */
+function bucket({ limit, period }: Quota, size: number, undelayed: number): Limiter {
+  const table = new Table(2);
+  return (key, now, cost = 1) => {
+    const at = table.find(key);
+    const { cells } = table;
+    const before = Math.max(0, cells[at]! - Math.max(0, now - cells[at + 1]!) * limit);
+    const excess = before + (cost - size) * period;
+    const allowed = excess <= 0;
+    const level = allowed ? before + cost * period : before;
+    cells[at] = level;
+    cells[at + 1] = now;
+    const delay = (before - undelayed * period) / limit;
+    return decision(allowed, cost, size, level / period, level / limit, excess / limit, delay);
+  };
+}
+
+/** The generic cell rate algorithm (ITU-T I.371, annex A). Stores one theoretical arrival time for each key. */
+export function gcra({ limit, period, burst = 0 }: Quota): Limiter {
+  const table = new Table(1);
+  const interval = Math.max(1, Math.floor(period / limit));
+  const size = burst + 1;
+  return (key, now, cost = 1) => {
+    const at = table.find(key);
+    const ahead = Math.max(0, table.cells[at]! - now);
+    const early = ahead + (cost - size) * interval;
+    const allowed = early <= 0;
+    const reset = allowed ? ahead + cost * interval : ahead;
+    table.cells[at] = now + reset;
+    return decision(allowed, cost, size, reset / interval, reset, early);
+  };
+}

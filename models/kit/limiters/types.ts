@@ -1,0 +1,51 @@
+/** What all rate limiters are given, and what they answer. Times are in ns. */
+import type { Duration, Instant } from '../../../src/model/index.js';
+
+export type Key = number | string;
+
+export type Quota = {
+  /** Requests in each `period`. */
+  readonly limit: number;
+  readonly period: Duration;
+  /** `token-bucket`: its size; `limit` if 0 or absent. Other buckets: requests accepted at once besides the first. */
+  readonly burst?: number;
+  /** `leaky-bucket` and `limit-req`: this many of the burst are not delayed. Default 0. */
+  readonly delay?: number;
+  /** Windows: whether refused requests count too. Default false. */
+  readonly countRefused?: boolean;
+};
+
+export type Decision = {
+  readonly allowed: boolean;
+  /** How many requests an unused key may make at once. */
+  readonly limit: number;
+  /** How many more this key may make now. */
+  readonly remaining: number;
+  /** Time until the key is as if unused. */
+  readonly reset: Duration;
+  /** Time until this request would be allowed: 0 if it is, `Infinity` if it costs more than `limit`. */
+  readonly retryAfter: Duration;
+  /** How long an allowed request must be held. */
+  readonly delay: Duration;
+};
+
+/** Decides on a request that counts `cost` times (default 1; 0 only looks). `now` starts at 0 or later. */
+export type Limiter = (key: Key, now: Instant, cost?: number) => Decision;
+
+/** Rounds to whole requests and ns. `wait` matters only if the request is refused, and fits into the limit. */
+export const decision = (
+  allowed: boolean,
+  cost: number,
+  limit: number,
+  used: number,
+  reset: Duration,
+  wait: Duration,
+  delay: Duration = 0,
+): Decision => ({
+  allowed,
+  limit,
+  remaining: Math.max(0, Math.floor(limit - used)),
+  reset: Math.ceil(reset),
+  retryAfter: allowed ? 0 : cost > limit ? Infinity : Math.ceil(wait),
+  delay: allowed ? Math.ceil(Math.max(0, delay)) : 0,
+});

@@ -1,0 +1,130 @@
+/**
+ * A gateway with a rate limit: forwards a request, holds it, or refuses it.
+ *
+ * A request keeps its identity, tokens and deadline. Counters are in memory, so a crash resets them. OVERLOAD.md
+ * describes the parameters.
+ */
+import {
+  type Context,
+  type Model,
+  type NodeId,
+  type Policy,
+  type Process,
+  type Request,
+  SECOND,
+  share,
+} from '../../src/model/index.js';
+import { createLimiter, type Decision, type Key, type Limiter } from '../kit/limiters.js';
+import { checkParams, DEFAULTS_LIKE, holds, params } from './gateway/params.js';
+import { type Rule, shareOf, timeFor } from './gateway/rule.js';
+
+interface State {
+  readonly rule: Rule;
+  readonly limiter: Limiter;
+  readonly toServer: Partial<Policy>;
+  readonly toStore: Partial<Policy>;
+}
+
+interface Gateway {
+  params: typeof params;
+  state: State;
+  messages: Request;
+  resources: string;
+  measures: 'unchecked';
+}
+type Ctx = Context<Gateway>;
+
+export const gateway: Model<Gateway> = {
+  name: 'traffic/gateway',
+  about:
+    'A rate limit in front of servers: for all, by key or by tenant, on each node or through a common store.',
+  source:
+    'ITU-T I.371 for GCRA; RFC 6585 §4 and RFC 9110 §10.2.3 for refusals; measurements of nginx 1.22.1 and HAProxy 2.6.12',
+  leavesOut:
+    'its own CPU time, eviction of keys, requests of different cost, counters that nodes exchange in the background; ' +
+    'X-Forwarded-For: behind a proxy, the proxy is the client and the tenant',
+  params,
+  like: DEFAULTS_LIKE,
+  checkParams,
+  measures: { unchecked: share('requests for which the store gave no answer') },
+  resources: (given) => ({ ...(holds(given) && { queue: { servers: Infinity, queueLimit: 0 } }) }),
+  init(_durable, ctx) {
+    const { algorithm, limit, period, burst, delay, countRefused, divide, timeout, storeTimeout } =
+      ctx.params;
+    const { self, members } = ctx;
+    const name = groupOf(self, ctx);
+    const rule = { name, algorithm, limit, period, burst, delay: Math.min(delay, burst), countRefused };
+    return {
+      rule,
+      limiter: createLimiter(algorithm, divide ? shareOf(rule, members.indexOf(self), members.length) : rule),
+      toServer: { timeout },
+      toStore: { timeout: storeTimeout, balance: { kind: 'hash' } },
+    };
+  },
+  on: {
+    request(state, request, ctx) {
+      if (ctx.params.limit === Infinity) return forward(state, request, ctx);
+      if (ctx.params.store.length > 0) return askStore(state, request, ctx);
+      return obey(state, request, decide(state, request, ctx), ctx);
+    },
+  },
+};
+
+const groupOf = (node: NodeId, ctx: Ctx): string => ctx.name(node).split('/')[0]!;
+
+function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
+  switch (ctx.params.per) {
+    case 'all':
+      return 0;
+    case 'key':
+      return typeof key === 'number' ? key : JSON.stringify(key);
+    case 'tenant':
+      return groupOf(from, ctx);
+    case 'tenant-and-key':
+      return JSON.stringify([groupOf(from, ctx), key]);
+    case 'client':
+      return from;
+    case 'operation':
+      return f;
+  }
+}
+
+const decide = ({ limiter, rule }: State, request: Request, ctx: Ctx): Decision =>
+  limiter(keyOf(request, ctx), timeFor(rule, ctx));
+
+const forward = ({ toServer }: State, request: Request, ctx: Ctx): void =>
+  ctx.forward(request, ctx.params.servers, toServer);
+
+function* askStore(state: State, request: Request, ctx: Ctx): Process {
+  const { store, onStoreFailure } = ctx.params;
+  const ask = { f: 'throttle', key: keyOf(request, ctx), value: state.rule };
+  const result = yield* ctx.call(store, ask, state.toStore);
+  const told = result.ok && !result.degraded ? (result.value as Decision | null) : undefined;
+  if (told !== undefined && told?.allowed === undefined)
+    throw new Error(`the store ${groupOf(store[0]!, ctx)} must have the model traffic/limiter-store`);
+  ctx.measure('unchecked', told === undefined);
+  if (told !== undefined || onStoreFailure === 'local')
+    yield* obey(state, request, told ?? decide(state, request, ctx), ctx) ?? [];
+  else if (onStoreFailure === 'open') forward(state, request, ctx);
+  else ctx.fail(request, 'the store of the rate limit does not answer');
+}
+
+/** Returns a process only if the request must wait. */
+function obey(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
+  if (decision.delay > 0) return hold(state, request, decision.delay, ctx);
+  if (decision.allowed) forward(state, request, ctx);
+  else {
+    const { refuseAs: kind, retryAfter: how } = ctx.params;
+    const unit = how === 'seconds' ? SECOND : 1;
+    const retryAfter = how === 'none' ? undefined : Math.ceil(decision.retryAfter / unit) * unit;
+    ctx.fail(request, 'over the rate limit', { kind, retryAfter });
+  }
+  return undefined;
+}
+
+function* hold(state: State, request: Request, delay: number, ctx: Ctx): Process {
+  const ticket = yield* ctx.acquire('queue');
+  yield* ctx.sleep(delay);
+  ctx.release('queue', ticket!, 'finished');
+  forward(state, request, ctx);
+}

@@ -1,0 +1,24 @@
+/** A rate limit as data, which a gateway applies itself or sends to its store. */
+import type { Context, ModelTypes } from '../../../src/model/index.js';
+import type { Algorithm, Quota } from '../../kit/limiters.js';
+
+/** `name`: gateways with the same name share their counters in a store. */
+export type Rule = Required<Quota> & { readonly algorithm: Algorithm; readonly name: string };
+
+/** Whether windows begin at multiples of the period. */
+const isAligned = (algorithm: Algorithm) => algorithm === 'fixed-window' || algorithm === 'sliding-counter';
+
+export const isWindow = (algorithm: Algorithm): boolean =>
+  isAligned(algorithm) || algorithm === 'sliding-log' || algorithm === 'stick-table';
+
+export const timeFor = (
+  { algorithm }: Rule,
+  ctx: Pick<Context<ModelTypes>, 'wallClock' | 'monotonicClock'>,
+): number => (isAligned(algorithm) ? ctx.wallClock() : ctx.monotonicClock());
+
+/** The share of node `place` (from 0) of `nodes`. Whole numbers add up to the rule's, but each node has at least 1. */
+export function shareOf(rule: Rule, place: number, nodes: number): Rule {
+  const whole = (all: number) => all && Math.max(1, Math.floor((all + place) / nodes));
+  const limit = isWindow(rule.algorithm) ? whole(rule.limit) : rule.limit / nodes;
+  return { ...rule, limit, burst: whole(rule.burst), delay: whole(rule.delay) };
+}

@@ -1,0 +1,36 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# 2,000 buyers come within five seconds to a shop that can serve 100 per second. A waiting room is a leaky bucket: it lets
+# them in evenly and in order. A limit that refuses them keeps the shop up too, but then their retries decide who buys.
+# Retry-After tells all of them the time of the next token, so it takes many attempts.
+#
+#     foretell sweep scenarios/overload/flash-sale.yaml
+name: A flash sale with a waiting room
+question: Does everybody get to buy if 2,000 buyers come within five seconds?
+duration: 50s
+nodes:
+  door:
+    model: traffic/gateway
+    params: { servers: shop, algorithm: leaky-bucket, limit: 85, period: 1s, burst: 3000, timeout: 2s }
+  shop: { model: service, params: { threads: 4, operations: [ compute exponential(40ms) ] } }
+network: { latency: 5ms }
+clients:
+  buyers:
+    target: door
+    arrivals: profile(0s 20/s, 5s 20/s, 5s 400/s, 10s 400/s, 10s 20/s)
+    operations: { buy: 100% }
+    timeout: 40s
+    attempts: 5
+    backoff: constant(50ms)
+expect:
+  - availability(buyers) > 99%
+report: [ throughput-by-variant ]
+sweep:
+  door:
+    waiting room: {}
+    no limit: { nodes.door.params.limit: unlimited }
+    room for 500 only: { nodes.door.params.burst: 500 }
+    refused, Retry-After ignored: { nodes.door.params.burst: 20 }
+    refused, Retry-After obeyed: { nodes.door.params.burst: 20, clients.buyers.pushback: exactly }
+    obeyed, and 40 attempts:
+      { nodes.door.params.burst: 20, clients.buyers.pushback: exactly, clients.buyers.attempts: 40 }

@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# The API can serve 200 requests per second and gets 140, but 300 for five seconds. Then every request waits longer than
+# its timeout and is sent three times, so the overload keeps itself alive (Bronson et al., Metastable Failures in
+# Distributed Systems, HotOS 2021). Each of three settings ends it: a short queue, adaptive LIFO, or a retry budget.
+#
+#     foretell sweep scenarios/overload/metastable.yaml
+#
+# EXPECTED: invalid
+name: A metastable overload
+question: Which setting ends an overload that outlasts its cause, a peak from 10 s to 15 s?
+duration: 50s
+nodes:
+  api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  users:
+    target: api
+    arrivals: profile(0s 140/s, 10s 140/s, 10s 300/s, 15s 300/s, 15s 140/s)
+    operations: { read: 100% }
+    timeout: 500ms
+    attempts: 3
+expect:
+  - recovers(users) within 25s
+report: [ throughput-by-variant ]
+sweep:
+  setting:
+    a queue of at most 40: { nodes.api.params.queue: 40 }
+    no remedy: {}
+    adaptive LIFO: { nodes.api.params.lifoAfter: 100ms }
+    a retry budget of 10 %: { clients.users.budget: share(10%) }

@@ -1,0 +1,32 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# The API can serve 200 requests per second. For 15 s one tenant sends 400. One limit for all protects the API, but the
+# noisy tenant takes most of it. With a limit for each tenant, the quiet one notices nothing.
+#
+#     foretell sweep scenarios/overload/noisy-tenant.yaml
+name: A noisy tenant
+question: Which rate limit protects a quiet tenant from a noisy one?
+duration: 40s
+nodes:
+  gateway:
+    model: traffic/gateway
+    params: { servers: api, per: tenant, limit: 100, period: 1s, burst: 20 }
+  api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  quiet: { target: gateway, arrivals: poisson(50/s), operations: { read: 100% } }
+  noisy:
+    target: gateway
+    arrivals: profile(0s 50/s, 10s 50/s, 10s 400/s, 25s 400/s, 25s 50/s)
+    operations: { read: 100% }
+expect:
+  - availability(quiet) > 99%
+report: [ throughput-by-variant ]
+sweep:
+  limit:
+    100/s for each tenant: {}
+    no limit: { nodes.gateway.params.limit: unlimited }
+    170/s for all together: { nodes.gateway.params.per: all, nodes.gateway.params.limit: 170 }
+    1,000 in any 10 s for each tenant:
+      { nodes.gateway.params: { servers: api, per: tenant, algorithm: sliding-log, limit: 1000, period: 10s } }
+    100 in any second for each tenant: { nodes.gateway.params.algorithm: sliding-log, nodes.gateway.params.burst: 0 }

@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Checkout and recommendations share an API that can serve 200 requests per second. Recommendations grow to 400. Serving
+# checkout first does not help, because a full queue refuses it like any other request. Shedding by priority does.
+#
+#     foretell sweep scenarios/overload/priority-shedding.yaml
+name: Shedding by priority
+question: Does checkout stay alive while recommendations overload the API?
+duration: 35s
+nodes:
+  api:
+    model: service
+    params: { threads: 4, queue: 40, shed: by-priority, operations: [ compute exponential(20ms) ] }
+network: { latency: 0.5ms }
+clients:
+  checkout: { target: api, priority: 0, arrivals: poisson(50/s), operations: { buy: 100% } }
+  recommendations:
+    target: api
+    priority: 1
+    arrivals: profile(0s 80/s, 10s 80/s, 10s 400/s, 25s 400/s, 25s 80/s)
+    operations: { read: 100% }
+expect:
+  - availability(checkout) > 99%
+report: [ throughput-by-variant ]
+sweep:
+  queue:
+    sheds by priority: {}
+    no priorities: { nodes.api.params.shed: newest }
+    serves by priority: { nodes.api.params.shed: newest, nodes.api.params.discipline: priority }
+    sheds and serves by priority: { nodes.api.params.discipline: priority }

@@ -1,0 +1,44 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# The same overload with each remedy alone. The API can serve 200 requests per second. It gets 120, but 400 from 10 s to
+# 25 s, so no remedy can answer more than about two thirds of all. Users wait half a second.
+#
+# CoDel drops slowly at first, because it expects senders to slow down. Deadlines alone begin most requests just before
+# they expire. Client-side throttling needs a server that refuses; timeouts tell it too late.
+#
+#     foretell sweep scenarios/overload/remedies.yaml
+name: One overload, each remedy
+question: An API that can serve 200 requests per second gets 400 from 10 s to 25 s. Which remedy keeps it answering?
+duration: 45s
+nodes:
+  gateway: { model: traffic/gateway, params: { servers: web, limit: unlimited, burst: 20 } }
+  web:
+    model: service
+    params: { operations: [ call api ] }
+    calls: { api: { timeout: 500ms } }
+  api: { model: service, params: { threads: 4, operations: [ compute lognormal(p50=19ms, p99=40ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  users:
+    target: gateway
+    arrivals: profile(0s 120/s, 10s 120/s, 10s 400/s, 25s 400/s, 25s 120/s)
+    operations: { read: 100% }
+    timeout: 500ms
+judge:
+  - availability(users) > 60%
+  - recovers(users) within 5s
+report: [ throughput-by-variant ]
+sweep:
+  remedy:
+    no remedy: {}
+    rate limit of 190/s: { nodes.gateway.params.limit: 190 }
+    queue of at most 40: { nodes.api.params.queue: 40 }
+    LIFO: { nodes.api.params.discipline: lifo }
+    adaptive LIFO: { nodes.api.params.lifoAfter: 100ms }
+    CoDel: { nodes.api.params.codelTarget: 5ms }
+    deadlines: { clients.users.deadline: 500ms }
+    client-side throttling: { nodes.web.calls.api.pace: 'throttle(1.1, window=5s)' }
+    backpressure: { nodes.web.calls.api.limit: pool(8), nodes.web.params.threads: 16, nodes.web.params.queue: 20 }
+    adaptive limit, AIMD: { nodes.web.calls.api.limit: aimd(slow=200ms) }
+    adaptive limit, Vegas: { nodes.web.calls.api.limit: vegas }
+    adaptive limit, gradient: { nodes.web.calls.api.limit: gradient }

@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Three gateways count in one store, which is silent from 10 s to 20 s. Failing closed refuses everybody. Failing open lets
+# a scraper overload the API, and the outage outlasts that of the store. Counting on each node meanwhile avoids both.
+#
+#     foretell sweep scenarios/overload/store-gone.yaml
+name: A limiter whose store is gone
+question: Should a rate limiter fail open or closed when its store is gone from 10 s to 20 s?
+duration: 40s
+nodes:
+  gateway:
+    model: traffic/gateway
+    count: 3
+    params: { servers: api, per: tenant, limit: 90, burst: 30, store: counters, onStoreFailure: local, divide: true }
+  counters: { model: traffic/limiter-store }
+  api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
+network: { latency: 0.5ms }
+clients:
+  users: { target: gateway, balance: round-robin, arrivals: poisson(40/s), operations: { read: 100% } }
+  scraper: { target: gateway, balance: round-robin, arrivals: poisson(260/s), operations: { read: 100% } }
+faults:
+  - { at: 10s, for: 10s, pause: counters }
+expect:
+  - availability(users) > 98%
+report: [ throughput-by-variant ]
+sweep:
+  on failure:
+    each node counts its share: {}
+    fail closed: { nodes.gateway.params.onStoreFailure: closed }
+    fail open: { nodes.gateway.params.onStoreFailure: open }
+    fail open, API twice as large: { nodes.gateway.params.onStoreFailure: open, nodes.api.params.threads: 8 }

@@ -1,0 +1,27 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# A customer may send 100 requests per second, and sends 300. If each of ten nodes allows 100, all get through. If each
+# allows a tenth, the limit is right only while the requests are spread evenly: over three connections, 30 get through.
+#
+#     foretell sweep scenarios/overload/ten-nodes.yaml
+name: One limit on ten nodes
+question: Can ten nodes keep a limit of 100 requests per second without a common store?
+duration: 20s
+warmUp: 2s
+nodes:
+  gateway: { model: traffic/gateway, count: 10, params: { servers: api, limit: 100, period: 1s, divide: true } }
+  counters: { model: traffic/limiter-store }
+  api: { model: service }
+network: { latency: 0.5ms }
+clients:
+  customer: { count: 3, target: gateway, balance: random, arrivals: poisson(300/s), operations: { read: 100% } }
+expect:
+  - throughput(customer) > 95/s
+  - throughput(customer) < 105/s
+report: [ throughput-by-variant ]
+sweep:
+  counting:
+    10/s each, all nodes in use: {}
+    10/s each, three nodes in use: { clients.customer.balance: pinned }
+    100/s each, all nodes in use: { nodes.gateway.params.divide: false }
+    common store, three nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.store: counters }
