@@ -8,7 +8,6 @@ import { settingsText, varyingParameters } from './sweep-variants.js';
 import { WIDTH } from './theme.js';
 import { bars, highestRate } from './throughput.js';
 import { windowStep } from './windows.js';
-import { quantity } from './words.js';
 
 const PANELS_MAX = 24;
 /** The width of an axis and a gap. */
@@ -38,6 +37,7 @@ function spec(result: SweepResult): Spec {
   const drawn = all.slice(0, PANELS_MAX);
   const byClient = groupedBy(drawn, ({ client }) => client);
   const columns = byClient.size > 1 ? Math.min(4, byClient.size) : drawn.length > 4 ? 3 : 2;
+  const width = Math.floor((WIDTH + MARGIN) / columns) - MARGIN;
   const concat = drawn.map(({ at, client, rows }, i): Spec => {
     const step = windowStep(rows);
     const end = highest(rows.map(({ time_s }) => time_s)) + step;
@@ -55,10 +55,11 @@ function spec(result: SweepResult): Spec {
       ),
       title: {
         text: settingsText(result, varying, at),
-        subtitle: `${client}: ${quantity(answered / (ended || 1), 'ratio')} answered`,
+        subtitle: `${client}: ${Math.floor(100 * (answered / (ended || 1)))} % answered`,
         offset: 4,
+        limit: width + MARGIN / 2,
       },
-      width: Math.floor((WIDTH + MARGIN) / columns) - MARGIN,
+      width,
       height: 100,
     };
   });

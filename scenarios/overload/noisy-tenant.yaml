@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The API can serve 200 requests per second. For 15 s one tenant sends 400. One limit for all protects the API, but the
-# noisy tenant takes most of it. With a limit for each tenant, the quiet one notices nothing.
+# noisy tenant takes most of it. With a limit for each tenant, the quiet one loses nothing. A long window allows a long burst.
 #
 #     foretell sweep scenarios/overload/noisy-tenant.yaml
 name: A noisy tenant
@@ -24,9 +24,9 @@ expect:
 report: [ throughput-by-variant ]
 sweep:
   limit:
-    100/s for each tenant: {}
+    100/s per tenant: {}
     no limit: { nodes.gateway.params.limit: unlimited }
     170/s for all together: { nodes.gateway.params.per: all, nodes.gateway.params.limit: 170 }
-    1,000 in any 10 s for each tenant:
+    1,000 in any 10 s per tenant:
       { nodes.gateway.params: { servers: api, per: tenant, algorithm: sliding-log, limit: 1000, period: 10s } }
-    100 in any second for each tenant: { nodes.gateway.params.algorithm: sliding-log, nodes.gateway.params.burst: 0 }
+    100 in any second per tenant: { nodes.gateway.params.algorithm: sliding-log, nodes.gateway.params.burst: 0 }

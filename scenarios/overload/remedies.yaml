@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The same overload with each remedy alone. The API can serve 200 requests per second. It gets 120, but 400 from 10 s to
-# 25 s, so no remedy can answer more than about two thirds of all. Users wait half a second.
+# 25 s, so no remedy can answer more than about 69 % of all. Users wait half a second.
 #
 # CoDel drops slowly at first, because it expects senders to slow down. Deadlines alone begin most requests just before
 # they expire. Client-side throttling needs a server that refuses; timeouts tell it too late.
@@ -37,7 +37,7 @@ sweep:
     adaptive LIFO: { nodes.api.params.lifoAfter: 100ms }
     CoDel: { nodes.api.params.codelTarget: 5ms }
     deadlines: { clients.users.deadline: 500ms }
-    client-side throttling: { nodes.web.calls.api.pace: 'throttle(1.1, window=5s)' }
+    client-side throttling: { nodes.web.calls.api.pace: 'throttle(2, window=5s)' }
     backpressure: { nodes.web.calls.api.limit: pool(8), nodes.web.params.threads: 16, nodes.web.params.queue: 20 }
     adaptive limit, AIMD: { nodes.web.calls.api.limit: aimd(slow=200ms) }
     adaptive limit, Vegas: { nodes.web.calls.api.limit: vegas }

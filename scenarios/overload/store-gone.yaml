@@ -24,7 +24,7 @@ expect:
   - availability(users) > 98%
 report: [ throughput-by-variant ]
 sweep:
-  on failure:
+  mode:
     each node counts its share: {}
     fail closed: { nodes.gateway.params.onStoreFailure: closed }
     fail open: { nodes.gateway.params.onStoreFailure: open }

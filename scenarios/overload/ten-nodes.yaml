@@ -20,8 +20,8 @@ expect:
   - throughput(customer) < 105/s
 report: [ throughput-by-variant ]
 sweep:
-  counting:
-    10/s each, all nodes in use: {}
-    10/s each, three nodes in use: { clients.customer.balance: pinned }
-    100/s each, all nodes in use: { nodes.gateway.params.divide: false }
-    common store, three nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.store: counters }
+  limit:
+    10/s each, 10 nodes in use: {}
+    10/s each, 3 nodes in use: { clients.customer.balance: pinned }
+    100/s each, 10 nodes in use: { nodes.gateway.params.divide: false }
+    common store, 3 nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.store: counters }

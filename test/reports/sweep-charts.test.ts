@@ -31,7 +31,18 @@ import { keepsContract, subtitleOf, texts, titleOf } from './contract.js';
 
 const small = () => hockeyStick({ loads: [50, 80, 95], upTo: (load) => (load < 60 ? 0.99 : 1) });
 
+function overTime(sweep = variability()): typeof sweep {
+  const throughputOverTime = (['ok', 'fail'] as const).map((outcome, time_s) => ({
+    client: 'users',
+    time_s,
+    outcome,
+    rate_per_s: 30 - 20 * time_s,
+  }));
+  return { ...sweep, points: sweep.points.map((point) => ({ ...point, throughputOverTime })) };
+}
+
 const PINNED = new Map([
+  ['throughput-by-variant', () => overTime(variability({ count: 2 }))],
   ['guarantees', () => guaranteesSweep()],
   ['heat-map', () => grid([80, 120], [1, 2])],
   ['scalability', () => threads()],
@@ -58,6 +69,7 @@ keepsContract({
     ['sixty variants with long names', manyVariants()],
     ['variants alone', variability()],
     ['many variants alone, one run', variability({ runs: 1, count: 60 })],
+    ['outcomes over time', overTime()],
     ['quorums', quorums()],
     [
       'quorums of seven, one run, no theory, no costs',

@@ -10,14 +10,6 @@ export const tokenBucket = (quota: Quota): Limiter =>
 /** The leaky bucket as a queue: up to `burst` requests wait, and leave evenly spaced. */
 export const leakyBucket = (quota: Quota): Limiter => bucket(quota, (quota.burst ?? 0) + 1, quota.delay ?? 0);
 
-/** nginx' `limit_req`: a leaky bucket that counts whole ms, and whole thousandths of a request per second. */
-export function nginx(quota: Quota): Limiter {
-  const period = 1000 * SECOND;
-  const limit = Math.max(1, Math.floor((quota.limit * period) / quota.period));
-  const limiter = leakyBucket({ ...quota, limit, period });
-  return (key, now, cost) => limiter(key, now - (now % MILLISECOND), cost);
-}
-
 /** A request adds `period` to the level and each ns drains `limit`, so whole numbers stay exact. */
 function bucket({ limit, period }: Quota, size: number, undelayed: number): Limiter {
   const table = new Table(2);
@@ -48,5 +40,32 @@ export function gcra({ limit, period, burst = 0 }: Quota): Limiter {
     const reset = allowed ? ahead + cost * interval : ahead;
     table.cells[at] = now + reset;
     return decision(allowed, cost, size, reset / interval, reset, early);
+  };
+}
+
+/** nginx' `limit_req`: a leaky bucket in whole ms and whole thousandths of a request, which it rounds down. */
+export function nginx({ limit, period, burst = 0, delay = 0 }: Quota): Limiter {
+  const table = new Table(2);
+  const perS = Math.max(1, Math.floor((1000 * limit * SECOND) / period));
+  return (key, now, cost = 1) => {
+    const at = table.find(key);
+    const { cells } = table;
+    const ms = Math.floor(now / MILLISECOND);
+    const before = Math.max(0, cells[at]! - Math.floor((perS * (ms - cells[at + 1]!)) / 1000));
+    const most = 1000 * (burst + 1 - cost);
+    const allowed = before <= most;
+    if (allowed && cost > 0) [cells[at], cells[at + 1]] = [before + 1000 * cost, ms];
+    const until = (level: number) =>
+      Math.max(0, (cells[at + 1]! + Math.ceil((1000 * (cells[at]! - level)) / perS)) * MILLISECOND - now);
+    const held = Math.floor((1000 * (before - 1000 * delay)) / perS) * MILLISECOND;
+    return decision(
+      allowed,
+      cost,
+      burst + 1,
+      before / 1000 + (allowed ? cost : 0),
+      until(0),
+      until(most),
+      held,
+    );
   };
 }

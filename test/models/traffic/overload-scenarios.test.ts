@@ -1,0 +1,17 @@
+/** What the comments of the overload scenarios say about variants in the middle of their sweeps. */
+import { expect, test } from 'vitest';
+import { pointOf } from '../../support/small-scenario.js';
+
+test.each([
+  ['noisy-tenant', 'limit', '170/s for all together', 'availability(quiet) < 85%'],
+  ['flash-sale', 'door', 'no limit', 'availability(buyers) < 20%'],
+  ['store-gone', 'mode', 'fail open', 'availability(users) < 70%'],
+  ['ten-nodes', 'limit', '10/s each, 3 nodes in use', 'throughput(customer) < 31/s'],
+  ['metastable', 'setting', 'adaptive LIFO', 'recovers(users) within 5s'],
+  ['priority-shedding', 'queue', 'serves by priority', 'availability(checkout) < 85%'],
+  ['remedies', 'remedy', 'backpressure', 'availability(users) > 65%'],
+])('%s with %s %s: %s', (file, path, variant, claim) => {
+  const point = pointOf(`overload/${file}.yaml`, { [path]: variant }, { runs: 1, expect: [claim] });
+  expect(point).toMatchObject({ verdict: 'valid', reasons: [] });
+  expect(point.throughputOverTime!.length).toBeGreaterThan(15);
+});

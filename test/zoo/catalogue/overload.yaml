@@ -1,0 +1,128 @@
+about: "Rate limits and overload control: each algorithm has a test that fails if it is broken."
+mutants:
+  - name: a token bucket saves without bound
+    source: Turner 1986
+    file: models/kit/limiters/buckets.ts
+    test: test/models/kit/limiters.test.ts
+    find: "Math.max(0, cells[at]! - Math.max"
+    replace: "(cells[at]! - Math.max"
+    foundBy: ["a token bucket"]
+  - name: a leaky bucket holds nobody
+    source: Turner 1986
+    file: models/kit/limiters/buckets.ts
+    test: test/models/kit/limiters.test.ts
+    find: "quota.delay ?? 0"
+    replace: "Infinity"
+    foundBy: ["a leaky bucket"]
+  - name: GCRA charges refused requests
+    source: ITU-T I.371
+    file: models/kit/limiters/buckets.ts
+    test: test/models/kit/limiters.test.ts
+    find: "= now + reset"
+    replace: "= now + ahead + cost * interval"
+    foundBy: ["GCRA tells"]
+  - name: limit_req counts refused requests
+    source: nginx 1.22.1, measured
+    file: models/kit/limiters/buckets.ts
+    test: test/models/traffic/gateway.test.ts
+    find: "allowed && cost > 0"
+    replace: "cost > 0"
+    foundBy: ["nginx with burst"]
+  - name: a fixed window ends an instant late
+    source: models/traffic/OVERLOAD.md
+    file: models/kit/limiters/windows.ts
+    test: test/models/kit/limiters.test.ts
+    find: "(Math.floor(now / period) + 1)"
+    replace: "Math.ceil(now / period)"
+    foundBy: ["a fixed window"]
+  - name: a sliding log keeps a request too long
+    source: models/traffic/OVERLOAD.md
+    file: models/kit/limiters/windows.ts
+    test: test/models/kit/limiters.test.ts
+    find: "! <= now"
+    replace: "! < now"
+    foundBy: ["a sliding log"]
+  - name: a sliding counter weighs by the time gone
+    source: Cloudflare 2017
+    file: models/kit/limiters/windows.ts
+    test: test/models/kit/limiters.test.ts
+    find: "Math.min(left, period)"
+    replace: "(period - left)"
+    foundBy: ["a sliding counter"]
+  - name: a stick table aligns its windows
+    source: HAProxy 2.6.12, measured
+    file: models/kit/limiters/windows.ts
+    test: test/models/kit/limiters.test.ts
+    find: "isHaproxy ? now"
+    replace: "false ? now"
+    foundBy: ["the rate of HAProxy"]
+  - name: shares of a limit lose the remainder
+    source: models/traffic/OVERLOAD.md
+    file: models/traffic/gateway/rule.ts
+    test: test/models/traffic/gateway.test.ts
+    find: "all + place"
+    replace: "all"
+    foundBy: ["the shares"]
+  - name: a gateway fails open instead of closed
+    source: models/traffic/OVERLOAD.md
+    file: models/traffic/gateway.ts
+    test: test/models/traffic/gateway.test.ts
+    find: "onStoreFailure === 'open'"
+    replace: "true"
+    foundBy: ["a store that fails"]
+  - name: CoDel speeds up linearly
+    source: RFC 8289 §5.6
+    file: src/world/resource/codel.ts
+    test: test/world/resource/overload.test.ts
+    find: "Math.sqrt(this.count)"
+    replace: "this.count"
+    foundBy: ["CoDel tolerates"]
+  - name: CoDel forgets its last rate
+    source: RFC 8289 §5.5
+    file: src/world/resource/codel.ts
+    test: test/world/resource/overload.test.ts
+    find: "MEMORY = 16"
+    replace: "MEMORY = 0"
+    foundBy: ["CoDel resumes"]
+  - name: adaptive LIFO is always LIFO
+    source: Maurer, Fail at Scale, 2015
+    file: src/world/resource/overload.ts
+    test: test/world/resource/overload.test.ts
+    find: "this.overload.lifoAfter ?? Infinity"
+    replace: "0"
+    foundBy: ["adaptive LIFO"]
+  - name: a job displaces one of its own priority
+    source: models/traffic/OVERLOAD.md
+    file: src/world/resource/overload.ts
+    test: test/world/resource/overload.test.ts
+    find: "<= priority"
+    replace: "< priority"
+    foundBy: ["a more urgent job"]
+  - name: AIMD grows while it is unused
+    source: Netflix concurrency-limits
+    file: src/calls/limit/adaptive.ts
+    test: test/calls/adaptive.test.ts
+    find: "Number(isUsed(limit, inFlight))"
+    replace: "1"
+    foundBy: ["AIMD"]
+  - name: Vegas ignores a long queue
+    source: Netflix concurrency-limits
+    file: src/calls/limit/adaptive.ts
+    test: test/calls/adaptive.test.ts
+    find: "dropped || queue > beta"
+    replace: "dropped"
+    foundBy: ["Vegas"]
+  - name: the gradient falls below a half
+    source: Netflix concurrency-limits
+    file: src/calls/limit/adaptive.ts
+    test: test/calls/adaptive.test.ts
+    find: "Math.max(0.5,"
+    replace: "Math.max(0,"
+    foundBy: ["the gradient"]
+  - name: throttling leaves out its own rejections
+    source: Site Reliability Engineering, chapter 21
+    file: src/calls/throttle.ts
+    test: test/calls/adaptive.test.ts
+    find: "this.ended('unsent');"
+    replace: ";"
+    foundBy: ["side throttling"]
