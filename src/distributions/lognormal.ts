@@ -81,6 +81,10 @@ function lognormalLaw(mu: number, sigma: number): Law {
   if (sigma === 0) return constantLaw(exp(mu));
   return {
     quantile: (u) => exp(mu + sigma * normalQuantile(to44Bits(u))),
+    quantiles(batch) {
+      for (let i = 0; i < batch.length; i++) batch[i] = normalQuantile(to44Bits(batch[i]!));
+      for (let i = 0; i < batch.length; i++) batch[i] = exp(mu + sigma * batch[i]!);
+    },
     below: (x) => (x <= 0 ? 0 : normalCdf((log(x) - mu) / sigma)),
     above: (x) => (x <= 0 ? 1 : normalCdf((mu - log(x)) / sigma)),
     mean: exp(mu + (sigma * sigma) / 2),
@@ -93,8 +97,8 @@ function lognormalLaw(mu: number, sigma: number): Law {
  * units in the last place, so that between neighbouring 53-bit uniforms it may step back; between these not.
  */
 export function to44Bits(u: number): number {
-  const v = u > 0.5 ? 1 - u : u;
+  const end = Math.floor(u + 0.5); // without a branch, which the processor could not predict
+  const v = u - end;
   const spread = v * 513; // 2^9 + 1: Veltkamp's split
-  const rounded = spread - (spread - v);
-  return u > 0.5 ? 1 - rounded : rounded;
+  return end + (spread - (spread - v));
 }

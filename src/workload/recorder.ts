@@ -4,6 +4,7 @@
  * Positions in the history are shared by all groups of a run and so define a total order. Every record enters the
  * digest, whether or not the history is kept.
  */
+import { objectList } from '../kernel/collect.js';
 import type { Digest } from '../kernel/digest.js';
 import type { Json } from '../kernel/json.js';
 import type { Instant } from '../kernel/time.js';
@@ -49,7 +50,7 @@ export interface Positions {
 }
 
 export function createRecorder(name: string, positions: Positions, digest: Digest): Recorder {
-  const operations: Recording[] = [];
+  const operations = objectList<Recording>();
   return {
     invoke(process, ask, now, intendedAt) {
       const id = operations.length;
@@ -67,6 +68,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
         invokedAt: now,
         intendedAt,
         completedAt: undefined,
+        node: undefined,
       });
       return id;
     },
@@ -80,7 +82,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       if (outcome === 'ok') operation.output = value;
       if (outcome !== 'info') operation.end = positions.next;
       positions.next++;
-      if (node !== undefined) operation.node = node;
+      operation.node = node;
       if (error !== undefined) operation.error = error;
       digestAnswer(digest, told, value);
     },

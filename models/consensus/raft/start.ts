@@ -5,8 +5,10 @@
  * and a leader's lease may depend on it (dissertation §4.2.3).
  */
 
+import { Fifo, objectList } from '../../../src/model/index.js';
 import { emptyMachine } from '../../kit/key-value.js';
 import { restore } from './apply.js';
+import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';
 import { resetElectionTimer } from './role.js';
 import type { State } from './state.js';
@@ -18,9 +20,9 @@ export function start(ctx: Ctx): State {
   const snapshot = stored.snapshot ?? beginning(ctx);
   const state = fresh(stored, snapshot, ctx);
   restore(state, snapshot);
-  for (const { index, command } of state.log.entries) {
+  state.log.entries.forEach(({ index, command }) => {
     if (command.kind === 'config') state.configs.push({ index, config: command.config });
-  }
+  });
   state.durableIndex = lastIndex(state.log);
   if (stored.snapshot !== undefined) ctx.sometimes('a node starts from a snapshot');
   dropUnusable(state, stored, ctx);
@@ -54,20 +56,20 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   lastApplied: 0,
   machine: emptyMachine(),
   configs: [{ index: snapshot.index, config: snapshot.config }],
-  pending: new Map(),
+  pending: new Fifo(),
   // Not reset to 0, because a late answer to an attempt before the crash must not count.
   attempt: ctx.wallClock(),
   preVotes: new Map(),
   votes: new Map(),
   byTransfer: false,
-  peers: new Map(),
+  peers: new ByNode(),
   noopIndex: 0,
   round: 0,
   confirmedRound: 0,
-  roundBegan: [],
-  quorumAt: 0,
+  roundBegan: objectList(),
+  quorumAt: -Infinity,
   quorumTimeout: 0,
-  reads: [],
+  reads: objectList(),
   change: undefined,
   transfer: undefined,
   leaseForfeited: false,
@@ -75,10 +77,10 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   durableWrites: 0,
   voteWrite: 0,
   syncingWrites: 0,
-  syncingSince: 0,
+  syncingSince: -Infinity,
   durableIndex: 0,
   syncingIndex: 0,
   diskFirst: stored.diskFirst,
   snapshotWrite: 0,
-  outbox: [],
+  outbox: new Fifo(),
 });

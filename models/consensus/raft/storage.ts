@@ -5,7 +5,7 @@
  * tear unsynced writes, so `sendDurably` delays a message until the state that it depends on is durable (figure 2:
  * "updated on stable storage before responding").
  */
-import { type Duration, type NodeId, SECOND } from '../../../src/model/index.js';
+import { type Duration, type NodeId, type Received, SECOND } from '../../../src/model/index.js';
 import { compact, type Log, lastIndex } from './log.js';
 import type { State } from './state.js';
 import type { Ctx, Entry, RaftMessage, Snapshot } from './types.js';
@@ -80,13 +80,18 @@ export function sendDurably(state: State, to: NodeId, message: RaftMessage, ctx:
 
 /** Starts a sync if there are writes to sync and none is in progress. Called after every handler. */
 export function startSync(state: State, ctx: Ctx): void {
-  if (state.writes === state.durableWrites) return;
+  if (state.writes !== state.durableWrites) sync(state, ctx);
+}
+
+function sync(state: State, ctx: Ctx): void {
+  const now = ctx.monotonicClock();
   const isSyncing = state.syncingWrites > 0;
-  if (isSyncing && ctx.monotonicClock() - state.syncingSince < SYNC_RETRY) return;
+  if (isSyncing && now - state.syncingSince < SYNC_RETRY) return;
   state.syncingWrites = state.writes;
-  state.syncingSince = ctx.monotonicClock();
+  state.syncingSince = now;
   state.syncingIndex = lastIndex(state.log);
-  ctx.disk.sync({ kind: 'synced', writes: state.writes });
+  const done: Received<RaftMessage> = { kind: 'synced', writes: state.writes, from: state.id };
+  ctx.disk.sync(done);
 }
 
 /** A sync is complete: sends the messages that waited for it. */
@@ -95,20 +100,18 @@ export function finishSync(state: State, writes: number, ctx: Ctx): void {
   state.durableWrites = writes;
   state.syncingWrites = 0;
   state.durableIndex = Math.max(state.durableIndex, state.syncingIndex);
-  dropCovered(state, ctx);
-  let sent = 0;
-  while (sent < state.outbox.length && state.outbox[sent]!.writes <= writes) {
-    const held = state.outbox[sent]!;
+  if (state.snapshot.index >= state.diskFirst) dropCovered(state, ctx);
+  const { outbox } = state;
+  while (outbox.length > 0 && outbox.first!.writes <= writes) {
+    const held = outbox.shift()!;
     ctx.send(held.to, held.message);
-    sent += 1;
   }
-  if (sent > 0) state.outbox.splice(0, sent);
 }
 
 /** Removes entries from disk that a durable snapshot covers. */
 function dropCovered(state: State, ctx: Ctx): void {
   const covered = state.snapshot.index + 1 - state.diskFirst;
-  if (state.durableWrites < state.snapshotWrite || covered <= 0) return;
+  if (state.durableWrites < state.snapshotWrite) return;
   ctx.disk.discard(LOG, covered);
   state.diskFirst += covered;
 }
@@ -133,14 +136,14 @@ export function load(ctx: Ctx): Stored {
   const snapshot = ctx.disk.read(SNAPSHOT) as Snapshot | undefined;
   const records = ctx.disk.log(LOG) as readonly Entry[];
   const base = snapshot?.index ?? 0;
-  const log: Log = { snapshotIndex: base, snapshotTerm: snapshot?.term ?? 0, entries: [] };
   const diskFirst = records[0]?.index ?? base + 1;
-  let usable = 0;
-  while (usable < records.length && records[usable]!.index === diskFirst + usable) usable += 1;
-  const covering = records[base - diskFirst];
+  const gap = records.findIndex(({ index }, i) => index !== diskFirst + i);
+  let usable = gap < 0 ? records.length : gap;
+  const covering = base < diskFirst ? undefined : records[base - diskFirst];
   const fits = diskFirst === base + 1 || (base > 0 && covering?.term === snapshot?.term);
   if (!fits || base - diskFirst >= usable) usable = 0;
-  for (let i = base + 1 - diskFirst; i < usable; i++) log.entries.push(records[i]!);
+  const entries = records.slice(Math.max(0, base + 1 - diskFirst), usable);
+  const log: Log = { snapshotIndex: base, snapshotTerm: snapshot?.term ?? 0, entries };
   return { term: hard?.term ?? 0, votedFor: hard?.votedFor ?? undefined, snapshot, log, diskFirst, usable };
 }
 
