@@ -4,7 +4,8 @@
 # 25 s, so no remedy can answer more than about 69 % of all. Users wait half a second.
 #
 # CoDel drops slowly at first, because it expects senders to slow down. Deadlines alone begin most requests just before
-# they expire. Client-side throttling needs a server that refuses; timeouts tell it too late.
+# they expire. Client-side throttling needs a server that refuses; timeouts tell it too late. Once a whole window has
+# no accept, its formula lets about one request per window through, and it takes many windows to recover.
 #
 #     foretell sweep scenarios/overload/remedies.yaml
 name: One overload, each remedy
