@@ -30,6 +30,7 @@ export type {
   Handler,
   Model,
   NodeView,
+  Overload,
   Queue,
   Quorums,
   Resource,
