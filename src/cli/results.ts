@@ -3,8 +3,10 @@ import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';
 import { pasteable } from '../files/pasteable.js';
-import { pointTo, writeFile } from '../files/read-write.js';
-import { historyEdn, historyJsonl } from '../observe/record-history.js';
+import { type Content, pointTo, writeFile } from '../files/read-write.js';
+import { writeEdnHistory } from '../observe/edn.js';
+import { writeJsonlHistory } from '../observe/jsonl.js';
+import { recordEvents } from '../observe/record-history.js';
 import type { Report } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -12,7 +14,7 @@ import { otlpJson } from '../spans/otlp.js';
 import { traceEventsJson } from '../spans/trace-events.js';
 
 /** Contents of files, by path in the folder. */
-export type Contents = Map<string, string | Uint8Array>;
+export type Contents = Map<string, Content>;
 
 /** Keys of the result's `files`, and the paths that they name if written. */
 const NAMED: readonly (readonly [string, string])[] = [
@@ -117,8 +119,9 @@ export async function contentsOf(
 ): Promise<Contents> {
   const contents: Contents = new Map();
   if (clients.some(({ history }) => history)) {
-    contents.set('history.jsonl', historyJsonl(record));
-    contents.set('history.edn', historyEdn(record));
+    const events = recordEvents(record);
+    contents.set('history.jsonl', writeJsonlHistory(events));
+    contents.set('history.edn', writeEdnHistory(events));
   }
   if (traces !== undefined) {
     contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));

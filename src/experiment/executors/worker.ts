@@ -22,11 +22,13 @@ const port = parentPort;
 const options = workerData as RunOptions;
 let ready: Point | undefined;
 
-port.on('message', async ({ seed, point }: Ask) => {
+port.on('message', async (ask: Ask | 'end') => {
+  if (ask === 'end') process.exit(); // ends only this thread
+  const { seed, point } = ask;
   try {
     if (point !== undefined) {
       const { models, words, problems } = await loadModels(point.modelFiles);
-      invariant(problems.length === 0, `the models loaded before, but now: ${problems.join('; ')}`);
+      if (problems.length > 0) throw new Error(problems.join('; '));
       ready = { ...withWords(point, words), models };
     }
     invariant(ready !== undefined, 'the first seed comes with its scenario');
