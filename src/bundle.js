@@ -9,6 +9,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
+import { licencesOf } from './licences.js';
 
 const FOLDER = 'dist/bundle';
 
@@ -20,13 +21,7 @@ const licences = {
   name: 'licences',
   generateBundle(_, files) {
     const modules = Object.values(files).flatMap(({ moduleIds = [] }) => moduleIds);
-    const folders = modules.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0]);
-    const texts = [...new Set(folders)].filter(Boolean).map((folder) => {
-      const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'));
-      const file = readdirSync(folder).find((each) => /^licen[cs]e/i.test(each));
-      return `${name} ${version}, ${license}\n\n${file ? readFileSync(`${folder}/${file}`, 'utf8') : ''}`;
-    });
-    this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: texts.toSorted().join('\n\n') });
+    this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licencesOf(modules) });
   },
 };
 

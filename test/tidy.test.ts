@@ -22,7 +22,7 @@ interface Habit {
 
 const isCode = (path: string) => /^(src|models|reports)\/.*\.ts$/.test(path) && !path.endsWith('.d.ts');
 const isPure = (path: string) =>
-  isCode(path) && !/^src\/(cli|files|fleet|report|experiment\/executors|testing)\//.test(path);
+  isCode(path) && !/^src\/(cli|files|fleet|page|report|experiment\/executors|testing)\//.test(path);
 /** They have outcomes in the order of seeds (`experiment/runs.ts`), so that waiting changes no result. */
 const WAITING =
   /^src\/(experiment\/(runs|run-scenario|pilots|yearly|limit\/(overload|needs)|sensitivity\/(paired|size)|(sweep|compare|size|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;

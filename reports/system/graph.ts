@@ -83,7 +83,7 @@ const textRows = ({ x, y, lines, state }: Box) =>
     color: state === 'first' && i === lines.length - 1 ? FAILING : INK.text,
   }));
 
-function arrowhead(points: readonly Point[]): readonly Point[] {
+export function arrowhead(points: readonly Point[]): readonly Point[] {
   const [from, tip] = points.slice(-2) as [Point, Point];
   const [dx, dy] = [tip.x - from.x, tip.y - from.y];
   const unit = 4.5 / (Math.sqrt(dx * dx + dy * dy) || 1);

@@ -18,12 +18,16 @@ export interface Point {
 
 /** A node, or the label of an edge; `x` and `y` are its centre. */
 export interface Box extends Point {
+  /** Of the group, or of the edge: `shop → payments`. */
+  readonly name: string;
   readonly width: number;
   readonly height: number;
   readonly lines: readonly string[];
   /** `affected`: the story mentions it; `first`: it gave first. */
   readonly state: 'normal' | 'affected' | 'first';
 }
+
+type Group = Pick<NodeFigures, 'name' | 'count'>;
 
 export interface Layout {
   readonly width: number;
@@ -40,7 +44,12 @@ export function layoutOf(system: System): Layout {
   return down.width < across.width ? down : across;
 }
 
-function arranged({ nodes, edges, story, paths }: System, rankdir: 'LR' | 'TB'): Layout {
+/** @param groups node groups to show even if nobody calls them */
+export function arranged(
+  { nodes, edges, story, paths }: Pick<System, 'nodes' | 'edges' | 'story' | 'paths'>,
+  rankdir: 'LR' | 'TB',
+  groups: readonly Group[] = [],
+): Layout {
   const first = firstToGive(story);
   const slowest = paths.find(({ among }) => among === 'slowest');
   const longest = slowest?.hops[0];
@@ -55,6 +64,7 @@ function arranged({ nodes, edges, story, paths }: System, rankdir: 'LR' | 'TB'):
     ].filter((text) => text !== false);
     const isAffected = fault !== undefined || story.some(({ at, kind }) => at === name && kind !== 'load');
     return {
+      name,
       lines,
       state: isFirst ? 'first' : isAffected ? 'affected' : 'normal',
       width: Math.max(...lines.map((line, i) => textWidth(line, LABEL_SIZE) * (i === 0 ? 1.05 : 0.92))) + 16,
@@ -62,14 +72,17 @@ function arranged({ nodes, edges, story, paths }: System, rankdir: 'LR' | 'TB'):
     };
   };
   const graph = new Graph().setGraph({ rankdir, nodesep: 24, ranksep: 30, marginx: 4, marginy: 4 });
-  const names = [...new Set(edges.flatMap(({ from, to }) => [from, to]))];
+  const names = [
+    ...new Set([...edges.flatMap(({ from, to }) => [from, to]), ...groups.map(({ name }) => name)]),
+  ];
   // dagre keeps nodes in plain objects, where a group named `constructor` would exist already.
   const id = (name: string) => `n${names.indexOf(name)}`;
   for (const name of names) {
     const node = nodes.find((each) => each.name === name);
+    const idle = groups.find((each) => each.name === name);
     graph.setNode(
       id(name),
-      box(name, node === undefined ? [short(name, NAME_MAX), 'clients'] : nodeLines(node)),
+      box(name, node ? nodeLines(node) : idle ? [titleOf(idle)] : [short(name, NAME_MAX), 'clients']),
     );
   }
   for (const edge of edges)
@@ -84,8 +97,11 @@ function arranged({ nodes, edges, story, paths }: System, rankdir: 'LR' | 'TB'):
   };
 }
 
+const titleOf = ({ name, count }: Group) =>
+  `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`;
+
 const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }: NodeFigures) => [
-  `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`,
+  titleOf({ name, count }),
   working_ms > 0 && `works ${ms(working_ms)}`,
   waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
   ...resources.map(

@@ -47,8 +47,17 @@ runs('run')
   .addOption(untilCi())
   .addOption(sensitivity())
   .option('--spans', 'write operations of the run shown as OTLP JSON, and as trace events for Perfetto')
+  .option('--open', 'write the page of foretell open beside the report, which links to it')
   .addOption(junit())
   .action(lazily(async () => (await import('./commands/run.js')).run));
+
+program
+  .command('open')
+  .description('change and run a scenario in the browser: one HTML file that works offline')
+  .argument('[file]', 'scenario file (default: templates to choose from)')
+  .option('--set <path=value>', 'change a value first; several times', several('--set'))
+  .option('--to <file>', 'write the page to this file, and do not open it', someText('--to'))
+  .action(lazily(async () => (await import('./commands/open.js')).open));
 
 runs('sweep')
   .description('run a scenario at every point of a grid of values')
@@ -255,7 +264,7 @@ program
   .command('new')
   .description('write a scenario file to start from')
   .argument('<file>', 'the file to write, such as my-design.yaml')
-  .option('--template <name>', 'a whole system: service')
+  .option('--template <name>', 'a whole system: service, balancer, store or retry-storm')
   .option('--model <name>', 'one model under test (default: consensus/raft)')
   .action(lazily(async () => (await import('./commands/new.js')).create));
 

@@ -7,7 +7,7 @@ import { type Content, pointTo, writeFile } from '../files/read-write.js';
 import { writeEdnHistory } from '../observe/edn.js';
 import { writeJsonlHistory } from '../observe/jsonl.js';
 import { recordEvents } from '../observe/record-history.js';
-import type { Report } from '../report/index.js';
+import type { Report, ReportOptions } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { otlpJson } from '../spans/otlp.js';
@@ -19,6 +19,7 @@ export type Contents = Map<string, Content>;
 /** Keys of the result's `files`, and the paths that they name if written. */
 const NAMED: readonly (readonly [string, string])[] = [
   ['report', 'report.html'],
+  ['page', 'page.html'],
   ['markdown', 'report.md'],
   ['rows', 'rows.csv'],
   ['judged', 'judged.csv'],
@@ -115,7 +116,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
 export async function contentsOf(
   { clients, report: charts }: Scenario,
   { report: data, record, traces }: Experiment,
-  options: OutputOptions,
+  options: OutputOptions & Pick<ReportOptions, 'more'>,
 ): Promise<Contents> {
   const contents: Contents = new Map();
   if (clients.some(({ history }) => history)) {

@@ -14,7 +14,13 @@ interface Manifest {
   readonly engines: { readonly node: string };
 }
 
+/** A file of this package, by its path from the package's root. */
+export const inPackage = (path: string): URL =>
+  new URL(
+    path,
+    PLACES.map((place) => new URL(place, import.meta.url)).find((each) => existsSync(each)),
+  );
+
 function manifest(): Manifest {
-  const file = PLACES.map((place) => new URL(place, import.meta.url)).find((each) => existsSync(each))!;
-  return JSON.parse(readFileSync(file, 'utf8')) as Manifest;
+  return JSON.parse(readFileSync(inPackage('package.json'), 'utf8')) as Manifest;
 }

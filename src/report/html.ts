@@ -18,7 +18,7 @@ import {
 import { printable } from './printable.js';
 
 /** Forbids loading and running anything; styles and images are inline. */
-const POLICY =
+export const POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
 export function writeHtml(page: Page): string {
@@ -39,13 +39,16 @@ export function writeHtml(page: Page): string {
     contents(shownOn('pages', page.blocks)),
     '</header>',
     '<main>',
-    ...shownOn('pages', page.blocks).map(block),
+    writeBlocks(page.blocks),
     '</main>',
     '</body>',
     '</html>',
     '',
   ].join('\n');
 }
+
+export const writeBlocks = (blocks: readonly Block[]): string =>
+  shownOn('pages', blocks).map(block).join('\n');
 
 /** Escapes text for content and for double-quoted attributes. */
 export function escapeHtml(text: string): string {

@@ -22,7 +22,7 @@ import { writeHtml } from './html.js';
 import { composeHunt } from './hunt-page.js';
 import { composeLimit } from './limit-page.js';
 import { writeMarkdown } from './markdown.js';
-import type { ChartBlock, Drawn, Page } from './page.js';
+import type { Block, ChartBlock, Drawn, Page } from './page.js';
 import { printable } from './printable.js';
 import { composePage } from './run-page.js';
 import { composeSweep } from './sweep-page.js';
@@ -35,6 +35,8 @@ export interface ReportOptions {
   readonly charts?: readonly string[];
   /** Also writes charts as PNG. */
   readonly png?: boolean;
+  /** Blocks to show after the verdict. */
+  readonly more?: readonly Block[];
 }
 
 export interface Report {
@@ -65,7 +67,13 @@ const reportOf =
       ...choice.unknown.map((name) => `There is no chart named ${name}.`),
     ];
     const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);
-    const page = compose(data, { charts, missing, system });
+    const { title, blocks } = compose(data, { charts, missing, system });
+    const page = {
+      title,
+      blocks: blocks.flatMap((block) =>
+        block.kind === 'verdict' ? [block, ...(options.more ?? [])] : [block],
+      ),
+    };
     files.set('report.html', writeHtml(page));
     files.set(
       'report.md',

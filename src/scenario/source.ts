@@ -53,6 +53,13 @@ export interface ScenarioFile {
   sources(): readonly (readonly [path: string, text: string])[];
 }
 
+/** A scenario file with its data files, as the page of `foretell open` holds it. Plain data. */
+export interface PackedFile {
+  readonly file: string;
+  readonly text: string;
+  readonly data: readonly (readonly [path: string, text: string])[];
+}
+
 /** Whether the file is valid with these settings. */
 export function accepts(source: ScenarioFile, settings: readonly Setting[]): boolean {
   try {

@@ -4,6 +4,7 @@ import { basename, extname } from 'node:path';
 import { pasteable } from '../../files/pasteable.js';
 import { writeFile } from '../../files/read-write.js';
 import type { AnyModel, ParamSpec } from '../../model/index.js';
+import { TEMPLATES } from '../../scenario/templates.js';
 import { UsageError } from '../exit.js';
 import { known } from '../option-values.js';
 import { builtinModel } from './models.js';
@@ -21,60 +22,10 @@ export function create(
   const text =
     template === undefined
       ? starter(name, builtinModel(model ?? 'consensus/raft'))
-      : TEMPLATES[known('template', template, Object.keys(TEMPLATES))]!(name);
+      : TEMPLATES[known('template', template, Object.keys(TEMPLATES))]!.text(name);
   writeFile(file, text);
   process.stdout.write(pasteable(`wrote ${file}; run it with: foretell run ${file}\n`));
 }
-
-/** Templates of whole systems. */
-const TEMPLATES: Readonly<Record<string, (name: string) => string>> = {
-  service: (
-    name,
-  ) => `# Users ask an API; it asks a database and, for orders, a payment provider that is slow for a while.
-# Everything here can be changed; \`npx foretell models service\` says what steps there are.
-name: ${name}
-question: Do users notice when payments are slow?
-duration: 60s
-warmUp: 5s
-runs: 3
-
-nodes:
-  api:
-    model: service
-    count: 2
-    params:
-      threads: 64
-      operations:
-        browse: [ compute 2ms, call database.read ]
-        order: [ compute 3ms, call database.write, call payments.charge ]
-    calls:
-      payments: { timeout: 1s, attempts: 2 }
-  database:
-    model: service
-    params: { operations: { read: [ wait lognormal(p50=2ms, p99=20ms) ], write: [ wait lognormal(p50=6ms, p99=40ms) ] } }
-  payments:
-    model: service
-    params: { operations: [ wait lognormal(p50=80ms, p99=400ms) ] }
-
-network: { latency: 0.5ms }
-
-clients:
-  users:
-    target: api
-    balance: round-robin
-    arrivals: poisson(200/s)
-    operations: { browse: 90%, order: 10% }
-    timeout: 5s
-
-faults:
-  - { at: 20s, for: 10s, slow: payments, by: 3 }
-
-expect:
-  - p99(users) < 1s
-  - availability(users) > 99.9%
-  - recovers(users) within 10s
-`,
-};
 
 const starter = (name: string, model: AnyModel): string =>
   model.monitor === undefined ? serviceStarter(name, model) : protocolStarter(name, model);

@@ -9,6 +9,7 @@ import { summary } from '../../report/run-page.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
+import { browse, pageOf, wayToPage } from '../page.js';
 import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
@@ -16,6 +17,7 @@ import { settingsOf } from '../settings.js';
 export interface RunOptions extends ScenarioAsked, OutputOptions, RunnerOptions {
   readonly set?: readonly string[];
   readonly spans?: boolean;
+  readonly open?: boolean;
 }
 
 export interface RunCommandOptions extends RunOptions, CiOptions {}
@@ -41,6 +43,7 @@ export async function runFile(
   tryFolder(home);
   if (options.spans && loaded.scenario.clients.length === 0)
     throw new UsageError(`${file}: --spans follows the operations of clients, and there are no clients`);
+  const page = options.open ? await pageOf(source, options) : undefined;
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
   const ran = await runScenario(source, loaded, { ...options, settings, follow }, runner);
   if (ran === undefined) return undefined;
@@ -48,9 +51,16 @@ export async function runFile(
   const result = await keepAndPrint(
     ran.result,
     { home, name: `seed-${slug(seeds[0]!)}-runs-${seeds.length}-${digest.slice(0, 8)}` },
-    () => contentsOf(ran.scenario, ran, options),
+    async () => {
+      const contents = await contentsOf(ran.scenario, ran, {
+        ...options,
+        more: wayToPage(file, loaded, options),
+      });
+      return page === undefined ? contents : contents.set('page.html', page);
+    },
     (written, terminal) => `${first ? '' : '\n'}${summary({ ...ran.report, result: written }, terminal)}`,
     options,
   );
+  if (options.open && first && process.stdout.isTTY) await browse(result.files.report ?? result.files.page!);
   return { ...ran.report, result };
 }

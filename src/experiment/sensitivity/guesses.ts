@@ -33,8 +33,8 @@ interface End {
 
 const FACTORS = [0.8, 1.2];
 /** A value with more numbers is a table, such as a profile, and is scaled as a whole. */
-const NUMBERS_MAX = 5;
-const GUESSED = /^(nodes|network|clients|faults)\./;
+export const NUMBERS_MAX = 5;
+export const GUESSED = /^(nodes|network|clients|faults)\./;
 const MIX = /^clients\.[^.]+\.operations\./;
 
 /** `ranges`: values by path that the file sweeps or hunts over. */
@@ -70,7 +70,7 @@ export function guessesOf({ source, settings }: Design, ranges: readonly SweptPa
               .find(isValid) ?? [],
         )
         .filter(({ to }) => to !== shown(one));
-      return [{ path, label: labelOf(path, one), ends }];
+      return [{ path, label: `${labelOf(path, one)}${shown(one)}`, ends }];
     });
   });
 }
@@ -85,7 +85,7 @@ function endsOf(values: readonly string[]): readonly (readonly NumberIn[])[] {
 }
 
 /** The shares of a client's operations add up to 100 %, so the others make room in proportion. */
-function withMix(changed: Setting, values: readonly Setting[]): readonly Setting[] {
+export function withMix(changed: Setting, values: readonly Setting[]): readonly Setting[] {
   const [mix] = MIX.exec(changed.path) ?? [];
   const others = values.filter(
     ({ path }) => mix !== undefined && path.startsWith(mix) && path !== changed.path,
@@ -103,15 +103,15 @@ function shareOf(text: string): number {
 }
 
 /** `api threads` for `nodes.api.params.threads`, `fault 1 for` for `faults.0.for`. */
-const placeOf = (path: string): string =>
+export const placeOf = (path: string): string =>
   path
     .replace(/^faults\.(\d+)/, (_, index) => `fault ${Number(index) + 1}`)
     .replace(/^(nodes|clients)\.|\.(params|operations|\d+)(?=\.|$)/g, '')
     .replaceAll('.', ' ');
 
-/** `api threads 32`, `payments wait p50=80ms`. */
-function labelOf(path: string, one: NumberIn): string {
+/** The text before a number: `api threads `, `payments wait p50=`. */
+export function labelOf(path: string, one: NumberIn): string {
   const [step] = /^[a-z][\w -]* (?=[\w-]+\(|$)/.exec(one.before) ?? [''];
   const [argument] = /\w+=$/.exec(one.before) ?? [''];
-  return `${placeOf(path)} ${step}${argument}${shown(one)}`;
+  return `${placeOf(path)} ${step}${argument}`;
 }

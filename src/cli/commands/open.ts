@@ -1,0 +1,19 @@
+/** `foretell open`: writes the page that edits and runs a scenario, and opens it. */
+import { join } from 'node:path';
+import { writeFile } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { UsageError } from '../exit.js';
+import { browse, emptyPage, pageOf } from '../page.js';
+import { homeOf } from '../results.js';
+
+export async function open(
+  file: string | undefined,
+  options: { readonly to?: string; readonly set?: readonly string[] },
+): Promise<void> {
+  const { to = join(homeOf('out', file ?? ''), 'page.html') } = options;
+  if (!/\.html?$/i.test(to)) throw new UsageError(`--to ${to}: expected a file that ends in .html`);
+  if (file === undefined && options.set !== undefined) throw new UsageError('--set needs a scenario file');
+  writeFile(to, file === undefined ? emptyPage() : await pageOf(openScenario(file), options));
+  process.stdout.write(`wrote ${to}\n`);
+  if (options.to === undefined) await browse(to);
+}

@@ -1,0 +1,49 @@
+/** Finds and creates elements. Strings become text nodes, never markup. */
+
+type Attributes = Readonly<Record<string, string | number>>;
+type Child = Node | string;
+
+export const byId = <E extends HTMLElement = HTMLElement>(id: string): E => document.getElementById(id) as E;
+
+export const html = <Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  attributes: Attributes = {},
+  ...children: Child[]
+) => filled(document.createElement(tag), attributes, children);
+
+export const svg = <Tag extends keyof SVGElementTagNameMap>(
+  tag: Tag,
+  attributes: Attributes = {},
+  ...children: Child[]
+) => filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+
+function filled<E extends Element>(element: E, attributes: Attributes, children: readonly Child[]): E {
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+  element.append(...children);
+  return element;
+}
+
+export function button(content: Child, action: () => void, attributes: Attributes = {}): HTMLButtonElement {
+  const element = html('button', { type: 'button', ...attributes }, content);
+  element.onclick = action;
+  return element;
+}
+
+/** Replaces the children of an element. The focus stays at the same place among them. */
+export function refill(parent: Element, children: readonly Child[]): void {
+  const controls = () => [...parent.querySelectorAll<HTMLElement>('button, input, summary, [tabindex]')];
+  const focused = controls().indexOf(document.activeElement as HTMLElement);
+  parent.replaceChildren(...children);
+  controls()[focused]?.focus({ preventScroll: true });
+}
+
+/** Shows a message at the bottom of the page, and has screen readers say it. An empty text removes it. */
+export function notify(text: string): void {
+  byId('notice').replaceChildren(
+    ...(text === '' ? [] : [text, button('×', () => notify(''), { 'aria-label': 'Close' })]),
+  );
+}
+
+/** The address from which a worker starts, whose source is in this element. */
+export const workerAddress = (id: string): string =>
+  URL.createObjectURL(new Blob([byId(id).textContent], { type: 'text/javascript' }));

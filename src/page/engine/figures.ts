@@ -1,0 +1,36 @@
+/** Prepares a result for the page: the graph's layout, the report's blocks and the charts' specifications. */
+import { type Choice, choose, chooseCharts } from '../../../reports/index.js';
+import { arranged } from '../../../reports/system/layout.js';
+import { systemCharts } from '../../../reports/system.js';
+import type { Source } from '../../../reports/words.js';
+import type { ReportData } from '../../observe/result.js';
+import { composePage } from '../../report/run-page.js';
+import { variantsOfRun } from '../../report/system-page.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Figures, Picture } from '../messages.js';
+
+const NO_CALLS = { nodes: [], edges: [], story: [], paths: [] };
+
+export function figuresOf(stage: Figures['stage'], scenario: Scenario, report: ReportData): Figures {
+  const { result, detail } = report;
+  const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
+  if (stage === 'glimpse') return { kind: 'figures', stage, report, layout, blocks: [], charts: [] };
+  const source: Source = { ...result, seeds: [detail.seed] };
+  const charts = [
+    ...pictures(chooseCharts(report, scenario.report.length > 0 ? scenario.report : undefined), report),
+    ...(result.system
+      ? pictures(choose(systemCharts(variantsOfRun(report)), source, undefined), source)
+      : []),
+  ];
+  const { blocks } = composePage(report, { charts: [], missing: [] });
+  return { kind: 'figures', stage, report, layout, blocks, charts };
+}
+
+const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[] =>
+  drawn.map(({ name, title, question, howToRead, spec }) => ({
+    name,
+    title,
+    question,
+    howToRead: howToRead(data),
+    spec: spec(data),
+  }));

@@ -1,0 +1,41 @@
+/** A scenario's text in the fragment of a link: deflated, in base64url. Browsers send no fragment to a server. */
+
+export const PREFIX = '#design=';
+const BYTES_MAX = 64 * 1024;
+const TOO_LARGE = `a link holds at most ${BYTES_MAX / 1024} KiB of YAML`;
+
+/** Rejects with a `RangeError` if the text is too large. */
+export async function fragmentOf(text: string): Promise<string> {
+  const blob = new Blob([text]);
+  if (blob.size > BYTES_MAX) throw new RangeError(TOO_LARGE);
+  const bytes = await bytesOf(blob.stream().pipeThrough(new CompressionStream('deflate')));
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return PREFIX + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/** Rejects with the reason if the fragment is too large or damaged. */
+export async function textOf(fragment: string): Promise<string> {
+  if (fragment.length > 2 * BYTES_MAX) throw new RangeError(TOO_LARGE);
+  try {
+    const binary = atob(fragment.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
+    const packed = new Blob([Uint8Array.from(binary, (character) => character.charCodeAt(0))]);
+    return new TextDecoder().decode(
+      await bytesOf(packed.stream().pipeThrough(new DecompressionStream('deflate'))),
+    );
+  } catch (error) {
+    throw error instanceof RangeError ? error : new Error('it is damaged or cut off');
+  }
+}
+
+/** Stops reading at the limit, because a short link can inflate a thousandfold. */
+async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {
+  const bytes = new Uint8Array(BYTES_MAX);
+  let length = 0;
+  const write = (chunk: Uint8Array) => {
+    if (length + chunk.length > BYTES_MAX) throw new RangeError(TOO_LARGE);
+    bytes.set(chunk, length);
+    length += chunk.length;
+  };
+  await stream.pipeTo(new WritableStream({ write }));
+  return bytes.subarray(0, length);
+}

@@ -1,0 +1,127 @@
+/**
+ * Starts the page and connects its parts.
+ *
+ * The scenario's text is the only state: sliders and faults edit it, and every edit runs it again.
+ */
+import { withFault } from '../scenario/edit.js';
+import type { PackedFile } from '../scenario/source.js';
+import { TEMPLATES } from '../scenario/templates.js';
+import { byId, html, notify } from './dom.js';
+import { createEngine } from './engine.js';
+import { fragmentOf, PREFIX, textOf } from './link.js';
+import type { Reply } from './messages.js';
+import { save } from './save.js';
+import { createAnswers } from './view/answers.js';
+import { createEditor } from './view/editor.js';
+import { showSliders } from './view/sliders.js';
+import { createSystem } from './view/system.js';
+
+/** Pause in typing after which the text is run. */
+const TYPING_MS = 300;
+
+const packed: PackedFile | null = JSON.parse(byId('packed').textContent);
+const starts = [
+  ...(packed ? [{ title: packed.file, ...packed }] : []),
+  ...Object.entries(TEMPLATES).map(([name, { title, text }]) => ({
+    title,
+    file: `${name}.yaml`,
+    text: text(title),
+    data: [],
+  })),
+];
+let design: PackedFile = starts[0]!;
+let typing: number | undefined;
+
+const engine = createEngine(receive);
+const answers = createAnswers();
+const system = createSystem((fault) => {
+  const text = withFault(design.text, fault);
+  const isAdded = text !== design.text;
+  load({ ...design, text });
+  notify(
+    isAdded
+      ? `Added to the scenario: ${fault}`
+      : 'No fault was added, because the scenario is not valid YAML.',
+  );
+});
+const editor = createEditor((text) => {
+  design = { ...design, text };
+  clearTimeout(typing);
+  typing = setTimeout(() => load(design), TYPING_MS);
+});
+
+function load(next: PackedFile, fromLink = false): void {
+  design = next;
+  run(fromLink);
+  showSliders(design.text, (edit) => {
+    design = { ...design, text: edit(design.text) };
+    run();
+  });
+}
+
+function run(fromLink = false): void {
+  clearTimeout(typing);
+  engine.run({ ...design, fromLink });
+  editor.show(design.text);
+  notify('');
+  document.title = `${design.file} – Foretell`;
+  document.body.dataset.stage = 'stale';
+  showStatus('Running…', true);
+}
+
+function receive(reply: Reply): void {
+  if (reply.kind === 'ended') showStatus(reply.why, false);
+  else if (reply.kind === 'read') {
+    editor.mark(reply.problems);
+    if (reply.problems.length > 0) showStatus('Not run: see the problems below the scenario.', false);
+  } else {
+    document.body.dataset.stage = reply.stage;
+    answers.show(reply);
+    system.show(reply);
+    performance.mark(reply.stage);
+  }
+}
+
+function showStatus(text: string, isRunning: boolean): void {
+  byId('status').textContent = text;
+  byId('run').textContent = isRunning ? 'Stop' : 'Run';
+  byId('run').onclick = isRunning ? stop : () => run();
+}
+
+function stop(): void {
+  engine.stop();
+  showStatus('Stopped.', false);
+}
+
+async function followLink(): Promise<void> {
+  if (!location.hash.startsWith(PREFIX)) return load(design);
+  try {
+    load({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
+  } catch (error) {
+    editor.show(design.text);
+    engine.stop();
+    showStatus(`Refused the link: ${(error as Error).message}.`, false);
+  }
+}
+
+async function share(): Promise<void> {
+  const files = design.data.map(([path]) => path).filter((path) => design.text.includes(path));
+  if (files.length > 0) throw new Error(`a link cannot hold ${files.join(', ')}; send this page instead`);
+  history.replaceState(null, '', await fragmentOf(design.text));
+  const isCopied = await navigator.clipboard?.writeText(location.href).then(
+    () => true,
+    () => false,
+  );
+  notify(
+    `The link is ${isCopied ? 'copied' : 'in the address bar'}. Any copy of this page opens its part from # on.`,
+  );
+}
+
+const choice = byId<HTMLSelectElement>('starts');
+choice.append(...starts.map(({ title }) => html('option', {}, title)));
+choice.onchange = () => load(starts[choice.selectedIndex - 1]!);
+byId('undo').onclick = editor.undo;
+byId('save').onclick = () => save(design.file, design.text);
+byId('share').onclick = () => share().catch((error: Error) => notify(`No link: ${error.message}.`));
+addEventListener('hashchange', followLink);
+followLink();

@@ -1,0 +1,41 @@
+/** What the page and its workers send each other. Plain data. */
+import type { Spec } from '../../reports/chart.js';
+import type { Layout } from '../../reports/system/layout.js';
+import type { Problem } from '../language/problem.js';
+import type { ReportData } from '../observe/result.js';
+import type { Block } from '../report/page.js';
+import type { PackedFile } from '../scenario/source.js';
+
+/** Replaces the request before it. */
+export interface Request extends PackedFile {
+  readonly id: number;
+  /** A large design from a link is not run. */
+  readonly fromLink: boolean;
+}
+
+export type Reply =
+  /** The first reply to every request; runs follow if there are no problems. */
+  | { readonly kind: 'read'; readonly problems: readonly Problem[] }
+  | Figures
+  | { readonly kind: 'ended'; readonly why: string };
+
+export interface Figures {
+  readonly kind: 'figures';
+  /** `glimpse`: the start of one run. `partial`, `complete`: some or all of the file's runs. `refined`: more or longer runs. */
+  readonly stage: 'glimpse' | 'partial' | 'complete' | 'refined';
+  readonly report: ReportData;
+  readonly layout: Layout;
+  /** The report's page, without charts. */
+  readonly blocks: readonly Block[];
+  readonly charts: readonly Picture[];
+}
+
+export interface Picture {
+  readonly name: string;
+  readonly title: string;
+  readonly question: string;
+  readonly howToRead: string;
+  readonly spec: Spec;
+}
+
+export type Painted = { readonly svg: string } | { readonly error: string };

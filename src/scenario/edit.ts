@@ -1,0 +1,67 @@
+/** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
+import { stringify } from 'yaml';
+import { type Node, readDocument } from '../language/document.js';
+import { applySettings, type Setting } from './settings.js';
+
+/** The file with any settings applied, without its comments and its section `sweep`; unchanged if there are none. */
+export function rewritten(text: string, settings: readonly Setting[]): string {
+  const read = readDocument(text);
+  if (!read.ok || settings.length === 0) return text;
+  const { root } = applySettings(read.root, settings, text.length);
+  const { sweep: _, ...rest } = dataOf(root) as Record<string, unknown>;
+  return stringify(rest, { lineWidth: 0 });
+}
+
+function dataOf(node: Node): unknown {
+  if (node.kind === 'list') return node.items.map(dataOf);
+  if (node.kind === 'scalar') return node.value;
+  // The seeds 007 and 7 differ.
+  return Object.fromEntries(
+    node.entries.map(({ key, value }) => [
+      key,
+      key === 'seed' && value.kind === 'scalar' && value.value !== null ? value.text : dataOf(value),
+    ]),
+  );
+}
+
+/** Replaces a single value that the file has by one of the same form. Comments and layout stay, unless it spans lines. */
+export function withValue(text: string, setting: Setting): string {
+  const node = nodeAt(text, setting.path);
+  if (node?.kind !== 'scalar' || !node.exact) return rewritten(text, [setting]);
+  return text.slice(0, node.offset) + setting.value + text.slice(node.offset + node.text.length);
+}
+
+/** Adds a fault such as `{ at: 1s, crash: db }` after the others. Comments and layout stay, unless `faults` is in brackets. */
+export function withFault(text: string, fault: string): string {
+  const read = readDocument(text);
+  if (!read.ok) return text;
+  const faults = nodeAt(text, 'faults');
+  const indentAt = (offset: number) => text.slice(0, offset).split('\n').at(-1)!;
+  if (faults === undefined && text[read.root.offset] !== '{') {
+    const indent = indentAt(read.root.offset);
+    return `${text.trimEnd()}\n\n${indent}faults:\n${indent}  - ${fault}\n`;
+  }
+  if (faults?.kind === 'list' && text[faults.offset] === '-') {
+    const indent = indentAt(faults.offset);
+    const { offset } = faults.items.at(-1)!;
+    // The last item goes on as long as lines are indented deeper than its dash.
+    const [last] = new RegExp(`^.*((\\s*\\n *#.*)*\\s*\\n {${indent.length + 1},}\\S.*)*`).exec(
+      text.slice(offset),
+    )!;
+    const end = offset + last.length;
+    return `${text.slice(0, end)}\n${indent}- ${fault}${text.slice(end)}`;
+  }
+  const others = faults?.kind === 'list' ? faults.items.map((item) => JSON.stringify(dataOf(item))) : [];
+  const empty = /^(faults:) *(\[ *\])? *$/m;
+  if (others.length === 0 && empty.test(text)) return text.replace(empty, () => `faults:\n  - ${fault}`);
+  return rewritten(text, [{ path: 'faults', value: `[${[...others, fault].join(', ')}]` }]);
+}
+
+function nodeAt(text: string, path: string): Node | undefined {
+  const read = readDocument(text);
+  const inside = (node: Node | undefined, key: string) => {
+    if (node?.kind === 'list') return node.items[Number(key)];
+    return node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
+  };
+  return path.split('.').reduce(inside, read.ok ? read.root : undefined);
+}

@@ -1,0 +1,171 @@
+/** Whole systems to start from, for `foretell new` and `foretell open`. */
+
+interface Template {
+  readonly title: string;
+  /** The text of a scenario file with this name. */
+  readonly text: (name: string) => string;
+}
+
+export const TEMPLATES: Readonly<Record<string, Template>> = {
+  service: {
+    title: 'A service with its database',
+    text: (
+      name,
+    ) => `# Users ask an API; it asks a database and, for orders, a payment provider that is slow for a while.
+# Everything here can be changed; \`npx foretell models service\` says what steps there are.
+name: ${name}
+question: Do users notice when payments are slow?
+duration: 60s
+warmUp: 5s
+runs: 3
+
+nodes:
+  api:
+    model: service
+    count: 2
+    params:
+      threads: 64
+      operations:
+        browse: [ compute 2ms, call database.read ]
+        order: [ compute 3ms, call database.write, call payments.charge ]
+    calls:
+      payments: { timeout: 1s, attempts: 2 }
+  database:
+    model: service
+    params: { operations: { read: [ wait lognormal(p50=2ms, p99=20ms) ], write: [ wait lognormal(p50=6ms, p99=40ms) ] } }
+  payments:
+    model: service
+    params: { operations: [ wait lognormal(p50=80ms, p99=400ms) ] }
+
+network: { latency: 0.5ms }
+
+clients:
+  users:
+    target: api
+    balance: round-robin
+    arrivals: poisson(200/s)
+    operations: { browse: 90%, order: 10% }
+    timeout: 5s
+
+faults:
+  - { at: 20s, for: 10s, slow: payments, by: 3 }
+
+expect:
+  - p99(users) < 1s
+  - availability(users) > 99.9%
+  - recovers(users) within 10s
+`,
+  },
+  balancer: {
+    title: 'Three servers behind a balancer',
+    text: (name) => `# Requests fail until health checks find the dead server. Try 2 attempts.
+name: ${name}
+question: Do users notice when one of three servers dies?
+duration: 60s
+warmUp: 2s
+runs: 3
+
+nodes:
+  lb:
+    model: traffic/load-balancer
+    params:
+      servers: api
+      balance: round-robin
+      check: connect
+      attempts: 1
+  api:
+    model: service
+    count: 3
+    params:
+      threads: 16
+      operations:
+        - wait lognormal(p50=100ms, p99=400ms)
+
+network: { latency: 0.5ms }
+
+clients:
+  users:
+    target: lb
+    arrivals: poisson(100/s)
+    operations: { read: 100% }
+    timeout: 2s
+
+faults:
+  - { at: 15s, for: 30s, crash: api/2 }
+
+expect:
+  - availability(users) > 99%
+  - p99(users) < 1s
+`,
+  },
+  store: {
+    title: 'A replicated store',
+    text: (name) => `# Raft elects a new leader. Try reads: local, and step through the stale read.
+name: ${name}
+question: Does the store stay correct when its leader is cut off?
+duration: 20s
+warmUp: 1s
+runs: 3
+
+nodes:
+  db:
+    model: consensus/raft
+    count: 3
+    params:
+      electionTimeout: uniform(150ms, 300ms)
+      heartbeat: 50ms
+
+network:
+  latency: lognormal(p50=1ms, p99=5ms)
+
+clients:
+  app:
+    count: 5
+    target: db
+    arrivals: poisson(100/s)
+    operations: { read: 50%, write: 50% }
+    keys: uniform(10)
+    timeout: 1s
+
+faults:
+  - { at: 5s, for: 5s, partition: isolate(leader(db)) }
+
+expect:
+  - linearizable(app)
+  - availability(app) > 90%
+`,
+  },
+  'retry-storm': {
+    title: 'A retry storm',
+    text: (name) => `# Retries keep the service overloaded after the fault. Try budget: share(10%).
+name: ${name}
+question: Does a service recover from five slow seconds if its clients retry?
+duration: 60s
+runs: 3
+
+nodes:
+  api:
+    model: queueing/station
+    params:
+      servers: 4
+      service: exponential(10ms)
+
+network: { latency: 1ms }
+
+clients:
+  users:
+    target: api
+    arrivals: poisson(240/s)
+    operations: { request: 100% }
+    timeout: 200ms
+    attempts: 4
+    budget: none
+
+faults:
+  - { at: 10s, for: 5s, slow: api, by: 3 }
+
+expect:
+  - recovers(users) within 15s
+`,
+  },
+};
