@@ -5,12 +5,16 @@
  * latency, order and duplication. Every sender has its own random streams, one per purpose, so that nodes do not affect
  * each other's draws. Memory per pair of nodes is needed only for links with limited bandwidth or ordered delivery.
  */
+
+import { cached } from '../kernel/cached.js';
+import { copyOf, objectList } from '../kernel/collect.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { Stream } from '../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import type { Link } from '../links/link.js';
 import type { Message, NodeId } from '../model/message.js';
-import { compileDraw } from './draw.js';
+import { compileDraw, type DrawFactory } from './draw.js';
+import { Sender } from './sender.js';
 
 /** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
 export interface Rule {
@@ -25,7 +29,7 @@ export interface Rule {
 export interface CompiledLink extends Omit<Link, 'latency'> {
   /** The constant latency in ns, or -1 if `latency` draws it. */
   readonly fixed: number;
-  readonly latency: (u: number) => number;
+  readonly latency: DrawFactory;
 }
 
 /** A temporary change of links; later ones take precedence. */
@@ -61,19 +65,21 @@ const MAX_HELD = 1_000_000;
 /** Pairs of nodes have the key from * 2^24 + to. */
 const PAIR = 2 ** 24;
 
-/**
- * The random streams of one sender, each created at its first draw. The n-th message always gets the n-th latency,
- * whatever happened to earlier ones, and duplicates draw their latencies from another stream.
- */
-interface Sender {
-  readonly latency: Stream;
-  readonly loss: Stream;
-  readonly duplicate: Stream;
-  readonly secondLatency: Stream;
-  readonly corrupt: Stream;
-}
+export const compileLink = cached(
+  (link: Link): CompiledLink => withChanges({ ...link, ...compileLatency(link.latency) }, {}),
+);
 
-export const compileLink = (link: Link): CompiledLink => ({ ...link, ...compileLatency(link.latency) });
+/** Field by field, so that all links share a hidden class. */
+const withChanges = (link: CompiledLink, changes: Partial<CompiledLink>): CompiledLink => ({
+  fixed: changes.fixed ?? link.fixed,
+  latency: changes.latency ?? link.latency,
+  loss: changes.loss ?? link.loss,
+  duplicate: changes.duplicate ?? link.duplicate,
+  corrupt: changes.corrupt ?? link.corrupt,
+  checksum: changes.checksum ?? link.checksum,
+  order: changes.order ?? link.order,
+  bandwidth: changes.bandwidth ?? link.bandwidth,
+});
 
 /** Compiles the link properties that a fault changes. */
 export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial<CompiledLink> {
@@ -82,7 +88,7 @@ export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial
 
 function compileLatency(latency: Link['latency']): Pick<CompiledLink, 'fixed' | 'latency'> {
   const draw = compileDraw(latency);
-  return { fixed: draw.constant ? draw.of(0) : -1, latency: draw.of };
+  return { fixed: draw.constant ? draw.of(0) : -1, latency: draw };
 }
 
 /** Whether the link has only a constant latency. */
@@ -90,11 +96,11 @@ const isPlain = ({ fixed, loss, duplicate, corrupt, bandwidth, order }: Compiled
   fixed >= 0 && loss === 0 && duplicate === 0 && corrupt === 0 && bandwidth === Infinity && order === 'any';
 
 export class Network {
-  readonly rules: Rule[] = [];
-  readonly overrides: Override[] = [];
+  readonly rules = objectList<Rule>();
+  readonly overrides = objectList<Override>();
   /** Number of messages sent so far. */
   sent = 0;
-  private readonly senders: (Sender | undefined)[] = [];
+  private readonly senders = objectList<Sender | undefined>();
   private readonly linkFree = new Map<number, Instant>();
   private readonly lastArrival = new Map<number, Instant>();
   /** The latency of all messages without faults; -1 if it is not constant. */
@@ -149,11 +155,26 @@ export class Network {
     const link = this.linkOf(from, to);
     const { port } = this;
     const sender = this.senders[from] ?? this.addSender(from);
-    const latency = link.fixed >= 0 ? link.fixed : link.latency(sender.latency());
-    if (link.loss > 0 && sender.loss() < link.loss) {
+    const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
+    if (link.loss > 0 && sender.loses(link.loss)) {
       port.trace?.(from, to, message, undefined, 'loss');
       return;
     }
+    if (link.corrupt === 0 && link.duplicate === 0 && this.overrides.length === 0)
+      this.carry(link, from, to, message, latency);
+    else this.carryDegraded(link, from, to, message, latency);
+  }
+
+  /** Carries a message over a link that may corrupt or duplicate it, or that a fault may have changed. */
+  private carryDegraded(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+  ): void {
+    const { port } = this;
+    const sender = this.senders[from]!;
     let carried = message;
     if (link.corrupt > 0 && sender.corrupt() < link.corrupt) {
       if (link.checksum) {
@@ -163,19 +184,34 @@ export class Network {
       carried = corrupted(message, sender.corrupt);
     }
     const twice = link.duplicate > 0 && sender.duplicate() < link.duplicate;
-    if (twice && message.kind === 'request') carried = { ...carried, twice } as Message;
+    if (twice && message.kind === 'request') carried = Object.assign(copyOf(carried), { twice });
     const at = this.carry(link, from, to, carried, latency);
     for (const override of this.overrides)
       if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
     if (twice) {
-      const another = link.fixed >= 0 ? link.fixed : link.latency(sender.secondLatency());
+      const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
       this.carry(link, from, to, carried, another);
     }
   }
 
   private carry(link: CompiledLink, from: NodeId, to: NodeId, message: Message, latency: Duration): Instant {
     const { kernel } = this.port;
-    let at = kernel.now;
+    const isFree = link.bandwidth === Infinity && link.order === 'any';
+    const at = isFree ? kernel.now + latency : this.arrivalInTurn(link, from, to, message, latency);
+    this.port.trace?.(from, to, message, at, 'delivered');
+    kernel.post(at, this.port.deliver, to, from, message);
+    return at;
+  }
+
+  /** When a message arrives that may have to wait for earlier ones. */
+  private arrivalInTurn(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+  ): Instant {
+    let at = this.port.kernel.now;
     if (link.bandwidth !== Number.POSITIVE_INFINITY) {
       const pair = from * PAIR + to;
       const start = Math.max(at, this.linkFree.get(pair) ?? 0);
@@ -189,8 +225,6 @@ export class Network {
       at = Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1);
       this.lastArrival.set(pair, at);
     }
-    if (this.port.trace !== undefined) this.port.trace(from, to, message, at, 'delivered');
-    kernel.post(at, this.port.deliver, to, from, message);
     return at;
   }
 
@@ -207,32 +241,17 @@ export class Network {
       const override = this.overrides[i]!;
       if (!override.applies(from, to)) continue;
       override.touched++;
-      link = { ...link, ...override.link };
+      link = withChanges(link, override.link);
     }
     return link;
   }
 
   private addSender(from: NodeId): Sender {
-    const stream = (purpose: string) => onFirstUse(() => this.port.stream(from, purpose));
-    const sender: Sender = {
-      latency: stream('latency'),
-      loss: stream('loss'),
-      duplicate: stream('duplicate'),
-      secondLatency: stream('duplicate latency'),
-      corrupt: stream('corrupt'),
-    };
+    const sender = new Sender((purpose) => this.port.stream(from, purpose));
+    while (this.senders.length <= from) this.senders.push(undefined);
     this.senders[from] = sender;
     return sender;
   }
-}
-
-/** A stream that is created when it is first drawn from. */
-function onFirstUse(create: () => Stream): Stream {
-  let stream: Stream | undefined;
-  return () => {
-    stream ??= create();
-    return stream();
-  };
 }
 
 /**

@@ -5,6 +5,7 @@
  * Bugs in leases, sessions and timeouts show only if faults begin and end at certain moments. Many faults in a row find
  * these moments sooner than single ones.
  */
+
 import { ask } from '../../../faults/ask.js';
 import { crash } from '../../../faults/crash.js';
 import { degrade } from '../../../faults/degrade.js';
@@ -16,6 +17,7 @@ import type { Fault } from '../../../faults/index.js';
 import { type AnyFault, drawAction } from '../../../faults/index.js';
 import { slow } from '../../../faults/slow.js';
 import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
+import { numbersFrom } from '../../../kernel/collect.js';
 import { drawGroup, isJump } from './groups.js';
 
 type Drawn = Omit<Fault, 'text'>;
@@ -41,7 +43,7 @@ export function drawRhythm(
   count: number,
 ): readonly Drawn[] {
   const likely = possible.map((kind) => [HAMPERING.has(kind) ? 1 : 2, kind] as const);
-  const kinds = Array.from({ length: chance(choose, TWO_KINDS) ? 2 : 1 }, () => {
+  const kinds = numbersFrom(0, chance(choose, TWO_KINDS) ? 2 : 1).map(() => {
     const kind = weighted(choose, likely);
     const able = cluster.groups.filter((each) => kind.canDraw(cluster, each));
     return { kind, group: drawGroup(choose, kind, able) };
@@ -63,7 +65,10 @@ export function drawRhythm(
     const lasts = Math.min(rounded(short ? spread(choose, beat / 1000, beat) : beat), span.endsBy - at);
     const duration = kind.instant ? undefined : lasts;
     const action = drawAction(choose, kind, cluster, group, {
-      ...{ at, duration, nodes: undefined, others: plan },
+      at,
+      duration,
+      nodes: undefined,
+      others: plan,
       jumps: true,
     });
     const jumps = action !== undefined && isJump(action);
