@@ -44,7 +44,7 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
   const [own, ...data] = source.sources();
   const packed: PackedFile = {
     file: basename(source.file),
-    text: rewritten(own![1], settings),
+    text: rewritten(own![1].replaceAll('\r\n', '\n'), settings),
     data: data.filter(([, text]) => text !== ''),
   };
   const json = JSON.stringify(packed).replaceAll('<', '\\u003c');

@@ -66,6 +66,17 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   let done = 0;
   /** Index at which the next seed is expected. */
   let next = 0;
+  const repeat = (seed: string) =>
+    traced(kept.get(seed)!.span, (trace) =>
+      simulateAndFollow(
+        scenario,
+        models,
+        { seed, queue, shuffleTies, ...(trace && { trace }) },
+        options.follow,
+      ),
+    );
+  /** The run that the last conclusion showed; the next often shows it again. */
+  let repeated: ReturnType<typeof repeat> | undefined;
   return {
     get done() {
       return done;
@@ -87,15 +98,9 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const all = { ...aggregate.result(), ...(settings.length > 0 && { settings }) };
       const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
       const { seed, why } = aggregate.runToShow();
-      const { summary, span } = kept.get(seed)!;
-      const { again, shown } = traced(span, (trace) =>
-        simulateAndFollow(
-          scenario,
-          models,
-          { seed, queue, shuffleTies, ...(trace && { trace }) },
-          options.follow,
-        ),
-      );
+      const { summary } = kept.get(seed)!;
+      if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
+      const { again, shown } = repeated;
       const { record, system, traces } = again;
       const result = { ...aggregated, ...(system && { system }) };
       if (record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);

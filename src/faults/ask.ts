@@ -1,5 +1,5 @@
 /** An administrator's request to one node, such as a change of membership. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Choose, chance, oneOf, weighted } from '../kernel/choose.js';
 import type { Json } from '../kernel/json.js';
 import { text } from '../language/field.js';

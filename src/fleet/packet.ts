@@ -6,7 +6,7 @@
  */
 import { Deserializer, Serializer } from 'node:v8';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Point, RunOptions } from '../experiment/run-one.js';
 import type { Outcome } from '../experiment/runs.js';
 import { UsageError } from '../kernel/thrown.js';

@@ -5,7 +5,7 @@
  * A schema's error message is the `expected` of the problem; problems inside expressions are the `params` of a custom
  * issue. Examples are in `samples`, because zod's `examples` describe the parsed value.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   expectedQuantity,
   parseQuantity,

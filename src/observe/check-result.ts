@@ -1,5 +1,5 @@
 /** Output of `foretell check --json`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   count,
   flag,

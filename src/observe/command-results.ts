@@ -1,5 +1,5 @@
 /** Output of commands that run no simulation, with `--json`: `theory`, `partition`, `models`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { count, flag, list, number, record, type TypeOf, text, texts } from './definition.js';
 import { row } from './result.js';
 

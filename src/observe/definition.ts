@@ -4,7 +4,7 @@
  *
  * Loads zod. Modules that need only types use `import type`, so that commands without scenarios start faster.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The TypeScript type of a definition; results are read-only. */
 export type TypeOf<S extends z.ZodType> = ReadonlyDeep<z.infer<S>>;

@@ -3,7 +3,7 @@
  *
  * Plain JSON, as printed by `foretell determinism --json`. Instants in ns, because runs may differ by one.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { count, digest, flag, list, oneOf, record, type TypeOf, text, textOrNull } from './definition.js';
 
 const seen = {

@@ -3,7 +3,7 @@
  *
  * Printed by `foretell hunt --json`, and merged from shards. Plain JSON; instants and durations in seconds.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   count,
   digest,

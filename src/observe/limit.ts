@@ -1,5 +1,5 @@
 /** The result of `foretell limit`: a search, the resources at its answer, and what overloads do. */
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   count,
   list,

@@ -3,7 +3,7 @@
  *
  * Plain JSON, as printed with `--json`.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 
 import {
   count,

@@ -13,6 +13,7 @@ export function createEngine(receive: (reply: Reply) => void) {
   let unread: number | undefined;
   let timer: number | undefined;
   let worker: Worker | undefined;
+  const started = Promise.withResolvers<void>();
 
   function send(): void {
     if (worker !== undefined) timer = setTimeout(restart, PATIENCE_MS);
@@ -22,8 +23,9 @@ export function createEngine(receive: (reply: Reply) => void) {
   }
 
   function start(): Worker {
-    const started = new Worker(address);
-    started.onmessage = ({ data: { id, reply } }: MessageEvent<{ id: number; reply: Reply }>) => {
+    const fresh = new Worker(address);
+    fresh.onmessage = ({ data: { id, reply } }: MessageEvent<{ id: number; reply: Reply }>) => {
+      started.resolve();
       if (id === unread) {
         clearTimeout(timer);
         unread = undefined;
@@ -31,15 +33,16 @@ export function createEngine(receive: (reply: Reply) => void) {
       }
       if (id === requests) receive(reply);
     };
-    started.onerror = ({ message }) => {
+    fresh.onerror = ({ message }) => {
       stop();
       receive({ kind: 'ended', why: `The engine failed. ${message ?? ''}` });
     };
-    return started;
+    return fresh;
   }
 
   function stop(): void {
     clearTimeout(timer);
+    started.resolve();
     worker?.terminate();
     worker = unread = undefined;
   }
@@ -50,6 +53,8 @@ export function createEngine(receive: (reply: Reply) => void) {
   }
 
   return {
+    /** Resolves when the first worker has replied or ended. */
+    started: started.promise,
     stop,
     run(request: Omit<Request, 'id'>): void {
       newest = { ...request, id: ++requests };

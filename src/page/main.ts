@@ -12,7 +12,6 @@ import { fragmentOf, PREFIX, textOf } from './link.js';
 import type { Reply } from './messages.js';
 import { save } from './save.js';
 import { createAnswers } from './view/answers.js';
-import { createEditor } from './view/editor.js';
 import { showSliders } from './view/sliders.js';
 import { createSystem } from './view/system.js';
 
@@ -26,7 +25,7 @@ const starts = [
     title,
     file: `${name}.yaml`,
     text: text(title),
-    data: [],
+    data: packed?.data ?? [],
   })),
 ];
 let design: PackedFile = starts[0]!;
@@ -44,11 +43,16 @@ const system = createSystem((fault) => {
       : 'No fault was added, because the scenario is not valid YAML.',
   );
 });
-const editor = createEditor((text) => {
+/** A worker cannot start while the page is busy, so the editor waits for it. */
+const editor = engine.started
+  .then(() => import('./view/editor.js'))
+  .then(({ createEditor }) => createEditor(typed));
+
+function typed(text: string): void {
   design = { ...design, text };
   clearTimeout(typing);
   typing = setTimeout(() => load(design), TYPING_MS);
-});
+}
 
 function load(next: PackedFile, fromLink = false): void {
   design = next;
@@ -62,7 +66,7 @@ function load(next: PackedFile, fromLink = false): void {
 function run(fromLink = false): void {
   clearTimeout(typing);
   engine.run({ ...design, fromLink });
-  editor.show(design.text);
+  editor.then(({ show }) => show(design.text));
   notify('');
   document.title = `${design.file} – Foretell`;
   document.body.dataset.stage = 'stale';
@@ -72,7 +76,7 @@ function run(fromLink = false): void {
 function receive(reply: Reply): void {
   if (reply.kind === 'ended') showStatus(reply.why, false);
   else if (reply.kind === 'read') {
-    editor.mark(reply.problems);
+    editor.then(({ mark }) => mark(reply.problems));
     if (reply.problems.length > 0) showStatus('Not run: see the problems below the scenario.', false);
   } else {
     document.body.dataset.stage = reply.stage;
@@ -98,9 +102,8 @@ async function followLink(): Promise<void> {
   try {
     load({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
   } catch (error) {
-    editor.show(design.text);
-    engine.stop();
-    showStatus(`Refused the link: ${(error as Error).message}.`, false);
+    load(design);
+    notify(`Refused the link: ${(error as Error).message}. This is ${design.file} instead.`);
   }
 }
 
@@ -120,7 +123,7 @@ async function share(): Promise<void> {
 const choice = byId<HTMLSelectElement>('starts');
 choice.append(...starts.map(({ title }) => html('option', {}, title)));
 choice.onchange = () => load(starts[choice.selectedIndex - 1]!);
-byId('undo').onclick = editor.undo;
+byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () => share().catch((error: Error) => notify(`No link: ${error.message}.`));
 addEventListener('hashchange', followLink);

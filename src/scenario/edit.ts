@@ -43,12 +43,14 @@ export function withFault(text: string, fault: string): string {
   }
   if (faults?.kind === 'list' && text[faults.offset] === '-') {
     const indent = indentAt(faults.offset);
-    const { offset } = faults.items.at(-1)!;
-    // The last item goes on as long as lines are indented deeper than its dash.
-    const [last] = new RegExp(`^.*((\\s*\\n *#.*)*\\s*\\n {${indent.length + 1},}\\S.*)*`).exec(
-      text.slice(offset),
-    )!;
-    const end = offset + last.length;
+    // The list goes on as long as lines have a dash in its column, or are indented deeper.
+    const lines = text.slice(faults.offset).split('\n');
+    const hasContent = (line: string) => /^\s*[^\s#]/.test(line);
+    const isOutside = (line: string) =>
+      hasContent(line) && !line.startsWith(`${indent} `) && !line.startsWith(`${indent}-`);
+    const next = lines.findIndex((line, i) => i > 0 && isOutside(line));
+    const last = lines.slice(0, next < 0 ? undefined : next).findLastIndex(hasContent);
+    const end = faults.offset + lines.slice(0, last + 1).join('\n').length;
     return `${text.slice(0, end)}\n${indent}- ${fault}${text.slice(end)}`;
   }
   const others = faults?.kind === 'list' ? faults.items.map((item) => JSON.stringify(dataOf(item))) : [];

@@ -4,7 +4,7 @@
  * Both the parser and the JSON Schema use these definitions. Rules that involve several keys are in the readers of the
  * sections.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { ARRIVALS, parseArrivals } from '../arrivals/index.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../calls/defaults.js';
 import { policyFields } from '../calls/policy.js';

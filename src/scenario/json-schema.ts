@@ -4,7 +4,7 @@
  * Uses the parser's field definitions, and the parameters of the given models. Rules that a schema cannot express
  * (existing names, sums of shares) are checked only by the parser.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { FAULTS } from '../faults/index.js';
 import { timeFields } from '../faults/read.js';
 import type { Json } from '../kernel/json.js';

@@ -4,7 +4,7 @@
  * Never throws, whatever the text; each problem has a position. Reads no files itself: data files come through
  * `readFile`, models from `models`.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { readFaults } from '../faults/read.js';
 import type { ReadFile } from '../language/data-file.js';
 import { type Node, readDocument } from '../language/document.js';

@@ -24,7 +24,7 @@ nodes:
     model: service
     count: 2
     params:
-      threads: 64
+      threads: 16
       operations:
         browse: [ compute 2ms, call database.read ]
         order: [ compute 3ms, call database.write, call payments.charge ]
@@ -32,10 +32,14 @@ nodes:
       payments: { timeout: 1s, attempts: 2 }
   database:
     model: service
-    params: { operations: { read: [ wait lognormal(p50=2ms, p99=20ms) ], write: [ wait lognormal(p50=6ms, p99=40ms) ] } }
+    params:
+      operations:
+        read: [ wait lognormal(p50=2ms, p99=20ms) ]
+        write: [ wait lognormal(p50=6ms, p99=40ms) ]
   payments:
     model: service
-    params: { operations: [ wait lognormal(p50=80ms, p99=400ms) ] }
+    params:
+      operations: [ wait lognormal(p50=80ms, p99=400ms) ]
 
 network: { latency: 0.5ms }
 
@@ -100,7 +104,7 @@ expect:
   },
   store: {
     title: 'A replicated store',
-    text: (name) => `# Raft elects a new leader. Try reads: local, and step through the stale read.
+    text: (name) => `# Raft elects a new leader. Try reads: stale, and step through the stale read.
 name: ${name}
 question: Does the store stay correct when its leader is cut off?
 duration: 20s

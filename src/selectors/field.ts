@@ -1,5 +1,5 @@
 /** A field of a scenario file that selects nodes. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { parseSelector, SELECTORS, type Selector } from './selector.js';
 
 const NODES = 'nodes, such as db, db/1, leader(db) or a list of those';

@@ -4,9 +4,9 @@
  * Uses a Chromium of the system: `CHROMIUM_PATH`, or one of the usual names. Without one the test fails
  * under CI and is skipped elsewhere. Screenshots go to a temporary folder.
  */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -18,36 +18,13 @@ import {
   renderSizing,
   renderSweep,
 } from '../../src/report/index.js';
+import { ARGUMENTS, executablePath } from '../support/chromium.js';
 import { effort } from '../support/effort.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { severalClients } from './fixture-edges.js';
 import { cleanHunt, crowdedHunt, failingHunt, staleHunt } from './fixture-hunts.js';
 import { grid, hockeyStick, manyVariants } from './fixture-sweeps.js';
 import { emptyRun, healthyRun, staleRead } from './fixtures.js';
-
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
-const ARGUMENTS = [
-  '--headless',
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-];
-
-function findChromium(): string | undefined {
-  const folders = (process.env.PATH ?? '').split(delimiter);
-  const candidates = [
-    process.env.CHROMIUM_PATH ?? '',
-    ...NAMES.flatMap((name) => folders.map((folder) => join(folder, name))),
-  ];
-  return candidates.find((path) => path !== '' && existsSync(path));
-}
-
-const executablePath = findChromium();
-if (executablePath === undefined) console.warn('browser test skipped: no Chromium found, set CHROMIUM_PATH');
 
 const hostile = `<script>alert(1)</script>${'long'.repeat(60)}`;
 

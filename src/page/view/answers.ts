@@ -26,24 +26,28 @@ export function createAnswers() {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s, 1);
       rows = result.rows;
+      const verdict = stage === 'glimpse' ? 'unknown' : result.verdict;
+      refill(byId('brief'), [html('b', { class: `tag ${verdict}` }, verdict)]);
       refill(byId('tiles'), tiles(rows, kept));
       byId('basis').textContent =
         `${runs} of ${length}, with 95 % intervals. ${stage === 'glimpse' ? '' : result.steadiness.text}`;
       if (stage !== 'refined')
         byId('as-written').textContent =
           stage === 'complete'
-            ? `As the file says, with ${runs}: ${result.verdict}, digest ${result.digest}`
+            ? `The file’s ${runs}, as on the command line: ${result.verdict}, digest ${result.digest}`
             : 'The runs of the file are not complete yet.';
       if (stage === 'glimpse') {
         const text = `A first look: only the first ${length}, warm-up included.`;
         byId('verdict').innerHTML = writeBlocks([
           { kind: 'question', text: result.question },
-          { kind: 'verdict', verdict: 'unknown', text, reasons: [] },
+          { kind: 'verdict', verdict, text, reasons: [] },
         ]);
         return;
       }
       const [top, ...sections] = sectionsOf(blocks);
-      byId('verdict').innerHTML = writeBlocks(top!.blocks);
+      byId('verdict').innerHTML = writeBlocks(
+        top!.blocks.filter(({ kind }) => kind === 'question' || kind === 'verdict'),
+      );
       showSections(
         byId('findings'),
         sections.filter(({ id }) => FINDINGS.includes(id)),

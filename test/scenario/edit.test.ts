@@ -1,0 +1,29 @@
+/** Edits of a scenario's text change what they should, and nothing else. */
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { withFault, withValue } from '../../src/scenario/edit.js';
+
+test.each([
+  ['runs: 1 # kept'],
+  ['  runs: 1 # kept\n'],
+  ['faults:\nruns: 1 # kept'],
+  ['faults: []\nruns: 1 # kept'],
+  ['faults:\n- { at: 0s } # kept\nruns: 1'],
+  ['faults:\n  - at: 0s\n\n# kept\n    pause: db\n\nexpect:\n    - x'],
+  ['faults: [{ at: 0s }]'],
+  ['faults: [] # none'],
+  ['x: &a { at: 0s }\nfaults:\n  - *a'],
+  ['faults:\n  - {\n    at: 0s\n   }\nruns: 1'],
+  ['{ "runs": 1 }'],
+])('a fault is added to %j', (text) => {
+  const [before, edited] = [parse(text), withFault(text, '{ at: 1s, crash: db }')];
+  expect(parse(edited)).toEqual({ ...before, faults: [...(before.faults ?? []), { at: '1s', crash: 'db' }] });
+  expect(edited.includes('# kept')).toBe(text.includes('# kept'));
+});
+
+test('a value is replaced in its place, also in quotes and over several lines', () => {
+  const setting = { path: 'a.0', value: 'f(3, 2)' };
+  expect(withValue("a: [ 'f(1, 2)' ] # 1", setting)).toBe("a: [ 'f(3, 2)' ] # 1");
+  expect(parse(withValue('a:\n - >-\n  f(1,\n  2)', setting))).toEqual({ a: ['f(3, 2)'] });
+  expect(withValue('a: [', setting)).toBe('a: [');
+});
