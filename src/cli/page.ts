@@ -4,7 +4,8 @@ import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { flagsText, quoted } from '../experiment/seeds.js';
 import type { SeedOptions } from '../experiment/until-ci.js';
-import { inPackage } from '../files/version.js';
+import { inPackage, version } from '../files/version.js';
+import type { Opened } from '../page/messages.js';
 import type { Block } from '../report/page.js';
 import { rewritten } from '../scenario/edit.js';
 import {
@@ -14,6 +15,7 @@ import {
   type PackedFile,
   type ScenarioFile,
 } from '../scenario/source.js';
+import { TEMPLATES } from '../scenario/templates.js';
 import { UsageError } from './exit.js';
 import { settingsOf } from './settings.js';
 
@@ -22,8 +24,24 @@ interface PageOptions extends SeedOptions {
   readonly open?: boolean;
 }
 
-/** The page without a scenario, which starts from templates. */
-export const emptyPage = (): string => readFileSync(inPackage('dist/page.html'), 'utf8');
+/** The page with this file, if any, and the templates. */
+export async function pageWith(packed?: PackedFile): Promise<string> {
+  const { replies } = await import('../page/engine/replies.js');
+  const templates = Object.entries(TEMPLATES).map(([name, { title, text }]) => ({
+    title,
+    file: `${name}.yaml`,
+    text: text(title),
+    data: [],
+  }));
+  const starts = packed ? [{ title: packed.file, ...packed }, ...templates] : templates;
+  const [, reply] = replies({ ...starts[0]!, task: 'glimpse', fromLink: false, version: version() });
+  const opened: Opened = { starts, glimpse: reply?.kind === 'figures' ? reply : undefined };
+  const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
+  return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
+    'id="opened">null',
+    () => `id="opened">${json}`,
+  );
+}
 
 /**
  * The page with this file and its data files. The page shows mistakes in the file itself. Throws {@link UsageError} for
@@ -42,13 +60,11 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
     );
   await source.load(settings).catch(settings.length === 0 ? ifMistake(undefined) : undefined);
   const [own, ...data] = source.sources();
-  const packed: PackedFile = {
+  return pageWith({
     file: basename(source.file),
     text: rewritten(own![1].replaceAll('\r\n', '\n'), settings),
     data: data.filter(([, text]) => text !== ''),
-  };
-  const json = JSON.stringify(packed).replaceAll('<', '\\u003c');
-  return emptyPage().replace('id="packed">null', () => `id="packed">${json}`);
+  });
 }
 
 const codeOf = ({ own, words }: ModelFiles): readonly string[] => [...own, ...words].map(({ path }) => path);

@@ -50,9 +50,9 @@ const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
   style: `<style>${STYLE}${built('style.css')}</style>`,
   scripts: [
-    '<script type="application/json" id="packed">null</script>',
-    `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
+    '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,
+    `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
     `<script type="text/plain" id="painter">${built('painter.js')}</script>`,
     `<script type="application/json" id="schema">${schema()}</script>`,
     `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,

@@ -1,64 +1,34 @@
-/** The page's side of the worker that runs scenarios. Only replies to the newest request are passed on. */
-import { workerAddress } from './dom.js';
-import type { Reply, Request } from './messages.js';
+/**
+ * The engine as the page sees it. It runs in two workers, because a run cannot be interrupted: one is always free for the
+ * problems and the glimpse of the next edit.
+ */
 
-/** A worker that has run before is faster than a new one, so it gets this long to end its run. */
-const PATIENCE_MS = 250;
+import type { PackedFile } from '../scenario/source.js';
+import { workerAddress } from './dom.js';
+import type { Reply } from './messages.js';
+import { createWorker } from './worker.js';
+
+/** A worker that has run before is faster than a new one, so it gets this long to end its work. */
+const PATIENCE_MS = { glimpse: 3000, runs: 400 };
 
 export function createEngine(receive: (reply: Reply) => void) {
-  const address = workerAddress('engine');
-  let newest: Request | undefined;
-  let requests = 0;
-  /** The request that the worker has yet to read. Newer ones wait here, so that they do not pile up there. */
-  let unread: number | undefined;
-  let timer: number | undefined;
-  let worker: Worker | undefined;
-  const started = Promise.withResolvers<void>();
-
-  function send(): void {
-    if (worker !== undefined) timer = setTimeout(restart, PATIENCE_MS);
-    worker ??= start();
-    unread = newest!.id;
-    worker.postMessage(newest);
-  }
-
-  function start(): Worker {
-    const fresh = new Worker(address);
-    fresh.onmessage = ({ data: { id, reply } }: MessageEvent<{ id: number; reply: Reply }>) => {
-      started.resolve();
-      if (id === unread) {
-        clearTimeout(timer);
-        unread = undefined;
-        if (id !== requests) send();
-      }
-      if (id === requests) receive(reply);
-    };
-    fresh.onerror = ({ message }) => {
-      stop();
-      receive({ kind: 'ended', why: `The engine failed. ${message ?? ''}` });
-    };
-    return fresh;
-  }
-
-  function stop(): void {
-    clearTimeout(timer);
-    started.resolve();
-    worker?.terminate();
-    worker = unread = undefined;
-  }
-
-  function restart(): void {
-    stop();
-    send();
-  }
-
+  let address: string | undefined;
+  let wantsGlimpse = false;
+  const spawn = () => new Worker((address ??= workerAddress('engine')));
+  const quick = createWorker(spawn, PATIENCE_MS.glimpse, (reply) => {
+    if (reply.kind === 'read' || (reply.kind === 'figures' && wantsGlimpse)) receive(reply);
+  });
+  const thorough = createWorker(spawn, PATIENCE_MS.runs, (reply) => {
+    if (reply.kind === 'read') return;
+    wantsGlimpse = false;
+    receive(reply);
+  });
   return {
-    /** Resolves when the first worker has replied or ended. */
-    started: started.promise,
-    stop,
-    run(request: Omit<Request, 'id'>): void {
-      newest = { ...request, id: ++requests };
-      if (unread === undefined) send();
+    stop: thorough.stop,
+    run(file: PackedFile, fromLink: boolean): void {
+      wantsGlimpse = true;
+      quick.run({ ...file, fromLink, task: 'glimpse' });
+      thorough.run({ ...file, fromLink, task: 'runs' });
     },
   };
 }

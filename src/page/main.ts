@@ -5,11 +5,10 @@
  */
 import { withFault } from '../scenario/edit.js';
 import type { PackedFile } from '../scenario/source.js';
-import { TEMPLATES } from '../scenario/templates.js';
 import { byId, html, notify } from './dom.js';
 import { createEngine } from './engine.js';
 import { fragmentOf, PREFIX, textOf } from './link.js';
-import type { Reply } from './messages.js';
+import type { Opened, Reply } from './messages.js';
 import { save } from './save.js';
 import { createAnswers } from './view/answers.js';
 import { showSliders } from './view/sliders.js';
@@ -18,16 +17,7 @@ import { createSystem } from './view/system.js';
 /** Pause in typing after which the text is run. */
 const TYPING_MS = 300;
 
-const packed: PackedFile | null = JSON.parse(byId('packed').textContent);
-const starts = [
-  ...(packed ? [{ title: packed.file, ...packed }] : []),
-  ...Object.entries(TEMPLATES).map(([name, { title, text }]) => ({
-    title,
-    file: `${name}.yaml`,
-    text: text(title),
-    data: packed?.data ?? [],
-  })),
-];
+const { starts, glimpse }: Opened = JSON.parse(byId('opened').textContent);
 let design: PackedFile = starts[0]!;
 let typing: number | undefined;
 
@@ -43,10 +33,11 @@ const system = createSystem((fault) => {
       : 'No fault was added, because the scenario is not valid YAML.',
   );
 });
-/** A worker cannot start while the page is busy, so the editor waits for it. */
-const editor = engine.started
-  .then(() => import('./view/editor.js'))
-  .then(({ createEditor }) => createEditor(typed));
+/** Workers and editor wait for the rest of the file, and for the first figures to be painted. */
+const loaded = new Promise((resolve) =>
+  addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve))),
+);
+const editor = loaded.then(() => import('./view/editor.js')).then(({ createEditor }) => createEditor(typed));
 
 function typed(text: string): void {
   design = { ...design, text };
@@ -65,7 +56,7 @@ function load(next: PackedFile, fromLink = false): void {
 
 function run(fromLink = false): void {
   clearTimeout(typing);
-  engine.run({ ...design, fromLink });
+  engine.run(design, fromLink);
   editor.then(({ show }) => show(design.text));
   notify('');
   document.title = `${design.file} – Foretell`;
@@ -98,11 +89,11 @@ function stop(): void {
 }
 
 async function followLink(): Promise<void> {
-  if (!location.hash.startsWith(PREFIX)) return load(design);
+  if (!location.hash.startsWith(PREFIX)) return load(starts[0]!);
   try {
     load({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
   } catch (error) {
-    load(design);
+    load(starts[0]!);
     notify(`Refused the link: ${(error as Error).message}. This is ${design.file} instead.`);
   }
 }
@@ -122,9 +113,15 @@ async function share(): Promise<void> {
 
 const choice = byId<HTMLSelectElement>('starts');
 choice.append(...starts.map(({ title }) => html('option', {}, title)));
-choice.onchange = () => load(starts[choice.selectedIndex - 1]!);
+// The data files stay, because Undo can bring back the text that needs them.
+choice.onchange = () => load({ ...starts[choice.selectedIndex - 1]!, data: starts[0]!.data });
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () => share().catch((error: Error) => notify(`No link: ${error.message}.`));
 addEventListener('hashchange', followLink);
-followLink();
+const first = location.hash.startsWith(PREFIX) ? undefined : glimpse;
+if (first) receive(first);
+loaded.then(() => {
+  followLink();
+  if (first) document.body.dataset.stage = first.stage;
+});

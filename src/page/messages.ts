@@ -6,9 +6,22 @@ import type { ReportData } from '../observe/result.js';
 import type { Block } from '../report/page.js';
 import type { PackedFile } from '../scenario/source.js';
 
+/** What `foretell open` puts into the page. */
+export interface Opened {
+  /** The user's file, if there is one, and the templates. The page opens the first. */
+  readonly starts: readonly (PackedFile & { readonly title: string })[];
+  /** The glimpse of the first, to show while the workers start. */
+  readonly glimpse: Figures | undefined;
+}
+
 /** Replaces the request before it. */
-export interface Request extends PackedFile {
+export interface Sent {
   readonly id: number;
+  readonly request: Request;
+}
+
+export interface Request extends PackedFile {
+  readonly task: 'glimpse' | 'runs';
   /** A large design from a link is not run. */
   readonly fromLink: boolean;
 }

@@ -30,7 +30,7 @@ test('a report links to the page only if it is there, and the page has the setti
   expect(alone).not.toContain('page.html');
   const { files, digest } = run(...args, '--open');
   expect(read(files.report)).toContain('<a href="./page.html">Change it and run it again');
-  write('b.yaml', JSON.parse(/id="packed">(.*?)<\/script>/.exec(read(files.page))![1]!).text);
+  write('b.yaml', JSON.parse(/id="opened">(.*?)<\/script>/.exec(read(files.page))![1]!).starts[0].text);
   expect(run('b.yaml', '--no-report').digest).toBe(digest);
 });
 
@@ -46,7 +46,7 @@ test('models of one’s own are refused, and no scenario is overwritten', () => 
 });
 
 test.each([
-  ['service', 'valid', 'clients.users.arrivals=poisson(1200/s)', 'invalid'],
+  ['service', 'valid', 'nodes.api.params.threads=2', 'invalid'],
   ['balancer', 'invalid', 'nodes.lb.params.attempts=2', 'valid'],
   ['store', 'valid', 'nodes.db.params.reads=stale', 'invalid'],
   ['retry-storm', 'invalid', 'clients.users.budget=share(10%)', 'valid'],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { writeFile } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { UsageError } from '../exit.js';
-import { browse, emptyPage, pageOf } from '../page.js';
+import { browse, pageOf, pageWith } from '../page.js';
 import { homeOf } from '../results.js';
 
 export async function open(
@@ -13,7 +13,7 @@ export async function open(
   const { to = join(homeOf('out', file ?? ''), 'page.html') } = options;
   if (!/\.html?$/i.test(to)) throw new UsageError(`--to ${to}: expected a file that ends in .html`);
   if (file === undefined && options.set !== undefined) throw new UsageError('--set needs a scenario file');
-  writeFile(to, file === undefined ? emptyPage() : await pageOf(openScenario(file), options));
+  writeFile(to, file === undefined ? await pageWith() : await pageOf(openScenario(file), options));
   process.stdout.write(`wrote ${to}\n`);
   if (options.to === undefined) await browse(to);
 }

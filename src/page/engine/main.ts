@@ -1,17 +1,19 @@
 /** The worker that runs scenarios. Between two runs it looks for a newer request. */
 import './jitless.js';
-import type { Reply, Request } from '../messages.js';
+import type { Reply, Sent } from '../messages.js';
 import { replies } from './replies.js';
+
+/** Set by the bundler. */
+declare const VERSION: string;
 
 let newest = 0;
 
-addEventListener('message', async ({ data: request }: MessageEvent<Request>) => {
-  const { id } = request;
+addEventListener('message', async ({ data: { id, request } }: MessageEvent<Sent>) => {
   const send = (reply: Reply) => postMessage({ id, reply });
   const isNewest = () => new Promise((resolve) => setTimeout(() => resolve(newest === id)));
   newest = id;
   try {
-    for (const reply of replies(request)) {
+    for (const reply of replies({ ...request, version: VERSION })) {
       if (reply !== undefined) send(reply);
       if (!(await isNewest())) return;
     }

@@ -1,5 +1,5 @@
 /**
- * The replies to a request: its problems, a glimpse, the runs of the file, and then more or longer runs.
+ * The replies to a request: its problems, then a glimpse, or the runs of the file followed by more or longer ones.
  *
  * No clock decides what is run. Complete and refined results are those of the command that they name.
  */
@@ -19,7 +19,7 @@ import { isSystem } from '../../spans/is-system.js';
 import type { Reply, Request } from '../messages.js';
 import { figuresOf } from './figures.js';
 
-declare const VERSION: string;
+type Asked = Request & { readonly version: string };
 
 const MODELS = new Map(builtinModels.map((model) => [model.name, model]));
 const GLIMPSE_EVENTS = 1500;
@@ -34,7 +34,7 @@ const EVENTS_MAX = 5_000_000;
 /** `undefined` after a run without a reply, so that the caller can stop. */
 type Replies = Generator<Reply | undefined, void, void>;
 
-export function* replies(request: Request): Replies {
+export function* replies(request: Asked): Replies {
   const parsed = parse(request, []);
   yield { kind: 'read', problems: parsed.ok ? [] : parsed.problems.map(withFileHint) };
   if (!parsed.ok) return;
@@ -47,12 +47,10 @@ export function* replies(request: Request): Replies {
   const longest = (start.duration * EVENTS_MAX) / GLIMPSE_EVENTS;
   if (request.fromLink && scenario.duration > longest)
     return yield tooLarge(`more than ${formatCount(EVENTS_MAX, 'event')} in a run`);
-  if (start.duration < scenario.duration / 2) {
-    const experiment = experimentOf(request, start, [start.seed], []);
-    experiment.add(runOne(start, MODELS, start.seed));
-    yield figuresOf('glimpse', start, experiment.conclude().report);
-  }
-  yield* runs(request, scenario, longest);
+  if (request.task === 'runs') return yield* runs(request, scenario, longest);
+  const experiment = experimentOf(request, start, [start.seed], []);
+  experiment.add(runOne(start, MODELS, start.seed));
+  yield figuresOf('glimpse', start, experiment.conclude().report);
 }
 
 /** The scenario up to the time of its first events, without expectations. */
@@ -69,7 +67,7 @@ function startOf(scenario: Scenario): Scenario {
  * @param longest the duration up to which runs may be made longer, ns
  * @param settings given if the runs of the file are done
  */
-function* runs(request: Request, asked: Scenario, longest: number, settings?: readonly Setting[]): Replies {
+function* runs(request: Asked, asked: Scenario, longest: number, settings?: readonly Setting[]): Replies {
   const seeds = seedsOf(asked.seed, Math.max(asked.runs, RUNS_MAX));
   const least = settings ? PILOTS : asked.runs;
   const scenario = withWarmUp(asked, MODELS, seeds.slice(0, least));
@@ -101,7 +99,7 @@ function* runs(request: Request, asked: Scenario, longest: number, settings?: re
 }
 
 function experimentOf(
-  { file }: Request,
+  { file, version }: Asked,
   scenario: Scenario,
   seeds: readonly string[],
   settings: readonly Setting[],
@@ -110,13 +108,13 @@ function experimentOf(
   return createExperiment(scenario, MODELS, {
     file,
     seeds,
-    version: VERSION,
+    version,
     settings: settings.map(settingText),
     follow,
   });
 }
 
-function parse({ file, text, data }: Request, settings: readonly Setting[]) {
+function parse({ file, text, data }: Asked, settings: readonly Setting[]) {
   const files = new Map(data);
   return parseScenario(text, {
     file,

@@ -27,7 +27,9 @@ export function createAnswers() {
       const length = seconds(detail.duration_s, 1);
       rows = result.rows;
       const verdict = stage === 'glimpse' ? 'unknown' : result.verdict;
-      refill(byId('brief'), [html('b', { class: `tag ${verdict}` }, verdict)]);
+      refill(byId('brief'), [
+        html('b', { class: `tag ${verdict}` }, stage === 'partial' ? `${verdict} so far` : verdict),
+      ]);
       refill(byId('tiles'), tiles(rows, kept));
       byId('basis').textContent =
         `${runs} of ${length}, with 95 % intervals. ${stage === 'glimpse' ? '' : result.steadiness.text}`;

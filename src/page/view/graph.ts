@@ -7,7 +7,7 @@ import { byId, refill, svg } from '../dom.js';
 const SCALE_MIN = 0.7;
 
 export function showGraph({ width, height, nodes, edges }: Layout): void {
-  const style = `max-width: ${width}px; min-width: ${SCALE_MIN * width}px; max-height: max(46vh, ${SCALE_MIN * height}px)`;
+  const style = `max-width: ${width}px; min-width: ${SCALE_MIN * width}px; max-height: max(100%, ${SCALE_MIN * height}px)`;
   const parts = [
     ...edges.map((edge) => part('link', edge, [line(edge.points), line(arrowhead(edge.points))])),
     ...nodes.map((node) => part('node', node, [])),

@@ -18,7 +18,8 @@ export function createSystem(add: (fault: string) => void) {
   return {
     show({ stage, report, layout }: Figures): void {
       const { seed, duration_s } = report.detail;
-      byId('graph-about').textContent = `over ${seconds(duration_s, 1)} of the run with seed ${seed}`;
+      const caveat = report.result.steadiness.kind === 'too short' ? 'too short to trust' : 'no intervals';
+      byId('graph-about').textContent = `one run of ${seconds(duration_s, 1)}, seed ${seed}: ${caveat}`;
       showGraph(layout);
       if (stage === 'glimpse') return;
       // Faults go into the file, so the time stays that of the file if runs are made longer.

@@ -1,0 +1,55 @@
+/** The page's side of a worker that runs scenarios. Only replies to the newest request are passed on. */
+import type { Reply, Request, Sent } from './messages.js';
+
+/** @param patienceMs how long the worker may be too busy to read a request, before a new one replaces it */
+export function createWorker(spawn: () => Worker, patienceMs: number, receive: (reply: Reply) => void) {
+  let newest: Sent | undefined;
+  let requests = 0;
+  /** The request that the worker has yet to read. Newer ones wait here, so that they do not pile up there. */
+  let unread: number | undefined;
+  let timer: number | undefined;
+  let worker: Worker | undefined;
+
+  function send(): void {
+    if (worker !== undefined) timer = setTimeout(restart, patienceMs);
+    worker ??= start();
+    unread = newest!.id;
+    worker.postMessage(newest);
+  }
+
+  function start(): Worker {
+    const fresh = spawn();
+    fresh.onmessage = ({ data: { id, reply } }: MessageEvent<{ id: number; reply: Reply }>) => {
+      if (id === unread) {
+        clearTimeout(timer);
+        unread = undefined;
+        if (id !== requests) send();
+      }
+      if (id === requests) receive(reply);
+    };
+    fresh.onerror = ({ message }) => {
+      stop();
+      receive({ kind: 'ended', why: `The engine failed. ${message ?? ''}` });
+    };
+    return fresh;
+  }
+
+  function stop(): void {
+    clearTimeout(timer);
+    worker?.terminate();
+    worker = unread = undefined;
+  }
+
+  function restart(): void {
+    stop();
+    send();
+  }
+
+  return {
+    stop,
+    run(request: Request): void {
+      newest = { request, id: ++requests };
+      if (unread === undefined) send();
+    },
+  };
+}
