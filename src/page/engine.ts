@@ -14,7 +14,10 @@ const PATIENCE_MS = { glimpse: 3000, runs: 400 };
 export function createEngine(receive: (reply: Reply) => void) {
   let address: string | undefined;
   let wantsGlimpse = false;
-  const spawn = () => new Worker((address ??= workerAddress('engine')));
+  const spawn = () => {
+    address ??= workerAddress('engine');
+    return new Worker(address);
+  };
   const quick = createWorker(spawn, PATIENCE_MS.glimpse, (reply) => {
     if (reply.kind === 'read' || (reply.kind === 'figures' && wantsGlimpse)) receive(reply);
   });

@@ -14,7 +14,8 @@ const NO_CALLS = { nodes: [], edges: [], story: [], paths: [] };
 export function figuresOf(stage: Figures['stage'], scenario: Scenario, report: ReportData): Figures {
   const { result, detail } = report;
   const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
-  if (stage === 'glimpse') return { kind: 'figures', stage, report, layout, blocks: [], charts: [] };
+  if (stage === 'glimpse')
+    return { kind: 'figures', stage, report: brief(report), layout, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
     ...pictures(chooseCharts(report, scenario.report.length > 0 ? scenario.report : undefined), report),
@@ -25,6 +26,17 @@ export function figuresOf(stage: Figures['stage'], scenario: Scenario, report: R
   const { blocks } = composePage(report, { charts: [], missing: [] });
   return { kind: 'figures', stage, report, layout, blocks, charts };
 }
+
+/** Without the data of charts and steps, because a glimpse is stored in the page. */
+const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData): ReportData => ({
+  ...rest,
+  result,
+  detail: { ...detail, operations: [], series: [], window: undefined },
+  latencyOverTime: [],
+  throughputOverTime: [],
+  stationsOverTime: [],
+  latencyPercentiles: [],
+});
 
 const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[] =>
   drawn.map(({ name, title, question, howToRead, spec }) => ({
