@@ -8,7 +8,7 @@ import { invariant } from '../kernel/invariant.js';
 import { type Font, loadFont, type Weight } from './font.js';
 import { type Renderer, rendererOf } from './svg.js';
 
-export { ChartProblem, type Renderer } from './svg.js';
+export type { Renderer } from './svg.js';
 
 /** Loads Vega and the font. */
 export async function createRenderer(): Promise<Renderer> {

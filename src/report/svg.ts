@@ -12,7 +12,7 @@ export interface Renderer {
 }
 
 /** A warning of Vega-Lite or Vega about a specification, which is always a bug in the chart. */
-export class ChartProblem extends Error {
+class ChartProblem extends Error {
   override readonly name = 'ChartProblem';
 }
 
