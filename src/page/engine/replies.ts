@@ -22,7 +22,7 @@ import { figuresOf } from './figures.js';
 type Asked = Request & { readonly version: string };
 
 const MODELS = new Map(builtinModels.map((model) => [model.name, model]));
-const GLIMPSE_EVENTS = 1500;
+const GLIMPSE_EVENTS = 5000;
 /** Refining ends after this many runs, unless the file asks for more. */
 const RUNS_MAX = 128;
 /** Runs that are too short are made at most this many times as long in one step. */

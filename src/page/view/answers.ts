@@ -24,7 +24,7 @@ export function createAnswers() {
   return {
     show({ stage, report: { result, detail }, blocks, charts }: Figures): void {
       const runs = formatCount(result.seeds.length, 'run');
-      const length = seconds(detail.duration_s, 1);
+      const length = seconds(detail.duration_s);
       rows = result.rows;
       const verdict = stage === 'glimpse' ? 'unknown' : result.verdict;
       refill(byId('brief'), [

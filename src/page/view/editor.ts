@@ -56,7 +56,9 @@ export function createEditor(typed: (text: string) => void) {
     },
     mark(problems: readonly Problem[]): void {
       const diagnostics = problems.map(diagnosticOf);
-      view.dispatch(setDiagnostics(view.state, diagnostics));
+      // The list below takes room from the editor, and could hide the line that is being typed.
+      const scrollIntoView = view.hasFocus && problems.length > 0;
+      view.dispatch(setDiagnostics(view.state, diagnostics), { scrollIntoView });
       refill(
         byId('problems'),
         diagnostics.map(({ message, from }) => button(message, () => goTo(from))),

@@ -19,7 +19,7 @@ export function createSystem(add: (fault: string) => void) {
     show({ stage, report, layout }: Figures): void {
       const { seed, duration_s } = report.detail;
       const caveat = report.result.steadiness.kind === 'too short' ? 'too short to trust' : 'no intervals';
-      byId('graph-about').textContent = `one run of ${seconds(duration_s, 1)}, seed ${seed}: ${caveat}`;
+      byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}: ${caveat}`;
       showGraph(layout);
       if (stage === 'glimpse') return;
       // Faults go into the file, so the time stays that of the file if runs are made longer.
