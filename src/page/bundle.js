@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { deflateSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { escapeHtml, POLICY } from '../../dist/src/report/html.js';
 import { STYLE } from '../../dist/src/report/html-style.js';
@@ -53,7 +54,8 @@ const PARTS = {
     '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,
     `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
-    `<script type="text/plain" id="painter">${built('painter.js')}</script>`,
+    // Vega is large, and is not needed for the first figures.
+    `<script type="text/plain" id="painter">${deflateSync(built('painter.js')).toString('base64')}</script>`,
     `<script type="application/json" id="schema">${schema()}</script>`,
     `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,
   ].join('\n'),

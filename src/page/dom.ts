@@ -44,6 +44,6 @@ export function notify(text: string): void {
   );
 }
 
-/** The address from which a worker starts, whose source is in this element. */
-export const workerAddress = (id: string): string =>
-  URL.createObjectURL(new Blob([byId(id).textContent], { type: 'text/javascript' }));
+/** The address from which a worker with this source starts. */
+export const workerAddress = (source: string): string =>
+  URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));

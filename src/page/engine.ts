@@ -4,7 +4,7 @@
  */
 
 import type { PackedFile } from '../scenario/source.js';
-import { workerAddress } from './dom.js';
+import { byId, workerAddress } from './dom.js';
 import type { Reply } from './messages.js';
 import { createWorker } from './worker.js';
 
@@ -15,7 +15,7 @@ export function createEngine(receive: (reply: Reply) => void) {
   let address: string | undefined;
   let wantsGlimpse = false;
   const spawn = () => {
-    address ??= workerAddress('engine');
+    address ??= workerAddress(byId('engine').textContent);
     return new Worker(address);
   };
   const quick = createWorker(spawn, PATIENCE_MS.glimpse, (reply) => {

@@ -17,15 +17,17 @@ export async function fragmentOf(text: string): Promise<string> {
 export async function textOf(fragment: string): Promise<string> {
   if (fragment.length > 2 * BYTES_MAX) throw new RangeError(TOO_LARGE);
   try {
-    const binary = atob(fragment.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
-    const packed = new Blob([Uint8Array.from(binary, (character) => character.charCodeAt(0))]);
-    return new TextDecoder().decode(
-      await bytesOf(packed.stream().pipeThrough(new DecompressionStream('deflate'))),
-    );
+    const base64 = fragment.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/');
+    return new TextDecoder().decode(await bytesOf(inflated(base64)));
   } catch (error) {
     throw error instanceof RangeError ? error : new Error('it is damaged or cut off');
   }
 }
+
+export const inflated = (base64: string): ReadableStream<Uint8Array> =>
+  new Blob([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))])
+    .stream()
+    .pipeThrough(new DecompressionStream('deflate'));
 
 /** Stops reading at the limit, because a short link can inflate a thousandfold. */
 async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {

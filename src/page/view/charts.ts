@@ -1,6 +1,7 @@
 /** The charts. A worker draws them one at a time, and only when they come into view. */
 import { printable } from '../../report/printable.js';
 import { button, byId, html, refill, workerAddress } from '../dom.js';
+import { inflated } from '../link.js';
 import type { Painted, Picture } from '../messages.js';
 import { pngOf, save, svgAddress } from '../save.js';
 
@@ -14,11 +15,11 @@ export function createCharts(): (charts: readonly Picture[]) => void {
   const figureOf = ({ name, title }: Picture) =>
     parent.querySelector(`#chart-${name}`) ?? html('figure', { id: `chart-${name}` }, `${title}…`);
 
-  function drawNext(): void {
+  async function drawNext(): Promise<void> {
     const chart = isInView && !isBusy && waiting.shift();
     if (!chart) return;
     isBusy = true;
-    worker ??= new Worker(workerAddress('painter'));
+    worker ??= new Worker(workerAddress(await new Response(inflated(byId('painter').textContent)).text()));
     worker.onmessage = ({ data }: MessageEvent<Painted>) => {
       const figure = figureOf(chart);
       refill(figure, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
