@@ -35,5 +35,7 @@ function lastChange(root: string, extension: string): number {
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
     );
-  return Math.max(...files.filter((file) => file.endsWith(extension)).map((file) => statSync(file).mtimeMs));
+  // The page is bundled from its sources.
+  const counts = (file: string) => file.endsWith(extension) && !file.startsWith(join(ROOT, 'src/page/'));
+  return Math.max(...files.filter(counts).map((file) => statSync(file).mtimeMs));
 }
