@@ -33,10 +33,10 @@ export const loadBalancer: Model<LoadBalancer> = {
   like: DEFAULTS_LIKE,
   checkParams,
   measures,
-  // `requests` measures all requests, and `queue` those that wait for a server. Without limits nothing waits here.
+  // `queue` measures requests that wait for a server, `requests` all. The first is the station of `queue(lb)`.
   resources: (given) => ({
-    ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),
     ...(given.maxConnections < Infinity && { queue: { servers: Infinity, queueLimit: 0 } }),
+    ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),
   }),
   queue: { kind: 'front', to: 'servers', spread: spreadOf },
   init(_durable, ctx) {

@@ -35,7 +35,7 @@ const ONE_EDGE = 0.5;
 
 const ofNodes = hitsNodes<Degrade>({
   name: 'degrade',
-  about: 'The links between these nodes and all others, or only those to the nodes under with, become worse.',
+  about: 'The links between these nodes and all others, or only those to the nodes under to, become worse.',
   example: 'degrade: db/1, loss: 10%',
   hits: 'Nodes whose links become worse.',
   hitsClients: true,

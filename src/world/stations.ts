@@ -11,7 +11,7 @@ import type { Node } from './node.js';
 import type { StationAudit } from './resource/counters.js';
 import type { Job } from './resource/job.js';
 import { Station, type StationPort } from './resource/station.js';
-import { nobodyWatches, type StationWatch, type WatchFor } from './resource/watch.js';
+import { asWaiting, nobodyWatches, type StationWatch, type WatchFor } from './resource/watch.js';
 
 /** What stations need from the world. */
 export type WorldPort = Omit<StationPort, 'event'>;
@@ -41,7 +41,8 @@ export class Stations {
   open(node: Node, specs: Readonly<Record<string, Resource>>): void {
     invariant(node.stations === undefined, 'stations open once');
     node.stations = Object.entries(specs).map(([name, spec], index) => {
-      const watch = this.watchOf(node, name);
+      const shared = this.watchOf(node, name);
+      const watch = name === 'queue' && spec.servers === Infinity ? asWaiting(shared) : shared;
       const station = new Station(this.port, node, name, index, spec, watch);
       if (this.measuring) station.beginMeasuring();
       return station;

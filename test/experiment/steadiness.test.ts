@@ -182,3 +182,13 @@ describe('a scenario that changes by design', () => {
 test('of runs that are only compared with others as short, nothing is said', () => {
   expect(ANY_LENGTH.worth('users')).toMatchObject({ growing: false, independent: undefined });
 });
+
+test('a run that is stopped in its warm-up has no verdict', () => {
+  const text = `
+duration: 10s
+warmUp: 5s
+maxEvents: 100
+nodes: { api: { model: service, params: { threads: 2 } } }
+clients: { users: { target: api, arrivals: poisson(100/s) } }`;
+  expect(resultOf(parsed(text), 1).verdict).toBe('unknown');
+});

@@ -41,7 +41,7 @@ const HARMLESS = {
   name: 'another name for the same',
   source: 'nobody',
   file: 'models/consensus/raft/log.ts',
-  find: 'const NOTHING: readonly Entry[] = [];',
+  find: 'const NOTHING: readonly Entry[] = objectList();',
   replace: 'const NOTHING: readonly Entry[] = new Array<Entry>();',
   foundBy: ['linearizable(app)'],
   seeds: 20,

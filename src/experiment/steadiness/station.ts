@@ -148,7 +148,9 @@ const offered = ({ atMost, busy, served, time, servers }: StationSums): number =
 
 /** One node's queue, times in ns. Assumes the variability of M/M/c, which runs do not measure. */
 function measured(sums: StationSums): LoadedQueue {
-  const { servers, nodes, time, busy, present, arrivals, atMost, served, dropped } = sums;
+  const { servers, nodes, busy, present, arrivals, atMost, served, dropped } = sums;
+  // A run that is stopped in its warm-up has measured no time.
+  const time = Math.max(1, sums.time);
   const service = busy / Math.max(1, served);
   const loses = dropped > 0;
   return {

@@ -67,3 +67,19 @@ export const nobodyWatches: StationWatch = {
   refused() {},
   left() {},
 };
+
+/** For a queue that a model keeps itself, as an unlimited resource named `queue`: its jobs count as waiting. */
+export const asWaiting = (watch: StationWatch): StationWatch => ({
+  get window() {
+    return watch.window;
+  },
+  join: (servers) => watch.join(servers),
+  begin: () => watch.begin(),
+  end: () => watch.end(),
+  shift: (_waiting, _busy, present) => watch.shift(present, 0, present),
+  came: () => watch.came(),
+  foundNoRoom: () => watch.foundNoRoom(),
+  refused: (why) => watch.refused(why),
+  left: ({ window, counted, class: kind, arrivedAt }, why) =>
+    watch.left({ window, counted, class: kind, arrivedAt, delayed: true, served: 0 }, why),
+});
