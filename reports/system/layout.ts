@@ -108,7 +108,9 @@ const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }
     (each) => each.size > 0 && `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`,
   ),
   ...resources.map(
-    (each) => each.queue >= 0.5 && `queue ${number(each.queue)}, max ${number(each.queueMax)}`,
+    (each) =>
+      each.queue >= 0.5 &&
+      `queue ${number(each.queue / count)}${count > 1 ? ' each' : ''}, max ${number(each.queueMax)}`,
   ),
   abandoned >= 0.01 && `${percent(abandoned)} of work wasted`,
 ];
