@@ -1,6 +1,6 @@
 /** The graph of a system as boxes and arrows with their texts and positions. The layout is dagre's. */
 import { Graph, layout } from '@dagrejs/dagre';
-import { firstToGive } from '../../src/observe/first-to-give.js';
+import { firstToGive, OF_CLIENTS } from '../../src/observe/first-to-give.js';
 import { edgeName } from '../../src/observe/format.js';
 import type { EdgeFigures, NodeFigures, System } from '../../src/observe/system.js';
 import { LABEL_SIZE, textWidth, WIDTH } from '../theme.js';
@@ -51,10 +51,12 @@ export function arranged(
   groups: readonly Group[] = [],
 ): Layout {
   const first = firstToGive(story);
+  // Clients do not give way: their calls do.
+  const calls = first && OF_CLIENTS.includes(first.kind) && edges.find(({ from }) => from === first.at);
   const slowest = paths.find(({ among }) => among === 'slowest');
   const longest = slowest?.hops[0];
   const box = (name: string, texts: readonly (string | false)[]) => {
-    const isFirst = first?.at === name;
+    const isFirst = first !== undefined && name === (calls ? edgeName(calls) : first.at);
     const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
     const lines = [
       ...texts,

@@ -301,7 +301,7 @@ describe('scenario files', () => {
   });
 
   test.each([
-    'like: nginx',
+    'like: nginx@1.2',
     'weights: [1.5]',
     'weights: [999]',
     'loadBound: 150',
