@@ -3,6 +3,7 @@
  *
  * The first Ctrl-C completes the current runs and keeps the results; the second one exits at once.
  */
+import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { createInProcess } from '../experiment/executors/in-process.js';
 import type { RunOptions } from '../experiment/run-one.js';
@@ -24,14 +25,22 @@ const tell = (line: string): void =>
 /** Fewer runs are faster without threads. */
 const RUNS_WORTH_THREADS = 4;
 
+/** With `out`, outcomes from a fleet are kept there until the command is complete. */
 export async function withRunner<T>(
-  { jobs, on, queue = 'fast', shuffleTies = false }: RunnerOptions,
+  {
+    jobs,
+    on,
+    out,
+    queue = 'fast',
+    shuffleTies = false,
+  }: RunnerOptions & { readonly out?: string | undefined },
   use: (runner: Runner) => Promise<T>,
 ): Promise<T> {
   const options: RunOptions = { queue, shuffleTies };
   const here = createInProcess(options);
   /** Other threads or machines. */
   let others: Executor | undefined;
+  let journal: string | undefined;
   let stopped = false;
   const onInterrupt = () => {
     if (stopped) process.exit(EXIT.interrupted);
@@ -47,7 +56,7 @@ export async function withRunner<T>(
   process.on('SIGINT', onInterrupt);
   process.on('exit', onExit);
   try {
-    return await use({
+    const result = await use({
       options,
       version: version(),
       get stopped() {
@@ -58,6 +67,11 @@ export async function withRunner<T>(
           const { createFleet } = await import('../fleet/sender.js');
           const { openQueue } = await import('../fleet/queue.js');
           others ??= createFleet(await openQueue(on, tell), options);
+          if (out === undefined || journal !== undefined) return others;
+          const { journalFolder, withJournal } = await import('../fleet/journal.js');
+          const { buildDigest } = await import('../fleet/build.js');
+          journal = journalFolder(out, process.argv.slice(2));
+          others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
         const atOnce = jobs ?? (runs < RUNS_WORTH_THREADS ? 1 : availableParallelism());
@@ -73,6 +87,8 @@ export async function withRunner<T>(
         return () => performance.now() < until;
       },
     });
+    if (journal !== undefined && !stopped) rmSync(journal, { recursive: true, force: true });
+    return result;
   } finally {
     await others?.end();
     process.off('SIGINT', onInterrupt);

@@ -35,7 +35,8 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   if (store.dropped) process.stderr.write(`${file}: the last point was not stored whole; it runs again\n`);
   const [before, all] = [store.size, formatCount(plan.size, 'point')];
   if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} done before\n`);
-  const result = await withRunner(options, (runner) => runSweep(plan, store, runner));
+  // The store keeps whole points, so single outcomes need not be kept.
+  const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;
   await keepAndPrint(result, place, () => contentsOf(result, store, options), sweepSummary, options);
   return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
