@@ -68,7 +68,7 @@ export async function withRunner<T>(
           const { openQueue } = await import('../fleet/queue.js');
           others ??= createFleet(await openQueue(on, tell), options);
           if (out === undefined || journal !== undefined) return others;
-          const { journalFolder, withJournal } = await import('../fleet/journal.js');
+          const { journalFolder, withJournal } = await import('./journal.js');
           const { buildDigest } = await import('../fleet/build.js');
           journal = journalFolder(out, process.argv.slice(2));
           others = withJournal(others, journal, [buildDigest(), options]);

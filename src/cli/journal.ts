@@ -10,9 +10,9 @@ import { inspect } from 'node:util';
 import type { Point } from '../experiment/run-one.js';
 import type { Executor, Outcome } from '../experiment/runs.js';
 import { writeFile } from '../files/read-write.js';
+import { packModules } from '../fleet/modules.js';
+import { packOutcomes, unpackOutcomes } from '../fleet/packet.js';
 import { withoutWords } from '../language/outside.js';
-import { packModules } from './modules.js';
-import { packOutcomes, unpackOutcomes } from './packet.js';
 
 const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
 const hashOf = (data: unknown): string =>

@@ -2,10 +2,10 @@ import { mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { withJournal } from '../../src/cli/journal.js';
 import { runJob } from '../../src/experiment/run-one.js';
 import type { Executor } from '../../src/experiment/runs.js';
 import { loadScenario } from '../../src/files/scenario-file.js';
-import { withJournal } from '../../src/fleet/journal.js';
 
 test('a command that is started again sends only the runs that it does not have', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-journal-'));
