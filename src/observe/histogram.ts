@@ -83,7 +83,7 @@ export function recordValue(histogram: Histogram, value: number): void {
   else addToSum(totals, value, 0);
 }
 
-/** Records the first `count` values, at most 2^20, like {@link recordValue} but in half the time. */
+/** Records the first `count` values, at most 2^20, like {@link recordValue}, but updates the totals only once. */
 export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
   const { blocks, totals } = histogram;
   let least = 0x7fffffff;

@@ -2,7 +2,7 @@
  * The default event queue: a ladder queue on typed arrays with a sorted run and a heap at its bottom, and a ring buffer
  * for the present instant. See `bench/queue.ts` for the measurements.
  *
- * With few pending events, only the run and the heap are used; when the heap grows, the ladder takes over.
+ * With few pending events, only the run is used, then the heap too; when the heap grows, the ladder takes over.
  */
 import { InvariantViolation } from '../invariant.js';
 import type { EventQueue } from '../queue.js';
