@@ -50,6 +50,8 @@ function entryOf({ name, fileName, exports }) {
 await init();
 const bundle = await rolldown({
   input: {
+    cache: 'dist/models/kit/cache.js',
+    caching: 'dist/src/caching/index.js',
     cli: 'dist/src/cli/main.js',
     index: 'dist/src/index.js',
     limiters: 'dist/models/kit/limiters.js',

@@ -1,0 +1,121 @@
+/** A cache of JSON keys and any values for models, and its parameters (`foretell/cache`). See src/caching/README.md. */
+import { type Cause, createKeyCache } from '../../src/caching/index.js';
+import type { Json } from '../../src/model/index.js';
+import { mix32 } from '../../src/partitioning/index.js';
+import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';
+
+export { type CacheSettings, cacheParams, checkCacheParams } from './cache/params.js';
+
+/** The clock in ns and the random numbers of a cache. A model passes its `ctx`. */
+export interface Host {
+  monotonic(): number;
+  random(): number;
+}
+
+export interface Entry<V> {
+  readonly key: Json;
+  readonly value: V;
+  /** On the host’s clock, jitter included; `Infinity` without a time to live. */
+  readonly expiresAt: number;
+}
+
+/** Keys are equal if their JSON texts are. Expired entries are never returned. */
+export interface Cache<V> {
+  /** Counts as a use. */
+  get(key: Json): Entry<V> | undefined;
+  /** Does not count as a use. */
+  peek(key: Json): Entry<V> | undefined;
+  /**
+   * Returns whether the value was stored; an older value is gone in either case. `size` is in bytes, default `valueSize`;
+   * `ttl` in ns before jitter, default that of the cache.
+   */
+  set(key: Json, value: V, options?: { readonly size?: number; readonly ttl?: number }): boolean;
+  /** Returns whether the key was cached. */
+  delete(key: Json): boolean;
+  entries(): Entry<V>[];
+  /** Entries in memory, including expired ones that nothing has removed yet. */
+  count(): number;
+  /** Their bytes if the cache has a `memory`, else their number. */
+  used(): number;
+}
+
+/**
+ * `createCache(ctx.params, ctx)`, or `createCache({ policy: 'sieve', capacity: 100 }, ctx)`. It sets no timers: background
+ * work is caught up with at the next use. `onEvict` must not use the cache.
+ *
+ * @throws RangeError for an unknown policy, or a setting out of its range
+ */
+export function createCache<V = Json>(
+  settings: CacheSettings,
+  host: Host,
+  onEvict?: (entry: Entry<V>, cause: Cause) => void,
+): Cache<V> {
+  const {
+    capacity = Number(cacheParams.capacity.default),
+    memory = 0,
+    valueSize = 1000,
+    admitSize,
+  } = settings;
+  const entries = new Map<number, Entry<V>>();
+  const keys = createKeyCache(policyOf(settings), {
+    ...settings,
+    capacity: memory > 0 ? memory : capacity,
+    bytes: memory > 0,
+    admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
+    random: () => host.random(),
+    onEvict(id, cause) {
+      const entry = entries.get(id)!;
+      entries.delete(id);
+      onEvict?.(entry, cause);
+    },
+  });
+  const current = () => {
+    keys.advance(host.monotonic());
+    return keys;
+  };
+  /** Two keys with the same hash displace each other, but never get each other’s value. */
+  const entryOf = (id: number, key: Json) => {
+    const entry = entries.get(id)!;
+    return entry.key === key || JSON.stringify(entry.key) === JSON.stringify(key) ? entry : undefined;
+  };
+  const remove = (id: number) => {
+    current().remove(id);
+    return entries.delete(id);
+  };
+  return {
+    get(key) {
+      const id = idOf(key);
+      return current().lookup(id) ? entryOf(id, key) : undefined;
+    },
+    peek(key) {
+      const id = idOf(key);
+      return current().has(id) ? entryOf(id, key) : undefined;
+    },
+    set(key, value, { size = valueSize, ttl } = {}) {
+      const id = idOf(key);
+      const stored =
+        size <= (admitSize || Infinity) &&
+        current().insert(id, memory > 0 ? Math.ceil(size) : 1, Infinity, ttl);
+      if (stored) entries.set(id, { key, value, expiresAt: keys.expiresAt(id) });
+      else remove(id);
+      return stored;
+    },
+    delete: (key) => remove(idOf(key)),
+    entries: () => [...entries.values()].filter(({ expiresAt }) => expiresAt > host.monotonic()),
+    count: () => current().count,
+    used: () => current().used,
+  };
+}
+
+/** An integer is its own id; other keys are hashed to 53 bits, so that policies recognise keys that they evicted. */
+function idOf(key: Json): number {
+  if (Number.isSafeInteger(key)) return key as number;
+  const text = typeof key === 'string' ? key : JSON.stringify(key);
+  let low = typeof key === 'string' ? 1 : 2;
+  let high = text.length;
+  for (let i = 0; i < text.length; i++) {
+    low = mix32(low ^ text.charCodeAt(i));
+    high = Math.imul(high ^ low, 0x9e3779b1);
+  }
+  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}

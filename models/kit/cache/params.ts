@@ -1,0 +1,35 @@
+/** The parameters that all models with a cache share. */
+import { POLICIES, type PolicyName } from '../../../src/caching/index.js';
+import { choice, count, duration, type ParamsOf, ratio, size } from '../../../src/model/index.js';
+
+const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
+
+/** Spread them, or those that apply, into a model’s `params`. */
+export const cacheParams = {
+  like: choice(['none', 'redis', 'memcached'], 'none', 'evict and expire as this program does'),
+  policy: choice(NAMES, 'lru', 'which entry is evicted'),
+  capacity: count(10_000, 'entries that fit', { min: 0, unlimited: true }),
+  memory: size('0B', 'bytes that fit; if above 0, it applies instead of capacity'),
+  valueSize: size('1000B', 'size of a value that has none of its own'),
+  ttl: duration('unlimited', 'time to live of an entry', { unlimited: true }),
+  jitter: ratio('0%', 'each time to live is shortened by a random share up to this'),
+  admitAfter: count(1, 'a key is stored at its n-th recent miss', { min: 1, max: 255 }),
+  admitShare: ratio('100%', 'probability that a new key is stored'),
+  admitSize: size('0B', 'if above 0, larger values are not stored'),
+  samples: count(5, 'keys that redis samples for one eviction', { min: 1, max: 64 }),
+};
+
+/** Values of `cacheParams`. Missing ones have their defaults. */
+export type CacheSettings = Partial<ParamsOf<typeof cacheParams>>;
+
+/** With `like: redis`, the policy `lfu` means `redis-lfu`. */
+export const policyOf = ({ like = 'none', policy = 'lru' }: CacheSettings) =>
+  (like === 'none' || policy.startsWith(like) ? policy : `${like}-${policy}`) as PolicyName;
+
+/** For a model’s `checkParams`. */
+export function checkCacheParams(settings: CacheSettings): { param: 'policy'; problem: string }[] {
+  if (NAMES.includes(policyOf(settings))) return [];
+  const { like, policy } = settings;
+  const known = NAMES.filter((name) => name.startsWith(`${like}-`));
+  return [{ param: 'policy', problem: `${like} has no policy ${policy}; it has ${known.join(', ')}` }];
+}

@@ -1,0 +1,24 @@
+/** Admission: whether a key that is not cached is handed to the policy at all. */
+import type { Store } from './store.js';
+import { NONE, Table } from './table.js';
+import type { Settings } from './types.js';
+
+export type Admission = (key: number, size: number) => boolean;
+
+/** `undefined` if every key is admitted. Waiting keys are remembered in a FIFO queue as large as the cache. */
+export function admissionOf(store: Store, settings: Settings): Admission | undefined {
+  const { admitAfter = 1, admitShare = 1 } = settings;
+  if (admitAfter === 1 && admitShare === 1) return undefined;
+  const table = new Table();
+  const waiting = table.queue();
+  return (key, size) => {
+    const known = table.find(key);
+    const slot = known === NONE ? table.add(key, size, waiting) : known;
+    const offers = Math.min(table.counter(slot) + 1, admitAfter);
+    const admitted = offers === admitAfter && (admitShare === 1 || store.random() < admitShare);
+    if (admitted || size > store.capacity) table.delete(slot);
+    else table.setCounter(slot, offers);
+    table.trim(waiting, store.capacity);
+    return admitted;
+  };
+}

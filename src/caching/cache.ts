@@ -1,0 +1,135 @@
+/** A cache of numeric keys without values: expiry and admission around an eviction policy. */
+import { type Admission, admissionOf } from './admission.js';
+import { Store } from './store.js';
+import { NONE, type Slot, type Table } from './table.js';
+import type { Cause, Eviction, Policy, Settings } from './types.js';
+
+/**
+ * Keys are safe integers, sizes whole numbers from 0, times in ns. `next` is the position of the key’s next request in
+ * the trace, or `Infinity`; only `belady` reads it.
+ */
+export class KeyCache {
+  private readonly store: Store;
+  private readonly table: Table;
+  private readonly eviction: Eviction;
+  private readonly admits: Admission | undefined;
+  private readonly admitSize: number;
+  private readonly ttl: number;
+  private readonly jitter: number;
+  private maintenanceAt = 0;
+
+  constructor(policy: Policy, settings: Settings) {
+    this.store = new Store(settings);
+    this.table = this.store.table;
+    this.eviction = policy.create(this.store, settings);
+    this.admits = admissionOf(this.store, settings);
+    this.admitSize = settings.admitSize ?? Infinity;
+    this.ttl = settings.ttl ?? Infinity;
+    this.jitter = settings.jitter ?? 0;
+  }
+
+  /** The number of entries, including expired ones that nothing has removed yet. */
+  get count(): number {
+    return this.store.count;
+  }
+
+  /** The sum of their sizes. */
+  get used(): number {
+    return this.store.used;
+  }
+
+  /** Sets the clock, which starts at 0 and never goes back, and does the background work up to then. */
+  advance(now: number): void {
+    const { store } = this;
+    while (this.maintenanceAt <= now) {
+      store.now = this.maintenanceAt;
+      this.maintenanceAt = this.eviction.maintain?.(now) ?? Infinity;
+    }
+    if (now > store.now) store.now = now;
+  }
+
+  /** `lookup`, and `insert` after a miss. Returns whether it was a hit. A hit leaves the entry’s size as it is. */
+  request(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
+    const slot = this.find(key);
+    if (this.read(key, slot, next)) return true;
+    if (this.admits === undefined || this.admits(key, size)) this.add(key, size, slot, next, ttl);
+    return false;
+  }
+
+  /** Whether the key is cached. Counts as a use, which in some policies evicts other entries. */
+  lookup(key: number, next = Infinity): boolean {
+    return this.read(key, this.find(key), next);
+  }
+
+  /** Whether the key is cached. Changes nothing. */
+  has(key: number): boolean {
+    const slot = this.table.find(key);
+    return this.holds(slot) && !this.store.expired(slot);
+  }
+
+  /**
+   * Stores a key, and returns whether it is cached now. For a cached key this is a use and renews the time to live; with
+   * another size the entry starts anew, and is gone if that size is refused.
+   */
+  insert(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
+    const slot = this.find(key);
+    if (!this.holds(slot)) return (this.admits?.(key, size) ?? true) && this.add(key, size, slot, next, ttl);
+    if (this.table.size(slot) !== size) {
+      this.delete(slot);
+      return this.add(key, size, NONE, next, ttl);
+    }
+    this.eviction.hit(slot, next);
+    this.renew(slot, ttl);
+    return true;
+  }
+
+  /** Returns whether the key was cached. */
+  remove(key: number): boolean {
+    const slot = this.find(key);
+    if (!this.holds(slot)) return false;
+    this.delete(slot);
+    return true;
+  }
+
+  /** When a cached key expires, jitter included. */
+  expiresAt(key: number): number {
+    return this.store.expiry.get(this.table.find(key));
+  }
+
+  /** The slot of an entry or a ghost. Removes an expired entry. */
+  private find(key: number): Slot {
+    const slot = this.table.find(key);
+    if (!this.store.expired(slot) || !this.holds(slot)) return slot;
+    this.delete(slot, 'expired');
+    return NONE;
+  }
+
+  private holds(slot: Slot): boolean {
+    return slot !== NONE && this.table.queueOf(slot).ghosts === false;
+  }
+
+  private read(key: number, slot: Slot, next: number): boolean {
+    const hit = this.holds(slot);
+    if (hit) this.eviction.hit(slot, next);
+    else this.eviction.miss?.(key);
+    return hit;
+  }
+
+  private add(key: number, size: number, ghost: Slot, next: number, ttl: number): boolean {
+    const slot = size > this.admitSize ? NONE : this.eviction.insert(key, size, ghost, next);
+    if (slot !== NONE) this.renew(slot, ttl);
+    return slot !== NONE;
+  }
+
+  private renew(slot: Slot, ttl: number): void {
+    const { store, jitter } = this;
+    const life = jitter === 0 || ttl === Infinity ? ttl : Math.ceil(ttl * (1 - jitter * store.random()));
+    store.expiry.set(slot, store.now + life);
+    this.eviction.written?.(slot);
+  }
+
+  private delete(slot: Slot, cause?: Cause): void {
+    this.eviction.remove?.(slot);
+    this.store.delete(slot, cause);
+  }
+}

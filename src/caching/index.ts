@@ -1,0 +1,5 @@
+/** The API `foretell/caching`: eviction policies over numeric keys, with expiry and admission. See README.md here. */
+
+export type { KeyCache } from './cache.js';
+export { createKeyCache, POLICIES, type PolicyName } from './policies.js';
+export type { Cause, Policy, Settings } from './types.js';

@@ -1,0 +1,36 @@
+/** The list of eviction policies, and caches by the name of their policy. */
+import { KeyCache } from './cache.js';
+import { fifo } from './policies/fifo.js';
+import { lru } from './policies/lru.js';
+import type { Settings } from './types.js';
+
+export const POLICIES = [lru, fifo] as const;
+
+export type PolicyName = (typeof POLICIES)[number]['name'];
+
+const RANGES = [
+  ['capacity', 0, Infinity],
+  ['ttl', 0, Infinity],
+  ['jitter', 0, 1],
+  ['admitAfter', 1, 255],
+  ['admitShare', 0, 1],
+  ['admitSize', 0, Infinity],
+  ['samples', 1, 64],
+] as const;
+
+/**
+ * `createKeyCache('lru', { capacity: 1000 }).request(42)`. Its memory grows with the entries and ghosts that it holds.
+ *
+ * @throws RangeError for an unknown policy, or a setting out of its range
+ */
+export function createKeyCache(name: PolicyName, settings: Settings): KeyCache {
+  const policy = POLICIES.find((known) => known.name === name);
+  if (policy === undefined)
+    throw new RangeError(`expected one of ${POLICIES.map((known) => known.name).join(', ')}, found ${name}`);
+  for (const [setting, min, max] of RANGES) {
+    const value = setting === 'capacity' ? settings.capacity : (settings[setting] ?? min);
+    if (!(value >= min && value <= max))
+      throw new RangeError(`expected ${setting} from ${min} to ${max}, found ${value}`);
+  }
+  return new KeyCache(policy, settings);
+}

@@ -1,0 +1,59 @@
+/** What the policy of a cache works on: the entries, their total size, their expiry and the time. */
+import { createStreams, onFirstUse } from '../kernel/random.js';
+import { Column } from './column.js';
+import { type Queue, type Slot, Table } from './table.js';
+import type { Cause, Settings } from './types.js';
+
+export class Store {
+  readonly table = new Table();
+  readonly expiry = new Column(Infinity);
+  readonly capacity: number;
+  readonly random: () => number;
+  private readonly onEvict: Settings['onEvict'];
+  /** `used` and `count` leave out ghosts. */
+  used = 0;
+  count = 0;
+  now = 0;
+
+  constructor(settings: Settings) {
+    this.capacity = settings.capacity;
+    this.random = settings.random ?? onFirstUse(() => createStreams('1').named('cache'));
+    this.onEvict = settings.onEvict;
+  }
+
+  fits(size: number): boolean {
+    return this.used + size <= this.capacity;
+  }
+
+  expired(slot: Slot): boolean {
+    return this.expiry.get(slot) <= this.now;
+  }
+
+  add(key: number, size: number, queue: Queue): Slot {
+    this.used += size;
+    this.count++;
+    return this.table.add(key, size, queue);
+  }
+
+  evict(slot: Slot): void {
+    this.delete(slot, 'evicted');
+  }
+
+  /** Evicts an entry, but keeps its key and size as the newest of `ghosts`. */
+  evictTo(slot: Slot, ghosts: Queue): void {
+    this.release(slot, 'evicted');
+    this.table.move(slot, ghosts);
+  }
+
+  /** Without a cause, `onEvict` is not called. */
+  delete(slot: Slot, cause?: Cause): void {
+    this.release(slot, cause);
+    this.table.delete(slot);
+  }
+
+  private release(slot: Slot, cause: Cause | undefined): void {
+    this.used -= this.table.size(slot);
+    this.count--;
+    if (this.onEvict !== undefined && cause !== undefined) this.onEvict(this.table.key(slot), cause);
+  }
+}
