@@ -8,7 +8,7 @@ export { type CacheSettings, cacheParams, checkCacheParams } from './cache/param
 
 /** The clock in ns and the random numbers of a cache. A model passes its `ctx`. */
 export interface Host {
-  monotonic(): number;
+  monotonicClock(): number;
   random(): number;
 }
 
@@ -70,7 +70,7 @@ export function createCache<V = Json>(
     },
   });
   const current = () => {
-    keys.advance(host.monotonic());
+    keys.advance(host.monotonicClock());
     return keys;
   };
   /** Two keys with the same hash displace each other, but never get each other’s value. */
@@ -101,7 +101,7 @@ export function createCache<V = Json>(
       return stored;
     },
     delete: (key) => remove(idOf(key)),
-    entries: () => [...entries.values()].filter(({ expiresAt }) => expiresAt > host.monotonic()),
+    entries: () => [...entries.values()].filter(({ expiresAt }) => expiresAt > host.monotonicClock()),
     count: () => current().count,
     used: () => current().used,
   };

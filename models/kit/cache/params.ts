@@ -6,7 +6,7 @@ const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) 
 
 /** Spread them, or those that apply, into a model’s `params`. */
 export const cacheParams = {
-  like: choice(['none', 'redis', 'memcached'], 'none', 'evict and expire as this program does'),
+  like: choice(['none', 'redis@7.0', 'memcached@1.6'], 'none', 'evict and expire as this program does'),
   policy: choice(NAMES, 'lru', 'which entry is evicted'),
   capacity: count(10_000, 'entries that fit', { min: 0, unlimited: true }),
   memory: size('0B', 'bytes that fit; if above 0, it applies instead of capacity'),
@@ -22,14 +22,16 @@ export const cacheParams = {
 /** Values of `cacheParams`. Missing ones have their defaults. */
 export type CacheSettings = Partial<ParamsOf<typeof cacheParams>>;
 
-/** With `like: redis`, the policy `lfu` means `redis-lfu`. */
-export const policyOf = ({ like = 'none', policy = 'lru' }: CacheSettings) =>
-  (like === 'none' || policy.startsWith(like) ? policy : `${like}-${policy}`) as PolicyName;
+const prefixOf = (like = 'none') => (like === 'none' ? '' : `${like.split('@')[0]}-`);
+
+/** With `like: redis@7.0`, the policy `lfu` means `redis-lfu`. */
+export const policyOf = ({ like, policy = 'lru' }: CacheSettings) =>
+  (policy.startsWith(prefixOf(like)) ? policy : prefixOf(like) + policy) as PolicyName;
 
 /** For a model’s `checkParams`. */
 export function checkCacheParams(settings: CacheSettings): { param: 'policy'; problem: string }[] {
   if (NAMES.includes(policyOf(settings))) return [];
   const { like, policy } = settings;
-  const known = NAMES.filter((name) => name.startsWith(`${like}-`));
+  const known = NAMES.filter((name) => name.startsWith(prefixOf(like)));
   return [{ param: 'policy', problem: `${like} has no policy ${policy}; it has ${known.join(', ')}` }];
 }
