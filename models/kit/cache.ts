@@ -60,6 +60,7 @@ export function createCache<V = Json>(
   const keys = createKeyCache(policyOf(settings), {
     ...settings,
     capacity: memory > 0 ? memory : capacity,
+    repair: true,
     bytes: memory > 0,
     admitSize: Infinity, // checked in `set`, which knows the bytes even if the cache counts entries
     random: () => host.random(),

@@ -13,7 +13,7 @@ export function admissionOf(store: Store, settings: Settings): Admission | undef
   const waiting = table.queue();
   return (key, size) => {
     const known = table.find(key);
-    const slot = known === NONE ? table.add(key, size, waiting) : known;
+    const slot = known === NONE ? table.add(key, size || 1, waiting) : known;
     const offers = Math.min(table.counter(slot) + 1, admitAfter);
     const admitted = offers === admitAfter && (admitShare === 1 || store.random() < admitShare);
     if (admitted || size > store.capacity) table.delete(slot);

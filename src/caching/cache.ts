@@ -5,7 +5,7 @@ import { NONE, type Slot, type Table } from './table.js';
 import type { Cause, Eviction, Policy, Settings } from './types.js';
 
 /**
- * Keys are safe integers, sizes whole numbers from 0, times in ns. `next` is the position of the key’s next request in
+ * Keys are safe integers, sizes whole numbers (0 counts as 1), times in ns. `next` is the position of the key’s next request in
  * the trace, or `Infinity`; only `belady` reads it.
  */
 export class KeyCache {
@@ -17,6 +17,8 @@ export class KeyCache {
   private readonly ttl: number;
   private readonly jitter: number;
   private maintenanceAt = 0;
+  /** How many insertions failed because the entry was too large, or because nothing could be evicted. */
+  refused = 0;
 
   constructor(policy: Policy, settings: Settings) {
     this.store = new Store(settings);
@@ -51,14 +53,14 @@ export class KeyCache {
   /** `lookup`, and `insert` after a miss. Returns whether it was a hit. A hit leaves the entry’s size as it is. */
   request(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
     const slot = this.find(key);
-    if (this.read(key, slot, next)) return true;
+    if (this.read(slot, next)) return true;
     if (this.admits === undefined || this.admits(key, size)) this.add(key, size, slot, next, ttl);
     return false;
   }
 
   /** Whether the key is cached. Counts as a use, which in some policies evicts other entries. */
   lookup(key: number, next = Infinity): boolean {
-    return this.read(key, this.find(key), next);
+    return this.read(this.find(key), next);
   }
 
   /** Whether the key is cached. Changes nothing. */
@@ -74,7 +76,7 @@ export class KeyCache {
   insert(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
     const slot = this.find(key);
     if (!this.holds(slot)) return (this.admits?.(key, size) ?? true) && this.add(key, size, slot, next, ttl);
-    if (this.table.size(slot) !== size) {
+    if (this.table.size(slot) !== (size || 1)) {
       this.delete(slot);
       return this.add(key, size, NONE, next, ttl);
     }
@@ -108,16 +110,16 @@ export class KeyCache {
     return slot !== NONE && this.table.queueOf(slot).ghosts === false;
   }
 
-  private read(key: number, slot: Slot, next: number): boolean {
+  private read(slot: Slot, next: number): boolean {
     const hit = this.holds(slot);
     if (hit) this.eviction.hit(slot, next);
-    else this.eviction.miss?.(key);
     return hit;
   }
 
   private add(key: number, size: number, ghost: Slot, next: number, ttl: number): boolean {
-    const slot = size > this.admitSize ? NONE : this.eviction.insert(key, size, ghost, next);
-    if (slot !== NONE) this.renew(slot, ttl);
+    const slot = size > this.admitSize ? NONE : this.eviction.insert(key, size || 1, ghost, next);
+    if (slot === NONE) this.refused++;
+    else this.renew(slot, ttl);
     return slot !== NONE;
   }
 

@@ -1,10 +1,40 @@
 /** The list of eviction policies, and caches by the name of their policy. */
 import { KeyCache } from './cache.js';
+import { twoQueues } from './policies/2q.js';
+import { arc } from './policies/arc.js';
+import { belady } from './policies/belady.js';
+import { clock } from './policies/clock.js';
 import { fifo } from './policies/fifo.js';
+import { lfu } from './policies/lfu.js';
+import { lirs } from './policies/lirs.js';
 import { lru } from './policies/lru.js';
+import { memcached } from './policies/memcached.js';
+import { random } from './policies/random.js';
+import { redis } from './policies/redis.js';
+import { s3Fifo, s3FifoFill } from './policies/s3-fifo.js';
+import { sieve } from './policies/sieve.js';
+import { slru } from './policies/slru.js';
+import { wTinyLfu } from './policies/w-tinylfu.js';
 import type { Settings } from './types.js';
 
-export const POLICIES = [lru, fifo] as const;
+export const POLICIES = [
+  lru,
+  fifo,
+  clock,
+  lfu,
+  slru,
+  twoQueues,
+  arc,
+  lirs,
+  wTinyLfu,
+  sieve,
+  s3Fifo,
+  s3FifoFill,
+  random,
+  belady,
+  ...redis,
+  ...memcached,
+] as const;
 
 export type PolicyName = (typeof POLICIES)[number]['name'];
 

@@ -8,6 +8,7 @@ export class Store {
   readonly table = new Table();
   readonly expiry = new Column(Infinity);
   readonly capacity: number;
+  readonly repair: boolean;
   readonly random: () => number;
   private readonly onEvict: Settings['onEvict'];
   /** `used` and `count` leave out ghosts. */
@@ -16,9 +17,15 @@ export class Store {
   now = 0;
 
   constructor(settings: Settings) {
-    this.capacity = settings.capacity;
+    this.capacity = Math.min(Math.floor(settings.capacity), Number.MAX_SAFE_INTEGER);
+    this.repair = settings.repair ?? false;
     this.random = settings.random ?? onFirstUse(() => createStreams('1').named('cache'));
     this.onEvict = settings.onEvict;
+  }
+
+  /** The size of a segment that has this share of the whole, rounded down. */
+  segment(share: number, whole = this.capacity): number {
+    return Math.max(Math.floor(share * whole), this.repair ? Math.min(1, whole) : 0);
   }
 
   fits(size: number): boolean {

@@ -10,6 +10,11 @@ export interface Settings {
   readonly capacity: number;
   /** Whether sizes are bytes; otherwise each size is 1. Only the policies of real programs and sketches need to know. */
   readonly bytes?: boolean;
+  /**
+   * Repairs two flaws that come with libCacheSim’s results: segments of tiny caches are rounded down to nothing, and `lirs`
+   * can hold more than its capacity. Default `false`.
+   */
+  readonly repair?: boolean;
   /** Time to live of an entry that is given none; default `Infinity`. */
   readonly ttl?: number;
   /** 0..1: each time to live is shortened by a uniformly random share up to this; default 0. */
@@ -38,8 +43,6 @@ export interface Eviction {
   insert(key: number, size: number, ghost: Slot, next: number): Slot;
   /** Called before an entry is removed or expires. The store takes it out of its queue afterwards. */
   remove?(slot: Slot): void;
-  /** Called after a read that found nothing. */
-  miss?(key: number): void;
   /** Called after an entry was inserted or overwritten, when its expiry is set. */
   written?(slot: Slot): void;
   /** Background work at `store.now`, first at time 0. Returns when it is due again; the next use of the cache is at `until`. */

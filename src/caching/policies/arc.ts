@@ -1,0 +1,61 @@
+/**
+ * ARC (Megiddo and Modha, FAST 2003, figure 4). T1 holds entries that were used once, T2 the others; B1 and B2 are their
+ * ghosts. As in libCacheSim, the target of T1 moves by the paper’s steps even if sizes are bytes, and then hardly at all.
+ */
+import { NONE, type Slot } from '../table.js';
+import { definePolicy } from '../types.js';
+
+export const arc = definePolicy({
+  name: 'arc',
+  doc: 'two LRU queues, for keys used once and more often, whose sizes adapt',
+  create(store) {
+    const { table, capacity } = store;
+    const [t1, t2, b1, b2] = [table.queue(), table.queue(), table.queue(true), table.queue(true)];
+    let target = 0;
+    /** Breaks a tie. After a key from B2 was refused, it stays set until the next known key, as in libCacheSim. */
+    let fromB2 = false;
+
+    function adapt(ghost: Slot): void {
+      fromB2 = table.queueOf(ghost) === b2;
+      if (fromB2) target = Math.max(target - Math.max(b1.used / b2.used, 1), 0);
+      else target = Math.min(target + Math.max(b2.used / b1.used, 1), capacity);
+      table.delete(ghost);
+    }
+
+    function replace(): void {
+      const overTarget = t1.used > target || (fromB2 && t1.used === target && target > 0);
+      if (overTarget || t2.used === 0) store.evictTo(t1.oldest, b1);
+      else store.evictTo(t2.oldest, b2);
+    }
+
+    /** Case IV. */
+    function evictForNew(size: number): void {
+      const firstIsFull = t1.used + b1.used + size > capacity;
+      if (firstIsFull && b1.used === 0) {
+        store.evict(t1.oldest);
+        return;
+      }
+      if (firstIsFull) table.delete(b1.oldest);
+      else if (b2.used > 0 && store.used + b1.used + b2.used >= 2 * capacity) table.delete(b2.oldest);
+      replace();
+    }
+
+    return {
+      hit(slot) {
+        fromB2 = false;
+        table.move(slot, t2);
+      },
+      insert(key, size, ghost) {
+        if (ghost !== NONE) adapt(ghost);
+        if (size > capacity) return NONE;
+        if (ghost === NONE) {
+          while (!store.fits(size)) evictForNew(size);
+          return store.add(key, size, t1);
+        }
+        while (!store.fits(size)) replace();
+        fromB2 = false;
+        return store.add(key, size, t2);
+      },
+    };
+  },
+});

@@ -1,0 +1,86 @@
+/**
+ * Compares every policy with libCacheSim, request by request, on generated traces and on its cloudPhysicsIO trace, and
+ * records its results for the generated ones in caching/libcachesim/expected.txt. Needs cmake, glib and zstd.
+ *
+ *     git clone https://github.com/1a1a11a/libCacheSim ../libCacheSim && cd ../libCacheSim
+ *     git checkout aa0fc40914b2b786f4b9f4dafb099f8f332b216a && cmake -B _build && cmake --build _build -t cachesim && cd -
+ *     npm run build && node test/libcachesim.mjs ../libCacheSim [policy…]
+ */
+import { execFileSync, execSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { createKeyCache } from '../dist/src/caching/index.js';
+import { replay, summaryOf, TRACES } from './caching/traces.mjs';
+
+const POLICIES = 'lru fifo clock lfu slru 2q arc lirs sieve s3-fifo belady w-tinylfu random'.split(' ');
+const THEIR_NAMES = { '2q': 'twoq', 'w-tinylfu': 'wtinylfu' };
+const RECORD_BYTES = 24;
+const [tree, ...only] = process.argv.slice(2);
+const here = fileURLToPath(new URL('caching/libcachesim', import.meta.url));
+const file = resolve(tree, '_build/trace.oracleGeneral');
+
+function cloudPhysics(bytes) {
+  const data = readFileSync(resolve(tree, 'data/cloudPhysicsIO.oracleGeneral.bin'));
+  return Array.from({ length: data.length / RECORD_BYTES }, (_, i) => {
+    const record = data.subarray(i * RECORD_BYTES);
+    const next = Number(record.readBigInt64LE(16));
+    const size = bytes ? record.readUInt32LE(12) : 1;
+    return { key: Number(record.readBigUInt64LE(4)), size, next: next < 0 ? Infinity : next };
+  });
+}
+
+function recordOf({ key, size, next }) {
+  const record = Buffer.alloc(RECORD_BYTES);
+  record.writeBigUInt64LE(BigInt(key), 4);
+  record.writeUInt32LE(size, 12);
+  record.writeBigInt64LE(Number.isSafeInteger(next) ? BigInt(next) : -1n, 16);
+  return record;
+}
+
+const steps = (step) => [1, 2, 3, 4, 5, 6, 7, 8].map((n) => n * step);
+const PUBLIC = [
+  {
+    name: 'cloudPhysicsIO by count',
+    bytes: false,
+    capacities: [100, 500, 1000, 2000, 5000, 10_000, 20_000, 40_000],
+    make: () => cloudPhysics(false),
+  },
+  {
+    name: 'cloudPhysicsIO by bytes',
+    bytes: true,
+    capacities: steps(2 ** 27),
+    make: () => cloudPhysics(true),
+  },
+];
+
+execSync(
+  `cc -O1 -w "${here}/replay.c" -o _build/replay -IlibCacheSim/include -IlibCacheSim/bin/cachesim -Wl,--start-group \
+    $(find _build/libCacheSim -name '*.a') -Wl,--end-group $(pkg-config --cflags --libs glib-2.0 libzstd) -lstdc++ -lm`,
+  { cwd: tree },
+);
+
+const lines = ['# Written by test/libcachesim.mjs. Trace, policy, and for each capacity misses:digest.'];
+for (const trace of [...TRACES, ...PUBLIC]) {
+  const requests = trace.make();
+  writeFileSync(file, Buffer.concat(requests.map(recordOf)));
+  console.log(`${trace.name}: our miss ratio minus theirs in points, or = if every request agrees`);
+  for (const policy of only.length > 0 ? only : POLICIES) {
+    const theirs = trace.capacities.map((capacity) =>
+      summaryOf(
+        execFileSync(resolve(tree, '_build/replay'), [file, THEIR_NAMES[policy] ?? policy, capacity], {
+          stdio: 'pipe',
+          timeout: 120_000,
+        }),
+      ),
+    );
+    const distances = trace.capacities.map((capacity, i) => {
+      const ours = summaryOf(replay(createKeyCache(policy, { capacity, bytes: trace.bytes }), requests));
+      const points = (100 * (parseInt(ours, 10) - parseInt(theirs[i], 10))) / requests.length;
+      return (ours === theirs[i] ? '=' : points.toFixed(2)).padStart(6);
+    });
+    console.log(`  ${policy.padEnd(10)}${distances.join(' ')}`);
+    if (TRACES.includes(trace)) lines.push([trace.name, policy, ...theirs].join(', '));
+  }
+}
+if (only.length === 0) writeFileSync(`${here}/expected.txt`, `${lines.join('\n')}\n`);
