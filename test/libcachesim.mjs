@@ -30,6 +30,11 @@ function cloudPhysics(bytes) {
   });
 }
 
+function cloudPhysicsCsv() {
+  const rows = readFileSync(resolve(tree, 'data/cloudPhysicsIO.csv'), 'utf8').split('\n');
+  return cloudPhysics(true).map((request, i) => ({ ...request, size: Number(rows[i + 1].split(',')[3]) }));
+}
+
 function recordOf({ key, size, next }) {
   const record = Buffer.alloc(RECORD_BYTES);
   record.writeBigUInt64LE(BigInt(key), 4);
@@ -51,6 +56,18 @@ const PUBLIC = [
     bytes: true,
     capacities: steps(2 ** 27),
     make: () => cloudPhysics(true),
+  },
+  {
+    name: 'cloudPhysicsIO, small caches',
+    bytes: true,
+    capacities: steps(1).map((n) => 2 ** (17 + n)),
+    make: () => cloudPhysics(true),
+  },
+  {
+    name: 'cloudPhysicsIO.csv, where sizes change',
+    bytes: true,
+    capacities: steps(1).map((n) => 100_000 * 3 ** n),
+    make: cloudPhysicsCsv,
   },
 ];
 

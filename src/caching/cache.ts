@@ -16,6 +16,8 @@ export class KeyCache {
   private readonly admitSize: number;
   private readonly ttl: number;
   private readonly jitter: number;
+  /** Whether there is no admission and has been no expiry, so that `request` can skip both. */
+  private plain: boolean;
   private maintenanceAt = 0;
   /** How many insertions failed because the entry was too large, or because nothing could be evicted. */
   refused = 0;
@@ -28,6 +30,7 @@ export class KeyCache {
     this.admitSize = settings.admitSize ?? Infinity;
     this.ttl = settings.ttl ?? Infinity;
     this.jitter = settings.jitter ?? 0;
+    this.plain = !this.admits && !this.eviction.written && Math.min(this.ttl, this.admitSize) === Infinity;
   }
 
   /** The number of entries, including expired ones that nothing has removed yet. */
@@ -51,10 +54,12 @@ export class KeyCache {
   }
 
   /** `lookup`, and `insert` after a miss. Returns whether it was a hit. A hit leaves the entry’s size as it is. */
-  request(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
+  request(key: number, size = 1, next = Infinity, ttl?: number): boolean {
     const slot = this.find(key);
     if (this.read(slot, next)) return true;
-    if (this.admits === undefined || this.admits(key, size)) this.add(key, size, slot, next, ttl);
+    if (this.plain === true && ttl === undefined) {
+      if (this.eviction.insert(key, size || 1, slot, next) === NONE) this.refused++;
+    } else if (this.admits?.(key, size) ?? true) this.add(key, size, slot, next, ttl ?? this.ttl);
     return false;
   }
 
@@ -101,7 +106,7 @@ export class KeyCache {
   /** The slot of an entry or a ghost. Removes an expired entry. */
   private find(key: number): Slot {
     const slot = this.table.find(key);
-    if (!this.store.expired(slot) || !this.holds(slot)) return slot;
+    if (this.plain === true || !this.store.expired(slot) || !this.holds(slot)) return slot;
     this.delete(slot, 'expired');
     return NONE;
   }
@@ -126,6 +131,7 @@ export class KeyCache {
   private renew(slot: Slot, ttl: number): void {
     const { store, jitter } = this;
     const life = jitter === 0 || ttl === Infinity ? ttl : Math.ceil(ttl * (1 - jitter * store.random()));
+    if (life < Infinity) this.plain = false;
     store.expiry.set(slot, store.now + life);
     this.eviction.written?.(slot);
   }

@@ -10,6 +10,7 @@ import { lirs } from './policies/lirs.js';
 import { lru } from './policies/lru.js';
 import { memcached } from './policies/memcached.js';
 import { random } from './policies/random.js';
+import { randomUniform } from './policies/random-uniform.js';
 import { redis } from './policies/redis.js';
 import { s3Fifo, s3FifoFill } from './policies/s3-fifo.js';
 import { sieve } from './policies/sieve.js';
@@ -31,6 +32,7 @@ export const POLICIES = [
   s3Fifo,
   s3FifoFill,
   random,
+  randomUniform,
   belady,
   ...redis,
   ...memcached,

@@ -7,6 +7,7 @@ export function createSegments(store: Store, limits: readonly number[]) {
   const queues = limits.map(() => table.queue());
   const lowest = queues[0]!;
   return {
+    lowest,
     hit(slot: Slot): void {
       const level = table.queueOf(slot).id - lowest.id + 1;
       table.move(slot, queues[Math.min(level, queues.length - 1)]!);
@@ -20,10 +21,10 @@ export function createSegments(store: Store, limits: readonly number[]) {
         }
       }
     },
-    /** Where a new entry goes: to the lowest segment with room, else to the lowest. */
-    queueFor(size: number): Queue {
+    /** The lowest segment with room for an entry. */
+    withRoom(size: number): Queue | undefined {
       for (let i = 0; i < queues.length; i++) if (queues[i]!.used + size <= limits[i]!) return queues[i]!;
-      return lowest;
+      return undefined;
     },
     victim(): Slot {
       for (const queue of queues) if (queue.oldest !== NONE) return queue.oldest;

@@ -43,24 +43,23 @@ export class Store {
   }
 
   evict(slot: Slot): void {
-    this.delete(slot, 'evicted');
+    this.onEvict?.(this.table.key(slot), 'evicted');
+    this.used -= this.table.delete(slot);
+    this.count--;
   }
 
   /** Evicts an entry, but keeps its key and size as the newest of `ghosts`. */
   evictTo(slot: Slot, ghosts: Queue): void {
-    this.release(slot, 'evicted');
+    this.onEvict?.(this.table.key(slot), 'evicted');
+    this.used -= this.table.size(slot);
+    this.count--;
     this.table.move(slot, ghosts);
   }
 
   /** Without a cause, `onEvict` is not called. */
   delete(slot: Slot, cause?: Cause): void {
-    this.release(slot, cause);
-    this.table.delete(slot);
-  }
-
-  private release(slot: Slot, cause: Cause | undefined): void {
-    this.used -= this.table.size(slot);
+    if (cause !== undefined) this.onEvict?.(this.table.key(slot), cause);
+    this.used -= this.table.delete(slot);
     this.count--;
-    if (this.onEvict !== undefined && cause !== undefined) this.onEvict(this.table.key(slot), cause);
   }
 }

@@ -4,19 +4,24 @@
  * An entry takes 32 bytes of one buffer, so that a request touches few cache lines. Its slot stays the same until it is
  * deleted, and is then reused.
  */
+import { Column } from './column.js';
 
 /** The number of an entry in its table, from 1. */
 export type Slot = number;
 export const NONE: Slot = 0;
 
-// An entry has two doubles, key and size, and then four integers.
+// An entry is 8 integers, of which the first two hold the key as a double. Entry 0 takes writes that are meant for no entry.
+/** The next entry of the bucket, and the index of the integer that refers to this entry. */
+const CHAIN = 2;
+const REFERRER = 3;
 const NEWER = 4;
 const OLDER = 5;
-const CHAIN = 6;
+/** -1 for 2 GiB and more. */
+const SIZE = 6;
 /** The number of the entry’s queue, and in the low 8 bits a counter for the policy. */
 const STATE = 7;
 const FIRST_BITS = 4;
-const BUCKET_BITS = 1;
+const SLOTS_MAX = 2 ** 27;
 
 /** Entries from oldest to newest. An entry is in one queue at most. */
 export interface Queue {
@@ -30,10 +35,12 @@ export interface Queue {
 }
 
 export class Table {
-  private doubles = new Float64Array(4 << FIRST_BITS);
-  private ints = new Int32Array(this.doubles.buffer);
-  private buckets = new Int32Array(1 << (FIRST_BITS + BUCKET_BITS));
-  private shift = 32 - FIRST_BITS - BUCKET_BITS;
+  /** The entries, followed by four buckets for each. */
+  private ints = new Int32Array(12 << FIRST_BITS);
+  private doubles = new Float64Array(this.ints.buffer);
+  private firstBucket = 8 << FIRST_BITS;
+  private shift = 30 - FIRST_BITS;
+  private readonly largeSizes = new Column();
   private slots = 1;
   private free = NONE;
   private readonly queues: Queue[] = [];
@@ -45,42 +52,51 @@ export class Table {
   }
 
   find(key: number): Slot {
-    let slot = this.buckets[this.bucket(key)]!;
-    while (slot !== NONE && this.doubles[slot << 2] !== key) slot = this.ints[(slot << 3) | CHAIN]!;
+    const { ints, doubles } = this;
+    let slot = ints[this.bucket(key)]!;
+    while (slot !== 0 && doubles[slot << 2] !== key) slot = ints[(slot << 3) | CHAIN]!;
     return slot;
   }
 
   /** Adds a key that is not in the table, as the newest of a queue. */
   add(key: number, size: number, queue: Queue): Slot {
-    let slot = this.free;
-    if (slot === NONE) slot = this.extend();
-    else this.free = this.ints[(slot << 3) | CHAIN]!;
+    const slot = this.free || this.extend();
+    const { ints } = this;
+    this.free = ints[(slot << 3) | CHAIN]!;
     this.doubles[slot << 2] = key;
-    this.doubles[(slot << 2) | 1] = size;
+    if (size > 0x7fffffff) this.largeSizes.set(slot, size);
+    ints[(slot << 3) | SIZE] = size > 0x7fffffff ? -1 : size;
     this.index(slot, key);
-    this.link(slot, queue, 0);
+    link(ints, slot, queue, 0);
+    queue.used += size;
     return slot;
   }
 
-  delete(slot: Slot): void {
-    this.unlink(slot);
+  /** Returns the entry’s size. */
+  delete(slot: Slot): number {
     const { ints } = this;
-    const bucket = this.bucket(this.key(slot));
+    const queue = this.queueOf(slot);
+    const size = this.size(slot);
+    unlink(ints, slot, queue);
+    queue.used -= size;
     const after = ints[(slot << 3) | CHAIN]!;
-    let before = this.buckets[bucket]!;
-    if (before === slot) this.buckets[bucket] = after;
-    else {
-      while (ints[(before << 3) | CHAIN] !== slot) before = ints[(before << 3) | CHAIN]!;
-      ints[(before << 3) | CHAIN] = after;
-    }
+    const referrer = ints[(slot << 3) | REFERRER]!;
+    ints[referrer] = after;
+    ints[(after << 3) | REFERRER] = referrer;
     ints[(slot << 3) | CHAIN] = this.free;
     this.free = slot;
+    return size;
   }
 
   /** Makes an entry the newest of a queue, and sets its counter. */
   move(slot: Slot, queue: Queue, counter = 0): void {
-    this.unlink(slot);
-    this.link(slot, queue, counter);
+    const from = this.queueOf(slot);
+    unlink(this.ints, slot, from);
+    link(this.ints, slot, queue, counter);
+    if (from === queue) return;
+    const size = this.size(slot);
+    from.used -= size;
+    queue.used += size;
   }
 
   /** Deletes the oldest entries of a queue until it uses at most `limit`. */
@@ -93,7 +109,8 @@ export class Table {
   }
 
   size(slot: Slot): number {
-    return this.doubles[(slot << 2) | 1]!;
+    const size = this.ints[(slot << 3) | SIZE]!;
+    return size < 0 ? this.largeSizes.get(slot) : size;
   }
 
   newer(slot: Slot): Slot {
@@ -114,57 +131,62 @@ export class Table {
     this.ints[at] = (this.ints[at]! & ~255) | counter;
   }
 
-  private link(slot: Slot, queue: Queue, counter: number): void {
-    const { ints } = this;
-    const { newest } = queue;
-    ints[(slot << 3) | NEWER] = NONE;
-    ints[(slot << 3) | OLDER] = newest;
-    ints[(slot << 3) | STATE] = (queue.id << 8) | counter;
-    if (newest === NONE) queue.oldest = slot;
-    else ints[(newest << 3) | NEWER] = slot;
-    queue.newest = slot;
-    queue.used += this.size(slot);
-  }
-
-  private unlink(slot: Slot): void {
-    const { ints } = this;
-    const queue = this.queueOf(slot);
-    const newer = ints[(slot << 3) | NEWER]!;
-    const older = ints[(slot << 3) | OLDER]!;
-    if (newer === NONE) queue.newest = older;
-    else ints[(newer << 3) | OLDER] = older;
-    if (older === NONE) queue.oldest = newer;
-    else ints[(older << 3) | NEWER] = newer;
-    queue.used -= this.size(slot);
-  }
-
   private bucket(key: number): number {
-    return hash(key) >>> this.shift;
+    return this.firstBucket | (mix(key) >>> this.shift);
   }
 
   private index(slot: Slot, key: number): void {
+    const { ints } = this;
     const bucket = this.bucket(key);
-    this.ints[(slot << 3) | CHAIN] = this.buckets[bucket]!;
-    this.buckets[bucket] = slot;
+    const after = ints[bucket]!;
+    ints[(slot << 3) | CHAIN] = after;
+    ints[(slot << 3) | REFERRER] = bucket;
+    ints[(after << 3) | REFERRER] = (slot << 3) | CHAIN;
+    ints[bucket] = slot;
   }
 
-  /** A slot that was never used. No slot is free when this is called. */
   private extend(): Slot {
-    if (this.slots * 4 === this.doubles.length) {
-      const old = this.ints;
-      this.doubles = new Float64Array(2 * this.doubles.length);
-      this.ints = new Int32Array(this.doubles.buffer);
-      this.ints.set(old);
-      this.buckets = new Int32Array(2 * this.buckets.length);
-      this.shift--;
-      for (let slot = 1; slot < this.slots; slot++) this.index(slot, this.key(slot));
-    }
+    if (this.slots << 3 === this.firstBucket) this.grow();
     return this.slots++;
   }
+
+  /** All slots are in use when this is called. */
+  private grow(): void {
+    if (this.slots === SLOTS_MAX)
+      throw new RangeError(`a cache holds fewer than ${SLOTS_MAX} entries and ghosts`);
+    const entries = this.ints.subarray(0, this.firstBucket);
+    this.ints = new Int32Array(2 * this.ints.length);
+    this.ints.set(entries);
+    this.doubles = new Float64Array(this.ints.buffer);
+    this.firstBucket *= 2;
+    this.shift--;
+    for (let slot = this.slots - 1; slot > 0; slot--) this.index(slot, this.key(slot));
+  }
 }
 
-/** 32 bits from a safe integer, of which the high ones are mixed best. */
-export function hash(key: number): number {
-  const mixed = Math.imul(key ^ Math.imul(key / 2 ** 32, 0x85ebca6b), 0xcc9e2d51);
+const link = (ints: Int32Array, slot: Slot, queue: Queue, counter: number): void => {
+  const { newest } = queue;
+  ints[(slot << 3) | NEWER] = 0;
+  ints[(slot << 3) | OLDER] = newest;
+  ints[(slot << 3) | STATE] = (queue.id << 8) | counter;
+  ints[(newest << 3) | NEWER] = slot;
+  if (newest === 0) queue.oldest = slot;
+  queue.newest = slot;
+};
+
+const unlink = (ints: Int32Array, slot: Slot, queue: Queue): void => {
+  const newer = ints[(slot << 3) | NEWER]!;
+  const older = ints[(slot << 3) | OLDER]!;
+  ints[(newer << 3) | OLDER] = older;
+  ints[(older << 3) | NEWER] = newer;
+  if (newer === 0) queue.newest = older;
+  if (older === 0) queue.oldest = newer;
+};
+
+const mix = (key: number): number => {
+  const mixed = Math.imul((key | 0) === key ? key : key ^ Math.imul(key / 2 ** 32, 0x85ebca6b), 0xcc9e2d51);
   return Math.imul(mixed ^ (mixed >>> 15), 0x9e3779b1);
-}
+};
+
+/** 32 bits from a safe integer, of which the high ones are mixed best. */
+export const hash = mix;

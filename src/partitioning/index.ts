@@ -12,6 +12,7 @@ export { type Balance, balanceOf, loadsOf, ownersOf } from './balance.js';
 export { membersAfter } from './change.js';
 export { mix32 } from './hash/murmur3.js';
 export { remainder } from './hash/word.js';
+export { xxh64 } from './hash/xxh64.js';
 export { HASHES, type HashName } from './hash.js';
 export { bitsOf, keyOf, rawKey } from './key.js';
 export { algorithmOf, changed, DEFAULTS, layoutOf, member, partitionerOf } from './layout.js';

@@ -59,7 +59,7 @@ function create(store: Store): Eviction {
   function hitOutsideStack(slot: Slot): void {
     const size = table.size(slot);
     table.move(slot, hir);
-    for (let queued = size; lir.used + size > lirLimit; demote(slot)) {
+    for (let queued = size; queued <= hirLimit && lir.used + size > lirLimit; demote(slot)) {
       queued += table.size(prune());
       if (store.repair && queued > hirLimit) break;
     }

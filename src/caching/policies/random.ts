@@ -1,20 +1,27 @@
-/** Random eviction: each entry is equally likely, whatever its size. */
-import { SlotSet } from '../slot-set.js';
+/**
+ * Random eviction as libCacheSim does it. It evicts the newest entry of a hash bucket, and its generator visits every bucket
+ * once before any twice. So a key is evicted once a round at most, which misses less than `random-uniform`.
+ */
+import { Buckets } from '../buckets.js';
 import { NONE } from '../table.js';
 import { definePolicy } from '../types.js';
 
+/** libCacheSim starts with this many buckets. A small cache has fewer here, but enough that its entries rarely share one. */
+const BUCKETS = 2 ** 16;
+const BUCKETS_PER_ENTRY = 64;
+
 export const random = definePolicy({
   name: 'random',
-  doc: 'evicts an entry that is drawn uniformly, anew each time',
+  doc: 'evicts in a random order of the keys, round after round',
   create(store) {
     const queue = store.table.queue();
-    const all = new SlotSet();
+    const all = new Buckets(store, (count) => Math.max(count, Math.min(BUCKETS, BUCKETS_PER_ENTRY * count)));
     return {
       hit() {},
       insert(key, size) {
         if (size > store.capacity) return NONE;
         while (!store.fits(size)) {
-          const victim = all.draw(store.random);
+          const victim = all.sweep();
           all.delete(victim);
           store.evict(victim);
         }

@@ -1,11 +1,11 @@
 /** The eight values of Redis’ `maxmemory-policy`, as measured with Redis 7.0.15. */
-import { SlotSet } from '../slot-set.js';
+import { Buckets } from '../buckets.js';
 import type { Store } from '../store.js';
 import { NONE, type Slot } from '../table.js';
 import { definePolicy, type Eviction, type Settings } from '../types.js';
 import { expiryCycle } from './redis/expiry.js';
 import { memoryOf, REDIS_EMPTY_BYTES } from './redis/memory.js';
-import { createPool } from './redis/pool.js';
+import { createPool, drawKey } from './redis/pool.js';
 import { byExpiry, byFrequency, byIdleTime, type Ranking } from './redis/rankings.js';
 
 /** The keys that may be evicted. A volatile key has a time to live. */
@@ -42,11 +42,9 @@ export const redis = [
 
 function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ranking?: Ranking): Eviction {
   const queue = store.table.queue();
-  const volatile = new SlotSet();
-  const candidates = among === 'volatile' ? volatile : new SlotSet();
-  const victim = ranking
-    ? createPool(store, candidates, samples, ranking)
-    : () => candidates.draw(store.random);
+  const volatile = new Buckets(store);
+  const candidates = among === 'volatile' ? volatile : new Buckets(store);
+  const victim = ranking ? createPool(store, candidates, samples, ranking) : () => drawKey(store, candidates);
   const cost = (size: number) => (bytes ? memoryOf(size) : size);
   const limit = store.capacity - (bytes ? REDIS_EMPTY_BYTES : 0);
   let used = 0;
@@ -62,7 +60,7 @@ function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ra
     insert(key, size) {
       const needed = cost(size);
       while (used + needed > limit) {
-        if (needed > limit || candidates.slots.length === 0) return NONE;
+        if (needed > limit || candidates.count === 0) return NONE;
         const slot = victim();
         remove(slot);
         store.evict(slot);

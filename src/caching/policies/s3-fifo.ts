@@ -39,7 +39,7 @@ function create(store: Store, fillsMain: boolean): Eviction {
   return {
     hit(slot) {
       const hits = table.counter(slot);
-      if (hits < HITS_MAX) table.setCounter(slot, hits + 1);
+      table.setCounter(slot, hits + +(hits < HITS_MAX)); // without a branch, which the CPU would often mispredict
     },
     insert(key, size, ghost) {
       if (ghost !== NONE) table.delete(ghost);

@@ -14,7 +14,7 @@ export const slru = definePolicy({
       insert(key, size) {
         if (size > limit) return NONE;
         while (!store.fits(size)) store.evict(segments.victim());
-        return store.add(key, size, segments.queueFor(size));
+        return store.add(key, size, segments.withRoom(size) ?? segments.lowest);
       },
     };
   },

@@ -4,7 +4,7 @@
  */
 import { createFrequencies } from '../frequencies.js';
 import { createSegments } from '../segments.js';
-import { NONE } from '../table.js';
+import { NONE, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';
 
 /** Counts are halved after this many hits for each unit of the main part’s size. */
@@ -22,24 +22,25 @@ export const wTinyLfu = definePolicy({
     // libCacheSim provides for one key per byte, which takes gigabytes.
     const frequencies = createFrequencies(capacity === Infinity ? 0 : mainLimit, bytes ? 2 ** 24 : 2 ** 27);
     const fitsMain = (size: number) => store.used - window.used + size <= mainLimit;
-    const beats = (key: number, victim: number) =>
-      victim !== NONE && frequencies.estimate(key) > frequencies.estimate(table.key(victim));
+    const beats = (slot: Slot, victim: Slot) =>
+      victim !== NONE && frequencies.estimate(slot) > frequencies.estimate(victim);
     let hits = 0;
 
     /** Moves entries from the window to the main part until one loses against the victim there. */
     function evict(): void {
       while (window.used > 0) {
         const slot = window.oldest;
-        const key = table.key(slot);
         const size = table.size(slot);
-        const admitted = fitsMain(size) || beats(key, main.victim());
-        frequencies.add(key);
+        const admitted = fitsMain(size) || beats(slot, main.victim());
+        frequencies.add(slot);
         if (!admitted) {
           store.evict(slot);
           return;
         }
-        while (!fitsMain(size)) store.evict(main.victim());
-        table.move(slot, main.queueFor(size));
+        if (!fitsMain(size)) store.evict(main.victim());
+        const queue = main.withRoom(size);
+        while (queue === undefined && !fitsMain(size)) store.evict(main.victim());
+        table.move(slot, queue ?? main.lowest);
       }
       store.evict(main.victim());
     }
@@ -48,14 +49,16 @@ export const wTinyLfu = definePolicy({
       hit(slot) {
         if (table.queueOf(slot) === window) return table.move(slot, window);
         main.hit(slot);
-        frequencies.add(table.key(slot));
+        frequencies.add(slot);
         if (++hits % (HITS_PER_HALVING * mainLimit) === 0) frequencies.halve();
       },
       insert(key, size) {
         if (size > windowLimit) return NONE;
         while (!store.fits(size)) evict();
-        frequencies.add(key);
-        return store.add(key, size, window);
+        const slot = store.add(key, size, window);
+        frequencies.assign(slot, key);
+        frequencies.add(slot);
+        return slot;
       },
     };
   },

@@ -1,13 +1,22 @@
-/** Redis’ eviction pool: the best candidates of all samples so far. A key keeps the score with which it entered. */
-import type { SlotSet } from '../../slot-set.js';
+/**
+ * Redis’ eviction pool: the best candidates of all samples so far. A key keeps the score with which it entered.
+ * A sample consists of neighbours in the hash table, which finds worse victims than independent draws would.
+ */
+import type { Buckets } from '../../buckets.js';
 import type { Store } from '../../store.js';
 import type { Slot } from '../../table.js';
 import type { Ranking } from './rankings.js';
 
 const POOL_SIZE = 16;
+const DRAW_SAMPLES = 15;
+
+export function drawKey(store: Store, candidates: Buckets): Slot {
+  const slots = candidates.sample(DRAW_SAMPLES, store.random());
+  return slots[Math.floor(store.random() * slots.length)]!;
+}
 
 /** Returns a function that picks the next victim. There must be a candidate when it is called. */
-export function createPool(store: Store, candidates: SlotSet, samples: number, ranking: Ranking): () => Slot {
+export function createPool(store: Store, candidates: Buckets, samples: number, ranking: Ranking): () => Slot {
   /** By rising score; of equal scores, the key that entered first is evicted first. */
   const pool: { readonly key: number; readonly score: number }[] = [];
 
@@ -25,7 +34,7 @@ export function createPool(store: Store, candidates: SlotSet, samples: number, r
   return () => {
     // A second round starts with an empty pool, so it finds a key.
     for (;;) {
-      for (let i = 0; i < samples; i++) offer(candidates.draw(store.random));
+      for (const slot of candidates.sample(samples, store.random())) offer(slot);
       while (pool.length > 0) {
         const slot = store.table.find(pool.pop()!.key);
         if (candidates.has(slot)) return slot;

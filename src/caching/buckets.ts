@@ -1,0 +1,98 @@
+/** A set of entries in chained hash buckets, newest first, for policies whose results depend on such a layout. */
+import { Column } from './column.js';
+import type { Store } from './store.js';
+import { hash, NONE, type Slot, type Table } from './table.js';
+
+const LENGTH_MIN = 4;
+const ABSENT = -1;
+
+export class Buckets {
+  count = 0;
+  private heads = new Int32Array(LENGTH_MIN);
+  private hand = 0;
+  private readonly chain = new Column(ABSENT);
+  private readonly table: Table;
+  private readonly salt: number;
+  private readonly lengthFor: (count: number) => number;
+
+  /** The number of buckets is a power of two, from `lengthFor(count)` to ten times as many. */
+  constructor(store: Store, lengthFor = (count: number) => count) {
+    this.table = store.table;
+    this.salt = store.random() * 2 ** 32;
+    this.lengthFor = lengthFor;
+  }
+
+  has(slot: Slot): boolean {
+    return this.older(slot) !== ABSENT;
+  }
+
+  add(slot: Slot): void {
+    if (this.has(slot)) return;
+    this.enter(slot);
+    if (this.heads.length < this.lengthFor(++this.count)) this.resize(2);
+  }
+
+  delete(slot: Slot): void {
+    if (!this.has(slot)) return;
+    const bucket = this.bucketOf(slot);
+    let before = this.heads[bucket]!;
+    if (before === slot) this.heads[bucket] = this.older(slot);
+    else {
+      while (this.older(before) !== slot) before = this.older(before);
+      this.chain.set(before, this.older(slot));
+    }
+    this.chain.set(slot, ABSENT);
+    if (this.heads.length > 10 * this.lengthFor(--this.count + 1)) this.resize(1 / 4);
+  }
+
+  /** The next entry of the same bucket, or `NONE`. */
+  older(slot: Slot): Slot {
+    return this.chain.get(slot);
+  }
+
+  /** Moves a hand to the next bucket in use, and returns its newest entry. The set must not be empty. */
+  sweep(): Slot {
+    this.hand = this.after(this.hand);
+    return this.heads[this.hand]!;
+  }
+
+  /** Up to `count` entries of neighbouring buckets, from a position in [0, 1) on. */
+  sample(count: number, from: number): Slot[] {
+    const slots: Slot[] = [];
+    let bucket = Math.floor(from * this.heads.length);
+    for (let slot = NONE; slots.length < Math.min(count, this.count); slot = this.older(slot)) {
+      if (slot === NONE) {
+        bucket = this.after(bucket);
+        slot = this.heads[bucket]!;
+      }
+      slots.push(slot);
+    }
+    return slots;
+  }
+
+  private after(bucket: number): number {
+    const { heads } = this;
+    let at = bucket;
+    do at = (at + 1) & (heads.length - 1);
+    while (heads[at] === NONE);
+    return at;
+  }
+
+  private bucketOf(slot: Slot): number {
+    return hash(hash(this.table.key(slot)) ^ this.salt) >>> Math.clz32(this.heads.length - 1);
+  }
+
+  private enter(slot: Slot): void {
+    const bucket = this.bucketOf(slot);
+    this.chain.set(slot, this.heads[bucket]!);
+    this.heads[bucket] = slot;
+  }
+
+  /** Reverses the order within buckets, as in Redis and libCacheSim. */
+  private resize(factor: number): void {
+    const all = this.sample(this.count, 0);
+    this.heads = new Int32Array(factor * this.heads.length);
+    this.hand = Math.floor(factor * this.hand);
+    for (const slot of all) this.enter(slot);
+  }
+}
