@@ -112,7 +112,7 @@ export function createCache<V = Json>(
 function idOf(key: Json): number {
   if (Number.isSafeInteger(key)) return key as number;
   const text = typeof key === 'string' ? key : JSON.stringify(key);
-  let low = typeof key === 'string' ? 1 : 2;
+  let low = typeof key === 'string' ? 0x243f6a88 : 0x13198a2e;
   let high = text.length;
   for (let i = 0; i < text.length; i++) {
     low = mix32(low ^ text.charCodeAt(i));

@@ -56,16 +56,16 @@ export class Buckets {
     return this.heads[this.hand]!;
   }
 
-  /** Up to `count` entries of neighbouring buckets, from a position in [0, 1) on. */
-  sample(count: number, from: number): Slot[] {
+  /** Up to `count` entries of neighbouring buckets, from a random one on. All of the last bucket get their chance. */
+  sample(count: number, random: () => number): Slot[] {
     const slots: Slot[] = [];
-    let bucket = Math.floor(from * this.heads.length);
-    for (let slot = NONE; slots.length < Math.min(count, this.count); slot = this.older(slot)) {
-      if (slot === NONE) {
-        bucket = this.after(bucket);
-        slot = this.heads[bucket]!;
+    let bucket = Math.floor(random() * this.heads.length);
+    for (let seen = 0; seen < Math.min(count, this.count); ) {
+      bucket = this.after(bucket);
+      for (let slot = this.heads[bucket]!; slot !== NONE; slot = this.older(slot), seen++) {
+        const at = seen < count ? seen : Math.floor(random() * (seen + 1));
+        if (at < count) slots[at] = slot;
       }
-      slots.push(slot);
     }
     return slots;
   }
@@ -90,7 +90,7 @@ export class Buckets {
 
   /** Reverses the order within buckets, as in Redis and libCacheSim. */
   private resize(factor: number): void {
-    const all = this.sample(this.count, 0);
+    const all = this.sample(this.count, () => 0);
     this.heads = new Int32Array(factor * this.heads.length);
     this.hand = Math.floor(factor * this.hand);
     for (const slot of all) this.enter(slot);

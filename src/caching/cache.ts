@@ -63,6 +63,11 @@ export class KeyCache {
     return false;
   }
 
+  /** Announces that the `PREFETCH` keys from `keys[from]` on come next. Changes no result, but speeds up a large cache. */
+  prefetch(keys: ArrayLike<number>, from: number): void {
+    this.table.prefetch(keys, from);
+  }
+
   /** Whether the key is cached. Counts as a use, which in some policies evicts other entries. */
   lookup(key: number, next = Infinity): boolean {
     return this.read(this.find(key), next);

@@ -1,5 +1,7 @@
 /** The API `foretell/caching`: eviction policies over numeric keys, with expiry and admission. See README.md here. */
 
 export type { KeyCache } from './cache.js';
+export { REDIS_EMPTY_BYTES } from './policies/redis/memory.js';
 export { createKeyCache, POLICIES, type PolicyName } from './policies.js';
+export { PREFETCH } from './table.js';
 export type { Cause, Policy, Settings } from './types.js';

@@ -9,6 +9,8 @@ import { Column } from './column.js';
 /** The number of an entry in its table, from 1. */
 export type Slot = number;
 export const NONE: Slot = 0;
+/** How many keys `prefetch` looks ahead. */
+export const PREFETCH = 128;
 
 // An entry is 8 integers, of which the first two hold the key as a double. Entry 0 takes writes that are meant for no entry.
 /** The next entry of the bucket, and the index of the integer that refers to this entry. */
@@ -34,6 +36,7 @@ export interface Queue {
   used: number;
 }
 
+/** It writes 0 for `NONE` and `mix` for `hash`, because V8 loads an exported constant at each use. */
 export class Table {
   /** The entries, followed by four buckets for each. */
   private ints = new Int32Array(12 << FIRST_BITS);
@@ -41,6 +44,7 @@ export class Table {
   private firstBucket = 8 << FIRST_BITS;
   private shift = 30 - FIRST_BITS;
   private readonly largeSizes = new Column();
+  private ahead: Int32Array | undefined = undefined;
   private slots = 1;
   private free = NONE;
   private readonly queues: Queue[] = [];
@@ -56,6 +60,16 @@ export class Table {
     let slot = ints[this.bucket(key)]!;
     while (slot !== 0 && doubles[slot << 2] !== key) slot = ints[(slot << 3) | CHAIN]!;
     return slot;
+  }
+
+  /** Reads the memory that finding these keys will need. No branch depends on it, so the CPU loads it in parallel. */
+  prefetch(keys: ArrayLike<number>, from: number): void {
+    this.ahead ??= new Int32Array(PREFETCH);
+    const { ints, ahead } = this;
+    const count = Math.min(PREFETCH, keys.length - from);
+    for (let i = 0; i < count; i++) ahead[i] = this.bucket(keys[from + i]!);
+    for (let i = 0; i < count; i++) ahead[i] = ints[ahead[i]!]! << 3;
+    for (let i = 0; i < count; i++) ahead[i] = ints[ahead[i]!]! ^ ints[ahead[i]! | STATE]!;
   }
 
   /** Adds a key that is not in the table, as the newest of a queue. */

@@ -24,7 +24,8 @@ test.each([
 
 test('LFU recovers from a change of popularity', () => {
   const trace = zipfTrace().map((rank, i) => (i < 500_000 ? rank : (rank * 61_803 + 50_000) % 100_000));
-  const measured = [0.722, 0.763, 0.771, 0.771, 0.771, 0.664, 0.711, 0.724, 0.725, 0.73];
+  // Redis on this very trace, without decay. On another one, with decay, the last five were .664 .711 .724 .725 .730.
+  const measured = [0.72, 0.7634, 0.7751, 0.7735, 0.7722, 0.6676, 0.7053, 0.7206, 0.7245, 0.7319];
   const ratios = hitRatios(createKeyCache('redis-lfu', { capacity: 9900 }), 95_500, 1, trace);
   expect(ratios).toEqual(measured.map((ratio) => expect.closeTo(ratio, 2)));
 });

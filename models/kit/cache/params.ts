@@ -1,5 +1,5 @@
 /** The parameters that all models with a cache share. */
-import { POLICIES, type PolicyName } from '../../../src/caching/index.js';
+import { POLICIES, type PolicyName, REDIS_EMPTY_BYTES } from '../../../src/caching/index.js';
 import { choice, count, duration, type ParamsOf, ratio, size } from '../../../src/model/index.js';
 
 const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
@@ -29,9 +29,16 @@ export const policyOf = ({ like, policy = 'lru' }: CacheSettings) =>
   (policy.startsWith(prefixOf(like)) ? policy : prefixOf(like) + policy) as PolicyName;
 
 /** For a model’s `checkParams`. */
-export function checkCacheParams(settings: CacheSettings): { param: 'policy'; problem: string }[] {
+export function checkCacheParams(settings: CacheSettings): { param: 'policy' | 'memory'; problem: string }[] {
+  const { like, policy, memory = 0 } = settings;
+  if (policyOf(settings).startsWith('redis') && memory > 0 && memory <= REDIS_EMPTY_BYTES)
+    return [
+      {
+        param: 'memory',
+        problem: `redis needs ${REDIS_EMPTY_BYTES / 1e6}MB without any key; give it more memory, or a capacity in entries`,
+      },
+    ];
   if (NAMES.includes(policyOf(settings))) return [];
-  const { like, policy } = settings;
   const known = NAMES.filter((name) => name.startsWith(prefixOf(like)));
   return [{ param: 'policy', problem: `${like} has no policy ${policy}; it has ${known.join(', ')}` }];
 }

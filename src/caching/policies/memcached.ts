@@ -9,8 +9,6 @@ import { definePolicy, type Eviction, type Settings } from '../types.js';
 import { automove } from './memcached/automove.js';
 import { Slabs } from './memcached/slabs.js';
 
-/** The speed of the thread that moves items. The real one kept up with 10,000 writes a second, but not with 25,000. */
-const STEPS_PER_MS = 16;
 const CRAWL_SECONDS = 60;
 
 export const memcached = [
@@ -61,7 +59,7 @@ function modern(store: Store, { bytes = false }: Settings): Eviction {
       if (second > lastSecond) everySecond(second);
       lastSecond = second;
       let busy = false;
-      for (const sizeClass of slabs.classes) busy = sizeClass.balance(STEPS_PER_MS) || busy;
+      for (const sizeClass of slabs.classes) busy = sizeClass.balance() || busy;
       return Math.max(store.now + MILLISECOND, busy ? 0 : Math.min(afterNextUse, (second + 1) * SECOND));
     },
   };

@@ -11,6 +11,9 @@ const ACTIVE = 2;
 const HOT = { share: 0.2, age: 0.2 };
 const WARM = { share: 0.4, age: 2 };
 const BUMP_SECONDS = 60;
+const MOVES_PER_MS = 500;
+/** From HOT, while the class is full. Fitted: the real thread kept up with 10,000 writes a second, but not with 25,000. */
+const REFILLS_PER_MS = 16;
 
 export class SizeClass {
   readonly chunksPerPage: number;
@@ -80,14 +83,14 @@ export class SizeClass {
     this.delete(this.next());
   }
 
-  /** The background thread’s work at the old ends of the queues. Returns whether it used up its steps. */
-  balance(steps: number): boolean {
+  /** A millisecond of the background thread, which works at the old ends of the queues. Returns whether work is left. */
+  balance(): boolean {
     this.reclaim(this.cold);
-    for (let step = 0; step < steps; step++) {
-      const moved = this.pull(this.hot, HOT);
-      if (!this.pull(this.warm, WARM) && !moved) return false;
-    }
-    return true;
+    let hotMoves = this.freeChunks === 0 ? REFILLS_PER_MS : MOVES_PER_MS;
+    let warmMoves = MOVES_PER_MS;
+    while (warmMoves > 0 && this.pull(this.warm, WARM)) warmMoves--;
+    while (hotMoves > 0 && this.pull(this.hot, HOT)) hotMoves--;
+    return hotMoves === 0 || warmMoves === 0;
   }
 
   /** Deletes all expired items, and returns the first expiry of the others. */

@@ -11,7 +11,7 @@ const POOL_SIZE = 16;
 const DRAW_SAMPLES = 15;
 
 export function drawKey(store: Store, candidates: Buckets): Slot {
-  const slots = candidates.sample(DRAW_SAMPLES, store.random());
+  const slots = candidates.sample(DRAW_SAMPLES, store.random);
   return slots[Math.floor(store.random() * slots.length)]!;
 }
 
@@ -34,7 +34,7 @@ export function createPool(store: Store, candidates: Buckets, samples: number, r
   return () => {
     // A second round starts with an empty pool, so it finds a key.
     for (;;) {
-      for (const slot of candidates.sample(samples, store.random())) offer(slot);
+      for (const slot of candidates.sample(samples, store.random)) offer(slot);
       while (pool.length > 0) {
         const slot = store.table.find(pool.pop()!.key);
         if (candidates.has(slot)) return slot;
