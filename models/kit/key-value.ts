@@ -41,7 +41,8 @@ export interface Machine {
 
 /**
  * Maximum number of sessions. Beyond it, all replicas drop the least recently used session at the same operation. A
- * retry that arrives after that would be applied again.
+ * retry that arrives after that would be applied again. Uses count only once half of this number is reached, which saves
+ * reordering the map for each write.
  */
 export const SESSIONS_MAX = 100_000;
 
@@ -148,7 +149,7 @@ function change({ data }: Machine, { f, key, value }: Operation): Outcome {
 }
 
 function remember({ sessions }: Machine, operation: Operation, outcome: Outcome): void {
-  sessions.delete(operation.client);
+  if (sessions.size > SESSIONS_MAX / 2) sessions.delete(operation.client); // moves it to the end
   sessions.set(operation.client, { operation, outcome });
   if (sessions.size <= SESSIONS_MAX) return;
   for (const oldest of sessions.keys()) {

@@ -33,4 +33,7 @@ export const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({
   status,
   value: null,
   error,
+  // Copies set these. V8 gives each copy a shape of its own if it has more fields than the original.
+  tokens: undefined,
+  degraded: undefined,
 });

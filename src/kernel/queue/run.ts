@@ -58,25 +58,6 @@ export class EntryRun {
     items[hole] = item;
   }
 
-  /** Inserts into a run with fewer than `mask` entries. Linear in the number of entries before the new one. */
-  insertFromFront(at: number, seq: number, item: number): void {
-    const { at: ats, seq: seqs, item: items, mask, tail } = this;
-    let next = this.head;
-    let hole = (next - 1) & mask;
-    this.head = hole;
-    for (; next !== tail; next = (next + 1) & mask) {
-      const nextAt = ats[next]!;
-      if (nextAt > at || (nextAt === at && seqs[next]! > seq)) break;
-      ats[hole] = nextAt;
-      seqs[hole] = seqs[next]!;
-      items[hole] = items[next]!;
-      hole = next;
-    }
-    ats[hole] = at;
-    seqs[hole] = seq;
-    items[hole] = item;
-  }
-
   clear(): void {
     this.head = 0;
     this.tail = 0;
