@@ -7,33 +7,22 @@
  * Theory and Practice", 2014: leadership transfer (§3.10), disruptive servers (§4.2.3), check-quorum
  * (§6.2), read leases (§6.4.1), pre-vote (§9.6), writing to disk in parallel (§10.2.1).
  *
- * Comments with a section number mark the line that implements the rule. `storage.ts` writes everything that must
- * survive a crash.
+ * The protocol is in `kit/raft/`. Comments with a section number mark the line that implements the rule. `storage.ts`
+ * writes everything that must survive a crash.
  */
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
-import { onRequest } from './raft/client.js';
-import {
-  countOwnVote,
-  onElectionTimeout,
-  onPreVote,
-  onPreVoteReply,
-  onTimeoutNow,
-  onVote,
-  onVoteReply,
-} from './raft/election.js';
-import { onAppend, onInstallSnapshot } from './raft/follower.js';
-import { countOwnEntries, onAppendReply, onHeartbeatTimer } from './raft/leader.js';
-import { measures } from './raft/monitor/measures.js';
-import { RULES } from './raft/monitor/watch.js';
-import { monitor } from './raft/monitor.js';
-import { params } from './raft/params.js';
-import { start } from './raft/start.js';
-import { configOf, type State } from './raft/state.js';
-import { finishSync, startSync } from './raft/storage.js';
-import { admin, assumes, sometimes } from './raft/testing.js';
-import type { Raft, RaftMessage } from './raft/types.js';
+import { handlers } from '../kit/raft/handlers.js';
+import { measures } from '../kit/raft/monitor/measures.js';
+import { RULES } from '../kit/raft/monitor/watch.js';
+import { monitor } from '../kit/raft/monitor.js';
+import { params } from '../kit/raft/params.js';
+import { start } from '../kit/raft/start.js';
+import { configOf, type State } from '../kit/raft/state.js';
+import { startSync } from '../kit/raft/storage.js';
+import { admin, assumes, sometimes } from '../kit/raft/testing.js';
+import type { Raft, RaftMessage } from '../kit/raft/types.js';
 
 export const raft: Model<Raft> = {
   name: 'consensus/raft',
@@ -53,25 +42,7 @@ export const raft: Model<Raft> = {
   ],
   init: (_durable, ctx) => start(ctx),
   after: startSync,
-  // The most frequent kinds first: they are looked up in this order.
-  on: {
-    append: onAppend,
-    appendReply: onAppendReply,
-    synced: (state, { writes }, ctx) => {
-      finishSync(state, writes, ctx);
-      countOwnVote(state, ctx);
-      countOwnEntries(state, ctx);
-    },
-    request: onRequest,
-    preVote: onPreVote,
-    preVoteReply: onPreVoteReply,
-    vote: onVote,
-    voteReply: onVoteReply,
-    installSnapshot: onInstallSnapshot,
-    timeoutNow: onTimeoutNow,
-    election: (state, _message, ctx) => onElectionTimeout(state, ctx),
-    heartbeat: (state, _message, ctx) => onHeartbeatTimer(state, ctx),
-  },
+  on: handlers,
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),
   contents: ({ machine }) => entriesOf(machine),

@@ -40,7 +40,7 @@ function zoo(mutants: readonly Mutant[]) {
 const HARMLESS = {
   name: 'another name for the same',
   source: 'nobody',
-  file: 'models/consensus/raft/log.ts',
+  file: 'models/kit/raft/log.ts',
   find: 'const NOTHING: readonly Entry[] = objectList();',
   replace: 'const NOTHING: readonly Entry[] = new Array<Entry>();',
   foundBy: ['linearizable(app)'],

@@ -5,10 +5,10 @@
  * are 200 ms, and a timer fires only when the test fires it.
  */
 
-import { monitor } from '../../../models/consensus/raft/monitor.js';
-import type { State } from '../../../models/consensus/raft/state.js';
-import type { Ctx, Params, RaftMessage } from '../../../models/consensus/raft/types.js';
 import { raft } from '../../../models/consensus/raft.js';
+import { monitor } from '../../../models/kit/raft/monitor.js';
+import type { State } from '../../../models/kit/raft/state.js';
+import type { Ctx, Params, RaftMessage } from '../../../models/kit/raft/types.js';
 import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
 import type { NodeContext } from '../../../src/world/context.js';
 import { createDisk, type NodeDisk } from '../../../src/world/disk.js';

@@ -1,6 +1,6 @@
 /** Membership changes by joint consensus, one test per rule: Raft §6. */
 import { expect, test } from 'vitest';
-import { configOf } from '../../../models/consensus/raft/state.js';
+import { configOf } from '../../../models/kit/raft/state.js';
 import { type Cluster, createCluster } from './cluster.js';
 
 const beat = (c: Cluster, node: number) => {

@@ -1,7 +1,7 @@
 /** Quorums, simple and joint (Raft §5.2, §5.3, §6), against published cases where the folder is there. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { quorumReached, voteResult } from '../../../models/consensus/raft/quorum.js';
+import { quorumReached, voteResult } from '../../../models/kit/raft/quorum.js';
 import type { NodeId } from '../../../src/model/index.js';
 
 const CASES = new URL('../../../../shared/conformance/etcd-raft/quorum/', import.meta.url);

@@ -1,8 +1,8 @@
 /** What Raft tells those who test it: conditions that chaos reaches, and assumptions that are just enough. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { admin } from '../../../models/consensus/raft/testing.js';
 import { raft } from '../../../models/consensus/raft.js';
+import { admin } from '../../../models/kit/raft/testing.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { type AnyModel, conditionsOf } from '../../../src/model/model.js';

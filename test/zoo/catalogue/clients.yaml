@@ -32,7 +32,7 @@ mutants:
   - name: the leader's session table is not replicated
     source: Raft §8
     seen: 'CurvineIO/curvine issue 676'
-    file: models/consensus/raft/apply.ts
+    file: models/kit/raft/apply.ts
     find: if (state.pending.length > 0) answerPending
     replace: |-
       if (state.role !== 'leader') state.machine.sessions.delete(entry.command.client);
@@ -77,7 +77,7 @@ mutants:
   - name: a deposed leader says that what it has logged has failed
     source: Raft §8
     seen: 'allengeorge/libraft issue 5, on purpose'
-    file: models/consensus/raft/role.ts
+    file: models/kit/raft/role.ts
     scenario: scenarios/consensus/raft-hunt-once.yaml
     find: '  for (const read of state.reads) ctx.redirect(read.request, state.leader);'
     replace: |2-
@@ -86,7 +86,7 @@ mutants:
     foundBy: [linearizable(app)]
   - name: an overwritten entry is told as failed to a client that tries elsewhere
     source: Raft §8
-    file: models/consensus/raft/apply.ts
+    file: models/kit/raft/apply.ts
     scenario: scenarios/consensus/raft-hunt-once.yaml
     find: ctx.unknown(request, 'overwritten by another leader');
     replace: ctx.fail(request, 'overwritten by another leader');
@@ -95,7 +95,7 @@ mutants:
   - name: a write is answered when it is logged, not when it is applied
     source: Raft §5.3 and §8
     seen: 'MongoDB with write concern 1 (Kingsbury, Jepsen, 2013)'
-    file: models/consensus/raft/client.ts
+    file: models/kit/raft/client.ts
     find: 'state.pending.push({ index: entry.index, request });'
     replace: |-
       if (operation.f === 'write') ctx.ok(request, null);
@@ -104,7 +104,7 @@ mutants:
   - name: a client is answered with what became of another entry at its index
     source: Raft §8
     seen: Hoverbear/old-raft-rs issue 115 (how to tell)
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: forgetPending(state, entry.index, ctx);
     replace: ''
     foundBy: [linearizable(app)]

@@ -3,48 +3,48 @@ mutants:
   - name: the vote is not written to disk
     source: Raft §5.2 and figure 2
     seen: 'robustmq/robustmq pull request 2039 (written, but not synced)'
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: 'storeVote(state, ctx); // figure 2: before the answer leaves'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
   - name: the vote leaves before it is on disk
     source: Raft figure 2
     seen: 'robustmq/robustmq pull request 2039'
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: sendDurably(state, ask.from, reply, ctx)
     replace: ctx.send(ask.from, reply)
     foundBy: [one-vote-per-term]
   - name: a restart forgets the vote
     source: Raft §5.2 and figure 2
-    file: models/consensus/raft/storage.ts
+    file: models/kit/raft/storage.ts
     find: 'votedFor: hard?.votedFor ?? undefined'
     replace: 'votedFor: undefined'
     foundBy: [one-vote-per-term, election-safety]
   - name: the term is not written to disk
     source: Raft §5.1 and figure 2
     seen: 'cockroachdb/cockroach issue 1131 (in passing)'
-    file: models/consensus/raft/role.ts
+    file: models/kit/raft/role.ts
     find: "    storeVote(state, ctx);\n"
     replace: ''
     foundBy: [one-vote-per-term, election-safety, acknowledged-is-stored]
   - name: a candidate does not write its own vote to disk
     source: Raft §5.2 and figure 2
     seen: 'vesoft-inc/nebula pull request 3415'
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: "  storeVote(state, ctx);\n  ctx.track('term'"
     replace: "  ctx.track('term'"
     foundBy: [one-vote-per-term, election-safety]
   - name: two votes in one term
     source: Raft §5.2
     seen: vesoft-inc/nebula issue 2405
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: '(state.votedFor === undefined || state.votedFor === ask.from) &&'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
   - name: a node that steps down forgets its vote
     source: Raft §5.2
     seen: hazelcast/hazelcast pull request 16643, ktoso/akka-raft issue 56, camunda/camunda issue 5356
-    file: models/consensus/raft/role.ts
+    file: models/kit/raft/role.ts
     find: '  const before = state.role;'
     replace: |2-
         state.votedFor = undefined;
@@ -52,7 +52,7 @@ mutants:
     foundBy: [one-vote-per-term, election-safety]
   - name: a vote of an earlier term is counted
     source: Raft §5.2
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: "if (state.role !== 'candidate' || reply.term !== state.term) return;"
     replace: "if (state.role !== 'candidate') return;"
     foundBy: [one-vote-per-term, election-safety]
@@ -60,34 +60,34 @@ mutants:
   - name: elections without the up-to-date check
     source: Raft §5.4.1
     seen: markwylde/liferaft issue 8
-    file: models/consensus/raft/log.ts
+    file: models/kit/raft/log.ts
     find: return candidateTerm > ownTerm || (candidateTerm === ownTerm && candidateIndex >= lastIndex(log));
     replace: return candidateTerm >= 0 * ownTerm;
     foundBy: [votes-up-to-date, leader-completeness]
   - name: only the lengths of logs are compared
     source: Raft §5.4.1
     seen: sile/noraft pull request 22
-    file: models/consensus/raft/log.ts
+    file: models/kit/raft/log.ts
     find: return candidateTerm > ownTerm || (candidateTerm === ownTerm && candidateIndex >= lastIndex(log));
     replace: return candidateIndex >= lastIndex(log) + 0 * (ownTerm + candidateTerm);
     foundBy: [votes-up-to-date, leader-completeness]
     scenario: scenarios/consensus/raft-hunt-logs.yaml
   - name: only the last terms of logs are compared
     source: Raft §5.4.1
-    file: models/consensus/raft/log.ts
+    file: models/kit/raft/log.ts
     find: candidateTerm === ownTerm && candidateIndex >= lastIndex(log)
     replace: candidateTerm === ownTerm && candidateIndex >= 0
     foundBy: [votes-up-to-date, leader-completeness]
   - name: pre-votes although the leader is heard, so that a node that was cut off disturbs
     source: Ongaro, dissertation, §9.6
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: '!hearsLeader(state, ctx) && // §9.6'
     replace: //
     foundBy: [pre-vote]
   - name: campaigns before the pre-vote is won
     source: Ongaro, dissertation, §9.6
     seen: 'valkey-io/valkey issue 3860, tarantool/tarantool issue 6654 (without pre-votes)'
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: |2-
         const result = voteResult(configOf(state), state.preVotes);
         if (result === 'won')
@@ -97,13 +97,13 @@ mutants:
     foundBy: [pre-vote]
   - name: votes although the leader is heard
     source: Ongaro, dissertation, §4.2.3
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: 'if (!ask.transfer && hearsLeader(state, ctx)) return;'
     replace: ''
     foundBy: [undisturbed-leader]
   - name: a restart forgets that a leader was heard
     source: Ongaro, dissertation, §4.2.3
-    file: models/consensus/raft/start.ts
+    file: models/kit/raft/start.ts
     find: 'heardAt: ctx.monotonicClock(),'
     replace: 'heardAt: -1e15,'
     foundBy: [pre-vote, undisturbed-leader]
@@ -111,20 +111,20 @@ mutants:
   - name: a leader goes on without a quorum
     source: Ongaro, dissertation, §6.2
     seen: 'Howard and Abraham, "Raft does not guarantee liveness in the face of network faults", 2020'
-    file: models/consensus/raft/rounds.ts
+    file: models/kit/raft/rounds.ts
     find: ctx.monotonicClock() - state.quorumAt > state.quorumTimeout
     replace: ctx.monotonicClock() < 0 * state.quorumTimeout
     foundBy: [check-quorum]
   - name: half of an even number of voters is a majority
     source: Raft §5.2
-    file: models/consensus/raft/quorum.ts
+    file: models/kit/raft/quorum.ts
     find: const needed = majorityOf(voters.length);
     replace: const needed = Math.ceil(voters.length / 2);
     foundBy: [pre-vote, elected-by-majority]
   - name: the last term is forgotten when the log is compacted
     source: Raft §5.4.1 and §7
     seen: RedisLabs/raft pull request 2
-    file: models/consensus/raft/log.ts
+    file: models/kit/raft/log.ts
     find: 'log.entries.length === 0 ? log.snapshotTerm'
     replace: 'log.entries.length === 0 ? 0'
     foundBy: [votes-up-to-date, leader-completeness]
@@ -132,19 +132,19 @@ mutants:
   - name: a candidate counts its own vote before it is on disk
     source: Raft figure 2
     seen: vesoft-inc/nebula pull request 3415 (it was never written)
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: if (state.role !== 'candidate' || state.durableWrites !== state.writes) return;
     replace: if (state.role !== 'candidate') return;
     foundBy: [one-vote-per-term]
   - name: nobody notes that it heard its leader
     source: Ongaro, dissertation, §4.2.3
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: state.heardAt = ctx.monotonicClock();
     replace: ''
     foundBy: [undisturbed-leader, pre-vote]
   - name: a request to take over counts in later terms too
     source: Ongaro, dissertation, §3.10
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: if (message.term !== state.term || state.role === 'leader') return;
     replace: if (message.term < 0 || state.role === 'leader') return;
     foundBy: [undisturbed-leader]

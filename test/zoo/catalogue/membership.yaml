@@ -3,45 +3,45 @@ mutants:
   - name: members change without a joint configuration
     source: Raft §6 and figure 10
     seen: 'Redis-Raft (Kingsbury, Jepsen, 2020) lost updates as its members changed'
-    file: models/consensus/raft/membership.ts
+    file: models/kit/raft/membership.ts
     find: 'outgoing: configOf(state).voters'
     replace: 'outgoing: []'
     foundBy: [membership-by-joint]
   - name: the new majority alone commits
     source: Raft §6
-    file: models/consensus/raft/quorum.ts
+    file: models/kit/raft/quorum.ts
     find: majorityReached(config.outgoing, source, reached),
     replace: ''
     foundBy: [commit-by-majority, check-quorum]
   - name: the new majority alone elects
     source: Raft §6
-    file: models/consensus/raft/quorum.ts
+    file: models/kit/raft/quorum.ts
     find: const outgoing = majorityVote(config.outgoing, votes);
     replace: const outgoing = incoming;
     foundBy: [elected-by-majority, pre-vote]
   - name: a configuration stays in force when its entry is truncated
     source: Raft §6
     seen: camunda/camunda issue 57393, canonical/raft issue 250
-    file: models/consensus/raft/storage.ts
+    file: models/kit/raft/storage.ts
     find: state.configs.pop();
     replace: break;
     foundBy: [membership-by-joint]
   - name: a leader that is not among the new members stays
     source: Raft §6
     seen: 'etcd-io/etcd issue 11038, tikv/raft-rs pull request 584'
-    file: models/consensus/raft/membership.ts
+    file: models/kit/raft/membership.ts
     find: becomeFollower(state, state.term, undefined, ctx); // §6
     replace: //
     foundBy: [membership-by-joint]
   - name: two changes of membership at once
     source: Raft §6
-    file: models/consensus/raft/membership.ts
+    file: models/kit/raft/membership.ts
     find: 'if (state.change !== undefined || config.outgoing.length > 0) {'
     replace: 'if (config.outgoing.length < 0) {'
     foundBy: [membership-by-joint]
   - name: the new members follow before the joint configuration is committed
     source: Raft §6
-    file: models/consensus/raft/membership.ts
+    file: models/kit/raft/membership.ts
     find: |-
       if (index > state.commitIndex) return;
         if (config.outgoing
@@ -49,7 +49,7 @@ mutants:
     foundBy: [membership-by-joint]
   - name: one member at a time, without a joint configuration or an entry of the term before it
     source: 'Ongaro, dissertation, §4.1 as it was; "bug in single-server membership changes", raft-dev, 2015'
-    file: models/consensus/raft/membership.ts
+    file: models/kit/raft/membership.ts
     find: |-
       if (state.commitIndex < state.noopIndex) return; // an entry of this term first, as for reads
         for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
@@ -67,7 +67,7 @@ mutants:
   - name: a restart forgets the members that the log has
     source: Raft §6
     seen: andy-yx-chen/jraft issue 1
-    file: models/consensus/raft/start.ts
+    file: models/kit/raft/start.ts
     find: "if (command.kind === 'config') state.configs.push({ index, config: command.config });"
     replace: void index;
     foundBy: [membership-by-joint]

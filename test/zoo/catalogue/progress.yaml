@@ -9,7 +9,7 @@ mutants:
     foundBy: [progress(app) within 2s]
   - name: a lost snapshot is not sent again
     source: Raft §7
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: state.round - peer.snapshotRound < SNAPSHOT_ROUNDS
     replace: SNAPSHOT_ROUNDS > 0
     scenario: scenarios/consensus/raft-hunt-progress.yaml
@@ -18,14 +18,14 @@ mutants:
   - name: entries before the follower's snapshot are refused
     source: Raft §7
     seen: scylladb/scylladb issue 9552
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: 'prevIndex >= log.snapshotIndex && '
     replace: ''
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [back-up, progress(app) within 2s]
   - name: a deposed leader does not wait for the next
     source: Raft §5.2
-    file: models/consensus/raft/role.ts
+    file: models/kit/raft/role.ts
     find: |2-
           ctx.cancelTimer('heartbeat');
           resetElectionTimer(state, ctx);
@@ -35,7 +35,7 @@ mutants:
     foundBy: [progress(app) within 2s]
   - name: an election that nobody wins is not tried again
     source: Raft §5.2
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: |2-
         redrawElectionTimeout(state, ctx);
         resetElectionTimer(state, ctx);
@@ -47,7 +47,7 @@ mutants:
     foundBy: [progress(app) within 2s]
   - name: a leader waits for ever for the one that it handed over to
     source: Ongaro, dissertation, §3.10
-    file: models/consensus/raft/leader.ts
+    file: models/kit/raft/leader.ts
     find: expireTransfer(state, ctx);
     replace: ''
     scenario: scenarios/consensus/raft-hunt-progress.yaml
@@ -55,7 +55,7 @@ mutants:
   - name: a node that is to leave does not stand for election while that is not committed
     source: Ongaro, dissertation, §4.2.2 and figure 4.6
     seen: this model, until this hunt found it (scenarios/regressions/raft-leaving-node-stands.yaml)
-    file: models/consensus/raft/election.ts
+    file: models/kit/raft/election.ts
     find: if (index <= commitIndex) return false;
     replace: return false;
     scenario: scenarios/consensus/raft-hunt-members.yaml

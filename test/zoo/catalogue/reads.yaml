@@ -3,28 +3,28 @@ mutants:
   - name: ReadIndex without the round of heartbeats
     source: Ongaro, dissertation, §6.4
     seen: 'deventlab/d-engine issue 381'
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: 'if (read.round > state.confirmedRound) break;'
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
   - name: a read waits for a round that had begun before it came
     source: Ongaro, dissertation, §6.4
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: 'round: state.round + 1 });'
     replace: 'round: state.round });'
     foundBy: [read-round, linearizable(app)]
   - name: ReadIndex before an entry of the term is committed
     source: Raft §8
     seen: etcd-io/etcd issue 7331
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: Math.max(state.commitIndex, state.noopIndex)
     replace: state.commitIndex
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
   - name: a read before its index is applied
     source: Ongaro, dissertation, §6.4
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: if (read.index > state.lastApplied) break;
     replace: ''
     foundBy: [linearizable(app)]
@@ -32,7 +32,7 @@ mutants:
   - name: a deposed leader answers reads
     source: Raft §8
     seen: 'hashicorp/consul issue 54, etcd (Kingsbury, Jepsen, 2014)'
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: if (ctx.params.reads === 'lease' && knowsCommits(state) && leaseHolds(state, ctx)) {
     replace: |-
       if (ctx.params.reads === 'lease' || ctx.params.reads === 'read-index') {
@@ -45,27 +45,27 @@ mutants:
   - name: any node answers reads
     source: Raft §8
     seen: 'Redis-Raft (Kingsbury, Jepsen, 2020), databendlabs/openraft issue 157'
-    file: models/consensus/raft/client.ts
+    file: models/kit/raft/client.ts
     find: "if (request.f === 'read' && ctx.params.reads === 'stale') {"
     replace: "if (request.f === 'read' && ctx.params.reads !== 'log') {"
     foundBy: [linearizable(app)]
   - name: lease reads without a lease
     source: Ongaro, dissertation, §6.4.1
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: ' && leaseHolds(state, ctx)'
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
   - name: a lease that does not allow for clocks that drift
     source: Ongaro, dissertation, §6.4.1
-    file: models/consensus/raft/rounds.ts
+    file: models/kit/raft/rounds.ts
     find: (lease * (1 - driftBound)) / (1 + driftBound)
     replace: lease + 0 * driftBound
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
   - name: a lease counts from the answer instead of the question
     source: Ongaro, dissertation, §6.4.1
-    file: models/consensus/raft/rounds.ts
+    file: models/kit/raft/rounds.ts
     find: 'state.quorumAt = state.roundBegan[newer - 1]!;'
     replace: 'state.quorumAt = state.roundBegan[state.roundBegan.length - 1]!;'
     foundBy: [linearizable(app), check-quorum]
@@ -73,7 +73,7 @@ mutants:
   - name: a lease is kept while leadership is handed over
     source: Ongaro, dissertation, §6.4.1
     seen: etcd-io/raft issue 99
-    file: models/consensus/raft/transfer.ts
+    file: models/kit/raft/transfer.ts
     find: state.leaseForfeited = true;
     replace: ''
     foundBy: [undisturbed-leader, linearizable(app)]
@@ -81,28 +81,28 @@ mutants:
   - name: a refusal of a past term answers a round
     source: Ongaro, dissertation, §6.4
     seen: 'willemt/raft pull request 97 (in its discussion, for appends)'
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: sendDurably(state, from, reply(state, false, 0, 0, 0, 0), ctx);
     replace: sendDurably(state, from, reply(state, false, 0, 0, 0, 1e9), ctx);
     foundBy: [check-quorum]
     scenario: scenarios/consensus/raft-hunt-late.yaml
   - name: servers without a vote answer rounds
     source: Ongaro, dissertation, §6.4
-    file: models/consensus/raft/state.ts
+    file: models/kit/raft/state.ts
     find: quorumReached(configOf(state), state, roundOf);
     replace: 'quorumReached({ voters: [state.id, ...state.peers.keys()].slice(-3), outgoing: [] }, state, roundOf);'
     foundBy: [check-quorum]
   - name: lease reads before an entry of the term is committed
     source: Raft §8
     seen: jmsadair/raft pull request 65
-    file: models/consensus/raft/reads.ts
+    file: models/kit/raft/reads.ts
     find: state.lastApplied >= state.noopIndex;
     replace: state.lastApplied >= 0;
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
   - name: rounds of an earlier term count in the next
     source: Ongaro, dissertation, §6.4
-    file: models/consensus/raft/leader.ts
+    file: models/kit/raft/leader.ts
     find: state.confirmedRound = 0;
     replace: ''
     foundBy: [check-quorum, linearizable(app)]

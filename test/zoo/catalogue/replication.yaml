@@ -3,39 +3,39 @@ mutants:
   - name: an entry of an earlier term is committed by counting
     source: Raft §5.4.2 and figure 8
     seen: logcabin/logcabin issue 44, canonical/raft issue 220, bakwc/PySyncObj issue 169, nats-io/nats-server pull request 7955
-    file: models/consensus/raft/leader.ts
+    file: models/kit/raft/leader.ts
     find: if (termAt(state.log, agreed) !== state.term) return;
     replace: ''
     foundBy: [commit-by-majority, leader-completeness, state-machine-safety]
   - name: a conflicting entry stays in the log
     source: Raft §5.3 and figure 2
     seen: 'mofa-org/mofa issue 1150'
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: 'truncateFrom(state, entry.index, ctx); // §5.3: removes a conflicting entry and all that follow it'
     replace: continue;
     foundBy: [log-matching, acknowledged-is-stored, commit-by-majority, state-machine-safety]
   - name: appends without the consistency check
     source: Raft §5.3
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: if (prevIndex >= log.snapshotIndex && termAt(log, prevIndex) !== prevTerm) return -1;
     replace: if (prevIndex > lastIndex(log) + 0 * prevTerm) return -1;
     foundBy: [log-matching, acknowledged-is-stored, commit-by-majority, state-machine-safety]
   - name: back-up one entry too far ahead after a short log
     source: Raft §5.3
     seen: cubefs/cubefs pull request 2428
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: prevIndex, last + 1, 0
     replace: prevIndex, last + 2, 0
     foundBy: [back-up]
   - name: back-up one entry too far ahead after a conflict
     source: Raft §5.3
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: 'shared + 1 : refusal.conflictIndex;'
     replace: 'shared + 2 : refusal.conflictIndex + 1;'
     foundBy: [back-up]
   - name: entries of a past leader are taken
     source: Raft §5.1
-    file: models/consensus/raft/follower.ts
+    file: models/kit/raft/follower.ts
     find: |-
       export function onAppend(state: State, message: Received<Append>, ctx: Ctx): void {
         if (message.term < state.term) {
@@ -46,7 +46,7 @@ mutants:
   - name: a follower commits beyond what it knows to agree
     source: Raft figure 2
     seen: atomix/copycat issue 265, rabbitmq/ra pull request 508, etcd-io/etcd pull request 1203
-    file: models/consensus/raft/follower.ts
+    file: models/kit/raft/follower.ts
     find: Math.min(message.commit, agreed)
     replace: Math.max(message.commit, 0 * agreed)
     foundBy: [snapshot-complete, state-machine-safety]
@@ -54,71 +54,71 @@ mutants:
   - name: entries are acknowledged before they are on disk
     source: Raft figure 2
     seen: 'deventlab/d-engine issue 445'
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: sendDurably(state, from, reply(state, true, index, 0, 0, round), ctx);
     replace: ctx.send(from, reply(state, true, index, 0, 0, round));
     foundBy: [acknowledged-is-stored, commit-by-majority]
   - name: a leader counts its own entries before they are on disk
     source: Ongaro, dissertation, §10.2.1
     seen: etcd-io/etcd issue 14370 (a cluster of one)
-    file: models/consensus/raft/state.ts
+    file: models/kit/raft/state.ts
     find: return state.durableIndex;
     replace: return state.log.snapshotIndex + state.log.entries.length;
     foundBy: [commit-by-majority]
   - name: what replaced an entry counts as on disk
     source: Raft figure 2
-    file: models/consensus/raft/storage.ts
+    file: models/kit/raft/storage.ts
     find: state.durableIndex = Math.min(state.durableIndex, index - 1);
     replace: ''
     foundBy: [acknowledged-is-stored, commit-by-majority]
   - name: committed by less than a majority
     source: Raft §5.3
-    file: models/consensus/raft/quorum.ts
+    file: models/kit/raft/quorum.ts
     find: Math.floor(voters / 2) + 1
     replace: Math.max(1, Math.floor(voters / 2))
     foundBy: [pre-vote, elected-by-majority, commit-by-majority, check-quorum]
   - name: an acknowledgement of an earlier term is counted
     source: Raft §5.3
     seen: 'willemt/raft pull request 97 (in its discussion)'
-    file: models/consensus/raft/leader.ts
+    file: models/kit/raft/leader.ts
     find: if (state.role !== 'leader' || reply.term !== state.term) return;
     replace: if (state.role !== 'leader') return;
     foundBy: [acknowledged-is-stored, commit-by-majority, check-quorum]
     scenario: scenarios/consensus/raft-hunt-late.yaml
   - name: a new leader begins without a no-op
     source: Raft §8
-    file: models/consensus/raft/leader.ts
+    file: models/kit/raft/leader.ts
     find: "appendCommand(state, { kind: 'noop' }, ctx); // §8"
     replace: ''
     foundBy: [no-op-first]
   - name: a follower acknowledges its whole log
     source: Raft §5.3 and figure 2
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: return prevIndex + entries.length;
     replace: return lastIndex(log);
     foundBy: [acknowledged-is-stored, commit-by-majority, leader-completeness, state-machine-safety]
   - name: a leader tells its followers to commit all that it has
     source: Raft §5.3
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: 'commit: state.commitIndex,'
     replace: 'commit: lastIndex(state.log),'
     foundBy: [acknowledged-is-stored, state-machine-safety, leader-completeness, back-up]
   - name: a sync counts for what was written after it began
     source: Raft figure 2; Pillai et al., OSDI 2014, for its kind
-    file: models/consensus/raft/storage.ts
+    file: models/kit/raft/storage.ts
     find: Math.max(state.durableIndex, state.syncingIndex)
     replace: lastIndex(state.log)
     foundBy: [acknowledged-is-stored]
   - name: a late answer takes back what a follower is known to have
     source: Raft figure 2
     seen: ongardie/raft.tla issue 18
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: 'if (index > peer.match) peer.match = index;'
     replace: peer.match = index;
     foundBy: [back-up]
   - name: the log is cut at the end of every message, late ones included
     source: Raft §5.3 and figure 2
-    file: models/consensus/raft/replication.ts
+    file: models/kit/raft/replication.ts
     find: if (own.term === entry.term) continue;
     replace: ''
     foundBy: [leader-completeness, acknowledged-is-stored, commit-by-majority]

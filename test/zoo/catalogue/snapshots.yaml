@@ -3,25 +3,25 @@ mutants:
   - name: a snapshot without its last term
     source: Raft §7 and figure 12
     seen: RedisLabs/raft pull request 2
-    file: models/consensus/raft/apply.ts
+    file: models/kit/raft/apply.ts
     find: 'term: termAt(state.log, index),'
     replace: 'term: 0,'
     foundBy: [snapshot-complete, log-matching]
   - name: a snapshot without the sessions
     source: Raft §7 and §8
-    file: models/consensus/raft/apply.ts
+    file: models/kit/raft/apply.ts
     find: 'sessions: [...state.machine.sessions],'
     replace: 'sessions: [],'
     foundBy: [snapshot-complete]
   - name: sessions are not restored from a snapshot
     source: Raft §7 and §8
-    file: models/consensus/raft/apply.ts
+    file: models/kit/raft/apply.ts
     find: sessions.set(client, session);
     replace: void client;
     foundBy: [snapshot-complete]
   - name: a snapshot of a past leader is taken
     source: Raft figure 13
-    file: models/consensus/raft/follower.ts
+    file: models/kit/raft/follower.ts
     find: |-
       export function onInstallSnapshot(state: State, message: Received<InstallSnapshot>, ctx: Ctx): void {
         if (message.term < state.term) {
@@ -33,13 +33,13 @@ mutants:
   - name: entries stay after a snapshot that contradicts them
     source: Raft figure 13
     seen: hashicorp/raft pull request 704
-    file: models/consensus/raft/follower.ts
+    file: models/kit/raft/follower.ts
     find: if (termAt(state.log, snapshot.index) === snapshot.term) storeSnapshot
     replace: if (termAt(state.log, snapshot.index) >= 0) storeSnapshot
     foundBy: [log-matching, snapshot-complete]
   - name: a snapshot goes back behind what is committed
     source: Raft §7 and figure 13
-    file: models/consensus/raft/follower.ts
+    file: models/kit/raft/follower.ts
     find: 'if (snapshot.index > state.commitIndex) {'
     replace: 'if (snapshot.index > state.log.snapshotIndex) {'
     foundBy: [state-machine-safety, acknowledged-is-stored]
@@ -47,7 +47,7 @@ mutants:
   - name: a snapshot holds members that are not committed
     source: Raft §7
     seen: canonical/raft issue 250
-    file: models/consensus/raft/apply.ts
+    file: models/kit/raft/apply.ts
     find: 'if (change.index <= index) config = change.config;'
     replace: config = change.config;
     foundBy: [membership-by-joint]

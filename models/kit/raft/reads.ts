@@ -1,6 +1,6 @@
 /** Reads that bypass the log: ReadIndex (§8, dissertation §6.4), leases (§6.4.1), and reads that may be stale. */
 import type { Request } from '../../../src/model/index.js';
-import { lookUp } from '../../kit/key-value.js';
+import { lookUp } from '../key-value.js';
 import { beginRound, leaseHolds } from './rounds.js';
 import type { State } from './state.js';
 import type { Ctx } from './types.js';

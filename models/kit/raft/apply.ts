@@ -1,5 +1,5 @@
 /** Applies committed entries in order (§5.3), answers the waiting clients, and takes snapshots (§7). */
-import { answer, applyAndTell, type NoOutcome, type Outcome } from '../../kit/key-value.js';
+import { answer, applyAndTell, type NoOutcome, type Outcome } from '../key-value.js';
 import { entryAt, termAt } from './log.js';
 import type { State } from './state.js';
 import { storeSnapshot } from './storage.js';

@@ -6,7 +6,7 @@
  */
 
 import { Fifo, objectList } from '../../../src/model/index.js';
-import { emptyMachine } from '../../kit/key-value.js';
+import { emptyMachine } from '../key-value.js';
 import { restore } from './apply.js';
 import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';

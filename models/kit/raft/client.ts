@@ -1,6 +1,6 @@
 /** Client requests (§8): handled by the leader, once each, in the order of the log. */
 import type { Request } from '../../../src/model/index.js';
-import { answer, answered, operationOf } from '../../kit/key-value.js';
+import { answer, answered, operationOf } from '../key-value.js';
 import { lastIndex } from './log.js';
 import { onChangeMembership } from './membership.js';
 import { readAsLeader, readStale } from './reads.js';

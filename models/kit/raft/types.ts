@@ -4,7 +4,7 @@
  * Entries, configurations and snapshots are immutable, so nodes, messages and disks share them.
  */
 import type { Context, Json, NodeId, ParamsOf, Request } from '../../../src/model/index.js';
-import type { Operation, Session } from '../../kit/key-value.js';
+import type { Operation, Session } from '../key-value.js';
 import type { measures } from './monitor/measures.js';
 import type { Rule } from './monitor/watch.js';
 import type { params } from './params.js';
@@ -21,6 +21,8 @@ export interface Config {
 export type Command =
   | { readonly kind: 'noop' }
   | Operation
+  /** For the state machine of a `ReplicatedLog`. */
+  | { readonly kind: 'custom'; readonly value: unknown }
   | { readonly kind: 'config'; readonly config: Config };
 
 export interface Entry {

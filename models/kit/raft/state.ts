@@ -5,7 +5,7 @@
  */
 
 import type { Duration, Fifo, NodeId, Request } from '../../../src/model/index.js';
-import type { Machine } from '../../kit/key-value.js';
+import type { Machine } from '../key-value.js';
 import type { ByNode } from './by-node.js';
 import type { Log } from './log.js';
 import { quorumReached } from './quorum.js';

@@ -178,6 +178,7 @@ export const describe = (entry: Entry): string => {
   const { command } = entry;
   if (command.kind === 'noop') return 'no-op';
   if (command.kind === 'config') return `members ${JSON.stringify(command.config)}`;
+  if (command.kind === 'custom') return JSON.stringify(command.value);
   return `${command.f} ${JSON.stringify(command.key)} ${JSON.stringify(command.value)}`;
 };
 

@@ -1,0 +1,35 @@
+/** Raft's handlers. The most frequent kinds come first: they are looked up in this order. */
+import type { Model } from '../../../src/model/index.js';
+import { onRequest } from './client.js';
+import {
+  countOwnVote,
+  onElectionTimeout,
+  onPreVote,
+  onPreVoteReply,
+  onTimeoutNow,
+  onVote,
+  onVoteReply,
+} from './election.js';
+import { onAppend, onInstallSnapshot } from './follower.js';
+import { countOwnEntries, onAppendReply, onHeartbeatTimer } from './leader.js';
+import { finishSync } from './storage.js';
+import type { Raft } from './types.js';
+
+export const handlers: Model<Raft>['on'] = {
+  append: onAppend,
+  appendReply: onAppendReply,
+  synced: (state, { writes }, ctx) => {
+    finishSync(state, writes, ctx);
+    countOwnVote(state, ctx);
+    countOwnEntries(state, ctx);
+  },
+  request: onRequest,
+  preVote: onPreVote,
+  preVoteReply: onPreVoteReply,
+  vote: onVote,
+  voteReply: onVoteReply,
+  installSnapshot: onInstallSnapshot,
+  timeoutNow: onTimeoutNow,
+  election: (state, _message, ctx) => onElectionTimeout(state, ctx),
+  heartbeat: (state, _message, ctx) => onHeartbeatTimer(state, ctx),
+};

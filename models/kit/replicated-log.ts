@@ -1,0 +1,162 @@
+/**
+ * Raft as a replicated log for any state machine, with fixed members. A node can hold one such log.
+ *
+ * A model adds `logParams` to its parameters, `LogMessage` to its messages and `logHandlers(…)` to its handlers, and
+ * calls `flush` in `after`. The log uses the names `log`, `snapshot` and `term-and-vote` on the node's disk.
+ */
+import type {
+  Context,
+  Json,
+  ModelTypes,
+  NodeId,
+  ParamsOf,
+  Received,
+  Request,
+} from '../../src/model/index.js';
+import { takeSnapshot } from './raft/apply.js';
+import { handlers } from './raft/handlers.js';
+import { entryAt } from './raft/log.js';
+import { params } from './raft/params.js';
+import { appendCommand, replicate } from './raft/replication.js';
+import { start } from './raft/start.js';
+import type { State } from './raft/state.js';
+import { startSync } from './raft/storage.js';
+import type { Ctx, RaftMessage } from './raft/types.js';
+
+export const logParams = {
+  electionTimeout: params.electionTimeout,
+  heartbeat: params.heartbeat,
+  snapshotEvery: params.snapshotEvery,
+} as const;
+
+export type LogMessage = Exclude<RaftMessage, Request>;
+
+/** Its functions are called only from `flush`, and may propose commands. */
+export interface StateMachine<Command, Saved> {
+  /** Applies a committed command: on every replica in the same order, and again after a restart. */
+  apply(command: Command, index: number): void;
+  /** A copy of the state for a snapshot. Replicas share it, so it must never change. */
+  save(): Saved;
+  /** Replaces the state by a copy of `saved`. */
+  restore(saved: Saved): void;
+  /** This node leads now, and has applied all commands of earlier leaders that will ever commit. */
+  lead(): void;
+  /** This node no longer leads. Commands that it proposed may still commit. */
+  resign(): void;
+}
+
+/** The part of a model's `ctx` that the log uses. */
+type Host = Pick<
+  Context<ModelTypes & { messages: LogMessage }>,
+  'self' | 'disk' | 'send' | 'setTimer' | 'cancelTimer' | 'monotonicClock' | 'wallClock' | 'count' | 'track'
+> & { readonly params: ParamsOf<typeof logParams> };
+
+/** A snapshot holds the machine's state as the only key of Raft's own key-value store. */
+const SAVED = 'state';
+
+export class ReplicatedLog<Command, Saved = unknown> {
+  /** True between the machine's `lead` and `resign`. Another leader may exist already: only a commit proves leadership. */
+  isLeader = false;
+  private readonly raft: State;
+  private readonly ctx: Ctx;
+  private applied = 0;
+  private hasUnsent = false;
+
+  /** Call it in `init`. `members`: the nodes that hold this log, this one included. */
+  constructor(
+    private readonly host: Host,
+    members: readonly NodeId[],
+    private readonly machine: StateMachine<Command, Saved>,
+  ) {
+    this.ctx = raftContext(host, members);
+    this.raft = start(this.ctx);
+  }
+
+  get term(): number {
+    return this.raft.term;
+  }
+
+  /** The node to redirect to, if known. */
+  get leader(): NodeId | undefined {
+    return this.raft.leader;
+  }
+
+  /** Appends an immutable command and returns its index. Only while `isLeader`. */
+  propose(command: Command): number {
+    this.hasUnsent = true;
+    return appendCommand(this.raft, { kind: 'custom', value: command }, this.ctx).index;
+  }
+
+  receive(message: Received<LogMessage>): void {
+    handlers[message.kind](this.raft, message as never, this.ctx);
+  }
+
+  /** Tells the machine what has happened, then sends and syncs new entries. */
+  flush(): void {
+    const { raft, ctx, machine } = this;
+    if (this.isLeader && raft.role !== 'leader') {
+      this.isLeader = false;
+      machine.resign();
+    }
+    if (this.applied < raft.lastApplied) this.applyCommitted();
+    if (!this.isLeader && raft.role === 'leader' && this.applied >= raft.noopIndex) {
+      this.isLeader = true;
+      machine.lead();
+    }
+    if (this.hasUnsent) replicate(raft, ctx);
+    this.hasUnsent = false;
+    startSync(raft, ctx);
+  }
+
+  private applyCommitted(): void {
+    const { raft, machine } = this;
+    if (this.applied < raft.snapshot.index) {
+      machine.restore(raft.machine.data.get(SAVED) as Saved);
+      this.applied = raft.snapshot.index;
+    }
+    while (this.applied < raft.lastApplied) {
+      const { command, index } = entryAt(raft.log, ++this.applied)!;
+      if (command.kind === 'custom') machine.apply(command.value as Command, index);
+    }
+    const every = this.host.params.snapshotEvery;
+    if (every === 0 || this.applied - raft.snapshot.index < every) return;
+    raft.machine.data.set(SAVED, machine.save() as Json);
+    takeSnapshot(raft, this.ctx);
+  }
+}
+
+/** A model's handlers for all kinds of `LogMessage`. */
+export function logHandlers<S>(logOf: (state: S) => Pick<ReplicatedLog<never>, 'receive'>) {
+  const pass = (state: S, message: Received<LogMessage>): void => logOf(state).receive(message);
+  const kinds = Object.keys(handlers).filter((kind) => kind !== 'request');
+  return Object.fromEntries(kinds.map((kind) => [kind, pass])) as Record<LogMessage['kind'], typeof pass>;
+}
+
+/** Raft's view of the node. Raft gets no requests here, so it needs nothing for answers, reads or membership changes. */
+function raftContext(host: Host, members: readonly NodeId[]): Ctx {
+  const { electionTimeout, heartbeat } = host.params;
+  const ctx: Omit<Partial<Ctx>, 'params'> & { params: Partial<Ctx['params']> } = {
+    self: host.self,
+    members,
+    disk: host.disk,
+    params: {
+      electionTimeout,
+      heartbeat,
+      lease: 2 * heartbeat,
+      preVote: true,
+      maxBatch: 64,
+      pipeline: 16,
+      snapshotEvery: 0,
+      members: 0,
+    },
+    send: host.send.bind(host),
+    setTimer: host.setTimer.bind(host),
+    cancelTimer: host.cancelTimer.bind(host),
+    monotonicClock: host.monotonicClock.bind(host),
+    wallClock: host.wallClock.bind(host),
+    count: host.count.bind(host),
+    track: host.track.bind(host),
+    sometimes() {},
+  };
+  return ctx as Ctx;
+}
