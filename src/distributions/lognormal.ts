@@ -82,7 +82,7 @@ function lognormalLaw(mu: number, sigma: number): Law {
   return {
     quantile: (u) => exp(mu + sigma * normalQuantile(to44Bits(u))),
     quantiles(batch) {
-      for (let i = 0; i < batch.length; i++) batch[i] = normalQuantile(to44Bits(batch[i]!));
+      toNormal(batch);
       for (let i = 0; i < batch.length; i++) batch[i] = exp(mu + sigma * batch[i]!);
     },
     below: (x) => (x <= 0 ? 0 : normalCdf((log(x) - mu) / sigma)),
@@ -101,4 +101,9 @@ export function to44Bits(u: number): number {
   const v = u - end;
   const spread = v * 513; // 2^9 + 1: Veltkamp's split
   return end + (spread - (spread - v));
+}
+
+/** Replaces uniform values by standard normal ones. A function of its own, so that V8 inlines all that it calls. */
+function toNormal(batch: number[]): void {
+  for (let i = 0; i < batch.length; i++) batch[i] = normalQuantile(to44Bits(batch[i]!));
 }

@@ -19,6 +19,9 @@ export function start(ctx: Ctx): State {
   const stored = load(ctx);
   const snapshot = stored.snapshot ?? beginning(ctx);
   const state = fresh(stored, snapshot, ctx);
+  state.heardAt = ctx.monotonicClock();
+  // Not reset to 0, because a late answer to an attempt before the crash must not count.
+  state.attempt = ctx.wallClock();
   restore(state, snapshot);
   state.log.entries.forEach(({ index, command }) => {
     if (command.kind === 'config') state.configs.push({ index, config: command.config });
@@ -40,6 +43,7 @@ function beginning(ctx: Ctx): Snapshot {
   return { index: 0, term: 0, config: { voters, outgoing: [] }, data: [], sessions: [] };
 }
 
+// Instants start as doubles. If one outgrows V8's small integers later, all of Raft is compiled again.
 const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   id: ctx.self,
   lease: ctx.params.lease,
@@ -51,14 +55,13 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   snapshot,
   role: 'follower',
   leader: undefined,
-  heardAt: ctx.monotonicClock(),
+  heardAt: -Infinity,
   commitIndex: 0,
   lastApplied: 0,
   machine: emptyMachine(),
   configs: [{ index: snapshot.index, config: snapshot.config }],
   pending: new Fifo(),
-  // Not reset to 0, because a late answer to an attempt before the crash must not count.
-  attempt: ctx.wallClock(),
+  attempt: -Infinity,
   preVotes: new Map(),
   votes: new Map(),
   byTransfer: false,

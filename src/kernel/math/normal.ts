@@ -17,7 +17,11 @@ export function normalCdf(z: number): number {
  */
 export function normalQuantile(p: number): number {
   const q = p - 0.5;
-  if (q >= -0.425 && q <= 0.425) return q * centre(0.180625 - q * q);
+  return Math.abs(q) <= 0.425 ? q * centre(0.180625 - q * q) : tailQuantile(p);
+}
+
+function tailQuantile(p: number): number {
+  const q = p - 0.5;
   if (!(p > 0 && p < 1)) return p === 0 ? -Infinity : p === 1 ? Infinity : NaN;
   const r = Math.sqrt(-log(q < 0 ? p : 1 - p));
   const z = r <= 5 ? Math.max(shoulder(r - 1.6), CENTRE_MAX) : Math.max(farTail(r - 5), SHOULDER_MAX);

@@ -104,8 +104,8 @@ mutants:
   - name: a restart forgets that a leader was heard
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/start.ts
-    find: 'heardAt: ctx.monotonicClock(),'
-    replace: 'heardAt: -1e15,'
+    find: 'state.heardAt = ctx.monotonicClock();'
+    replace: 'state.heardAt = -1e15;'
     foundBy: [pre-vote, undisturbed-leader]
     scenario: scenarios/consensus/raft-hunt-cut-off.yaml
   - name: a leader goes on without a quorum
