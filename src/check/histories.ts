@@ -5,12 +5,14 @@
  * All claims consider every operation on the objects that a client group uses. The linearizability checker is an
  * argument; if a checker crashes, the result is `unknown`.
  */
+
 import { pushTo } from '../kernel/collect.js';
 import { formatCount } from '../observe/format.js';
 import type { ConsistencyName, GuaranteeName, StalenessBound } from '../observe/guarantee-names.js';
 import type { Operation } from '../observe/history.js';
 import type { RunRecord } from '../observe/run-record.js';
 import type { ClaimedTally } from '../observe/tally-names.js';
+import { orderedVersions } from '../observe/version-order.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
 import type { SessionResult } from './guarantee.js';
 import {
@@ -132,7 +134,7 @@ function withFinal(history: readonly Owned[], client: string): readonly Operatio
 function orderOf({ orders }: Pick<RunRecord, 'orders'>, target: string): KnownOrder | undefined {
   const own = orders.find(({ group }) => group === target);
   if (own === undefined) return undefined;
-  const byKey = new Map(own.keys.map(({ key, values }) => [jsonKey(key), values]));
+  const byKey = new Map(orderedVersions(own).map(({ key, values }) => [jsonKey(key), values]));
   return (key) => byKey.get(jsonKey(key ?? null));
 }
 

@@ -28,7 +28,6 @@ import { addClients } from '../workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import type { Observer } from '../world/observer.js';
-import { createOrders } from '../world/orders.js';
 import type { WatchFor } from '../world/resource/watch.js';
 import { resolve } from '../world/selector.js';
 import { createTrace, type Trace } from '../world/trace.js';
@@ -134,7 +133,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       violations: [...world.violations, ...audited(world, audits)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),
-      orders: [...world.orders.values()].map((each) => each.record()),
+      orders: [...world.orders.values()],
       contents,
       stations:
         metrics.length === 0
@@ -169,7 +168,8 @@ function rulesOf({ groups }: World): RunRecord['rules'] {
 function askForOrders(scenario: Scenario, world: World): void {
   for (const claim of claimsOf(scenario))
     for (const target of targetsOf(claim, 'orders', scenario.clients))
-      for (const group of reachedFrom(scenario.nodes, target)) world.orders.set(group, createOrders(group));
+      for (const group of reachedFrom(scenario.nodes, target))
+        world.orders.set(group, { group, reports: [] });
 }
 
 /** A node group, and all groups that its requests may be forwarded to. */

@@ -3,11 +3,13 @@
  *
  * Instants in ns.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
 import type { StationAudit, StationMetrics } from './station.js';
+import type { OrderRecord } from './version-order.js';
 
 export interface RunRecord {
   readonly seed: string;
@@ -112,17 +114,6 @@ export interface ConditionRecord {
   readonly times: number;
   /** Kinds of faults that were active at any of these times. */
   readonly during: readonly string[];
-}
-
-/** The order in which writes to a group's keys took effect, as reported by its nodes. */
-export interface OrderRecord {
-  readonly group: string;
-  readonly keys: readonly {
-    readonly key: Json;
-    readonly values: readonly Json[];
-    /** Values that took effect more than once. */
-    readonly twice: readonly Json[];
-  }[];
 }
 
 /** Contents of a group's members over time. */

@@ -31,6 +31,7 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import { reportVersion } from '../observe/version-order.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
@@ -316,7 +317,8 @@ export class NodeContext implements Context<any> {
   }
 
   version(key: Json, value: Json, rank: readonly number[]): void {
-    this.world.orders.get(this.node.group.name)?.note(key, value, rank);
+    const order = this.world.orders.get(this.node.group.name);
+    if (order !== undefined) reportVersion(order, key, value, rank);
   }
 
   track(name: string, value: number | string): void {

@@ -25,8 +25,8 @@ export class Sender {
     this.duplicate = lazy('duplicate');
     this.secondLatency = lazy('duplicate latency');
     this.corrupt = lazy('corrupt');
-    this.forLatency = new ReadAhead(lazy('latency'));
-    this.forLoss = new ReadAhead(lazy('loss'));
+    this.forLatency = new ReadAhead(stream, 'latency');
+    this.forLoss = new ReadAhead(stream, 'loss');
   }
 
   /** The latency of the next message, in ns. */
@@ -56,8 +56,12 @@ export class Sender {
 class ReadAhead {
   readonly batch = [Number.NaN];
   private taken = 1;
+  private stream: Stream | undefined = undefined;
 
-  constructor(private readonly stream: Stream) {}
+  constructor(
+    private readonly named: (purpose: string) => Stream,
+    private readonly purpose: string,
+  ) {}
 
   /** The index of the stream's next number in `batch`. */
   next(): number {
@@ -66,6 +70,7 @@ class ReadAhead {
   }
 
   private refill(): void {
+    this.stream ??= this.named(this.purpose);
     const { batch, stream } = this;
     if (batch.length < BATCH_MAX) batch.push(Number.NaN);
     for (let i = 0; i < batch.length; i++) batch[i] = stream();

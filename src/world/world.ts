@@ -17,6 +17,7 @@ import { createWatchedKernel } from '../kernel/watched.js';
 import type { Message, NodeId, Request } from '../model/message.js';
 import type { Process } from '../model/process.js';
 import type { SeriesPoint, ViolationRecord } from '../observe/run-record.js';
+import type { OrderRecord } from '../observe/version-order.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import { describeEvents } from './events.js';
@@ -30,7 +31,6 @@ import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
 import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
-import type { Orders } from './orders.js';
 import { processPort } from './process-port.js';
 import { Processes } from './processes.js';
 import type { Done } from './resource/job.js';
@@ -62,7 +62,7 @@ export class World {
   readonly conditions = new Conditions();
   readonly figures = new Figures();
   /** The recorded order of versions by group, if an expectation needs it. */
-  readonly orders = new Map<string, Orders>();
+  readonly orders = new Map<string, OrderRecord>();
   /** Why the run was stopped early, if it was. */
   stopped: string | undefined;
   /** The node whose code is running, to name it in exceptions. */

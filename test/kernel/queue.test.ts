@@ -179,3 +179,20 @@ function xorshift(seed: number): () => number {
     return (x >>> 0) / 2 ** 32;
   };
 }
+
+it('the fast queue keeps the order through bursts that outgrow its list and drain again', () => {
+  const random = xorshift(11);
+  const [fast, reference] = [createFastQueue(), createReferenceQueue()];
+  let seq = 0;
+  for (let burst = 0; burst < 200; burst++) {
+    const spread = [1, 10, 1e4, 1e9][Math.floor(random() * 4)]!;
+    for (let left = random() * 600; left > 0; left--, seq++) {
+      const at = fast.at + Math.floor(random() * spread);
+      for (const queue of [fast, reference]) queue.push(at, seq, seq);
+    }
+    const length = Math.max(0, fast.size - Math.floor(random() * 30));
+    const drain = (queue: typeof reference) => Array.from({ length }, () => queue.popUntil(END_OF_TIME));
+    expect(drain(fast)).toEqual(drain(reference));
+    expect([fast.at, fast.size]).toEqual([reference.at, reference.size]);
+  }
+});

@@ -3,16 +3,18 @@
  *
  * Based on the order of versions that stores reported; only for operations that are part of a failure.
  */
+
 import { sameJson } from '../../check/objects/value.js';
 import { writtenBy } from '../../check/sessions/history.js';
 import type { Json, Operation } from '../../observe/history.js';
 import type { RunRecord } from '../../observe/run-record.js';
+import { orderedVersions } from '../../observe/version-order.js';
 import type { Owned } from './stale-read.js';
 
 /** A sentence; empty if there is no such write, or it has nothing to do with these operations. */
 export function describeDoubleWrite({ clients, orders }: RunRecord, about: readonly Owned[]): string {
-  for (const { group, keys } of orders)
-    for (const { key, twice } of keys) {
+  for (const order of orders)
+    for (const { key, twice } of orderedVersions(order)) {
       const onKey = about.filter(({ operation }) => sameJson(operation.key ?? null, key));
       const value = twice.find((each) => onKey.some(({ operation }) => shows(operation, each)));
       if (value === undefined) continue;
@@ -25,7 +27,7 @@ export function describeDoubleWrite({ clients, orders }: RunRecord, about: reado
       if (writers.length !== 1) continue;
       return (
         `The write of ${JSON.stringify(value)} to key ${JSON.stringify(key)} by ${writers[0]} took effect twice: ` +
-        `it was tried again, and ${group} did not know it as the same.`
+        `it was tried again, and ${order.group} did not know it as the same.`
       );
     }
   return '';

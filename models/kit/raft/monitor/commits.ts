@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../src/model/index.js';
 import type { Peer, State } from '../state.js';
 import type { Config, Entry } from '../types.js';
 import { checkLeadersHold } from './elections.js';
-import { enter, isUsedAgain, keyOf, matches, show } from './ledger.js';
+import { enter, isWrittenAgain, keyOf, matches, show } from './ledger.js';
 import {
   describe,
   endOf,
@@ -109,9 +109,9 @@ export function checkApplied(watch: Watch, seen: Seen, state: State): Found {
   }
   for (let index = Math.min(state.lastApplied, committed.length); index > seen.lastApplied; index--) {
     const { entry, after } = committed[index - 1]!;
-    if (entry.command.kind !== 'operation') continue;
+    if (entry.command.kind !== 'operation' || entry.command.f === 'read') continue;
     const key = keyOf(entry.command.key);
-    if (isUsedAgain(watch.ledger, key, index, state.lastApplied)) continue;
+    if (isWrittenAgain(watch.ledger, key, index, state.lastApplied)) continue;
     watch.judged['state-machine-safety'] += 1;
     const actual = state.machine.data.get(key) ?? null;
     if (matches(after, actual)) continue;

@@ -45,21 +45,20 @@ export function enter(ledger: Ledger, entry: Entry, inTerm: number): void {
   ledger.committed.push({ entry, inTerm, after, keys: values.size, sessions: sessions.size });
 }
 
-/** Whether an entry after `index`, up to `last`, has this key. */
-export function isUsedAgain({ committed }: Ledger, key: Json, index: number, last: number): boolean {
+/** Whether an entry after `index`, up to `last`, writes this key. */
+export function isWrittenAgain({ committed }: Ledger, key: Json, index: number, last: number): boolean {
   for (let at = index; at < last && at < committed.length; at++) {
     const { command } = committed[at]!.entry;
-    if (command.kind === 'operation' && keyOf(command.key) === key) return true;
+    if (command.kind === 'operation' && command.f !== 'read' && keyOf(command.key) === key) return true;
   }
   return false;
 }
 
 function applied(ledger: Ledger, entry: Entry): Value | undefined {
   const { command } = entry;
-  if (command.kind !== 'operation') return undefined;
+  if (command.kind !== 'operation' || command.f === 'read') return undefined;
   const key = keyOf(command.key);
   const before = ledger.values.get(key);
-  if (command.f === 'read') return before;
   if ((ledger.sessions.get(command.client) ?? 0) >= command.sequence) return before;
   ledger.sessions.set(command.client, command.sequence);
   const next = changed(before, key, entry.index, command.f, command.value);
