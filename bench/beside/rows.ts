@@ -1,7 +1,7 @@
 /** What is compared: for each row, the work that a build does, and how much slower than the other one it may be. */
 import { pathToFileURL } from 'node:url';
 import { type Atom, generate, registerAtom } from '../histories.js';
-import { median, usedMs } from '../measure.js';
+import { usedMs } from '../measure.js';
 import {
   CUSTOMERS,
   HUNT,
@@ -22,8 +22,6 @@ interface Row {
   readonly commit?: string;
   /** Rounds of work, after a quarter as many to warm up. */
   readonly rounds: number;
-  /** Whether the median round counts, instead of the sum of all. */
-  readonly byMedian?: true;
   readonly prepare: (build: Build) => Work;
 }
 
@@ -77,10 +75,20 @@ export const ROWS: Readonly<Record<string, Row>> = {
     rounds: 12,
     prepare: (build) => simulating(build, RAFT, RAFT_SECONDS),
   },
-  // As `bench/hunt.ts` measures it: the median of rounds of 50 seeds.
-  hunt: { unit: 'seed', target: 1 / 3, rounds: 60, byMedian: true, prepare: hunting },
-  // The 1,000 seeds that `foretell hunt` tries by default, during which V8 is still compiling.
-  'new-hunt': { unit: 'seed', target: 0.55, rounds: 20, prepare: hunting },
+  hunt: {
+    unit: 'seed',
+    target: 1 / 3,
+    rounds: 1000, // as many as `foretell hunt` tries by default
+    prepare(build) {
+      const { models, parsed } = read(build, HUNT);
+      const cases = { variants: [parsed.scenario], hunting: parsed.hunt };
+      return (seed) => {
+        const { failures } = build.runCase(build.drawScenario(cases, models, seed), models);
+        if (failures.length > 0) throw new Error(`seed ${seed}: ${failures[0]!.explanation}`);
+        return 1;
+      };
+    },
+  },
   check: {
     unit: 'operation',
     target: 1.05,
@@ -123,19 +131,6 @@ function read({ builtinModels, parseScenario }: Build, text: string) {
   return { models, parsed };
 }
 
-function hunting(build: Build): Work {
-  const { models, parsed } = read(build, HUNT);
-  const cases = { variants: [parsed.scenario], hunting: parsed.hunt };
-  const seeds = 50;
-  return (round) => {
-    for (let i = 0; i < seeds; i++) {
-      const { failures } = build.runCase(build.drawScenario(cases, models, `${round}/${i}`), models);
-      if (failures.length > 0) throw new Error(`seed ${round}/${i}: ${failures[0]!.explanation}`);
-    }
-    return seeds;
-  };
-}
-
 function judging(
   check: Build['checkLinearizable'],
   spec: ReturnType<Build['register']>,
@@ -162,13 +157,11 @@ function simulating(build: Build, text: string, units: number): Work {
 
 /** Nanoseconds of the processor that a build takes for a unit of a row's work. */
 export async function measure(name: string, folder: string): Promise<number> {
-  const { prepare, rounds, byMedian } = ROWS[name]!;
+  const { prepare, rounds } = ROWS[name]!;
   const work = prepare(await load(folder));
   for (let i = 0; i < Math.round(rounds / 4); i++) work(`warm-up ${i}`);
-  const times = Array.from({ length: rounds }, (_, i) => {
-    const began = usedMs();
-    const units = work(String(i));
-    return ((usedMs() - began) / units) * 1e6;
-  });
-  return byMedian ? median(times) : times.reduce((sum, time) => sum + time) / rounds;
+  const began = usedMs();
+  let units = 0;
+  for (let i = 0; i < rounds; i++) units += work(String(i));
+  return ((usedMs() - began) / units) * 1e6;
 }

@@ -8,7 +8,7 @@ import { END_OF_TIME, type Instant } from '../time.js';
 import { LargeQueue } from './large.js';
 
 /** Maximum length of the list. Inserting is linear, but most new events are among the earliest. */
-const LISTED_MAX = 96;
+const LISTED_MAX = 64;
 
 /** The list takes over again when only this many entries are left. */
 const FEW = 16;
