@@ -64,6 +64,14 @@ function runAll(path: string, project: Project): readonly Ran[] {
   });
 }
 
+test('the page on eviction policies: a model of one’s own has a cache, and a script replays a loop', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const [model, loop] = runAll('src/caching/README.md', project);
+  project.remove();
+  expect(model!.output).toMatch(/^valid/);
+  expect(loop!.output).toBe(loop!.printed);
+});
+
 describe('the model tutorial', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);

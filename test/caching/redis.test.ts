@@ -62,7 +62,7 @@ test.each([
 ])('after %i reads the median counter is from %i to %i', (reads, min, max) => {
   const store = new Store({ capacity: 1 });
   const counters = range(21).map(() => counterAfter(store, reads)());
-  expect(counters.sort((a, b) => a - b)[10]).toSatisfy(between(min, max));
+  expect(counters.sort((a, b) => a - b)[10]!).toSatisfy(between(min, max));
 });
 
 test('a counter loses 1 whenever the minute changes', () => {

@@ -30,15 +30,15 @@ export const policyOf = ({ like, policy = 'lru' }: CacheSettings) =>
 
 /** For a model’s `checkParams`. */
 export function checkCacheParams(settings: CacheSettings): { param: 'policy' | 'memory'; problem: string }[] {
-  const { like, policy, memory = 0 } = settings;
+  const { like, memory = 0 } = settings;
   if (policyOf(settings).startsWith('redis') && memory > 0 && memory <= REDIS_EMPTY_BYTES)
     return [
       {
         param: 'memory',
-        problem: `redis needs ${REDIS_EMPTY_BYTES / 1e6}MB without any key; give it more memory, or a capacity in entries`,
+        problem: `more than the ${REDIS_EMPTY_BYTES / 1e6}MB that an empty redis takes, or a capacity in entries instead`,
       },
     ];
   if (NAMES.includes(policyOf(settings))) return [];
   const known = NAMES.filter((name) => name.startsWith(prefixOf(like)));
-  return [{ param: 'policy', problem: `${like} has no policy ${policy}; it has ${known.join(', ')}` }];
+  return [{ param: 'policy', problem: `a policy of ${like}: ${known.join(', ')}` }];
 }
