@@ -1,5 +1,7 @@
 /** The built-in models, by family. */
 import type { AnyModel } from '../src/model/index.js';
+import { cache } from './caching/cache.js';
+import { cachingService } from './caching/service.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
@@ -27,6 +29,8 @@ import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
 
 export {
+  cache,
+  cachingService,
   chain,
   dispatcher,
   exampleStation,
@@ -69,6 +73,8 @@ export const builtinModels: readonly AnyModel[] = [
   tenants,
   secondaryIndex,
   service,
+  cache,
+  cachingService,
   loadBalancer,
   gateway,
   limiterStore,

@@ -3,6 +3,7 @@ import type { HuntResult } from '../src/observe/hunt.js';
 import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
+import { cacheByVariant, cacheOverTime } from './cache-over-time.js';
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
 import { guarantees } from './guarantees.js';
@@ -23,6 +24,7 @@ import { operations } from './operations.js';
 import { scalability } from './scalability.js';
 import { sizing } from './sizing.js';
 import { spaceTime } from './space-time.js';
+import { stampedes } from './stampedes.js';
 import { stationsOverTime } from './stations-over-time.js';
 import { tVisibility } from './t-visibility.js';
 import { throughput } from './throughput.js';
@@ -34,6 +36,7 @@ export type { Chart, Spec } from './chart.js';
 export const charts: readonly Chart[] = [
   operations,
   spaceTime,
+  cacheOverTime,
   latencyOverTime,
   throughput,
   latencyPercentiles,
@@ -48,6 +51,8 @@ export const sweepCharts: readonly Chart<SweepResult>[] = [
   guarantees,
   tVisibility,
   moves,
+  stampedes,
+  cacheByVariant,
   throughputByVariant,
   latencyAgainstLoad,
   latencyByVariant,

@@ -26,7 +26,7 @@ export interface Engine {
 
 export const TIMEOUT = 'timeout';
 /** The error of a node that is down. */
-export const REFUSED = 'connection refused';
+export { REFUSED } from '../model/message.js';
 
 /** The outcome without a reply. */
 export const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({

@@ -130,7 +130,10 @@ function withFinal(history: readonly Owned[], client: string): readonly Operatio
 
 /** The order in which the versions of a key took effect, as reported by the nodes. */
 function orderOf({ orders }: Pick<RunRecord, 'orders'>, target: string): KnownOrder | undefined {
-  const own = orders.find(({ group }) => group === target);
+  const stores = orders.filter(({ keys }) => keys.length > 0);
+  // Caches have the versions of their store.
+  const isCached = stores.length === 1 && orders.some(({ hits }) => hits !== undefined);
+  const own = isCached ? stores[0] : orders.find(({ group }) => group === target);
   if (own === undefined) return undefined;
   const byKey = new Map(own.keys.map(({ key, values }) => [jsonKey(key), values]));
   return (key) => byKey.get(jsonKey(key ?? null));
@@ -189,7 +192,12 @@ function judgeHistory(
         ? tellStalest(
             suspects,
             history.map(({ operation }) => operation),
-            { object: group.object, faults: record.faults, order: orderOf(record, group.target) },
+            {
+              object: group.object,
+              faults: record.faults,
+              order: orderOf(record, group.target),
+              hits: record.orders.flatMap(({ hits = [] }) => hits),
+            },
           )
         : '';
     const reason = `${outcome.explanation}${stale === '' ? '' : ` ${stale}`}`;

@@ -14,6 +14,7 @@ import type { FaultResult, ReportData, Result, Row, RunDetail } from '../observe
 import { isIdle } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { budgetOf, limitsOf } from './aggregate/budget.js';
+import { cacheOverTime } from './aggregate/caches.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
@@ -50,6 +51,8 @@ export interface Aggregate {
   report(result: Result, detail: RunDetail): ReportData;
   /** Outcomes over time of all runs so far. */
   throughput(): ReportData['throughputOverTime'];
+  /** The first cache over time, if there is one. */
+  cache(): ReportData['cacheOverTime'];
   /** The run to show in detail. */
   runToShow(): Shown;
 }
@@ -72,6 +75,12 @@ export function createAggregate(
   const runs: Kept[] = [];
   const lost: LostRun[] = [];
 
+  const cache = () =>
+    cacheOverTime(
+      scenario,
+      merged,
+      runs.map(({ measures }) => measures),
+    );
   const measured = () => measureRows(runs.map(({ measures }) => measures));
 
   const result = (): Result => {
@@ -134,6 +143,7 @@ export function createAggregate(
       runs.push({ ...facts, figures: own, counts });
     },
     throughput: () => throughputOverTime(scenario, merged),
+    cache,
     lose(run) {
       lost.push(run);
     },
@@ -144,6 +154,7 @@ export function createAggregate(
         result: of,
         detail,
         ...chartsOf(scenario, estimates, merged, theory),
+        cacheOverTime: cache(),
         measures: measured(),
         theories: theory.theories,
         latencyBudget: budgetOf(scenario, merged),

@@ -22,6 +22,7 @@ import { emptyMetrics } from '../observe/metrics.js';
 import type { RunRecord, ViolationRecord } from '../observe/run-record.js';
 import { createStationRecorders } from '../observe/station/recorder.js';
 import { auditProblems, type StationAudit, type StationMetrics, stationKey } from '../observe/station.js';
+import { windowStep } from '../observe/windows.js';
 import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
@@ -33,6 +34,7 @@ import type { WatchFor } from '../world/resource/watch.js';
 import { resolve } from '../world/selector.js';
 import { createTrace, type Trace } from '../world/trace.js';
 import { World } from '../world/world.js';
+import { groupsNamed } from './hunt/asks.js';
 import { seedAt } from './seeds.js';
 import { compileParams } from './simulate/params.js';
 import { awaitAnswers, claimsOf, createLooking } from './simulate/run-to-end.js';
@@ -177,9 +179,7 @@ const reachedFrom = cached((nodes: readonly NodeGroup[], target: string): Readon
   const reached = new Set([target]);
   for (const name of reached) {
     const { params = {}, calls = {} } = nodes.find((group) => group.name === name) ?? {};
-    const named = Object.values(params).flatMap((value) =>
-      typeof value === 'object' && 'nodes' in value ? value.nodes : [],
-    );
+    const named = Object.values(params).flatMap(groupsNamed);
     for (const next of [...named, ...Object.keys(calls)]) reached.add(next);
   }
   return reached;
@@ -333,6 +333,8 @@ function buildWorld(
     watch,
     byOperation: asksByOperation(scenario),
   });
+  const { duration, warmUp } = scenario;
+  world.figures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
   const numbers = numberNodes(scenario.nodes);
   for (const group of scenario.nodes) {
     const model = models.get(group.model);

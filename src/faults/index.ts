@@ -16,6 +16,7 @@ import { disk } from './disk.js';
 import type { Cluster, Moment, Target } from './drawing/cluster.js';
 import { fail } from './fail.js';
 import type { Active, FaultWord, When } from './fault.js';
+import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
 import { restart } from './restart.js';
@@ -51,6 +52,8 @@ const BUILT_IN = [
   clock,
   disk,
   ask,
+  holdNext,
+  dropNext,
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
 

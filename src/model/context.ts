@@ -198,6 +198,11 @@ export interface Context<T extends ModelTypes> {
    * measure staleness; free if no expectation needs it.
    */
   version(key: Json, value: Json, rank: readonly number[]): void;
+  /**
+   * Records that a cache of this node supplied `value` for the request, so that the explanation of a stale read names
+   * the cache. `age`: ns since the value was stored; `took`: ns that its fetch took, or `null` if a write stored it.
+   */
+  cached(request: Request, value: Json, age: Duration, took: Duration | null): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */
   track(name: string, value: number | string): void;
 

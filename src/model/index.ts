@@ -21,7 +21,7 @@ export type {
   Reply,
   Request,
 } from './message.js';
-export { CONNECT, READS } from './message.js';
+export { CACHED_NULL, CONNECT, doubt, READS, REFUSED } from './message.js';
 export type {
   AdminRequest,
   AnyModel,
@@ -40,6 +40,7 @@ export { defineModel } from './model.js';
 export type { Monitor, Violation, Watched } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {
+  Caller,
   Draw,
   DrawByOperation,
   MeasureSpec,
@@ -62,6 +63,7 @@ export {
   flag,
   names,
   nodes,
+  overTime,
   rate,
   ratio,
   routes,

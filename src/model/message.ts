@@ -114,6 +114,12 @@ export const doubt = (why: string): Doubt => ({ why, toString: () => why });
  */
 export const CONNECT: Ask = { f: 'connect' };
 
+/** The error of a call to a node that is down. */
+export const REFUSED = 'connection refused';
+
+/** The `no` of a cache that has cached the answer null. Steps take it as null, but not as missing. */
+export const CACHED_NULL = 'the cached answer is null';
+
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 

@@ -6,7 +6,8 @@
  */
 import type { Duration } from '../kernel/time.js';
 import type { Context } from './context.js';
-import type { CallResult, NodeId, Request } from './message.js';
+import type { Ask, CallResult, NodeId, Request } from './message.js';
+import type { Callee } from './policy.js';
 import type { Process } from './process.js';
 
 export type ParamSpec =
@@ -56,10 +57,15 @@ export interface DrawByOperation {
   readonly operations: readonly string[];
 }
 
+/** Makes the calls of steps; by default the node's `ctx`. */
+export interface Caller {
+  call(to: Callee, ask: Ask): Process<CallResult>;
+}
+
 /** Runs the scenario's steps for a request, and returns the result to answer with: `ctx.answer(request, result)`. */
 export interface StepsByOperation {
   // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has the resources they name
-  (request: Request, ctx: Context<any>): Process<CallResult>;
+  (request: Request, ctx: Context<any>, caller?: Caller): Process<CallResult>;
   readonly operations: readonly string[];
 }
 
@@ -112,7 +118,11 @@ export interface MeasureSpec {
   readonly kind: 'share' | 'duration' | 'count';
   readonly doc: string;
   readonly default?: never;
+  readonly overTime?: true;
 }
+
+/** A measure that is also counted in time windows. Like a latency, its figure leaves out the warm-up. */
+export const overTime = (measure: MeasureSpec): MeasureSpec => ({ ...measure, overTime: true });
 
 export type MeasuresSpec = Readonly<Record<string, MeasureSpec>>;
 

@@ -4,7 +4,9 @@
  * `--json` prints the first part, which has a published schema; charts are drawn from the second. Plain JSON. Times in
  * charts are seconds of virtual time, latencies are milliseconds.
  */
+
 import type { Json } from '../kernel/json.js';
+import type { CacheOverTime } from './cache.js';
 import {
   count,
   digest,
@@ -159,6 +161,7 @@ export interface ReportData {
     readonly outcome: 'ok' | 'fail' | 'info';
     readonly rate_per_s: number;
   }[];
+  readonly cacheOverTime?: CacheOverTime | undefined;
   readonly measures: readonly MeasureRow[];
   /** Queues and servers over time: means over all runs, totals over the nodes of a group. */
   readonly stationsOverTime: readonly {

@@ -98,6 +98,8 @@ export interface MeasureRecord {
   readonly name: string;
   readonly unit: 'duration' | 'share' | 'count';
   readonly values: readonly number[];
+  /** For a measure `overTime`: the number and the sum of its values in each time window, the warm-up included. */
+  readonly windows?: readonly { count: number; sum: number }[];
   /** The mean according to a closed form. */
   readonly theory?: number;
   /** For a point of a curve over time: the time since the event, in ns. */
@@ -123,6 +125,18 @@ export interface OrderRecord {
     /** Values that took effect more than once. */
     readonly twice: readonly Json[];
   }[];
+  /** The versions that caches of the group supplied, in order of time. */
+  readonly hits?: readonly CacheHit[];
+}
+
+/** See `ctx.cached`. */
+export interface CacheHit {
+  readonly node: string;
+  readonly at: Instant;
+  readonly key: Json;
+  readonly value: Json;
+  readonly age: Duration;
+  readonly took: Duration | null;
 }
 
 /** Contents of a group's members over time. */

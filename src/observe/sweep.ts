@@ -3,7 +3,9 @@
  *
  * Plain JSON, as printed with `--json`.
  */
+
 import * as z from 'zod';
+import { cacheOverTime } from './cache.js';
 
 import {
   count,
@@ -56,6 +58,7 @@ const point = record('A point of the grid.', {
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
   system: system.exactOptional(),
+  cacheOverTime: cacheOverTime.exactOptional(),
   throughputOverTime: list(
     'Outcomes over time, if the scenario’s report names throughput-by-variant.',
     record('One outcome in one time window.', {

@@ -2,12 +2,12 @@
 import { fail, ok } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
-import { type Ask, READS } from '../model/message.js';
+import { type Ask, CACHED_NULL, READS } from '../model/message.js';
 import type { Callee as Nodes } from '../model/policy.js';
 import type { Process } from '../model/process.js';
 import { type Groups, namesOf } from '../selectors/groups.js';
 import { NAME } from '../selectors/selector.js';
-import { recordResult } from './execution.js';
+import { KNOWN_NULL, recordResult } from './execution.js';
 import type { Callee, Execution } from './step.js';
 
 export function readCallee(args: string, groups: Groups): Read<Callee> {
@@ -34,12 +34,12 @@ export const printCallee = ({ group, f }: Callee): string => (f === undefined ? 
 
 /** Calls one of these nodes, and records the result. */
 export function* callFor(execution: Execution, nodes: Nodes, f: string | undefined): Process {
-  const { request, ctx, changed } = execution;
+  const { request, caller, changed } = execution;
   const ask: Ask = { f: f ?? request.f, key: request.key, value: request.value ?? execution.value };
   const reads = READS.includes(ask.f);
   // Set before the call, because this step may be stopped while it waits.
   if (!reads) execution.changed = true;
-  const result = yield* ctx.call(nodes, ask);
+  const result = yield* caller.call(nodes, ask);
   if (!result.ok && result.status !== 'unknown') execution.changed = changed;
-  recordResult(execution, result, reads);
+  recordResult(execution, !result.ok && result.error === CACHED_NULL ? KNOWN_NULL : result, reads);
 }

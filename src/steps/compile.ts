@@ -2,7 +2,7 @@
 import type { Distribution } from '../distributions/index.js';
 import type { Instant } from '../kernel/time.js';
 import type { CallResult, NodeId, Request } from '../model/message.js';
-import type { Draw, StepsByOperation } from '../model/params.js';
+import type { Caller, Draw, StepsByOperation } from '../model/params.js';
 import type { Process } from '../model/process.js';
 import { answerOf, newExecution } from './execution.js';
 import { groupsAsked } from './parts.js';
@@ -34,8 +34,8 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
     operations.map(({ operation, steps }) => [operation, inOrder(steps, operation, port, new Map())]),
   );
   const other = all.get(OTHER);
-  const run = (request: Request, ctx: Execution['ctx']) =>
-    runOperation(all.get(request.f) ?? other, request, ctx);
+  const run = (request: Request, ctx: Execution['ctx'], caller?: Caller) =>
+    runOperation(all.get(request.f) ?? other, request, ctx, caller);
   return Object.assign(run, { operations: [...all.keys()] });
 }
 
@@ -44,9 +44,10 @@ function* runOperation(
   go: RunStep | undefined,
   request: Request,
   ctx: Execution['ctx'],
+  caller: Caller | undefined,
 ): Process<CallResult> {
   if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
-  const execution = newExecution(request, ctx);
+  const execution = newExecution(request, ctx, caller);
   yield* go(execution);
   return answerOf(execution);
 }

@@ -7,7 +7,9 @@ import type { Execution, RunStep } from './step.js';
 /** `need`: how many branches must succeed; default all. */
 export const concurrently = (branches: readonly RunStep[], need: number | undefined): RunStep =>
   function* (execution) {
-    const parts = branches.map(() => newExecution(execution.request, execution.ctx, execution.rounds));
+    const parts = branches.map(() =>
+      newExecution(execution.request, execution.ctx, execution.caller, execution.rounds),
+    );
     const results = yield* execution.ctx.together(
       branches.map((branch, i) => through(branch, parts[i]!, execution)),
       need,

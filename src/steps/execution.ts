@@ -6,10 +6,12 @@ import type { Execution } from './step.js';
 export const newExecution = (
   request: Request,
   ctx: Execution['ctx'],
+  caller: Execution['caller'] = ctx,
   rounds: Execution['rounds'] = {},
 ): Execution => ({
   request,
   ctx,
+  caller,
   rounds,
   last: undefined,
   open: false,
@@ -30,6 +32,9 @@ export function recordResult(execution: Execution, result: CallResult, reads: bo
   if (reads || result.value !== null) execution.value = result.value;
   if (result.degraded) execution.degraded = true;
 }
+
+/** The result of a call to a cache that has cached the answer null. */
+export const KNOWN_NULL: CallResult = { ok: true, value: null, degraded: false };
 
 /** The result of the steps so far. */
 export function outcomeOf({ answer, open, last, value, degraded }: Execution): CallResult {

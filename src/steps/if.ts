@@ -1,6 +1,6 @@
 /** `if`: steps that run only after a certain result of the last call. */
 import type { CallResult } from '../model/message.js';
-import { nothing } from './execution.js';
+import { KNOWN_NULL, nothing } from './execution.js';
 import { stepsIn } from './shared-syntax.js';
 import type { Step, StepWord } from './step.js';
 
@@ -54,6 +54,6 @@ export const ifNo = word(
 export const ifMissing = word(
   'if missing',
   'These steps if the last call was answered with null, as by a cache that does not have the key.',
-  'if missing: [ call database, call cache.write ]',
-  (last) => last.ok && last.value === null,
+  'if missing: [ call database, call cache.fill ]',
+  (last) => last.ok && last.value === null && last !== KNOWN_NULL,
 );

@@ -12,7 +12,7 @@ import type { ParseContext } from '../language/section.js';
 import type { Word } from '../language/word.js';
 import type { Context } from '../model/context.js';
 import type { CallResult, NodeId, Request } from '../model/message.js';
-import type { Draw } from '../model/params.js';
+import type { Caller, Draw } from '../model/params.js';
 import type { Process } from '../model/process.js';
 import type { Groups } from '../selectors/groups.js';
 
@@ -111,6 +111,7 @@ export interface Execution {
   readonly request: Request;
   // biome-ignore lint/suspicious/noExplicitAny: of the model only its resources matter
   readonly ctx: Context<any>;
+  readonly caller: Caller;
   /** Result of the last call. */
   last: CallResult | undefined;
   /** Whether that call failed or was answered `no`, and no `if` has tested it yet. */

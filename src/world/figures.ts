@@ -1,26 +1,40 @@
 /** Records the measures of nodes and monitors. */
+import type { Instant } from '../kernel/time.js';
 import type { FigureOptions } from '../model/context.js';
 import type { MeasureSpec, MeasuresSpec } from '../model/params.js';
 import type { MeasureRecord } from '../observe/run-record.js';
+import { type Windowed, windowCount } from '../observe/windows.js';
 
 interface Measure extends MeasureRecord {
   readonly values: number[];
   theory?: number;
 }
 
+/** The times of a run, for measures `overTime`. */
+interface Timing extends Windowed {
+  readonly warmUp: Instant;
+  readonly clock: { readonly now: Instant };
+}
+
 export class Figures {
+  /** Must be set before measures are declared; without it, none has windows. */
+  timing: Timing | undefined = undefined;
   /** By group and name; for points of a curve also by the time since the event. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
 
   /** Registers measures, to report those that are never recorded. */
   declare(group: string, measures: MeasuresSpec): void {
-    const measure = (key: string, { kind, doc }: MeasureSpec): Measure => ({
+    const measure = (key: string, { kind, doc, overTime }: MeasureSpec): Measure => ({
       group,
       key,
       name: doc,
       unit: kind,
       values: [],
+      ...(overTime &&
+        this.timing && {
+          windows: Array.from({ length: windowCount(this.timing) }, () => ({ count: 0, sum: 0 })),
+        }),
     });
     this.groups.set(group, new Map(Object.entries(measures).map(([key, spec]) => [key, measure(key, spec)])));
   }
@@ -30,6 +44,14 @@ export class Figures {
     if (declared === undefined)
       throw new Error(`"${key}" is not among the measures of the model of ${group}`);
     const figure = value === true ? 1 : value === false ? 0 : value;
+    if (declared.windows !== undefined) {
+      const { clock, step, warmUp, duration } = this.timing!;
+      if (clock.now >= duration) return;
+      const window = declared.windows[Math.floor(clock.now / step)]!;
+      window.count++;
+      window.sum += figure;
+      if (clock.now < warmUp) return;
+    }
     if (options === undefined) {
       declared.values.push(figure);
       return;

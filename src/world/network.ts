@@ -19,7 +19,10 @@ import { Sender } from './sender.js';
 /** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
 export interface Rule {
   readonly action: 'drop' | 'hold';
-  blocks(from: NodeId, to: NodeId): boolean;
+  /** Without a message: whether it blocks all of them. */
+  blocks(from: NodeId, to: NodeId, message?: Message): boolean;
+  /** Whether it also applies to what a node sends to itself. */
+  readonly hitsOwn?: boolean;
   /** Number of messages that it dropped or held. */
   touched: number;
   readonly held: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[];
@@ -127,11 +130,18 @@ export class Network {
   private pass(from: NodeId, to: NodeId, message: Message): void {
     for (let i = 0; i < this.rules.length; i++) {
       const rule = this.rules[i]!;
-      if (!rule.blocks(from, to)) continue;
+      if (!rule.blocks(from, to, message)) continue;
       this.block(rule, from, to, message);
       return;
     }
     this.forward(from, to, message);
+  }
+
+  /** Whether a rule has dropped or held this message of a node to itself. */
+  blocksOwn(node: NodeId, message: Message): boolean {
+    const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
+    if (rule !== undefined) this.block(rule, node, node, message);
+    return rule !== undefined;
   }
 
   /** Removes a rule; the messages that it held are sent in their original order. */

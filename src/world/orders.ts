@@ -5,13 +5,14 @@
  * version that took effect twice counts at its last position.
  */
 import type { Json } from '../kernel/json.js';
-import type { OrderRecord } from '../observe/run-record.js';
+import type { CacheHit, OrderRecord } from '../observe/run-record.js';
 
 /** Compared lexicographically. */
 export type Rank = readonly number[];
 
 export interface Orders {
   note(key: Json, value: Json, rank: Rank): void;
+  readonly hits: CacheHit[];
   record(): OrderRecord;
 }
 
@@ -24,7 +25,9 @@ interface Version {
 export function createOrders(group: string): Orders {
   /** Keys by name, with the versions of each. */
   const keys = new Map<Json, { readonly key: Json; readonly versions: Map<Json, Version> }>();
+  const hits: CacheHit[] = [];
   return {
+    hits,
     note(key, value, rank) {
       const name = nameOf(key);
       let known = keys.get(name);
@@ -44,6 +47,7 @@ export function createOrders(group: string): Orders {
     },
     record: () => ({
       group,
+      ...(hits.length > 0 && { hits }),
       keys: [...keys.values()].map(({ key, versions }) => {
         const inOrder = [...versions.values()].sort((a, b) => compare(a.rank, b.rank));
         return {

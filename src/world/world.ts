@@ -217,7 +217,8 @@ export class World {
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
-    else kernel.postNow(this.event.self, to, this.nodes[to]!.incarnation, message);
+    else if (this.network.rules.length === 0 || !this.network.blocksOwn(to, message))
+      kernel.postNow(this.event.self, to, this.nodes[to]!.incarnation, message);
   }
 
   private deliver(node: Node, from: NodeId, message: Message): void {

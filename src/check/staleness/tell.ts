@@ -3,22 +3,24 @@ import type { Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../../observe/format.js';
 import { GUARANTEE_OBJECTS } from '../../observe/guarantee-names.js';
 import type { Operation } from '../../observe/history.js';
-import type { FaultRecord } from '../../observe/run-record.js';
+import type { CacheHit, FaultRecord } from '../../observe/run-record.js';
 import { overAt } from '../healing.js';
 import type { KnownOrder } from '../sessions/order.js';
 import { measureStaleness, type StaleRead } from '../staleness.js';
+import { tellCache } from './cache.js';
 
 export interface Circumstances {
   readonly object: string;
   readonly faults: readonly FaultRecord[];
   readonly order: KnownOrder | undefined;
+  readonly hits?: readonly CacheHit[];
 }
 
 /** `The read was stale by 340 ms (2 versions), answered by db/3, cut off since 12.1 s.`; empty if no read was stale. */
 export function tellStalest(
   suspects: readonly Operation[],
   operations: readonly Operation[],
-  { object, faults, order }: Circumstances,
+  { object, faults, order, hits = [] }: Circumstances,
 ): string {
   if (!GUARANTEE_OBJECTS.some((known) => known === object)) return '';
   const shown = new Set(suspects);
@@ -35,7 +37,7 @@ export function tellStalest(
   const fault = faultOn(read.node, faults, worst);
   return (
     `The read of ${what.length > 40 ? `${what.slice(0, 39)}…` : what} at ${formatInstant(read.invokedAt)} was stale by ` +
-    `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.`
+    `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.${tellCache(worst, hits)}`
   );
 }
 

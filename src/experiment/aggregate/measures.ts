@@ -24,9 +24,13 @@ export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
     const pooled = sorted(perRun.flat());
     if (pooled.length === 0) return [];
     const some = perRun.filter((values) => values.length > 0);
-    const row = (quantile: number | null, take: (values: readonly number[]) => number): MeasureRow => {
+    const row = (
+      quantile: number | null,
+      take: (values: readonly number[]) => number,
+      each = some,
+    ): MeasureRow => {
       const value = take(pooled);
-      const interval = some.length === runs.length ? sectionedInterval(value, some.map(take)) : undefined;
+      const interval = some.length === runs.length ? sectionedInterval(value, each.map(take)) : undefined;
       return {
         of,
         key,
@@ -43,7 +47,8 @@ export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
     const quantiles =
       unit === 'ratio' ? [] : CURVE.filter((q) => pooled.length * Math.min(q, 1 - q) >= BEYOND);
     const whole = { ...row(null, mean), ...(theory === undefined ? {} : { theory }) };
-    return [whole, ...quantiles.map((q) => row(q, (values) => orderStatistic(sorted(values), q)))];
+    const ascending = quantiles.length === 0 ? [] : some.map(sorted);
+    return [whole, ...quantiles.map((q) => row(q, (values) => orderStatistic(values, q), ascending))];
   });
 }
 

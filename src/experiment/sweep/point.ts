@@ -71,6 +71,8 @@ export function createPointRuns(
         const [seed] = each.seeds;
         return each.finding === 'violated' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
+      const drawsCache = scenario.report?.some((name) => name === 'cache-over-time' || name === 'stampedes');
+      const cacheOverTime = drawsCache && aggregate.cache();
       return {
         at,
         verdict,
@@ -82,6 +84,7 @@ export function createPointRuns(
         rows,
         steadiness,
         ...(system && { system }),
+        ...(cacheOverTime && { cacheOverTime }),
         ...(scenario.report?.includes('throughput-by-variant') && {
           throughputOverTime: aggregate.throughput(),
         }),

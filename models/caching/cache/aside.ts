@@ -1,0 +1,63 @@
+/** Cache-aside: the operations of a server without a store, whose callers fetch and fill. */
+import { CACHED_NULL, type Process, type Request } from '../../../src/model/index.js';
+import { lookUp, measureRead } from './read.js';
+import { fillAll, takeLeases } from './replicas.js';
+import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
+import { versionOf } from './versions.js';
+import { invalidate } from './write.js';
+
+/** The token of a miss, which comes back with the fill. A session keeps the largest, so the read's id is first. */
+type Miss = readonly [
+  id: number,
+  sequence: number,
+  askedAt: number,
+  missedAt: number,
+  version: number,
+  ...leases: number[],
+];
+
+export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
+  const { f, key = null, value = null } = request;
+  const name = nameOf(key);
+  if (isRead(request, ctx)) yield* read(state, request, ctx);
+  else if (f === 'fill') {
+    fill(state, request, ctx);
+    ctx.ok(request, null);
+  } else if (isSet(request) || f === 'delete') {
+    state.locks.delete(name);
+    const change = isSet(request) ? { name, value } : { name };
+    ctx.answer(request, yield* invalidate(state, key, change, isSet(request), ctx));
+  } else ctx.fail(request, `a cache without a store has read, fill, write and invalidate, but no ${f}`);
+}
+
+function* read(state: State, request: Request, ctx: Ctx): Process {
+  const { id, sequence, key = null } = request;
+  const version = yield* versionOf(key, ctx);
+  if (version === undefined) {
+    measureRead(ctx, false, true);
+    return ctx.ok(request, null);
+  }
+  const name = nameOf(key, version);
+  const askedAt = ctx.monotonicClock();
+  const cached = yield* lookUp(state, request, name, request, ctx);
+  if (cached?.ok && cached.value === null) return ctx.no(request, CACHED_NULL);
+  if (cached !== undefined) return ctx.answer(request, cached);
+  measureRead(ctx, false, true);
+  const leases = yield* takeLeases(state, key, name, ctx);
+  ctx.ok(request, null, [id, sequence, askedAt, ctx.monotonicClock(), version, ...leases] satisfies Miss);
+}
+
+/** Ignores a fill that follows no miss in the same operation. */
+function fill(state: State, request: Request, ctx: Ctx): void {
+  const miss = ctx.token(request) as Miss | undefined;
+  if (miss === undefined) return;
+  const [, sequence, askedAt, missedAt, version, ...leases] = miss;
+  if (sequence !== request.sequence) return;
+  const { key = null, value } = request;
+  const name = nameOf(key, version);
+  // The clock starts anew with a restart.
+  const since = (time: number) => Math.max(0, ctx.monotonicClock() - time);
+  ctx.measure('wait', since(askedAt));
+  state.locks.delete(name);
+  fillAll(state, key, name, { result: ok(value), took: since(missedAt) }, leases, ctx);
+}

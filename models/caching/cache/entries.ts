@@ -1,0 +1,39 @@
+/** Changes of one node's entries. Leases and hold-offs: Nishtala et al., NSDI 2013, §3.2.1 and §4.3. */
+import type { Json } from '../../../src/model/index.js';
+import { type Change, type Ctx, type Item, ok, type State } from './state.js';
+
+export const NO_LEASE = 0;
+
+/** Misses share a lease until a fill or a change ends it. It is random, so that none is valid after a restart. */
+export function leaseOf({ leases }: State, name: Json, ctx: Ctx): number {
+  if (!ctx.params.leases) return NO_LEASE;
+  if (!leases.has(name)) leases.set(name, 1 - ctx.random());
+  return leases.get(name)!;
+}
+
+/** Stores a fetched answer, unless its lease has ended or its key is held off. */
+export function fill(state: State, name: Json, item: Item, lease: number, ctx: Ctx, ttl?: number): void {
+  if (ctx.params.leases && state.leases.get(name) !== lease) {
+    ctx.sometimes('a fill has lost its lease');
+    return;
+  }
+  const began = ctx.monotonicClock() - (item.took ?? 0);
+  if (began < (state.holdOffs.get(name) ?? -Infinity)) return;
+  state.leases.delete(name);
+  put(state, name, item, ctx, ttl);
+}
+
+export function applyChange(state: State, change: Change, ctx: Ctx): void {
+  const { holdOff } = ctx.params;
+  state.leases.delete(change.name);
+  if (holdOff > 0) state.holdOffs.set(change.name, ctx.monotonicClock() + holdOff);
+  if ('value' in change) put(state, change.name, { result: ok(change.value), took: null }, ctx);
+  else state.entries.delete(change.name);
+}
+
+function put({ entries }: State, name: Json, { result, took }: Item, ctx: Ctx, most = ctx.params.ttl): void {
+  const isNegative = !result.ok || result.value === null;
+  const ttl = isNegative ? Math.min(most, ctx.params.negativeTtl) : most;
+  if (ttl > 0) entries.set(name, { result, took, storedAt: ctx.monotonicClock() }, { ttl });
+  else entries.delete(name);
+}

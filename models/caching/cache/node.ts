@@ -1,0 +1,60 @@
+/** The parts of a model that a cache server and a service with a cache have in common. */
+import type { Ask, CallResult, Handler, Model, NodeId, Process, Request } from '../../../src/model/index.js';
+import { applyChange, fill } from './entries.js';
+import { measures } from './params.js';
+import { fetch, readThrough } from './read.js';
+import { type Caching, type Ctx, isRead, nameOf, type State } from './state.js';
+import { flush, invalidate, write } from './write.js';
+
+/** Asks the store through the cache. */
+export const askThrough = (state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> =>
+  isRead(ask, ctx) ? readThrough(state, ask, request, ctx) : write(state, ask, ctx);
+
+/** The operation `invalidate`, for writes that did not pass the cache. */
+export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {
+  const { key = null } = request;
+  ctx.answer(request, yield* invalidate(state, key, { name: nameOf(key) }, false, ctx));
+}
+
+type Handlers = {
+  readonly [M in Exclude<Caching['messages'], Request> as M['kind']]: (
+    state: State,
+    message: M,
+    ctx: Ctx,
+  ) => ReturnType<Handler<Caching>>;
+};
+
+export const handlers: Handlers = {
+  'event-due': (_state, { to, change }, ctx) => ctx.send(to, { kind: 'event', change }),
+  event: (state, { change }, ctx) => applyChange(state, change, ctx),
+  copy: (state, { name, item, lease }, ctx) => fill(state, name, item, lease, ctx),
+  flush: (state, { name }, ctx) => flush(state, name, ctx),
+  *refresh(state, { ask, name }, ctx) {
+    yield* fetch(state, ask, name, ctx);
+  },
+};
+
+export const common: Pick<Model<Caching>, 'source' | 'measures' | 'sometimes' | 'monitor'> = {
+  source:
+    'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, §2 to §4; Vattani, Chierichetti and Lowenstein, ' +
+    'Optimal Probabilistic Cache Stampede Prevention, VLDB 2015',
+  measures,
+  sometimes: ({ leases }) => ['a read hits', leases && 'a fill has lost its lease'],
+  monitor(group) {
+    const buffers = new Map<NodeId, State['unflushed']>();
+    return {
+      after(node, { unflushed }) {
+        if (unflushed !== undefined) buffers.set(node, unflushed);
+        return undefined;
+      },
+      crashed(node) {
+        const buffer = buffers.get(node);
+        if (buffer !== undefined)
+          group.measure(
+            'lost',
+            [...buffer.values()].reduce((sum, { writes }) => sum + writes, 0),
+          );
+      },
+    };
+  },
+};

@@ -1,0 +1,104 @@
+/** Reads: hits, fetches, and the protections against stampedes. */
+import {
+  type Ask,
+  type CallResult,
+  type Json,
+  log,
+  type Process,
+  type Request,
+} from '../../../src/model/index.js';
+import { leaseOf } from './entries.js';
+import { fillAll, takeLeases, warm } from './replicas.js';
+import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
+import { versionOf } from './versions.js';
+
+/** Answers from the cache, or else from the store. `request`: the one that the read is part of. */
+export function* readThrough(state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> {
+  const unflushed = state.unflushed?.get(nameOf(ask.key));
+  if (unflushed !== undefined) {
+    measureRead(ctx, true, false);
+    return ok(unflushed.ask.value);
+  }
+  const version = yield* versionOf(ask.key ?? null, ctx);
+  if (version === undefined) {
+    measureRead(ctx, false, true);
+    return yield* ctx.call(ctx.params.store, ask);
+  }
+  const name = nameOf(ask.key, version);
+  const began = ctx.monotonicClock();
+  const cached = yield* lookUp(state, ask, name, request, ctx);
+  if (cached !== undefined) return cached;
+  let fetches = false;
+  const work = () => {
+    fetches = true;
+    measureRead(ctx, false, true);
+    return fetch(state, ask, name, ctx);
+  };
+  // With leases, a read does not join a fetch that began before an invalidation.
+  const { result, took } = yield* ctx.params.stampede === 'single-flight'
+    ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work)
+    : work();
+  if (!fetches) {
+    measureRead(ctx, false, false);
+    if (result.ok) ctx.cached(request, result.value, 0, took);
+  }
+  ctx.measure('wait', ctx.monotonicClock() - began);
+  return result;
+}
+
+/** The cached answer, perhaps after a wait for a lock; `undefined` if the caller must fetch. */
+export function* lookUp(
+  state: State,
+  ask: Ask,
+  name: Json,
+  request: Request,
+  ctx: Ctx,
+): Process<CallResult | undefined> {
+  const { stampede, lockRetry, lockTimeout, refreshAhead, beta } = ctx.params;
+  if (ctx.monotonicClock() < state.placement.warmFor && state.entries.peek(name) === undefined)
+    yield* warm(state, ask.key ?? null, name, ctx);
+  let entry = state.entries.get(name);
+  let waited = 0;
+  while (entry === undefined) {
+    if (stampede !== 'lock' || tryLock(state, name, ctx) || waited >= lockTimeout) return undefined;
+    yield* ctx.sleep(lockRetry);
+    waited += lockRetry;
+    entry = state.entries.peek(name);
+  }
+  const { result, took, storedAt } = entry.value;
+  const now = ctx.monotonicClock();
+  const left = entry.expiresAt - now;
+  // Vattani, Chierichetti and Lowenstein, VLDB 2015, figure 3.
+  if (stampede === 'xfetch' && -(took ?? 0) * beta * log(1 - ctx.random()) >= left) return undefined;
+  const refreshes = left < refreshAhead && tryLock(state, name, ctx);
+  if (refreshes) ctx.after(0, { kind: 'refresh', name, ask: { f: ask.f, key: ask.key } });
+  measureRead(ctx, waited === 0, refreshes);
+  if (waited > 0) ctx.measure('wait', waited);
+  if (result.ok) ctx.cached(request, result.value, now - storedAt, took);
+  ctx.sometimes('a read hits');
+  return result;
+}
+
+/** Reads from the store, and fills the cache. Failures and degraded answers are not cached. */
+export function* fetch(state: State, ask: Ask, name: Json, ctx: Ctx): Process<Item> {
+  const { key = null } = ask;
+  const leases = yield* takeLeases(state, key, name, ctx);
+  const began = ctx.monotonicClock();
+  const result = yield* ctx.call(ctx.params.store, ask);
+  const item = { result, took: ctx.monotonicClock() - began };
+  state.locks.delete(name);
+  if (result.ok ? !result.degraded : result.status === 'no') fillAll(state, key, name, item, leases, ctx);
+  return item;
+}
+
+function tryLock({ locks }: State, name: Json, ctx: Ctx): boolean {
+  const now = ctx.monotonicClock();
+  if (now < (locks.get(name) ?? 0)) return false;
+  locks.set(name, now + ctx.params.lockTimeout);
+  return true;
+}
+
+export function measureRead(ctx: Ctx, hits: boolean, fetches: boolean): void {
+  ctx.measure('hit', hits);
+  ctx.measure('fetch', fetches);
+}

@@ -1,0 +1,109 @@
+/** What the nodes of a cache ask each other: to apply a change, to grant a lease, or to share an entry. */
+import {
+  type Ask,
+  type CallResult,
+  type Json,
+  MILLISECOND,
+  type NodeId,
+  type Process,
+  REFUSED,
+  type Request,
+} from '../../../src/model/index.js';
+import { applyChange, fill, leaseOf, NO_LEASE } from './entries.js';
+import { type Change, type Ctx, type Item, ok, type State } from './state.js';
+
+/** A miss goes on without a replica that is silent for this long. */
+const BRIEFLY = { timeout: 50 * MILLISECOND };
+
+/** An entry, and its remaining time to live; `null` if that is unlimited. */
+type Shared = Item & { readonly left: number | null };
+
+/** Answers a request of another node of the cache; false for all other requests. */
+export function answerPeer(state: State, request: Request, ctx: Ctx): boolean {
+  const { f, key: name = null, value } = request;
+  if (f === 'peer-lease') ctx.ok(request, leaseOf(state, name, ctx));
+  else if (f === 'peer-read') ctx.ok(request, sharedEntry(state, name, ctx) as Json);
+  else if (f === 'peer-invalidate') {
+    applyChange(state, value as Change, ctx);
+    ctx.ok(request, null);
+  } else return false;
+  return true;
+}
+
+function sharedEntry({ entries }: State, name: Json, ctx: Ctx): Shared | null {
+  const entry = entries.get(name);
+  if (entry === undefined) return null;
+  return {
+    ...entry.value,
+    left: entry.expiresAt === Infinity ? null : entry.expiresAt - ctx.monotonicClock(),
+  };
+}
+
+/** The answers of these nodes in their order, with `own` as that of this node. */
+function* askAll(
+  nodes: readonly NodeId[],
+  ask: Ask,
+  own: Json,
+  ctx: Ctx,
+  policy = {},
+): Process<readonly CallResult[]> {
+  const calls = nodes.filter((to) => to !== ctx.self).map((to) => ({ to, ask, policy }));
+  const results = calls.length === 0 ? [] : yield* ctx.callAll(calls);
+  return results.toSpliced(nodes.indexOf(ctx.self), 0, ok(own));
+}
+
+/** Applies a change at all holders; false if one may have missed it. A crashed node restarts without the entry. */
+export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): Process<boolean> {
+  applyChange(state, change, ctx);
+  const results = yield* askAll(
+    state.placement.holders(key),
+    { f: 'peer-invalidate', key, value: change },
+    null,
+    ctx,
+  );
+  return results.every((each) => each.ok || each.error === REFUSED);
+}
+
+/** One lease from each replica, in their order. The fetch must begin after this. */
+export function* takeLeases(state: State, key: Json, name: Json, ctx: Ctx): Process<readonly number[]> {
+  if (!ctx.params.leases) return [];
+  const own = leaseOf(state, name, ctx);
+  const results = yield* askAll(
+    state.placement.replicas(key),
+    { f: 'peer-lease', key: name },
+    own,
+    ctx,
+    BRIEFLY,
+  );
+  return results.map((each) => (each.ok ? (each.value as number) : NO_LEASE));
+}
+
+export function fillAll(
+  state: State,
+  key: Json,
+  name: Json,
+  item: Item,
+  leases: readonly number[],
+  ctx: Ctx,
+): void {
+  state.placement.replicas(key).forEach((to, i) => {
+    const lease = leases[i] ?? NO_LEASE;
+    if (to === ctx.self) fill(state, name, item, lease, ctx);
+    else ctx.send(to, { kind: 'copy', name, item, lease });
+  });
+}
+
+/** Copies the entry from a replica, if one has it (Nishtala et al., §4.3). The copy expires with the original. */
+export function* warm(state: State, key: Json, name: Json, ctx: Ctx): Process {
+  const results = yield* askAll(
+    state.placement.replicas(key),
+    { f: 'peer-read', key: name },
+    null,
+    ctx,
+    BRIEFLY,
+  );
+  const [shared] = results.flatMap((each) =>
+    each.ok && each.value !== null ? [each.value as unknown as Shared] : [],
+  );
+  if (shared !== undefined) fill(state, name, shared, NO_LEASE, ctx, shared.left ?? Infinity);
+}

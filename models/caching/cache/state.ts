@@ -1,0 +1,96 @@
+/** The state and the messages of one node of a cache. */
+import {
+  type Ask,
+  type CallResult,
+  type Context,
+  type Duration,
+  type Json,
+  type NodeId,
+  READS,
+  type Request,
+} from '../../../src/model/index.js';
+import { type Cache, createCache } from '../../kit/cache.js';
+import { keyInData } from '../../kit/key-value.js';
+import type { measures, patternParams } from './params.js';
+
+/** An answer to cache. `took`: the time of its fetch; `null` if it comes from a write. */
+export interface Item {
+  readonly result: CallResult;
+  readonly took: Duration | null;
+}
+
+/** The last write of a key that the store has not confirmed, and how many it stands for. */
+interface Unflushed {
+  ask: Ask;
+  writes: number;
+}
+
+/** Which nodes have a key. */
+export interface Placement {
+  /** The nodes that may cache the key, and so must hear of its writes. */
+  holders(key: Json): readonly NodeId[];
+  /** The nodes that get what this node fetches, itself included. */
+  replicas(key: Json): readonly NodeId[];
+  /** For how long after its start a node asks the replicas before the store. */
+  readonly warmFor: Duration;
+}
+
+/** Maps are by {@link nameOf}; times are on the node's monotonic clock. */
+export interface State {
+  readonly placement: Placement;
+  readonly entries: Cache<Item & { readonly storedAt: Duration }>;
+  readonly leases: Map<Json, number>;
+  /** When each lock and each hold-off ends. */
+  readonly locks: Map<Json, Duration>;
+  readonly holdOffs: Map<Json, Duration>;
+  /** Only with `writes: behind`. */
+  readonly unflushed: Map<Json, Unflushed> | undefined;
+}
+
+/** A key was written: to this value if there is one, else its entry is to be dropped. */
+export type Change = { readonly name: Json } | { readonly name: Json; readonly value: Json };
+
+export interface Caching {
+  params: typeof patternParams;
+  state: State;
+  messages:
+    | Request
+    | { readonly kind: 'event'; readonly change: Change }
+    | { readonly kind: 'event-due'; readonly to: NodeId; readonly change: Change }
+    | { readonly kind: 'copy'; readonly name: Json; readonly item: Item; readonly lease: number }
+    | { readonly kind: 'refresh'; readonly name: Json; readonly ask: Ask }
+    | { readonly kind: 'flush'; readonly name: Json };
+  measures: keyof typeof measures;
+  conditions: 'a read hits' | 'a fill has lost its lease';
+}
+
+/** `Omit` makes the type structural, so that it accepts models with further parameters and resources. */
+export type Ctx = Omit<Context<Caching>, 'work'>;
+
+export const createState = (ctx: Ctx, placement = unsharded(ctx)): State => ({
+  placement,
+  entries: createCache(ctx.params, ctx),
+  leases: new Map(),
+  locks: new Map(),
+  holdOffs: new Map(),
+  unflushed: ctx.params.writes === 'behind' ? new Map() : undefined,
+});
+
+/** Each node caches what it is asked for. */
+const unsharded = ({ members, self }: Ctx): Placement => ({
+  holders: () => members,
+  replicas: () => [self],
+  warmFor: 0,
+});
+
+/** The name of a key's entry; version 0 is that of keys without versions. */
+export const nameOf = (key: Json = null, version = 0): Json =>
+  keyInData(version === 0 ? key : [key, version]);
+
+export const isRead = ({ f }: Ask, { params: { reads } }: Ctx): boolean =>
+  reads.length > 0 ? reads.includes(f) : READS.includes(f) || f === 'request';
+
+/** Whether the operation sets its key to its value, unlike `cas` or `append`. */
+export const isSet = ({ f }: Ask): boolean => f === 'write' || f === 'put' || f === 'set';
+
+export const ok = (value: Json = null): CallResult => ({ ok: true, value, degraded: false });

@@ -1,0 +1,73 @@
+/** Writes around, through and behind the cache, and the invalidation that follows them. */
+import { type Ask, type CallResult, doubt, type Json, type Process } from '../../../src/model/index.js';
+import { applyChange } from './entries.js';
+import { fetch } from './read.js';
+import { changeAll } from './replicas.js';
+import { type Change, type Ctx, isSet, nameOf, ok, type State } from './state.js';
+import { newVersion, versionOf } from './versions.js';
+
+const UNCONFIRMED: CallResult = {
+  ok: false,
+  status: 'unknown',
+  error: doubt('the invalidation was not confirmed'),
+};
+
+export function* write(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
+  const name = nameOf(ask.key);
+  const earlier = state.unflushed?.get(name);
+  if (state.unflushed === undefined || !isSet(ask)) {
+    if (earlier === undefined) return yield* writeToStore(state, ask, ctx);
+    return { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
+  }
+  state.unflushed.set(name, { ask, writes: (earlier?.writes ?? 0) + 1 });
+  if (earlier === undefined) ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
+  return ok();
+}
+
+/** Sends the last write of a key to the store. A key has one flush at a time. */
+export function* flush(state: State, name: Json, ctx: Ctx): Process {
+  const unflushed = state.unflushed!;
+  const { ask, writes } = unflushed.get(name)!;
+  const result = yield* writeToStore(state, ask, ctx);
+  const latest = unflushed.get(name)!;
+  if (result.ok || result.status === 'no') latest.writes -= writes;
+  if (latest.writes === 0) unflushed.delete(name);
+  else ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
+}
+
+function* writeToStore(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
+  const { store, writes, leases, invalidation, reads } = ctx.params;
+  const { key = null, value = null } = ask;
+  const result = yield* ctx.call(store, ask);
+  if (!result.ok && result.status !== 'unknown') return result;
+  const caches = writes !== 'around' && result.ok && !result.degraded;
+  // Answers to concurrent writes may arrive in another order than the store's. Only a read tells which was last.
+  const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(ask));
+  const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
+  if (invalidation !== 'ttl') {
+    const done = yield* invalidate(state, key, change, writes !== 'around', ctx);
+    if (!done.ok) return done;
+  } else if (writes !== 'around') applyChange(state, change, ctx);
+  const version = readsBack ? yield* versionOf(key, ctx) : undefined;
+  if (version !== undefined) yield* fetch(state, { f: reads[0] ?? 'read', key }, nameOf(key, version), ctx);
+  return result;
+}
+
+/** Makes a change known to the holders of the key. `atOnce`: this node needs no event. */
+export function* invalidate(
+  state: State,
+  key: Json,
+  change: Change,
+  atOnce: boolean,
+  ctx: Ctx,
+): Process<CallResult> {
+  const { invalidation, eventDelay, eventLoss } = ctx.params;
+  if (invalidation === 'versioned-keys')
+    return (yield* newVersion(key, ctx)) === undefined ? UNCONFIRMED : ok();
+  if (invalidation !== 'event') return (yield* changeAll(state, key, change, ctx)) ? ok() : UNCONFIRMED;
+  for (const to of state.placement.holders(key)) {
+    if (atOnce && to === ctx.self) applyChange(state, change, ctx);
+    else if (ctx.random() >= eventLoss) ctx.after(eventDelay(), { kind: 'event-due', to, change });
+  }
+  return ok();
+}

@@ -1,0 +1,174 @@
+/** A cache over time: its hit ratio, the load on its store, and what clients saw; one column for each variant. */
+import type { CacheOverTime } from '../src/observe/cache.js';
+import type { SweepResult } from '../src/observe/sweep.js';
+import { figureScale, highest, shareAxis, tidy, timeAxis } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { frame, notDrawn, type Remarks } from './frame.js';
+import { settingsText, varyingParameters } from './sweep-variants.js';
+import { FAILING, INK, OKABE_ITO, WIDTH } from './theme.js';
+import { windowStep } from './windows.js';
+import { number, wrap } from './words.js';
+
+const COLUMNS_MAX = 6;
+const FAULTS_MAX = 4;
+const GAP = 16;
+
+export type Variant = CacheOverTime & { readonly name: string };
+type Window = CacheOverTime['windows'][number];
+
+const about = {
+  name: 'cache-over-time',
+  title: 'The cache over time',
+  question: 'When does the cache miss, and what does that do to the store and to the clients?',
+  howToRead: () =>
+    'Read from the top: when the hit ratio falls, more requests reach the store. When they exceed what it can serve at once, they queue, latency rises, and clients time out. Figures are over all runs.',
+};
+
+export const cacheOverTime: Chart = {
+  ...about,
+  needs: 'caches',
+  applies: (data) => data.cacheOverTime !== undefined,
+  spec({ result, cacheOverTime: cache }) {
+    const variants = [{ ...cache!, name: '' }];
+    return frame(
+      result,
+      { title: result.question ?? about.question, subtitle: remarks(variants) },
+      grid(variants),
+    );
+  },
+};
+
+export const cacheByVariant: Chart<SweepResult> = {
+  ...about,
+  needs: 'caches over time, which a sweep keeps if report names this chart',
+  applies: (result) => cachesOf(result).length > 0,
+  spec(result) {
+    const all = cachesOf(result);
+    const drawn = all.slice(0, COLUMNS_MAX);
+    const subtitle = [
+      'Each column is one design.',
+      ...remarks(drawn),
+      notDrawn(all.length - drawn.length, 'more design'),
+    ];
+    return frame(result, { title: result.question ?? about.question, subtitle }, grid(drawn));
+  },
+};
+
+export const cachesOf = (result: SweepResult): readonly Variant[] =>
+  result.points.flatMap(({ at, cacheOverTime: cache }) =>
+    cache === undefined ? [] : [{ ...cache, name: settingsText(result, varyingParameters(result), at) }],
+  );
+
+/** The windows after the warm-up; the last one if there is none. */
+export const measuredOf = ({ windows, warmUp_s }: Variant): readonly Window[] =>
+  windows.filter(({ time_s }, i) => time_s >= warmUp_s || i === windows.length - 1);
+
+const isFailing = ({ answered }: Window): boolean => answered !== null && answered < 0.99;
+
+function remarks(variants: readonly Variant[]): Remarks {
+  const faults = [...new Set(variants.flatMap((each) => each.faults.map(({ text }) => text)))];
+  return [
+    'Read from the top: misses go to the store, and its queue makes clients wait.',
+    faults.length > 0 && `Upright lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
+    variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: what the store can serve at once.',
+    variants.some((each) => measuredOf(each).some(isFailing)) &&
+      'Red: over 1 % of the requests got no answer, so there is no p99.',
+  ];
+}
+
+interface Figure {
+  readonly title: readonly string[];
+  readonly of: (window: Window) => number | null;
+  readonly isShare?: true;
+  readonly ofClients?: true;
+  readonly limit?: (variant: Variant) => number | null;
+}
+
+const figuresOf = ({ cache, store, clients }: Variant): readonly Figure[] => [
+  {
+    title: ['hit ratio', `of ${cache}`],
+    of: ({ hits, reads }) => (reads > 0 ? hits / reads : null),
+    isShare: true,
+  },
+  store === undefined
+    ? { title: ['fetches in each', 'time window'], of: (each) => each.fetches }
+    : {
+        title: [`requests at ${store},`, 'running or queued'],
+        of: (each) => each.atStore,
+        limit: (each) => each.storeServers,
+      },
+  { title: ['p99 latency', `of ${clients} (ms)`], of: (each) => each.p99_ms, ofClients: true },
+  {
+    title: [`requests of ${clients}`, 'answered'],
+    of: (each) => each.answered,
+    isShare: true,
+    ofClients: true,
+  },
+];
+
+function grid(variants: readonly Variant[]): Spec {
+  const figures = figuresOf(variants[0]!);
+  const width = Math.floor((WIDTH + GAP) / variants.length) - GAP;
+  const concat = figures.flatMap((figure, row) => {
+    const values = variants
+      .flatMap((each) => [...measuredOf(each).map(figure.of), figure.limit?.(each) ?? null])
+      .filter((value) => value !== null);
+    const scale = figure.isShare
+      ? shareAxis('')
+      : figureScale(values, '', values.includes(0) ? false : undefined);
+    return variants.map((variant, column): Spec => {
+      const axis = {
+        ...(scale.axis as Spec),
+        title: column === 0 ? [...figure.title] : null,
+        labels: column === 0,
+      };
+      const title = {
+        text: wrap(variant.name, Math.floor(width / 8)),
+        subtitle: outcomeOf(variant),
+        offset: 6,
+        frame: 'group',
+      };
+      const layer = layers(variant, figure, { ...scale, axis, field: 'value' }, row === figures.length - 1);
+      return { width, height: 125, layer, ...(row === 0 && variant.name !== '' && { title }) };
+    });
+  });
+  return { columns: variants.length, spacing: GAP, concat };
+}
+
+function outcomeOf(variant: Variant): string {
+  const windows = measuredOf(variant);
+  if (isFailing(windows.at(-1)!)) return 'still failing at the end';
+  const failing = windows.filter(isFailing).length * windowStep(variant.windows);
+  if (failing > 0) return `failures for ${number(failing)} s`;
+  const worst = highest(windows.map(({ p99_ms }) => p99_ms ?? 0));
+  return worst > 0 ? `p99 up to ${number(worst)} ms` : '';
+}
+
+function layers(variant: Variant, figure: Figure, y: Spec, isLast: boolean): Spec[] {
+  const windows = measuredOf(variant);
+  const step = windowStep(variant.windows);
+  const span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)] as const;
+  const x = {
+    ...timeAxis(span, 'time_s'),
+    axis: { title: isLast ? 'time (s)' : null, tickCount: 6, grid: false },
+  };
+  const layer = (values: Spec[], mark: Spec, encoding: Spec) =>
+    values.length === 0 ? [] : [{ data: { values }, mark, encoding }];
+  const failing = figure.ofClients
+    ? windows.filter(isFailing).map(({ time_s }) => ({ time_s, to_s: tidy(time_s + step) }))
+    : [];
+  const faults = variant.faults.filter(({ at_s }) => at_s >= span[0]).map(({ at_s }) => ({ time_s: at_s }));
+  const limit = figure.limit?.(variant) ?? null;
+  const line = windows.map((each) => ({ time_s: tidy(each.time_s + step / 2), value: figure.of(each) }));
+  const color = OKABE_ITO.blue;
+  return [
+    ...layer(failing, { type: 'rect', color: FAILING, opacity: 0.2 }, { x, x2: { field: 'to_s' } }),
+    ...layer(faults, { type: 'rule', color: INK.line }, { x }),
+    ...layer(
+      limit === null ? [] : [{ value: limit }],
+      { type: 'rule', color: INK.text, strokeDash: [4, 3] },
+      { y },
+    ),
+    ...layer(line, { type: 'line', color, point: { size: 6, color } }, { x, y }),
+  ];
+}

@@ -1,0 +1,42 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# The database can serve about 300 requests per second, and the cache hides a load of 1,500 from it. At 16 s one of two
+# cache nodes restarts empty. The queue of the database grows beyond the timeout of a fetch. From then on every answer
+# comes too late to be cached, so the cache stays cold and the database never recovers.
+#
+# A limit on fetches, or a short queue at the database, rejects some users and lets the cache fill. A warm replica
+# spares the database altogether, for twice the memory. The load rises slowly at first, to warm the cache.
+#
+#     foretell sweep scenarios/caching/cold-restart.yaml
+name: A cache restarts at peak load
+question: One of two cache nodes restarts empty at 16 s, at peak load. Does the database survive?
+duration: 30s
+warmUp: 13s
+nodes:
+  cache:
+    model: caching/cache
+    count: 2
+    params: { store: db }
+    calls: { db: { timeout: 250ms } }
+  db: { model: service, params: { threads: 8, operations: [ compute lognormal(p50=25ms, p99=50ms) ] } }
+network: { latency: 0.25ms }
+clients:
+  users:
+    target: cache
+    balance: by-key
+    arrivals: profile(0s 230/s, 6s 450/s, 10s 900/s, 12s 1500/s)
+    operations: { read: 99%, write: 1% }
+    keys: zipf(2000, 0.5)
+    timeout: 500ms
+faults:
+  - { at: 16s, restart: cache/1 }
+judge:
+  - availability(users) > 90%
+  - recovers(users) within 10s
+report: [ cache-over-time ]
+sweep:
+  design:
+    no protection: {}
+    at most 8 fetches per node: { nodes.cache.calls.db.limit: 'pool(8, queue=20)' }
+    db queues at most 30: { nodes.db.params.queue: 30 }
+    warm up from a replica: { nodes.cache.params.replicas: 2, nodes.cache.params.warmFor: 1min }

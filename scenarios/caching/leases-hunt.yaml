@@ -1,0 +1,37 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Leases with invalidation before the acknowledgement, in a sharded and replicated server. Small and short, for hunts.
+name: A cache with leases in front of Raft, hunted
+question: Does any read through the cache miss an acknowledged write?
+duration: 2s
+nodes:
+  cache:
+    model: caching/cache
+    count: 3
+    params: { store: db, leases: true, replicas: 2, ttl: 200ms, lockTimeout: 100ms }
+    calls: { db: { timeout: 150ms, attempts: 2, balance: sticky }, cache: { timeout: 100ms } }
+  db: { model: consensus/raft, count: 3 }
+network:
+  latency: lognormal(p50=1ms, p99=15ms)
+  duplicate: 1%
+clients:
+  app:
+    count: 4
+    target: cache
+    balance: random
+    from: 300ms
+    arrivals: poisson(100/s)
+    operations: { read: 70%, write: 25%, cas: 5% }
+    keys: uniform(2)
+    timeout: 300ms
+    attempts: 2
+expect:
+  - staleness(app) <= 0 versions
+  - read-your-writes(app)
+hunt:
+  kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]
+  vary:
+    nodes.cache.params.stampede: [none, lock, single-flight, xfetch]
+    nodes.cache.params.writes: [around, through]
+    nodes.cache.params.replicas: [1, 2]
+    nodes.cache.params.refreshAhead: [0s, 180ms]

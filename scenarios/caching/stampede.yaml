@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# One key gets 300 reads per second, expires after 3 s, and takes 100 ms to compute. Until the first fetch is back, each
+# read starts another. A lock and single flight save the fetches, but reads still wait. XFetch and refresh-ahead fetch
+# while the entry is still valid. Jitter does nothing for a single key: see expire-together.yaml.
+#
+#     foretell sweep scenarios/caching/stampede.yaml
+name: A stampede on one key
+question: A hot key expires every 3 s and takes 100 ms to fetch. What does each protection save?
+duration: 12s
+warmUp: 1s
+runs: 5
+nodes:
+  cache: { model: caching/cache, params: { store: db, ttl: 3s } }
+  db: { model: service, params: { threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] } }
+network: { latency: 0.25ms }
+clients:
+  users: { target: cache, arrivals: poisson(300/s), operations: { read: 100% }, keys: uniform(1) }
+expect:
+  - availability(users) > 99%
+judge:
+  - p99(users) < 10ms
+report: [ stampedes ]
+sweep:
+  protection:
+    none: {}
+    jitter of 20 %: { nodes.cache.params.jitter: 20% }
+    lock: { nodes.cache.params.stampede: lock }
+    single flight: { nodes.cache.params.stampede: single-flight }
+    XFetch: { nodes.cache.params.stampede: xfetch }
+    refresh-ahead: { nodes.cache.params.refreshAhead: 500ms }

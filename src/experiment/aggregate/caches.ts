@@ -1,0 +1,74 @@
+/** Chart data of a system with a cache: hits, fetches, the load on the store and what clients saw, over time. */
+import { greatest, sumOf } from '../../kernel/collect.js';
+import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { CacheOverTime } from '../../observe/cache.js';
+import { countOf, finiteCountOf } from '../../observe/histogram.js';
+import { measureQuantile } from '../../observe/measure.js';
+import { type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { groupsAskedBy } from '../hunt/asks.js';
+import type { Measured } from './measures.js';
+
+/** Of the first node group that measures `hit` over time, and of the busiest clients; `undefined` without them. */
+export function cacheOverTime(
+  scenario: Scenario,
+  merged: Metrics,
+  runs: readonly Measured[],
+): CacheOverTime | undefined {
+  const measures = runs.flat().filter(({ windows }) => windows !== undefined);
+  const hit = measures.find(({ key }) => key === 'hit');
+  if (hit === undefined || scenario.clients.length === 0) return undefined;
+  const clients = greatest(
+    scenario.clients.map(({ name }) => ({ name, windows: windowsOf(merged, name, undefined) })),
+    ({ windows }) => sumOf(windows, ({ latency }) => countOf(latency)),
+  )!;
+  const own = measures.filter(({ group }) => group === hit.group);
+  const store = storeOf(scenario, merged, new Set(measures.map(({ group }) => group)));
+  const { step, duration } = merged;
+  const windows = hit.windows!.map((_, i) => {
+    const total = (key: string, what: 'count' | 'sum') =>
+      sumOf(own, (each) => (each.key === key ? each.windows![i]![what] : 0)) / runs.length;
+    const length = Math.min(step, duration - i * step);
+    return {
+      time_s: (i * step) / SECOND,
+      reads: total('hit', 'count'),
+      hits: total('hit', 'sum'),
+      fetches: total('fetch', 'sum'),
+      waited_ms: total('wait', 'sum') / MILLISECOND,
+      atStore: store === undefined ? null : (store.windows[i]?.present ?? 0) / length / runs.length,
+      ...seenBy(clients.name, clients.windows[i]),
+    };
+  });
+  return {
+    cache: hit.group,
+    clients: clients.name,
+    ...(store && { store: store.group }),
+    storeServers: store === undefined || store.servers === Infinity ? null : store.servers,
+    warmUp_s: scenario.warmUp / SECOND,
+    faults: scenario.faults.map(({ text, at }) => ({ text, at_s: at / SECOND })),
+    windows,
+  };
+}
+
+/** The fullest station of the groups that call no other and are no caches. */
+function storeOf({ nodes }: Scenario, { stations }: Metrics, caches: ReadonlySet<string>) {
+  const stores = nodes.filter((group) => !caches.has(group.name) && groupsAskedBy(group).length === 0);
+  const own = [...stations.values()].filter(({ group }) => stores.some(({ name }) => name === group));
+  return greatest(own, ({ areas }) => areas.present);
+}
+
+function seenBy(of: string, window: Tally | undefined) {
+  if (window === undefined || countOf(window.latency) === 0) return { answered: null, p99_ms: null };
+  const metric = { kind: 'quantile', quantile: 0.99 } as const;
+  const p99 = measureQuantile(window, metric.quantile, {
+    metric,
+    of,
+    operation: undefined,
+    during: 'always',
+    station: undefined,
+  });
+  return {
+    answered: finiteCountOf(window.latency) / countOf(window.latency),
+    p99_ms: p99.kind === 'measured' ? p99.value / MILLISECOND : null,
+  };
+}
