@@ -1,7 +1,7 @@
 /** A cache over time: its hit ratio, the load on its store, and what clients saw; one column for each variant. */
 import type { CacheOverTime } from '../src/observe/cache.js';
 import type { SweepResult } from '../src/observe/sweep.js';
-import { figureScale, highest, shareAxis, tidy, timeAxis } from './axes.js';
+import { figureScale, figuresUpTo, highest, shareAxis, spreadsWidely, tidy, timeAxis } from './axes.js';
 import type { Chart, Spec } from './chart.js';
 import { frame, notDrawn, type Remarks } from './frame.js';
 import { settingsText, varyingParameters } from './sweep-variants.js';
@@ -12,12 +12,12 @@ import { number, wrap } from './words.js';
 const COLUMNS_MAX = 6;
 const FAULTS_MAX = 4;
 const GAP = 16;
+const ROW = { hits: 0, latency: 2, answered: 3 };
 
 export type Variant = CacheOverTime & { readonly name: string };
 type Window = CacheOverTime['windows'][number];
 
 const about = {
-  name: 'cache-over-time',
   title: 'The cache over time',
   question: 'When does the cache miss, and what does that do to the store and to the clients?',
   howToRead: () =>
@@ -26,6 +26,7 @@ const about = {
 
 export const cacheOverTime: Chart = {
   ...about,
+  name: 'cache-over-time',
   needs: 'caches',
   applies: (data) => data.cacheOverTime !== undefined,
   spec({ result, cacheOverTime: cache }) {
@@ -40,6 +41,7 @@ export const cacheOverTime: Chart = {
 
 export const cacheByVariant: Chart<SweepResult> = {
   ...about,
+  name: 'cache-by-variant',
   needs: 'caches over time, which a sweep keeps if report names this chart',
   applies: (result) => cachesOf(result).length > 0,
   spec(result) {
@@ -72,7 +74,7 @@ function remarks(variants: readonly Variant[]): Remarks {
     faults.length > 0 && `Upright lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
     variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: what the store can serve at once.',
     variants.some((each) => measuredOf(each).some(isFailing)) &&
-      'Red: over 1 % of the requests got no answer, so there is no p99.',
+      'Red: over 1 % of the requests failed or timed out.',
   ];
 }
 
@@ -80,7 +82,6 @@ interface Figure {
   readonly title: readonly string[];
   readonly of: (window: Window) => number | null;
   readonly isShare?: true;
-  readonly ofClients?: true;
   readonly limit?: (variant: Variant) => number | null;
 }
 
@@ -97,12 +98,11 @@ const figuresOf = ({ cache, store, clients }: Variant): readonly Figure[] => [
         of: (each) => each.atStore,
         limit: (each) => each.storeServers,
       },
-  { title: ['p99 latency', `of ${clients} (ms)`], of: (each) => each.p99_ms, ofClients: true },
+  { title: ['p99 latency', `of ${clients} (ms)`], of: (each) => each.p99_ms },
   {
     title: [`requests of ${clients}`, 'answered'],
     of: (each) => each.answered,
     isShare: true,
-    ofClients: true,
   },
 ];
 
@@ -113,9 +113,9 @@ function grid(variants: readonly Variant[]): Spec {
     const values = variants
       .flatMap((each) => [...measuredOf(each).map(figure.of), figure.limit?.(each) ?? null])
       .filter((value) => value !== null);
-    const scale = figure.isShare
-      ? shareAxis('')
-      : figureScale(values, '', values.includes(0) ? false : undefined);
+    const isLog = !values.includes(0) && spreadsWidely(values);
+    const numbers = isLog ? figureScale(values, '') : figuresUpTo(highest(values), '', 1.25);
+    const scale = figure.isShare ? shareAxis('') : numbers;
     return variants.map((variant, column): Spec => {
       const axis = {
         ...(scale.axis as Spec),
@@ -128,7 +128,7 @@ function grid(variants: readonly Variant[]): Spec {
         offset: 6,
         frame: 'group',
       };
-      const layer = layers(variant, figure, { ...scale, axis, field: 'value' }, row === figures.length - 1);
+      const layer = layers(variant, figure, { ...scale, axis, field: 'value' }, row);
       return { width, height: 125, layer, ...(row === 0 && variant.name !== '' && { title }) };
     });
   });
@@ -144,31 +144,50 @@ function outcomeOf(variant: Variant): string {
   return worst > 0 ? `p99 up to ${number(worst)} ms` : '';
 }
 
-function layers(variant: Variant, figure: Figure, y: Spec, isLast: boolean): Spec[] {
+/** The periods in which over 1 % of the requests got no answer. */
+function outagesOf(windows: readonly Window[], step: number) {
+  const outages: { time_s: number; to_s: number }[] = [];
+  windows.forEach((window, i) => {
+    if (!isFailing(window)) return;
+    const { time_s } = i > 0 && isFailing(windows[i - 1]!) ? outages.pop()! : window;
+    outages.push({ time_s, to_s: tidy(window.time_s + step) });
+  });
+  return outages;
+}
+
+const layer = (values: Spec[], mark: Spec, encoding: Spec) =>
+  values.length === 0 ? [] : [{ data: { values }, mark, encoding }];
+
+function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] {
   const windows = measuredOf(variant);
   const step = windowStep(variant.windows);
   const span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)] as const;
-  const x = {
-    ...timeAxis(span, 'time_s'),
-    axis: { title: isLast ? 'time (s)' : null, tickCount: 6, grid: false },
-  };
-  const layer = (values: Spec[], mark: Spec, encoding: Spec) =>
-    values.length === 0 ? [] : [{ data: { values }, mark, encoding }];
-  const failing = figure.ofClients
-    ? windows.filter(isFailing).map(({ time_s }) => ({ time_s, to_s: tidy(time_s + step) }))
-    : [];
-  const faults = variant.faults.filter(({ at_s }) => at_s >= span[0]).map(({ at_s }) => ({ time_s: at_s }));
+  const axis = { title: row === ROW.answered ? 'time (s)' : null, tickCount: 4, grid: false };
+  const x = { ...timeAxis(span, 'time_s'), axis };
+  const outages = row >= ROW.latency ? outagesOf(windows, step) : [];
+  const faults = variant.faults
+    .filter(({ at_s }) => at_s >= span[0])
+    .map(({ at_s, text }) => ({ time_s: at_s, text: text.replace(/ at \d.*/, '') }));
   const limit = figure.limit?.(variant) ?? null;
+  const limits = limit === null ? [] : [{ value: limit }];
   const line = windows.map((each) => ({ time_s: tidy(each.time_s + step / 2), value: figure.of(each) }));
   const color = OKABE_ITO.blue;
+  const label = { type: 'text', align: 'left', dx: 4, limit: 130 };
   return [
-    ...layer(failing, { type: 'rect', color: FAILING, opacity: 0.2 }, { x, x2: { field: 'to_s' } }),
+    ...layer(outages, { type: 'rect', color: FAILING, opacity: 0.2 }, { x, x2: { field: 'to_s' } }),
     ...layer(faults, { type: 'rule', color: INK.line }, { x }),
-    ...layer(
-      limit === null ? [] : [{ value: limit }],
-      { type: 'rule', color: INK.text, strokeDash: [4, 3] },
-      { y },
-    ),
+    ...layer(limits, { type: 'rule', color: INK.text, strokeDash: [4, 3] }, { y }),
     ...layer(line, { type: 'line', color, point: { size: 6, color } }, { x, y }),
+    ...layer(limits, { ...label, text: 'all busy', align: 'right', x: 'width', dx: -4, dy: -7 }, { y }),
+    ...layer(
+      row === ROW.hits ? faults.slice(0, 1) : [],
+      { ...label, y: 'height', dy: -10 },
+      { x, text: { field: 'text' } },
+    ),
+    ...layer(
+      row === ROW.latency ? outages.slice(0, 1) : [],
+      { ...label, text: '↑ no answer', color: FAILING, y: 10 },
+      { x },
+    ),
   ];
 }

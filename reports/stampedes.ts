@@ -30,7 +30,7 @@ function figuresOf(variant: Variant) {
     fetches: sumOf(windows, ({ fetches }) => fetches),
     waits,
     wait: waits === 0 ? 0 : sumOf(windows, ({ waited_ms }) => waited_ms) / waits,
-    load: highest(windows.map(({ atStore, fetches }) => atStore ?? fetches)),
+    load: variant.storePeak ?? highest(windows.map(({ fetches }) => fetches)),
   };
 }
 
@@ -45,7 +45,7 @@ function spec(result: SweepResult): Spec {
     [
       'load',
       `Peak load on ${store ?? 'the store'}`,
-      `${store === undefined ? 'fetches' : 'requests'} in the worst ${seconds(windowStep(windows))}`,
+      `${store === undefined ? 'fetches' : 'requests at once'}, worst ${seconds(windowStep(windows))}`,
     ],
   ] as const;
   const names = drawn.map(({ name }) => name);

@@ -111,6 +111,8 @@ const PICTURES = [
   ['run', 'traffic/deep-health-check', [], { throughput: 'deep-health-check' }],
   ['sweep', 'traffic/slow-start', [], { 'latency-by-variant': 'slow-start' }],
   ['sweep', 'traffic/unequal-servers', [], { 'latency-by-variant': 'unequal-servers' }],
+  ['sweep', 'caching/cold-restart', [], { 'cache-by-variant': 'cache-cold-restart' }],
+  ['sweep', 'caching/stampede', [], { stampedes: 'cache-stampede' }],
   ['sweep', 'overload/remedies', [], { 'throughput-by-variant': 'overload-remedies' }],
   ['sweep', 'overload/metastable', [], { 'throughput-by-variant': 'overload-metastable' }],
   ['sweep', 'overload/noisy-tenant', [], { 'throughput-by-variant': 'overload-noisy-tenant' }],

@@ -42,6 +42,8 @@ const rate = (group: string, perS: number): Settings => ({
 /** Outside of campaigns, these run with fewer operations still: a few thousand decide what they expect. */
 const FEWER: Readonly<Record<string, Settings>> = {
   'capacity/ad-serving.yaml': { duration: '6s', warmUp: '1s' },
+  'caching/cold-restart.yaml': { duration: '17s' },
+  'caching/expire-together.yaml': { duration: '9s' },
   'clocks/size.yaml': rate('app', 100),
   'consensus/raft-membership-change.yaml': { ...rate('app', 60), ...rate('anybody', 30) },
   'examples/distributions.yaml': { duration: '8s' },

@@ -9,7 +9,7 @@
 #
 #     foretell sweep scenarios/caching/cold-restart.yaml
 name: A cache restarts at peak load
-question: One of two cache nodes restarts empty at 16 s, at peak load. Does the database survive?
+question: One of two cache nodes restarts empty at peak load. Does the database survive?
 duration: 30s
 warmUp: 13s
 nodes:
@@ -25,18 +25,18 @@ clients:
     target: cache
     balance: by-key
     arrivals: profile(0s 230/s, 6s 450/s, 10s 900/s, 12s 1500/s)
-    operations: { read: 99%, write: 1% }
+    operations: { read: 98%, write: 2% }
     keys: zipf(2000, 0.5)
     timeout: 500ms
 faults:
-  - { at: 16s, restart: cache/1 }
+  - { at: 16s, for: 1ms, crash: cache/1 }
 judge:
   - availability(users) > 90%
   - recovers(users) within 10s
-report: [ cache-over-time ]
+report: [ cache-over-time, cache-by-variant ]
 sweep:
   design:
     no protection: {}
-    at most 8 fetches per node: { nodes.cache.calls.db.limit: 'pool(8, queue=20)' }
-    db queues at most 30: { nodes.db.params.queue: 30 }
+    limit fetches at the cache: { nodes.cache.calls.db.limit: 'pool(8, queue=20)' }
+    short queue at the database: { nodes.db.params.queue: 30 }
     warm up from a replica: { nodes.cache.params.replicas: 2, nodes.cache.params.warmFor: 1min }

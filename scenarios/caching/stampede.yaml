@@ -6,7 +6,7 @@
 #
 #     foretell sweep scenarios/caching/stampede.yaml
 name: A stampede on one key
-question: A hot key expires every 3 s and takes 100 ms to fetch. What does each protection save?
+question: A hot key expires every 3 s and takes 100 ms to fetch. What helps?
 duration: 12s
 warmUp: 1s
 runs: 5

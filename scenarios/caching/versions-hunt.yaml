@@ -12,7 +12,7 @@ nodes:
     calls: { db: { timeout: 150ms, attempts: 2, balance: sticky } }
   db: { model: consensus/raft, count: 3 }
 network:
-  latency: lognormal(p50=1ms, p99=15ms)
+  latency: lognormal(p50=1ms, p99=40ms)
   duplicate: 1%
 clients:
   app:
@@ -29,6 +29,9 @@ expect:
   - staleness(app) <= 0 versions
   - read-your-writes(app)
 hunt:
+  # The races need concurrent clients and a few slow messages.
+  network: as-is
+  workload: as-is
   kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]
   vary:
     nodes.web.params.stampede: [none, lock, single-flight]

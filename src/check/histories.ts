@@ -131,8 +131,9 @@ function withFinal(history: readonly Owned[], client: string): readonly Operatio
 /** The order in which the versions of a key took effect, as reported by the nodes. */
 function orderOf({ orders }: Pick<RunRecord, 'orders'>, target: string): KnownOrder | undefined {
   const stores = orders.filter(({ keys }) => keys.length > 0);
-  // Caches have the versions of their store.
-  const isCached = stores.length === 1 && orders.some(({ hits }) => hits !== undefined);
+  const hits = orders.flatMap((each) => each.hits ?? []);
+  // Caches have the versions of their store, unless they acknowledge writes themselves.
+  const isCached = stores.length === 1 && hits.length > 0 && hits.every(({ f }) => f !== 'write');
   const own = isCached ? stores[0] : orders.find(({ group }) => group === target);
   if (own === undefined) return undefined;
   const byKey = new Map(own.keys.map(({ key, values }) => [jsonKey(key), values]));

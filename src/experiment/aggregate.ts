@@ -14,7 +14,7 @@ import type { FaultResult, ReportData, Result, Row, RunDetail } from '../observe
 import { isIdle } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { budgetOf, limitsOf } from './aggregate/budget.js';
-import { cacheOverTime } from './aggregate/caches.js';
+import { type CacheRun, cacheOverTime, cacheRun } from './aggregate/caches.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
@@ -75,12 +75,8 @@ export function createAggregate(
   const runs: Kept[] = [];
   const lost: LostRun[] = [];
 
-  const cache = () =>
-    cacheOverTime(
-      scenario,
-      merged,
-      runs.map(({ measures }) => measures),
-    );
+  const cacheRuns: CacheRun[] = [];
+  const cache = () => cacheOverTime(scenario, merged, cacheRuns);
   const measured = () => measureRows(runs.map(({ measures }) => measures));
 
   const result = (): Result => {
@@ -134,6 +130,8 @@ export function createAggregate(
         const all = [...figures.map(({ what }) => what), ...bounds];
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
       }
+      const cached = cacheRun(measures, run.metrics);
+      if (cached !== undefined) cacheRuns.push(cached);
       tails.add(run.metrics);
       steadiness.add(run.metrics);
       mergeMetrics(merged, run.metrics);

@@ -4,6 +4,7 @@
  * A fault that lasts to the end of the run counts from its start. The load without peaks is that at the end: the last
  * rate of a profile, without clients that stop early.
  */
+import type { Profile } from '../arrivals/profile.js';
 import type { Trouble } from '../check/recovery.js';
 import { isPermanent } from '../faults/index.js';
 import type { Instant } from '../kernel/time.js';
@@ -58,11 +59,20 @@ function calmed(scenario: Scenario): Scenario {
     if (stopsEarly(group, scenario.clients)) return { ...group, until: 0 };
     const { arrivals } = group;
     return arrivals.kind === 'profile'
-      ? { ...group, arrivals: { ...arrivals, points: arrivals.points.slice(-1) } }
+      ? { ...group, arrivals: { ...arrivals, points: withoutPeaks(arrivals.points, scenario) } }
       : group;
   });
   // A system that lacks a node all the time can recover from a peak only to what it is without that node.
   const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
   const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
   return { ...scenario, clients, faults, expect: [], judge: [] };
+}
+
+/** Keeps a ramp up to the last rate that ends in the warm-up or before all faults: a cold cache may not survive without it. */
+function withoutPeaks(points: Profile['points'], { warmUp, faults }: Scenario): Profile['points'] {
+  const last = points.at(-1)!;
+  const top = points.findIndex(({ rate }) => rate >= last.rate);
+  const { at, rate } = points[top]!;
+  const isEarly = at <= warmUp || (faults.length > 0 && faults.every((fault) => at <= fault.at));
+  return top > 0 && rate === last.rate && isEarly ? points.slice(0, top + 1) : [last];
 }

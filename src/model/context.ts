@@ -201,6 +201,7 @@ export interface Context<T extends ModelTypes> {
   /**
    * Records that a cache of this node supplied `value` for the request, so that the explanation of a stale read names
    * the cache. `age`: ns since the value was stored; `took`: ns that its fetch took, or `null` if a write stored it.
+   * For a `write`: that the cache acknowledged it before the store had it.
    */
   cached(request: Request, value: Json, age: Duration, took: Duration | null): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */

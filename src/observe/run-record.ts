@@ -133,6 +133,8 @@ export interface OrderRecord {
 export interface CacheHit {
   readonly node: string;
   readonly at: Instant;
+  /** The operation of the request. */
+  readonly f: string;
   readonly key: Json;
   readonly value: Json;
   readonly age: Duration;

@@ -139,9 +139,11 @@ function failure({ result, detail }: ReportData): Block[] {
   return [
     { kind: 'heading', text: `${wrong}: ${story.title}`, id: 'failure' },
     ...(story.context === '' ? [] : [paragraph(story.context)]),
-    // On a terminal, it is part of the reasons.
+    // On a terminal, the reasons of an invalid run contain it.
+    ...(result.verdict === 'invalid'
+      ? only('pages', [paragraph(story.explanation)])
+      : [paragraph(story.explanation)]),
     ...only('pages', [
-      paragraph(story.explanation),
       ...(rows.length === 0
         ? []
         : [paragraph('No order of these operations explains their answers:'), operations]),

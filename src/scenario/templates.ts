@@ -172,4 +172,42 @@ expect:
   - recovers(users) within 15s
 `,
   },
+  cache: {
+    title: 'A cache in front of a database',
+    text: (name) => `# A read-through cache of two nodes, one of which restarts empty.
+# \`npx foretell models caching/cache\` lists the patterns and protections.
+name: ${name}
+question: Do users notice when a cache node restarts?
+duration: 40s
+warmUp: 10s
+
+nodes:
+  cache:
+    model: caching/cache
+    count: 2
+    params: { store: database, capacity: 1000, ttl: 1min, stampede: single-flight }
+  database:
+    model: service
+    params:
+      threads: 8
+      operations: [ compute lognormal(p50=10ms, p99=40ms) ]
+
+network: { latency: 0.5ms }
+
+clients:
+  users:
+    target: cache
+    balance: by-key
+    arrivals: poisson(600/s)
+    operations: { read: 98%, write: 2% }
+    keys: zipf(2000, 0.9)
+
+faults:
+  - { at: 20s, for: 100ms, crash: cache/1 }
+
+expect:
+  - availability(users) > 99%
+  - mean(cache.hit) > 80%
+`,
+  },
 };

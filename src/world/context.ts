@@ -319,9 +319,11 @@ export class NodeContext implements Context<any> {
     this.world.orders.get(this.node.group.name)?.note(key, value, rank);
   }
 
-  cached({ key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
+  cached({ f, key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
     const { name: node, group } = this.node;
-    this.world.orders.get(group.name)?.hits.push({ node, at: this.world.kernel.now, key, value, age, took });
+    this.world.orders
+      .get(group.name)
+      ?.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
   }
 
   track(name: string, value: number | string): void {

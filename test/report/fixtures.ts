@@ -1,5 +1,7 @@
 /** Report data made by functions: small invented runs in the shape of `ReportData`. No simulation behind them. */
+
 import type { OperationRow, ReportData, RunDetail } from '../../src/observe/result.js';
+import { coldCache } from './fixture-cache.js';
 import {
   FAULTS,
   history,
@@ -100,6 +102,7 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     detail,
     ...tables,
     measures: MEASURES,
+    cacheOverTime: coldCache(),
     stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],
     latencyBudget: BUDGET,
@@ -249,6 +252,7 @@ export function emptyRun(): ReportData {
     throughputOverTime: [],
     latencyPercentiles: [],
     measures: [],
+    cacheOverTime: undefined,
     stationsOverTime: [],
     theories: [],
     latencyBudget: [],

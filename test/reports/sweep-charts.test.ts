@@ -1,4 +1,5 @@
 /** Charts of sweeps: specifications, edge cases, and the words of their titles. */
+
 import { expect, test } from 'vitest';
 import { guarantees } from '../../reports/guarantees.js';
 import { heatMap } from '../../reports/heat-map.js';
@@ -11,6 +12,7 @@ import { tVisibility } from '../../reports/t-visibility.js';
 import { settingsOf } from '../../reports/visibility.js';
 import type { Row } from '../../src/observe/result.js';
 import type { SweepResult } from '../../src/observe/sweep.js';
+import { coldCache } from '../report/fixture-cache.js';
 import { guaranteesSweep, judgedSweep } from '../report/fixture-judged.js';
 import { changes } from '../report/fixture-moves.js';
 import { placement } from '../report/fixture-placement.js';
@@ -38,11 +40,16 @@ function overTime(sweep = variability()): typeof sweep {
     outcome,
     rate_per_s: 30 - 20 * time_s,
   }));
-  return { ...sweep, points: sweep.points.map((point) => ({ ...point, throughputOverTime })) };
+  return {
+    ...sweep,
+    points: sweep.points.map((point) => ({ ...point, throughputOverTime, cacheOverTime: coldCache() })),
+  };
 }
 
 const PINNED = new Map([
   ['throughput-by-variant', () => overTime(variability({ count: 2 }))],
+  ['stampedes', () => overTime(variability({ count: 2 }))],
+  ['cache-by-variant', () => overTime(variability({ count: 2 }))],
   ['guarantees', () => guaranteesSweep()],
   ['heat-map', () => grid([80, 120], [1, 2])],
   ['scalability', () => threads()],

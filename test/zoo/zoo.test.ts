@@ -57,6 +57,7 @@ const UNCHECKED = {
 /** One of each family that few seeds find. */
 const SAMPLE = [
   'smooth round robin gives a tie to the last server',
+  'a fill is accepted without its lease',
   'a half-open breaker lets everybody through',
   'the tail answers before the write is on its disk',
   'an operation gets the answer of an earlier one of its session',

@@ -6,12 +6,14 @@ import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
-/** The token of a miss, which comes back with the fill. A session keeps the largest, so the read's id is first. */
+/**
+ * The token of a miss, which comes back with the fill. A session keeps its largest token: that of the first miss of its
+ * last operation, whose leases are older than any fetch of that operation.
+ */
 type Miss = readonly [
-  id: number,
   sequence: number,
+  minusMissedAt: number,
   askedAt: number,
-  missedAt: number,
   version: number,
   ...leases: number[],
 ];
@@ -31,7 +33,7 @@ export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
 }
 
 function* read(state: State, request: Request, ctx: Ctx): Process {
-  const { id, sequence, key = null } = request;
+  const { sequence, key = null } = request;
   const version = yield* versionOf(key, ctx);
   if (version === undefined) {
     measureRead(ctx, false, true);
@@ -43,15 +45,16 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
   if (cached?.ok && cached.value === null) return ctx.no(request, CACHED_NULL);
   if (cached !== undefined) return ctx.answer(request, cached);
   measureRead(ctx, false, true);
+  const missedAt = ctx.monotonicClock();
   const leases = yield* takeLeases(state, key, name, ctx);
-  ctx.ok(request, null, [id, sequence, askedAt, ctx.monotonicClock(), version, ...leases] satisfies Miss);
+  ctx.ok(request, null, [sequence, -missedAt, askedAt, version, ...leases] satisfies Miss);
 }
 
 /** Ignores a fill that follows no miss in the same operation. */
 function fill(state: State, request: Request, ctx: Ctx): void {
   const miss = ctx.token(request) as Miss | undefined;
   if (miss === undefined) return;
-  const [, sequence, askedAt, missedAt, version, ...leases] = miss;
+  const [sequence, minusMissedAt, askedAt, version, ...leases] = miss;
   if (sequence !== request.sequence) return;
   const { key = null, value } = request;
   const name = nameOf(key, version);
@@ -59,5 +62,5 @@ function fill(state: State, request: Request, ctx: Ctx): void {
   const since = (time: number) => Math.max(0, ctx.monotonicClock() - time);
   ctx.measure('wait', since(askedAt));
   state.locks.delete(name);
-  fillAll(state, key, name, { result: ok(value), took: since(missedAt) }, leases, ctx);
+  fillAll(state, key, name, { result: ok(value), took: since(-minusMissedAt) }, leases, ctx);
 }

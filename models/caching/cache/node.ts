@@ -8,7 +8,7 @@ import { flush, invalidate, write } from './write.js';
 
 /** Asks the store through the cache. */
 export const askThrough = (state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> =>
-  isRead(ask, ctx) ? readThrough(state, ask, request, ctx) : write(state, ask, ctx);
+  isRead(ask, ctx) ? readThrough(state, ask, request, ctx) : write(state, ask, request, ctx);
 
 /** The operation `invalidate`, for writes that did not pass the cache. */
 export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {

@@ -1,5 +1,12 @@
 /** Writes around, through and behind the cache, and the invalidation that follows them. */
-import { type Ask, type CallResult, doubt, type Json, type Process } from '../../../src/model/index.js';
+import {
+  type Ask,
+  type CallResult,
+  doubt,
+  type Json,
+  type Process,
+  type Request,
+} from '../../../src/model/index.js';
 import { applyChange } from './entries.js';
 import { fetch } from './read.js';
 import { changeAll } from './replicas.js';
@@ -12,7 +19,7 @@ const UNCONFIRMED: CallResult = {
   error: doubt('the invalidation was not confirmed'),
 };
 
-export function* write(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
+export function* write(state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> {
   const name = nameOf(ask.key);
   const earlier = state.unflushed?.get(name);
   if (state.unflushed === undefined || !isSet(ask)) {
@@ -21,6 +28,7 @@ export function* write(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
   }
   state.unflushed.set(name, { ask, writes: (earlier?.writes ?? 0) + 1 });
   if (earlier === undefined) ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
+  ctx.cached(request, ask.value ?? null, 0, null);
   return ok();
 }
 

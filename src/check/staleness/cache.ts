@@ -5,23 +5,26 @@ import type { CacheHit } from '../../observe/run-record.js';
 import { jsonKey } from '../objects/value.js';
 import type { StaleRead } from '../staleness.js';
 
-/** Sentences, each after a space; empty if no cache supplied the value during the read. */
-export function tellCache({ read, missed }: StaleRead, hits: readonly CacheHit[]): string {
-  const [key, value] = [jsonKey(read.key ?? null), jsonKey(read.output)];
-  const same = hits.filter((hit) => jsonKey(hit.key) === key && jsonKey(hit.value) === value);
-  const during = same.filter(({ at }) => at >= read.invokedAt && at <= read.completedAt!);
+/** Sentences, each after a space; empty if no cache had a part in it. */
+export function tellCache({ read, missed }: StaleRead, all: readonly CacheHit[]): string {
+  const ofKey = all.filter(({ key }) => jsonKey(key) === jsonKey(read.key ?? null));
+  const behind = ofKey.find(({ f, value }) => f === 'write' && jsonKey(value) === jsonKey(missed.input));
+  const hits = ofKey.filter(({ f, value }) => f !== 'write' && jsonKey(value) === jsonKey(read.output));
+  const during = hits.filter(({ at }) => at >= read.invokedAt && at <= read.completedAt!);
   const hit = during.find(({ node }) => node === read.node) ?? during[0];
-  if (hit === undefined) return '';
+  const early =
+    behind === undefined
+      ? ''
+      : ` The cache at ${behind.node} had acknowledged the write before the store had it (write-behind).`;
+  if (hit === undefined) return early;
   const written = missed.completedAt!;
-  const stale = same.filter(({ node, at }) => node === hit.node && at >= written);
-  const last = stale.at(-1)!.at;
-  const isReplaced = hits.some(
-    ({ node, at, key: other }) => node === hit.node && at > last && jsonKey(other) === key,
-  );
+  const stale = hits.filter(({ node, at }) => node === hit.node && at >= written);
+  const last = stale.at(-1)!;
+  const isLast = last === ofKey.findLast(({ node }) => node === hit.node);
   return (
-    ` The cache at ${hit.node} ${causeOf(hit, missed)}. It served the old value of key ${JSON.stringify(hit.key)} ` +
-    `${formatCount(stale.length, 'time')}, until ${formatInstant(last)} (${formatDuration(last - written)} after the write)` +
-    `${isReplaced ? '' : ', and had no hit with a newer one after that'}.`
+    `${early} The cache at ${hit.node} ${causeOf(hit, missed)}. It served the old value ` +
+    `${formatCount(stale.length, 'time')}, until ${formatDuration(last.at - written)} after the write` +
+    `${isLast ? ', which was its last hit of this key in the run' : ''}.`
   );
 }
 

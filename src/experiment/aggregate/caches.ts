@@ -5,17 +5,36 @@ import type { CacheOverTime } from '../../observe/cache.js';
 import { countOf, finiteCountOf } from '../../observe/histogram.js';
 import { measureQuantile } from '../../observe/measure.js';
 import { type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
+import { wholeWindows } from '../../observe/windows.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { groupsAskedBy } from '../hunt/asks.js';
 import type { Measured } from './measures.js';
+
+/** What is kept of each run. */
+export interface CacheRun {
+  readonly measures: Measured;
+  /** By node group: requests at its fullest station in its fullest window. Merged windows would flatten random peaks. */
+  readonly peaks: ReadonlyMap<string, number>;
+}
+
+/** `undefined` for a run without measures over time. */
+export function cacheRun(all: Measured, metrics: Metrics): CacheRun | undefined {
+  const measures = all.filter(({ windows }) => windows !== undefined);
+  if (measures.length === 0) return undefined;
+  const peaks = new Map<string, number>();
+  for (const { group, windows } of metrics.stations.values())
+    for (const { present } of wholeWindows(metrics, windows))
+      peaks.set(group, Math.max(peaks.get(group) ?? 0, present / metrics.step));
+  return { measures, peaks };
+}
 
 /** Of the first node group that measures `hit` over time, and of the busiest clients; `undefined` without them. */
 export function cacheOverTime(
   scenario: Scenario,
   merged: Metrics,
-  runs: readonly Measured[],
+  runs: readonly CacheRun[],
 ): CacheOverTime | undefined {
-  const measures = runs.flat().filter(({ windows }) => windows !== undefined);
+  const measures = runs.flatMap((run) => run.measures);
   const hit = measures.find(({ key }) => key === 'hit');
   if (hit === undefined || scenario.clients.length === 0) return undefined;
   const clients = greatest(
@@ -44,6 +63,8 @@ export function cacheOverTime(
     clients: clients.name,
     ...(store && { store: store.group }),
     storeServers: store === undefined || store.servers === Infinity ? null : store.servers,
+    storePeak:
+      store === undefined ? null : sumOf(runs, ({ peaks }) => peaks.get(store.group) ?? 0) / runs.length,
     warmUp_s: scenario.warmUp / SECOND,
     faults: scenario.faults.map(({ text, at }) => ({ text, at_s: at / SECOND })),
     windows,

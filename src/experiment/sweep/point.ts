@@ -71,7 +71,7 @@ export function createPointRuns(
         const [seed] = each.seeds;
         return each.finding === 'violated' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
-      const drawsCache = scenario.report?.some((name) => name === 'cache-over-time' || name === 'stampedes');
+      const drawsCache = scenario.report?.some((name) => CACHE_CHARTS.includes(name));
       const cacheOverTime = drawsCache && aggregate.cache();
       return {
         at,
@@ -98,3 +98,5 @@ const reasonsOf = (lost: readonly LostRun[]): readonly string[] =>
   [...groupedBy(lost, ({ why }) => why)].map(
     ([why, runs]) => `lost: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );
+
+const CACHE_CHARTS = ['cache-over-time', 'cache-by-variant', 'stampedes'];

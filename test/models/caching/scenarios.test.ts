@@ -1,0 +1,62 @@
+/** The scenarios and the guide show what they say. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { parseScenario } from '../../../src/scenario/parse.js';
+import { effort } from '../../support/effort.js';
+import { hunted } from '../../support/hunted.js';
+import { models, pointOf, type Settings, scenarioOf } from '../../support/small-scenario.js';
+
+const judged = (file: string, settings: Settings) =>
+  runOne(scenarioOf(`caching/${file}.yaml`, settings), models, '1').summary.judged;
+
+test('a cold restart is not recovered from, and the figures over time show it', () => {
+  const point = pointOf(
+    'caching/cold-restart.yaml',
+    { duration: '20s', judge: '["recovers(users) within 2s"]' },
+    { runs: 1 },
+  );
+  expect(point.judged[0]!.finding).toBe('violated');
+  const { windows, store, storeServers } = point.cacheOverTime!;
+  const stateAt = (time: number) => {
+    const { hits, reads, atStore, answered } = windows.find(({ time_s }) => time_s === time)!;
+    return [hits / reads > 0.9, atStore! < storeServers!, answered === 1];
+  };
+  expect([store, stateAt(15), stateAt(19)]).toEqual(['db', [true, true, true], [false, false, false]]);
+  const sum = (what: 'hits' | 'reads') =>
+    windows.reduce((total, each) => total + (each.time_s >= 13 ? each[what] : 0), 0);
+  expect(point.rows.find(({ measured }) => measured === 'hit')!.value).toBeCloseTo(
+    sum('hits') / sum('reads'),
+    9,
+  );
+});
+
+test('a cache is accused of keeping what a lagging replica said, but not of the lag', () => {
+  expect(judged('lagging-replica', { design: 'leases' })[0]!.reason).toContain('its source was stale');
+  const [staleness, own] = judged('lagging-replica', { design: 'no cache' });
+  expect([staleness!.verdict, own!.verdict]).toEqual(['valid', 'invalid']);
+  expect(own!.reason).not.toContain('The cache at');
+});
+
+test.each([
+  ['leases', { 'nodes.cache.params.leases': 'false' }],
+  ['aside', { 'nodes.cache.params.leases': 'false' }],
+  ['versions', { 'nodes.web.params.invalidation': 'ttl' }],
+])('the hunt %s is clean, but not with %j', (name, without) => {
+  const file = `caching/${name}-hunt.yaml`;
+  const until = 'read-your-writes(app)';
+  expect(hunted(file, {}, effort(10, 3000)).failures).toEqual({});
+  expect(hunted(file, without, 300, { until }).failures).toHaveProperty([until]);
+});
+
+const guide = readFileSync(new URL('../../../models/caching/README.md', import.meta.url), 'utf8');
+
+test.each(
+  [...guide.matchAll(/^```yaml\n(name: (.*)[\s\S]*?)^```$/gm)].map(([, text, name]) => [name!, text!]),
+)('the guide: %s holds what it expects, and violates what it judges', (file, text) => {
+  const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: [] });
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  const { summary } = runOne(parsed.scenario, models, '1');
+  expect(new Set(summary.judgements.map(({ verdict }) => verdict))).toEqual(new Set(['valid']));
+  for (const { reason } of summary.judged) expect(reason).toContain('The cache at');
+});

@@ -1,0 +1,79 @@
+about: 'Caches with leases or versioned keys: no read misses an acknowledged write.'
+mutants:
+  - name: a fill is accepted without its lease
+    source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §3.2.1'
+    file: models/caching/cache/entries.ts
+    find: "state.leases.get(name) !== lease"
+    replace: "lease < 0"
+    scenario: scenarios/caching/leases-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a fill is accepted under the lease of a later miss
+    source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §3.2.1'
+    file: models/caching/cache/entries.ts
+    find: "state.leases.get(name) !== lease"
+    replace: "!state.leases.has(name)"
+    scenario: scenarios/caching/aside-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: an invalidation leaves the lease valid
+    source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §3.2.1'
+    file: models/caching/cache/entries.ts
+    find: "state.leases.delete(change.name);"
+    replace: ""
+    scenario: scenarios/caching/aside-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a read joins a fetch that began before an invalidation
+    source: 'Go, golang.org/x/sync/singleflight: Forget'
+    file: models/caching/cache/read.ts
+    find: " ${leaseOf(state, name, ctx)}"
+    replace: ""
+    scenario: scenarios/caching/leases-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a write is acknowledged although a replica of the cache missed its invalidation
+    source: 'Gray and Cheriton, "Leases", SOSP 1989, §2'
+    file: models/caching/cache/replicas.ts
+    find: "results.every("
+    replace: "results.some("
+    scenario: scenarios/caching/leases-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a replica of the cache that answers with an error counts as empty
+    source: 'Gray and Cheriton, "Leases", SOSP 1989, §2'
+    file: models/caching/cache/replicas.ts
+    find: "each.error === REFUSED"
+    replace: "each.status === 'failed'"
+    scenario: scenarios/caching/leases-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a replica of the cache takes a copy without a lease
+    source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §3.2.1'
+    file: models/caching/cache/node.ts
+    find: "=> fill(state, name, item, lease, ctx)"
+    replace: "=> fill(state, name, item, state.leases.get(name) ?? lease, ctx)"
+    scenario: scenarios/caching/leases-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: write-through caches its own value although writes race
+    source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §2: deletes are idempotent, updates are not'
+    file: models/caching/cache/write.ts
+    find: "(leases || invalidation"
+    replace: "(invalidation"
+    scenario: scenarios/caching/leases-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a write is acknowledged although its new version was not stored
+    source: 'memcached wiki, "Programming Tricks": namespacing'
+    file: models/caching/cache/versions.ts
+    find: "stored.ok ? value : undefined"
+    replace: "value"
+    scenario: scenarios/caching/versions-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: versions of a cached key repeat
+    source: 'memcached wiki, "Programming Tricks": namespacing'
+    file: models/caching/cache/versions.ts
+    find: "2 ** 48"
+    replace: "16"
+    scenario: scenarios/caching/versions-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
+  - name: a read that gets no version uses the plain key
+    source: 'memcached wiki, "Programming Tricks": namespacing'
+    file: models/caching/cache/versions.ts
+    find: "if (!result.ok) return undefined;"
+    replace: "if (!result.ok) return 0;"
+    scenario: scenarios/caching/versions-hunt.yaml
+    foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
