@@ -74,7 +74,10 @@ function remarks(variants: readonly Variant[]): Remarks {
     faults.length > 0 && `Upright lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
     variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: what the store can serve at once.',
     variants.some((each) => measuredOf(each).some(isFailing)) &&
-      'Red: over 1 % of the requests failed or timed out.',
+      'Red: over 1 % of the requests failed or timed out. A fetch that times out fills nothing.',
+    variants.some((each) =>
+      measuredOf(each).some((window) => window.p99_ms === null && !isFailing(window)),
+    ) && 'Windows with too few requests have no p99; more runs fill them.',
   ];
 }
 
@@ -178,7 +181,7 @@ function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] 
     ...layer(faults, { type: 'rule', color: INK.line }, { x }),
     ...layer(limits, { type: 'rule', color: INK.text, strokeDash: [4, 3] }, { y }),
     ...layer(line, { type: 'line', color, point: { size: 6, color } }, { x, y }),
-    ...layer(limits, { ...label, text: 'all busy', align: 'right', x: 'width', dx: -4, dy: -7 }, { y }),
+    ...layer(limits, { ...label, text: 'capacity', align: 'right', x: 'width', dx: -4, dy: -7 }, { y }),
     ...layer(
       row === ROW.hits ? faults.slice(0, 1) : [],
       { ...label, y: 'height', dy: -10 },

@@ -185,7 +185,7 @@ nodes:
   cache:
     model: caching/cache
     count: 2
-    params: { store: database, capacity: 1000, ttl: 1min, stampede: single-flight }
+    params: { store: database, capacity: 1000, ttl: 1min, leases: true }
   database:
     model: service
     params:

@@ -15,6 +15,8 @@ const two = node('db', 2);
 const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'>, FaultAction>> = {
   partition: { kind: 'partition', shape: { kind: 'isolate', of: one } },
   hold: { kind: 'hold', shape: { kind: 'isolate', of: one } },
+  'hold-next': { kind: 'hold-next', nodes: one },
+  'drop-next': { kind: 'drop-next', nodes: one },
   crash: { kind: 'crash', nodes: one, disk: undefined },
   restart: { kind: 'restart', nodes: one },
   pause: { kind: 'pause', nodes: one },

@@ -33,7 +33,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
     for (const each of [
       slowFill({ leases: true }),
       slowFill({ holdOff: '10ms' }),
-      slowFill(VERSIONS, 2003),
+      slowFill(VERSIONS, 2004),
     ]) {
       expect(each.values).toEqual([1, 2, 2, 2, 2]);
       expect(each.total('hit')).toBe(3);

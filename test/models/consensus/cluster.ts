@@ -162,6 +162,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       count: () => {},
       measure: () => {},
       sometimes: () => {},
+      cached: () => {},
       version: () => {},
       track: () => {},
       sleep: absent,
