@@ -1,5 +1,7 @@
 /** Report data at the edges: small enough to read, more than fits, and hardly anything. */
+
 import type { OperationRow, ReportData } from '../../src/observe/result.js';
+import { coldCache } from './fixture-cache.js';
 import { FAULTS, NODES, round } from './fixture-parts.js';
 import { BUDGET, stationWindows } from './fixture-station-parts.js';
 import { healthyRun, staleRead } from './fixtures.js';
@@ -60,6 +62,7 @@ export function smallRun(): ReportData {
     latencyOverTime: failing.latencyOverTime.filter((row) => row.time_s < 4),
     throughputOverTime: failing.throughputOverTime.filter((row) => row.time_s < 4),
     latencyPercentiles: failing.latencyPercentiles.filter((row) => row.operation === 'read'),
+    cacheOverTime: coldCache(),
     stationsOverTime: stationWindows(4, ['db disk', 'db network']),
     theories: [],
     latencyBudget: BUDGET.slice(0, 3),

@@ -130,6 +130,8 @@ const action: fc.Arbitrary<FaultAction> = fc.oneof(
   fc
     .tuple(selector, fc.constantFrom(1, 0.25, 0.001))
     .map(([nodes, share]): FaultAction => ({ kind: 'fail', nodes, share })),
+  selector.map((nodes): FaultAction => ({ kind: 'hold-next', nodes, message: 'reply' })),
+  selector.map((nodes): FaultAction => ({ kind: 'drop-next', nodes })),
   fc.tuple(selector, distribution).map(([nodes, by]): FaultAction => ({ kind: 'delay', nodes, by })),
   fc
     .tuple(selector, link, fc.option(selector, { nil: undefined }))
