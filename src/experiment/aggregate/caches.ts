@@ -2,7 +2,7 @@
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { CacheOverTime } from '../../observe/cache.js';
-import { countOf, finiteCountOf } from '../../observe/histogram.js';
+import { countOf, finiteCountOf, maxOf } from '../../observe/histogram.js';
 import { measureQuantile } from '../../observe/measure.js';
 import { type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
 import { wholeWindows } from '../../observe/windows.js';
@@ -96,7 +96,7 @@ function seenBy(of: string, window: Tally | undefined) {
   const answered = finiteCountOf(window.latency) / countOf(window.latency);
   return {
     answered,
-    max_ms: answered < metric.quantile ? null : window.latency.max / MILLISECOND,
+    max_ms: answered < metric.quantile ? null : maxOf(window.latency)! / MILLISECOND,
     p99_ms: p99.kind === 'measured' ? p99.value / MILLISECOND : null,
   };
 }
