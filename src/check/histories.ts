@@ -132,7 +132,11 @@ function withFinal(history: readonly Owned[], client: string): readonly Operatio
 
 /** The order in which the versions of a key took effect, as reported by the nodes. */
 function orderOf({ orders }: Pick<RunRecord, 'orders'>, target: string): KnownOrder | undefined {
-  const own = orders.find(({ group }) => group === target);
+  const stores = orders.filter(({ reports }) => reports.length > 0);
+  const hits = orders.flatMap((each) => each.hits ?? []);
+  // Caches have the versions of their store, unless they acknowledge writes themselves.
+  const isCached = stores.length === 1 && hits.length > 0 && hits.every(({ f }) => f !== 'write');
+  const own = isCached ? stores[0] : orders.find(({ group }) => group === target);
   if (own === undefined) return undefined;
   const byKey = new Map(orderedVersions(own).map(({ key, values }) => [jsonKey(key), values]));
   return (key) => byKey.get(jsonKey(key ?? null));
@@ -191,7 +195,12 @@ function judgeHistory(
         ? tellStalest(
             suspects,
             history.map(({ operation }) => operation),
-            { object: group.object, faults: record.faults, order: orderOf(record, group.target) },
+            {
+              object: group.object,
+              faults: record.faults,
+              order: orderOf(record, group.target),
+              hits: record.orders.flatMap(({ hits = [] }) => hits),
+            },
           )
         : '';
     const reason = `${outcome.explanation}${stale === '' ? '' : ` ${stale}`}`;

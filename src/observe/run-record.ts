@@ -100,6 +100,8 @@ export interface MeasureRecord {
   readonly name: string;
   readonly unit: 'duration' | 'share' | 'count';
   readonly values: readonly number[];
+  /** For a measure `overTime`: the number and the sum of its values in each time window, the warm-up included. */
+  readonly windows?: readonly { count: number; sum: number }[];
   /** The mean according to a closed form. */
   readonly theory?: number;
   /** For a point of a curve over time: the time since the event, in ns. */

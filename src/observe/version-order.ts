@@ -4,7 +4,9 @@
  * Only for groups with expectations about it. Each version has a rank; several nodes may report the same one, and a
  * version that took effect twice counts at its last position.
  */
+
 import type { Json } from '../kernel/json.js';
+import type { Duration, Instant } from '../kernel/time.js';
 
 /** Compared lexicographically. */
 type Rank = readonly number[];
@@ -14,6 +16,20 @@ export interface OrderRecord {
   readonly group: string;
   /** For each report: key, value, length of the rank, and the numbers of the rank. */
   readonly reports: Json[];
+  /** The versions that caches of the group supplied, in order of time. */
+  hits?: CacheHit[];
+}
+
+/** See `ctx.cached`. */
+export interface CacheHit {
+  readonly node: string;
+  readonly at: Instant;
+  /** The operation of the request. */
+  readonly f: string;
+  readonly key: Json;
+  readonly value: Json;
+  readonly age: Duration;
+  readonly took: Duration | null;
 }
 
 interface VersionsOfKey {

@@ -321,6 +321,14 @@ export class NodeContext implements Context<any> {
     if (order !== undefined) reportVersion(order, key, value, rank);
   }
 
+  cached({ f, key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
+    const { name: node, group } = this.node;
+    const order = this.world.orders.get(group.name);
+    if (order === undefined) return;
+    order.hits ??= [];
+    order.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
+  }
+
   track(name: string, value: number | string): void {
     track(this.world, this.self, name, value);
   }
