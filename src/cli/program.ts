@@ -256,6 +256,17 @@ program
   .action(async (_, { args }: Command) => (await import('./commands/partition.js')).partition(args));
 
 program
+  .command('cache')
+  .description('draw miss-ratio curves of eviction policies from a trace: which cache, and how big')
+  .usage('<trace> [options]')
+  .helpOption(false) // its help lists the policies, which are loaded on demand
+  .allowUnknownOption()
+  .allowExcessArguments()
+  .action(async (_, { args }: Command) => {
+    process.exitCode = await (await import('./commands/cache.js')).cache(args);
+  });
+
+program
   .command('schema')
   .description('print the JSON Schema of scenario files and of results')
   .action(lazily(async () => (await import('./commands/schema.js')).schema));

@@ -9,22 +9,27 @@ const EVERY_MS = 100;
 const SHOW_AFTER_MS = 300;
 export const WIPE = '\r\u001b[K';
 
-/**
- * Silent in a pipe, and for short work.
- *
- * @param workers their current number, if the runs go to a fleet
- */
+/** @param workers their current number, if the runs go to a fleet */
 export function createProgress(work: Shown, workers: () => number | undefined): Progress {
+  const { show, end } = progressLine(work.label);
+  return {
+    update: (done, before = '') => show((ms) => `${before}${progressText(work, done, ms, workers())}`),
+    end,
+  };
+}
+
+/** Silent in a pipe, and for short work. `text` gets the time since the start. */
+export function progressLine(path: string): { show(text: (ms: number) => string): void; end(): void } {
   const { stderr } = process;
-  if (stderr.isTTY !== true) return { update() {}, end() {} };
+  if (stderr.isTTY !== true) return { show() {}, end() {} };
   const began = performance.now();
   let last = 0;
   return {
-    update(done, before = '') {
+    show(text) {
       const now = performance.now();
       if (now - began < SHOW_AFTER_MS || now - last < EVERY_MS) return;
       last = now;
-      const line = `${basename(work.label)}: ${before}${progressText(work, done, now - began, workers())}`;
+      const line = `${basename(path)}: ${text(now - began)}`;
       // A line that wraps cannot be wiped.
       stderr.write(`${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
     },
@@ -49,7 +54,7 @@ export function progressText(
   ].join(', ');
 }
 
-function timeText(seconds: number): string {
+export function timeText(seconds: number): string {
   if (seconds < 120) return `${seconds.toFixed(0)} s`;
   return seconds < 7200 ? `${(seconds / 60).toFixed(0)} min` : `${(seconds / 3600).toFixed(1)} h`;
 }

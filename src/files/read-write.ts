@@ -6,6 +6,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  type Stats,
   statSync,
   symlinkSync,
   writeFileSync,
@@ -16,16 +17,20 @@ import { UsageError } from '../kernel/thrown.js';
 /** Reads a text file of at most `limit` bytes. */
 export const readText = (path: string, limit: number): string => readBytes(path, limit).toString('utf8');
 
-/** Reads a file of at most `limit` bytes. */
-export function readBytes(path: string, limit: number): Buffer {
-  let bytes: number;
+/** Size and kind of a file that must exist. */
+export function statOf(path: string): Stats {
   try {
     const stat = statSync(path);
     if (stat.isDirectory()) throw new UsageError(`${path}: this is a folder; name a file in it`);
-    bytes = stat.size;
+    return stat;
   } catch (error) {
     throw error instanceof UsageError ? error : new UsageError(`${path}: ${reason(error)}${similar(path)}`);
   }
+}
+
+/** Reads a file of at most `limit` bytes. */
+export function readBytes(path: string, limit: number): Buffer {
+  const bytes = statOf(path).size;
   if (bytes > limit) {
     throw new UsageError(`${path}: ${megabytes(bytes)} is too large; the limit is ${megabytes(limit)}`);
   }
@@ -97,7 +102,8 @@ export function pointTo(link: string, target: string): void {
   }
 }
 
-function reason(error: unknown): string {
+/** An error of the file system in plain words. */
+export function reason(error: unknown): string {
   const code = (error as { code?: string }).code;
   if (code === 'ENOENT') return 'there is no such file';
   if (code === 'EACCES' || code === 'EPERM') return 'permission denied';

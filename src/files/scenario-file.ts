@@ -5,13 +5,16 @@ import { pathToFileURL } from 'node:url';
 import { chartNames } from '../../reports/index.js';
 import { invariant } from '../kernel/invariant.js';
 import { UsageError } from '../kernel/thrown.js';
+import { excerptOf } from '../keys/trace.js';
 import { readDocument } from '../language/document.js';
 import { formatProblems } from '../scenario/format-problems.js';
 import { parseScenario, prepare } from '../scenario/parse.js';
 import { type Setting, textAt, valuesIn } from '../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../scenario/source.js';
+import type { Decompressors } from './decompress.js';
 import { type LoadedModels, loadModels } from './model-files.js';
 import { readText } from './read-write.js';
+import { readKeys } from './trace-file.js';
 
 /** The parser's limit, checked before a large file is read. */
 const MAX_SCENARIO_BYTES = 2 ** 20;
@@ -27,8 +30,9 @@ export function openScenario(file: string): ScenarioFile {
   const known = new Map<string, Pick<LoadedModels, 'models' | 'words'>>();
   const prepared = new WeakMap<LoadedModels['words'], ReturnType<typeof prepare>>();
   const wordFiles = modulesIn(wordPaths(text), dirname(file));
+  let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
-    if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path)));
+    if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
     return data.get(path);
   };
   const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
@@ -55,6 +59,8 @@ export function openScenario(file: string): ScenarioFile {
   return {
     file,
     async load(settings = []) {
+      if ([text, ...settings.map(({ value }) => value)].some((each) => /\btrace\s*\(/.test(each)))
+        decompressors ??= await (await import('./decompress.js')).loadDecompressors();
       const modelFiles = modelFilesOf(settings);
       const key = JSON.stringify(modelFiles);
       if (!known.has(key)) {
@@ -88,11 +94,14 @@ export const loadScenario = async (
   settings: readonly Setting[] = [],
 ): Promise<LoadedScenario> => openScenario(file).load(settings);
 
-function readData(absolute: string): string | undefined {
-  const readable =
-    existsSync(absolute) && statSync(absolute).isFile() && statSync(absolute).size <= MAX_DATA_BYTES;
+function readData(absolute: string, decompressors: Decompressors | undefined): string | undefined {
+  const excerpt = excerptOf(absolute);
+  if (excerpt !== undefined) return isFile(excerpt.path) ? readKeys(excerpt, decompressors) : undefined;
+  const readable = isFile(absolute) && statSync(absolute).size <= MAX_DATA_BYTES;
   return readable ? readFileSync(absolute, 'utf8') : undefined;
 }
+
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** Finds paths of models, as in `model: ./mine.js`. The parser reports misplaced and missing ones. */
 const modelPaths = (text: string): readonly string[] =>

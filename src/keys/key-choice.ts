@@ -2,15 +2,18 @@
 import type { Stream } from '../kernel/random.js';
 import { bind, type Call, wholeOf } from '../language/arguments.js';
 import type { Expression } from '../language/expression.js';
+import type { Outside } from '../language/outside.js';
 import type { Read } from '../language/problem.js';
 import type { Word } from '../language/word.js';
 
 export interface KeyChoice<K extends { readonly kind: string; readonly count: number }> extends Word {
   readonly name: K['kind'];
-  read(call: Call): Read<K>;
+  read(call: Call, outside: Outside): Read<K>;
   print(keys: K): string;
-  /** Draws keys 0 .. count - 1, one uniform each. */
+  /** Draws keys 0 .. count - 1, with one uniform each at most. */
   picker(keys: K, draw: Stream): () => number;
+  /** A shorter form that gives the same keys to this many operations, for the file of a failure. */
+  first?(keys: K, operations: number): K;
 }
 
 /** Maximum number of keys, because a table of that length is built. */

@@ -32,7 +32,7 @@ export const zipf: KeyChoice<ZipfKeys> = {
   },
 };
 
-const lawOf = cached(({ count, exponent }: ZipfKeys) => zipfLaw(count, exponent));
+export const lawOf = cached(({ count, exponent }: Omit<ZipfKeys, 'kind'>) => zipfLaw(count, exponent));
 
-const exponentOf = (expression: Expression): Read<number> =>
+export const exponentOf = (expression: Expression): Read<number> =>
   show(expression) === '0' ? ok(0) : numberOf(expression, 'an exponent', 0);

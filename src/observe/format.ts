@@ -54,6 +54,16 @@ export function formatRate(perS: number, digits: number = DIGITS): string {
   return `${formatNumber(perS, digits)}/s`;
 }
 
+/** Formats a size: `512 B`, `1.5 GiB`; in decimal units if it is round in these alone: `10 MB`. */
+export function formatBytes(bytes: number): string {
+  const base =
+    bytes % 1000 === 0 && bytes % 2 ** 20 !== 0 && Number(bytes.toPrecision(DIGITS)) === bytes ? 1000 : 1024;
+  let [value, power] = [bytes, 0];
+  for (; value >= base && power < 5; power++) value /= base;
+  const prefix = power === 0 ? '' : base === 1000 ? 'kMGTP'[power - 1] : `${'KMGTP'[power - 1]}i`;
+  return `${formatNumber(value).replace(/\.0+$|(?<=\.\d)0$/, '')} ${prefix}B`;
+}
+
 /** Formats a count, optionally with a noun: `4,820`, `1 run`, `20 runs`. */
 export function formatCount(count: number, noun?: string): string {
   const number = Number.isSafeInteger(count)

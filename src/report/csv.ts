@@ -1,4 +1,5 @@
 /** Formats rows as CSV (RFC 4180, with LF line ends). */
+import { type CacheRow, cacheRow } from '../observe/cache.js';
 import { columnsOf } from '../observe/definition.js';
 import type { HuntResult } from '../observe/hunt.js';
 import { type Row, row } from '../observe/result.js';
@@ -24,6 +25,7 @@ const csvOf =
     );
 
 export const rowsCsv = csvOf<Row>(COLUMNS);
+export const cacheCsv = csvOf<CacheRow>(columnsOf(cacheRow));
 export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 
 /** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */

@@ -14,9 +14,11 @@ import {
   sizingCharts,
   sweepCharts,
 } from '../../reports/index.js';
+import { missRatioCharts } from '../../reports/miss-ratio.js';
 import type { Variant } from '../../reports/system/words.js';
 import type { Source } from '../../reports/words.js';
-import { comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
+import { composeCache } from './cache-page.js';
+import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';
 import { writeHtml } from './html.js';
 import { composeHunt } from './hunt-page.js';
@@ -106,6 +108,7 @@ export const renderComparison = reportOf(
 );
 export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
 export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
+export const renderCache = reportOf(outOf(missRatioCharts), composeCache, ({ rows }) => cacheCsv(rows));
 /** Each failure has its own report, which the hunt's report links to. */
 export const renderHunt = reportOf(outOf(huntCharts), composeHunt, huntCsv);
 

@@ -13,6 +13,7 @@ import { NOTHING_OUTSIDE } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
+import { cacheResult } from '../observe/cache.js';
 import { checkResult } from '../observe/check-result.js';
 import { modelsResult, partitionResult, theoryResult } from '../observe/command-results.js';
 import { determinismResult } from '../observe/determinism.js';
@@ -139,6 +140,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   determinism: determinismResult,
   check: checkResult,
   ownership: partitionResult, // partitions are documented with the faults
+  curves: cacheResult,
   models: modelsResult,
 };
 

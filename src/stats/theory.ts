@@ -11,6 +11,7 @@ export {
   squareRootStaffing,
 } from './theory/approximations.js';
 export { batches, equalBatches, geometricBatches } from './theory/batches.js';
+export { che, type KeyClass, zipfClasses } from './theory/che.js';
 export { erlangB, erlangC, SERVERS_MAX } from './theory/erlang.js';
 export { erlangA } from './theory/erlang-a.js';
 export { finiteSource } from './theory/finite-source.js';

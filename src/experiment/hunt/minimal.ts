@@ -5,6 +5,7 @@
  */
 import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
+import { firstKeys } from '../../keys/index.js';
 import type { AnyModel } from '../../model/index.js';
 import type { CaseSize, Minimal } from '../../observe/hunt.js';
 import { printScenario } from '../../scenario/print.js';
@@ -52,8 +53,11 @@ export function minimise(
   const after = runCase(shrunk.scenario, models, options);
   const failure = failureIn(after);
   if (failure === undefined) throw unrepeatable(shrunk.scenario, models, seed);
+  const clients = shrunk.scenario.clients.map((group) =>
+    group.history ? { ...group, keys: firstKeys(group.keys, after.operations + 1) } : group,
+  );
   return {
-    scenario: shrunk.scenario,
+    scenario: { ...shrunk.scenario, clients },
     minimal: {
       seed,
       digest: combineDigests([after.digest]),

@@ -1,0 +1,85 @@
+/** The result of `foretell cache`, with notes on how the trace was understood. */
+import { needsOf } from '../../curves/point.js';
+import { version } from '../../files/version.js';
+import { sumOf } from '../../kernel/collect.js';
+import type { CacheResult, CacheRow } from '../../observe/cache.js';
+import { formatCount, formatDuration, formatRatio } from '../../observe/format.js';
+import { zipfClasses } from '../../stats/theory.js';
+import { columnsText } from '../../traces/columns.js';
+import { CHECKED_MAX } from '../../traces/key-numbers.js';
+import { UsageError } from '../exit.js';
+import type { CacheOptions } from './options.js';
+import type { Replayed } from './replay.js';
+import type { Source } from './source.js';
+
+export function resultOf(
+  replayed: Replayed,
+  { keys }: Source,
+  options: CacheOptions,
+  rerun: string,
+): CacheResult {
+  const { pass, curves, stopped } = replayed;
+  const { census, asked } = curves;
+  if (curves.requests === 0)
+    throw new UsageError(
+      stopped?.message ??
+        `no read is left to count among ${formatCount(pass.requests, 'request')}, after a warm-up of ${formatCount(asked.warmUp)}`,
+    );
+  const { bytes, ttl, admitAfter, admitShare, admitSize } = asked.settings;
+  const seen = census.classes();
+  const popularity = (keys?.kind === 'zipf' ? zipfClasses(keys.count, keys.exponent) : seen).map((each) => ({
+    ...each,
+    size: !bytes ? each.keys : options.valueSize === undefined ? each.size : each.keys * options.valueSize,
+  }));
+  const isPlain = !(ttl || admitAfter || admitShare || admitSize || asked.operations);
+  const rows = curves.rows(isPlain ? popularity : undefined, pass.sized);
+  const { format, columns } = pass.trace;
+  return {
+    kind: 'cache',
+    trace: options.trace,
+    version: version(),
+    seed: options.seed,
+    format,
+    columns: format === 'csv' || format === 'twitter' ? columnsText(columns) : null,
+    requests: pass.requests,
+    workingSet: {
+      keys: census.keys,
+      bytes: pass.sized ? sumOf(seen, ({ size }) => size) : null,
+      exact: census.rate === 1,
+    },
+    unit: bytes ? 'bytes' : 'entries',
+    rows,
+    stopped,
+    notes: notesOf(replayed, rows),
+    rerun,
+    files: {},
+  };
+}
+
+function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[]): string[] {
+  const { census, changes } = curves;
+  const { policies, settings, sample, operations, warmUp } = curves.asked;
+  const cold = Math.min(1, census.keys / census.requests);
+  const isCold = warmUp === 0 && !operations && rows.some(({ missRatio }) => cold > missRatio / 4);
+  const timed = settings.ttl !== undefined || policies.some((policy) => needsOf(policy) === 'time');
+  return [
+    pass.sized &&
+      !settings.bytes &&
+      'Sizes count entries. For bytes, give them a unit, as in --sizes 4096B,64MiB.',
+    isCold &&
+      `The caches start empty, and ${formatRatio(cold)} of the requests are the first for their key. --warm-up leaves the start out.`,
+    changes > 0 &&
+      !operations &&
+      `Writes and deletes (${formatCount(changes)}) count as reads, as in libCacheSim. --operations carries them out.`,
+    pass.empty > 0 && `Requests of size 0 (${formatCount(pass.empty)}) are left out, as in libCacheSim.`,
+    timed &&
+      `The figures depend on the pace: ${formatCount(pass.requests, 'request')} in ${formatDuration(pass.elapsed)}.`,
+    rows.some((row) => row.sample > 1.1 * sample) &&
+      `A sample of ${formatRatio(sample)} is too small for the smaller sizes, which got more of the keys or all of them.`,
+    settings.bytes === true &&
+      policies.some((policy) => needsOf(policy) === 'future') &&
+      'Belady is the optimum for entries of equal size. With different sizes, another policy can miss less.',
+    pass.trace.hashed === true &&
+      `Keys after the first ${formatCount(CHECKED_MAX)} are told apart by a hash of 53 bits. In a cache of a million entries, about one miss in nine billion counts as a hit.`,
+  ].filter((note) => note !== false);
+}

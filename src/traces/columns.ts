@@ -1,0 +1,103 @@
+/** Finds out from the first lines of a text trace what its columns mean. */
+import { BrokenTrace, type Format } from './requests.js';
+
+/** Names in headers, in lower case and without signs between words. An earlier name wins. */
+const NAMES = {
+  time: ['time', 'timestamp', 'ts', 'clocktime', 'optime', 'realtime'],
+  key: ['key', 'anonymizedkey', 'cachekey', 'objid', 'objectid', 'object', 'obj', 'lbn', 'url', 'path', 'id'],
+  size: ['size', 'objsize', 'objectsize', 'valuesize', 'sizebytes', 'bytes'],
+  operation: ['operation', 'op', 'command', 'method'],
+  ttl: ['ttl'],
+};
+
+export type Role = keyof typeof NAMES;
+export const ROLES = Object.keys(NAMES) as readonly Role[];
+
+/** Numbers of columns, from 1. Only a size may have several, which are added up. */
+export type Columns = Readonly<Partial<Record<Role, readonly number[]>>>;
+
+/** What the user says about a trace; the rest is detected. */
+export interface Stated {
+  readonly format?: Format | undefined;
+  readonly columns?: Columns | undefined;
+}
+
+export interface Layout {
+  readonly format: Format;
+  readonly columns: Columns;
+  /** Empty if a line is one key. */
+  readonly separator: string;
+  /** Fields in each line. */
+  readonly fields: number;
+  /** Lines before the first request. */
+  readonly skip: number;
+}
+
+/** github.com/twitter/cache-trace: timestamp, key, key size, value size, client, operation, TTL. */
+const TWITTER: Columns = { time: [1], key: [2], size: [3, 4], operation: [6], ttl: [7] };
+const TWITTER_FIELDS = 7;
+
+/** `head`: the start of the text. Throws {@link BrokenTrace} with `hint` if the column of the key is unknown. */
+export function layoutOf(head: string, stated: Stated, hint: string): Layout {
+  if (stated.format === 'keys')
+    return { format: 'keys', columns: { key: [1] }, separator: '', fields: 1, skip: 0 };
+  const lines = head.split('\n');
+  const first = lines.findIndex((line) => /^\s*[^#\s]/.test(line));
+  const line = lines[first] ?? '';
+  const spaced = stated.columns !== undefined || /^ *([\d.]+|time\w*) +\S/i.test(line);
+  const separator = [...'\t,;'].find((each) => line.includes(each)) ?? (spaced ? ' ' : '');
+  const split = (text: string) =>
+    separator === ''
+      ? [text]
+      : separator === ' '
+        ? unquoted(text).trim().split(/ +/)
+        : unquoted(text).split(separator);
+  const fields = split(line);
+  // libCacheSim writes its header as a comment.
+  const comment = split(lines[first - 1]?.replace('#', '') ?? '');
+  const header = named(fields) ?? (comment.length === fields.length ? named(comment) : undefined);
+  const twitter = stated.format === 'twitter' || (fields.length === TWITTER_FIELDS && header === undefined);
+  const columns = stated.columns ?? (twitter ? TWITTER : (header ?? inOrder(fields)));
+  const { time = [], size = [] } = columns;
+  const hasWords = [...time, ...size].some((column) => /^\s*[a-z]/i.test(fields[column - 1] ?? ''));
+  if (columns.key === undefined || (hasWords && header === undefined && stated.columns === undefined))
+    throw new BrokenTrace(
+      `expected time,key,size,operation or a header with "key", found "${line.trim().slice(0, 60)}"; ${hint}`,
+    );
+  return {
+    format: columns === TWITTER ? 'twitter' : fields.length === 1 ? 'keys' : 'csv',
+    columns,
+    separator,
+    fields: Math.max(fields.length, ...Object.values(columns).flat()),
+    skip: first < 0 ? lines.length : first + Number(hasWords || named(fields) !== undefined),
+  };
+}
+
+/** Removes quotes, and the separators between them. */
+const unquoted = (line: string): string =>
+  line.replace(/(?<=^|[\t,; ])"(?:[^"]|"")*"/g, (field) => field.replace(/["\t,; ]/g, '_').slice(1, -1));
+
+/** The columns of a header; `undefined` if the fields are none. */
+function named(fields: readonly string[]): Columns | undefined {
+  const names = fields.map((field) => field.toLowerCase().replace(/[\s_-]/g, ''));
+  if (names.some((name) => /^\d/.test(name))) return undefined;
+  const columns: Partial<Record<Role, number[]>> = {};
+  for (const role of ROLES) {
+    const name = NAMES[role].find((each) => names.includes(each));
+    if (name !== undefined) columns[role] = [names.indexOf(name) + 1];
+  }
+  if (names.includes('keysize')) columns.size?.unshift(names.indexOf('keysize') + 1);
+  return columns.key === undefined ? undefined : columns;
+}
+
+/** Without a header: a key alone, or the first columns of time, key, size, operation. */
+function inOrder({ length }: readonly string[]): Columns {
+  if (length === 1) return { key: [1] };
+  return length > 4 ? {} : Object.fromEntries(ROLES.slice(0, length).map((role, i) => [role, [i + 1]]));
+}
+
+/** `time=1,key=2,size=3+4` */
+export const columnsText = (columns: Columns): string =>
+  Object.entries(columns)
+    .map(([role, numbers]) => `${role}=${numbers.join('+')}`)
+    .join(',');

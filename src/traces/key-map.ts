@@ -1,0 +1,60 @@
+/** A map from safe integers to a few numbers each, in one typed array. A `Map` holds 2^24 keys at most, on the heap. */
+
+/** Open addressing with linear probing. A place is the index of a key in `cells`; its numbers follow it. */
+export class KeyMap {
+  size = 0;
+  /** `NaN` where nothing was written. The array is replaced when the map grows. */
+  cells: Float64Array;
+  private mask = 1023;
+  private readonly stride: number;
+
+  constructor(numbers: number) {
+    this.stride = 1 + numbers;
+    this.cells = new Float64Array((this.mask + 1) * this.stride).fill(NaN);
+  }
+
+  /** The place of a key, or the empty place where it would be. */
+  find(key: number): number {
+    const { cells, mask, stride } = this;
+    for (let slot = hashOf(key, 0) & mask; ; slot = (slot + 1) & mask) {
+      const found = cells[slot * stride]!;
+      if (found === key || Number.isNaN(found)) return slot * stride;
+    }
+  }
+
+  /** The place of a key, which is added if it is new. */
+  place(key: number): number {
+    const at = this.find(key);
+    if (this.cells[at] === key) return at;
+    this.cells[at] = key;
+    if (++this.size <= 0.75 * this.mask) return at;
+    this.mask = 2 * this.mask + 1;
+    this.keep(() => true);
+    return this.find(key);
+  }
+
+  /** Drops the keys that are not `wanted`. */
+  keep(wanted: (key: number) => boolean): void {
+    const { cells: old, stride } = this;
+    this.cells = new Float64Array((this.mask + 1) * stride).fill(NaN);
+    this.size = 0;
+    for (let from = 0; from < old.length; from += stride) {
+      if (Number.isNaN(old[from]) || !wanted(old[from]!)) continue;
+      const to = this.find(old[from]!);
+      for (let i = 0; i < stride; i++) this.cells[to + i] = old[from + i]!;
+      this.size++;
+    }
+  }
+}
+
+/** The finaliser of MurmurHash3, a bijection of 32-bit integers. */
+export function mix(word: number): number {
+  const a = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
+  const b = Math.imul(a ^ (a >>> 13), 0xc2b2ae35);
+  return b ^ (b >>> 16);
+}
+
+const hashOf = (key: number, salt: number): number => mix(mix(key) + mix((key / 2 ** 32) ^ salt));
+
+/** A number in [0, 1) that depends on the key and on `salt`, an integer other than 0. For samples of keys. */
+export const lotOf = (key: number, salt: number): number => (hashOf(key, salt) >>> 0) / 2 ** 32;

@@ -1,0 +1,70 @@
+/**
+ * Turns the keys of a trace into safe integers, which caches take.
+ *
+ * A whole number below 2^53 stays as it is. Any other key becomes a negative hash of 53 bits. A table keeps 32 more bits
+ * of each such key, and gives the next free number to a key whose hash is taken.
+ */
+import { KeyMap, mix } from './key-map.js';
+
+/** Keys in the table, which then takes 128 MiB. Later keys are known by their hash alone. */
+export const CHECKED_MAX = 6_000_000;
+
+const HIGH_BITS = 2 ** 21 - 1;
+const ZERO = 48;
+
+export class KeyNumbers {
+  /** Whether any key came too late for the table. */
+  overflowed = false;
+  private readonly checks = new KeyMap(1);
+
+  /** A 64-bit id, by its unsigned halves. The hash and `high` together determine `low`, so no two ids are merged. */
+  ofId(low: number, high: number): number {
+    if (high <= HIGH_BITS) return high * 2 ** 32 + low;
+    const first = mix(low ^ mix(high));
+    return this.ofHash(first, mix(first + high), high);
+  }
+
+  /** A text. `007` and `7` are different keys. */
+  ofText(bytes: Uint8Array, from: number, to: number): number {
+    const whole = bytes[from] === ZERO && to > from + 1 ? NaN : digitsOf(bytes, from, to);
+    if (whole <= Number.MAX_SAFE_INTEGER) return whole;
+    let a = 0;
+    let b = to - from;
+    let c = 0;
+    // Each round permutes 96 bits. The last one takes no bytes.
+    for (let at = from; at < to + 4; at += 4) {
+      let word = 0;
+      for (let i = at; i < at + 4 && i < to; i++) word = (word << 8) | bytes[i]!;
+      a = mix((a ^ word) + c);
+      b = mix(b + a);
+      c = mix(c ^ b);
+    }
+    return this.ofHash(a, b, c);
+  }
+
+  private ofHash(low: number, high: number, check: number): number {
+    const { checks } = this;
+    const hash = (high & HIGH_BITS) * 2 ** 32 + (low >>> 0);
+    for (let key = -hash || -1; ; key = key + 1 || Number.MIN_SAFE_INTEGER) {
+      const known = checks.cells[checks.find(key) + 1]!;
+      if (known === check) return key;
+      if (!Number.isNaN(known)) continue;
+      if (checks.size < CHECKED_MAX) {
+        const at = checks.place(key);
+        checks.cells[at + 1] = check;
+      } else this.overflowed = true;
+      return key;
+    }
+  }
+}
+
+/** The value of one or more decimal digits; `NaN` for anything else. */
+export function digitsOf(bytes: Uint8Array, from: number, to: number): number {
+  let value = from < to ? 0 : NaN;
+  for (let at = from; at < to; at++) {
+    const digit = bytes[at]! - ZERO;
+    if (digit < 0 || digit > 9) return NaN;
+    value = value * 10 + digit;
+  }
+  return value;
+}

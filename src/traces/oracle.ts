@@ -1,0 +1,42 @@
+/**
+ * Parses libCacheSim's `oracleGeneral` records, in little-endian order: time in seconds (uint32), id (uint64), size
+ * (uint32), and the position of the next request (int64). That position only serves to notice a damaged file.
+ */
+import type { KeyNumbers } from './key-numbers.js';
+import { BrokenTrace, type Parser, type Requests } from './requests.js';
+
+export const RECORD_BYTES = 24;
+
+export class OracleParser implements Parser {
+  readonly format = 'oracleGeneral';
+  readonly columns = { time: [1], key: [2], size: [3] };
+  done = 0;
+  private readonly numbers: KeyNumbers;
+
+  constructor(numbers: KeyNumbers) {
+    this.numbers = numbers;
+  }
+
+  parse(bytes: Uint8Array, at: number, into: Requests): number {
+    if (at + RECORD_BYTES > bytes.length) return -1;
+    if (!isRecord(bytes, at))
+      throw new BrokenTrace(
+        'expected a record that ends in the position of the next request or -1, found other bytes',
+      );
+    const i = into.length++;
+    into.times[i] = wordAt(bytes, at);
+    into.keys[i] = this.numbers.ofId(wordAt(bytes, at + 4), wordAt(bytes, at + 8));
+    into.sizes[i] = wordAt(bytes, at + 12);
+    this.done++;
+    return at + RECORD_BYTES;
+  }
+}
+
+/** Whether the last field is below 2^40, negative, or the largest int64. Text is never a record. */
+export function isRecord(bytes: Uint8Array, at: number): boolean {
+  const high = wordAt(bytes, at + 20);
+  return at + RECORD_BYTES <= bytes.length && (high < 256 || high === 0xffffffff || high === 0x7fffffff);
+}
+
+const wordAt = (bytes: Uint8Array, at: number): number =>
+  (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;

@@ -1,0 +1,44 @@
+/** The requests of a cache trace, in batches of typed arrays, and what is known about their file. */
+import type { Columns } from './columns.js';
+
+export const BATCH = 2 ** 16;
+
+export const [READ, WRITE, DELETE] = [0, 1, 2] as const;
+
+/** A reader fills the same batch again and again. Columns that a trace lacks keep their first values. */
+export class Requests {
+  length = 0;
+  /** Safe integers; see `KeyNumbers`. */
+  readonly keys = new Float64Array(BATCH);
+  /** In bytes. */
+  readonly sizes = new Float64Array(BATCH).fill(1);
+  /** In the trace's own unit. */
+  readonly times = new Float64Array(BATCH);
+  readonly operations = new Uint8Array(BATCH);
+  /** In seconds; 0 if there is none. */
+  readonly ttls = new Float64Array(BATCH);
+  /** The position of the key's next read, or `Infinity`. Readers do not fill it. */
+  readonly next = new Float64Array(BATCH);
+}
+
+export const FORMATS = ['csv', 'twitter', 'oracleGeneral', 'keys'] as const;
+export type Format = (typeof FORMATS)[number];
+
+/** The parser of one format. */
+export interface Parser {
+  readonly format: Format;
+  readonly columns: Columns;
+  /** Lines or records that were parsed. */
+  readonly done: number;
+  /** Parses the line or record at `at` into the batch. Returns where it ends, or -1 if it is incomplete. */
+  parse(bytes: Uint8Array, at: number, into: Requests): number;
+}
+
+/** The next line or record of a trace cannot be read. The message says what was expected. */
+export class BrokenTrace extends Error {}
+
+/** Bytes as text for names and messages, with `?` for all but printable ASCII and white space. */
+export const asciiOf = (bytes: Uint8Array): string =>
+  Array.from(bytes, (byte) => String.fromCharCode(byte))
+    .join('')
+    .replace(/[^ -~\t\r\n]/g, '?');

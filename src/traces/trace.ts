@@ -1,0 +1,122 @@
+/** Reads a cache trace of any format from chunks of bytes, a batch at a time, up to its end or its first broken line. */
+import { type Columns, layoutOf, type Stated } from './columns.js';
+import { KeyNumbers } from './key-numbers.js';
+import { isRecord, OracleParser, RECORD_BYTES } from './oracle.js';
+import { asciiOf, BATCH, BrokenTrace, type Format, type Parser, Requests } from './requests.js';
+import { TextParser } from './text.js';
+
+/** The longest line, and how much is read to detect the format. */
+const LINE_MAX = 2 ** 16;
+
+/** Requests that can be read once. The other fields are known from the first batch on. */
+export interface Trace extends Iterable<Requests> {
+  readonly format: Format | 'generated';
+  readonly columns: Columns;
+  /** The line or record, from 1, at which reading ended early. The message names the file and that place. */
+  readonly broken?: { readonly line: number; readonly message: string } | undefined;
+  /** Whether some keys are known by a 53-bit hash alone. */
+  readonly hashed?: boolean;
+}
+
+/**
+ * @param chunks may throw {@link BrokenTrace}, and may use a chunk's memory again for the next one
+ * @param hint how to name the columns, for the error if they are unknown
+ */
+export function readTrace(name: string, chunks: Iterable<Uint8Array>, stated: Stated, hint: string): Trace {
+  const numbers = new KeyNumbers();
+  const batch = new Requests();
+  let parser: Parser | undefined;
+  let broken: Trace['broken'];
+  let rest: Uint8Array = new Uint8Array(0);
+
+  function begin(): Parser {
+    if (stated.format === undefined ? isRecord(rest, 0) : stated.format === 'oracleGeneral')
+      return new OracleParser(numbers);
+    if (rest[0] === 0xef && rest[1] === 0xbb && rest[2] === 0xbf) rest = rest.subarray(3); // byte order mark
+    if (rest.subarray(0, RECORD_BYTES).includes(0))
+      throw new BrokenTrace(
+        'expected UTF-8 text or oracleGeneral records, as they are or in gzip or zstd, found other bytes',
+      );
+    return new TextParser(layoutOf(asciiOf(rest.subarray(0, LINE_MAX)), stated, hint), numbers);
+  }
+
+  /** Parses all complete lines. */
+  function* drain(): Generator<Requests> {
+    parser ??= begin();
+    for (rest = fill(parser, rest, batch); batch.length === BATCH; rest = fill(parser, rest, batch)) {
+      yield batch;
+      batch.length = 0;
+    }
+    if (rest.length > LINE_MAX) throw new BrokenTrace('expected the end of the line within 64 KiB');
+  }
+
+  function* fullBatches(): Generator<Requests> {
+    for (const chunk of withError(chunks)) {
+      if (chunk instanceof BrokenTrace) {
+        yield* drain();
+        throw chunk;
+      }
+      rest = joined(rest, chunk);
+      if (rest.length >= LINE_MAX) yield* drain();
+    }
+    yield* drain();
+    if (rest.length === 0) return;
+    if (parser instanceof OracleParser)
+      throw new BrokenTrace(`expected ${RECORD_BYTES} bytes, found ${rest.length}; the file is truncated`);
+    rest = joined(rest, Uint8Array.of(10));
+    yield* drain();
+  }
+
+  return {
+    get format() {
+      return parser!.format;
+    },
+    get columns() {
+      return parser!.columns;
+    },
+    get broken() {
+      return broken;
+    },
+    get hashed() {
+      return numbers.overflowed;
+    },
+    *[Symbol.iterator]() {
+      for (const each of withError(fullBatches())) {
+        if (each instanceof BrokenTrace) {
+          const line = (parser?.done ?? 0) + 1;
+          const place = parser instanceof OracleParser ? ` record ${line}` : line;
+          broken = { line, message: `${name}:${place}: ${each.message}` };
+        } else yield each;
+      }
+      if (batch.length > 0) yield batch;
+    },
+  };
+}
+
+/** Parses until the batch is full or the bytes end. Returns the bytes that are left. */
+function fill(parser: Parser, bytes: Uint8Array, batch: Requests): Uint8Array {
+  let at = 0;
+  while (at < bytes.length && batch.length < BATCH) {
+    const end = parser.parse(bytes, at, batch);
+    if (end < 0) break;
+    at = end;
+  }
+  return bytes.subarray(at);
+}
+
+/** The items, and then the error that ended them, if any. */
+function* withError<T>(items: Iterable<T>): Generator<T | BrokenTrace> {
+  try {
+    yield* items;
+  } catch (error) {
+    if (!(error instanceof BrokenTrace)) throw error;
+    yield error;
+  }
+}
+
+function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
+  const both = new Uint8Array(first.length + second.length);
+  both.set(first);
+  both.set(second, first.length);
+  return both;
+}
