@@ -33,7 +33,7 @@ export class Curves {
   constructor(asked: Asked, first: Requests) {
     const entrySize = asked.settings.bytes ? typicalSize(first) : 1;
     this.asked = asked;
-    this.salt = 1 + Math.floor(createStreams(asked.seed).stream('sample')() * 2 ** 30);
+    this.salt = 1 + Math.floor(createStreams(asked.seed).named('sample')() * 2 ** 30);
     this.points = asked.sizes.flatMap((size) =>
       asked.policies.map((policy) => new Point(policy, size, entrySize, asked)),
     );

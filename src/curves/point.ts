@@ -62,7 +62,7 @@ export class Point {
     this.rate = (parts * capacity) / size;
     this.misses = new Float64Array(parts);
     this.bytesMissed = new Float64Array(parts);
-    const random = createStreams(seed).stream(`${policy}/${size}`);
+    const random = createStreams(seed).named(`${policy}/${size}`);
     this.caches = Array.from({ length: parts }, () =>
       createKeyCache(policy, { ...settings, capacity, random }),
     );
