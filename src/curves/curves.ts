@@ -6,6 +6,7 @@ import { che, type KeyClass } from '../stats/theory.js';
 import { lotOf } from '../traces/key-map.js';
 import { BATCH, READ, type Requests } from '../traces/requests.js';
 import { Census } from './census.js';
+import { LruLog } from './lru-log.js';
 import { type Plan, Point } from './point.js';
 
 export interface Asked extends Plan {
@@ -25,6 +26,9 @@ export class Curves {
   changes = 0;
   readonly asked: Asked;
   private readonly points: readonly Point[];
+  /** The points with caches of their own; the others are in `lru`. */
+  private readonly separate: readonly Point[];
+  private readonly lru: LruLog | undefined;
   private readonly salt: number;
   private readonly lots = new Float64Array(BATCH);
   private readonly indices = new Int32Array(BATCH);
@@ -37,6 +41,9 @@ export class Curves {
     this.points = asked.sizes.flatMap((size) =>
       asked.policies.map((policy) => new Point(policy, size, entrySize, asked)),
     );
+    const shared = this.points.filter(({ policy, rate }) => policy === 'lru' && rate === 1 && isPlain(asked));
+    this.separate = this.points.filter((point) => !shared.includes(point));
+    this.lru = shared.length > 0 ? new LruLog(shared, asked.settings.bytes === true) : undefined;
   }
 
   /** Times are in ns from 0. */
@@ -51,8 +58,9 @@ export class Curves {
       this.requests++;
       this.bytes += batch.sizes[i]!;
     }
+    this.lru?.replay(batch, countFrom);
     let [rate, indices] = [0, this.indices];
-    for (const point of this.points) {
+    for (const point of this.separate) {
       if (point.rate !== rate) [rate, indices] = [point.rate, this.below(point.rate, batch.length)];
       point.replay({ batch, indices, lots, countFrom });
     }
@@ -61,13 +69,13 @@ export class Curves {
   /**
    * The figures so far, by policy and size.
    *
-   * @param popularity of the keys, for Che's approximation; `undefined` for none
+   * @param popularity of the keys, for Che's approximation
    * @param sized whether requests have sizes
    */
-  rows(popularity: readonly KeyClass[] | undefined, sized: boolean): CacheRow[] {
+  rows(popularity: readonly KeyClass[], sized: boolean): CacheRow[] {
     const { requests, bytes, asked } = this;
     const theory = new Map(
-      asked.sizes.map((size) => [size, popularity && Math.min(1, che(popularity, size))]),
+      asked.sizes.map((size) => [size, isPlain(asked) ? Math.min(1, che(popularity, size)) : null]),
     );
     return asked.policies
       .flatMap((policy) => this.points.filter((point) => point.policy === policy))
@@ -95,6 +103,10 @@ export class Curves {
     return indices.subarray(0, count);
   }
 }
+
+/** Whether every request is a read, every miss is stored, and nothing expires. */
+const isPlain = ({ operations, settings: { ttl, admitAfter, admitShare, admitSize } }: Plan): boolean =>
+  !(operations || ttl || admitAfter || admitShare || admitSize);
 
 /** The size of the entry that a random byte belongs to, on average. */
 function typicalSize({ sizes, length }: Requests): number {

@@ -27,7 +27,7 @@ export function composeCache(result: CacheResult, drawn: Drawn): Page {
     blocks: [
       { kind: 'answer', texts: [...incomplete, ...figures.map((figure) => findingOf(result, figure))] },
       ...chartBlocks({ ...drawn, missing: [] }),
-      ...figures.flatMap((figure) => titled(`${figure.title} (%)`, figure.of, tables(result, figure))),
+      ...figures.flatMap((figure) => titled(figure.title, figure.of, tables(result, figure))),
       ...(result.notes.length === 0 ? [] : [{ kind: 'warnings', texts: result.notes } as const]),
       { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
       ...only('pages', [{ kind: 'code', about: 'Run it again', text: result.rerun }]),
@@ -73,6 +73,7 @@ function tables(result: CacheResult, { of, value, low, high }: Figure): Block[] 
     parts.at(-1)!.push(column);
   }
   return [
+    note(`${of === 'bytes' ? 'Bytes' : 'Requests'} that miss, in percent.`),
     ...parts.map((part) =>
       table(
         [right(result.unit === 'bytes' ? 'Size' : 'Entries'), ...part.map(([title]) => right(title!))],

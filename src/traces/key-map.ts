@@ -54,7 +54,8 @@ export function mix(word: number): number {
   return b ^ (b >>> 16);
 }
 
-const hashOf = (key: number, salt: number): number => mix(mix(key) + mix((key / 2 ** 32) ^ salt));
+/** 32 bits from a safe integer. */
+export const hashOf = (key: number, salt: number): number => mix(mix(key) + mix((key / 2 ** 32) ^ salt));
 
 /** A number in [0, 1) that depends on the key and on `salt`, an integer other than 0. For samples of keys. */
 export const lotOf = (key: number, salt: number): number => (hashOf(key, salt) >>> 0) / 2 ** 32;

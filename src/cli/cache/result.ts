@@ -25,14 +25,13 @@ export function resultOf(
       stopped?.message ??
         `no read is left to count among ${formatCount(pass.requests, 'request')}, after a warm-up of ${formatCount(asked.warmUp)}`,
     );
-  const { bytes, ttl, admitAfter, admitShare, admitSize } = asked.settings;
+  const { bytes } = asked.settings;
   const seen = census.classes();
   const popularity = (keys?.kind === 'zipf' ? zipfClasses(keys.count, keys.exponent) : seen).map((each) => ({
     ...each,
     size: !bytes ? each.keys : options.valueSize === undefined ? each.size : each.keys * options.valueSize,
   }));
-  const isPlain = !(ttl || admitAfter || admitShare || admitSize || asked.operations);
-  const rows = curves.rows(isPlain ? popularity : undefined, pass.sized);
+  const rows = curves.rows(popularity, pass.sized);
   const { format, columns } = pass.trace;
   return {
     kind: 'cache',
