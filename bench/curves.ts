@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { zipfLaw } from '../src/distributions/zipf.js';
 import { createStreams } from '../src/kernel/random.js';
-import type { CacheResult } from '../src/observe/cache.js';
+import type { CacheResult } from '../src/observe/curves.js';
 import { CLI } from './fleet/local.js';
 
 const [requests = 100e6, keys = 1e6] = process.argv.slice(2, 4).map((millions) => 1e6 * Number(millions));

@@ -1,5 +1,5 @@
 /** Miss-ratio curves: the share of requests or of bytes that miss, against the size of the cache, by policy. */
-import type { CacheResult, CacheRow } from '../src/observe/cache.js';
+import type { CacheResult, CacheRow } from '../src/observe/curves.js';
 import { formatBytes, formatCount, formatRatio } from '../src/observe/format.js';
 import { figuresUpTo, highest, sweptAxis } from './axes.js';
 import type { Chart, Spec } from './chart.js';

@@ -1,7 +1,7 @@
 /** Miss-ratio curves: replays a trace, batch by batch, through every policy at every size. */
 import type { PolicyName } from '../caching/index.js';
 import { createStreams } from '../kernel/random.js';
-import type { CacheRow } from '../observe/cache.js';
+import type { CacheRow } from '../observe/curves.js';
 import { che, type KeyClass } from '../stats/theory.js';
 import { lotOf } from '../traces/key-map.js';
 import { BATCH, READ, type Requests } from '../traces/requests.js';

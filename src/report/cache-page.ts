@@ -8,7 +8,7 @@ import {
   isShown,
   sizeText,
 } from '../../reports/miss-ratio.js';
-import type { CacheResult, CacheRow } from '../observe/cache.js';
+import type { CacheResult, CacheRow } from '../observe/curves.js';
 import { formatBytes, formatCount } from '../observe/format.js';
 import { type Block, chartBlocks, type Drawn, note, only, type Page, right, table, titled } from './page.js';
 import { printed } from './terminal.js';

@@ -1,5 +1,5 @@
 /** Formats rows as CSV (RFC 4180, with LF line ends). */
-import { type CacheRow, cacheRow } from '../observe/cache.js';
+import { type CacheRow, cacheRow } from '../observe/curves.js';
 import { columnsOf } from '../observe/definition.js';
 import type { HuntResult } from '../observe/hunt.js';
 import { type Row, row } from '../observe/result.js';

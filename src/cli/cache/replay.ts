@@ -5,7 +5,7 @@ import { Census } from '../../curves/census.js';
 import { type Asked, Curves } from '../../curves/curves.js';
 import { needsOf } from '../../curves/point.js';
 import { sumOf } from '../../kernel/collect.js';
-import type { CacheResult } from '../../observe/cache.js';
+import type { CacheResult } from '../../observe/curves.js';
 import { formatCount } from '../../observe/format.js';
 import { EXIT, UsageError } from '../exit.js';
 import { progressLine, timeText } from '../progress.js';

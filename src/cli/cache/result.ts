@@ -2,7 +2,7 @@
 import { needsOf } from '../../curves/point.js';
 import { version } from '../../files/version.js';
 import { sumOf } from '../../kernel/collect.js';
-import type { CacheResult, CacheRow } from '../../observe/cache.js';
+import type { CacheResult, CacheRow } from '../../observe/curves.js';
 import { formatCount, formatDuration, formatRatio } from '../../observe/format.js';
 import { zipfClasses } from '../../stats/theory.js';
 import { columnsText } from '../../traces/columns.js';
