@@ -15,6 +15,8 @@ export interface Settings {
    * can hold more than its capacity. Default `false`.
    */
   readonly repair?: boolean;
+  /** 0..1: the share of a larger cache that this one stands for, which makes its sketch smaller; default 1. */
+  readonly sample?: number;
   /** Time to live of an entry that is given none; default `Infinity`. */
   readonly ttl?: number;
   /** 0..1: each time to live is shortened by a uniformly random share up to this; default 0. */

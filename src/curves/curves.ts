@@ -89,6 +89,7 @@ export class Curves {
           byteMissRatio: byBytes?.ratio ?? null,
           byteLow: byBytes?.low ?? null,
           byteHigh: byBytes?.high ?? null,
+          refused: point.refused,
           sample: point.rate,
           che: theory.get(point.size) ?? null,
         };

@@ -62,9 +62,12 @@ export class LruLog {
   private serve(cache: Cache, batch: Requests, sizes: Float64Array, countFrom: number): void {
     const { previous } = this;
     const { held, point } = cache;
-    const { size: capacity, misses, bytesMissed } = point;
+    const { length, sizes: bytes } = batch;
+    const capacity = point.size;
+    let misses = 0;
+    let bytesMissed = 0;
     let { tail, used } = cache;
-    for (let i = 0, at = this.end - batch.length; i < batch.length; i++, at++) {
+    for (let i = 0, at = this.end - length; i < length; i++, at++) {
       const last = previous[i]!;
       if (last >= tail && held[last] !== 0) {
         held[at] = held[last]!;
@@ -72,12 +75,15 @@ export class LruLog {
         continue;
       }
       if (i >= countFrom) {
-        misses[0]!++;
-        bytesMissed[0]! += batch.sizes[i]!;
+        misses++;
+        bytesMissed += bytes[i]!;
       }
       held[at] = sizes[i]! <= capacity ? sizes[i]! : 0;
+      if (held[at] === 0) point.tooLarge++;
       for (used += held[at]!; used > capacity; tail++) used -= held[tail]!;
     }
+    point.misses[0]! += misses;
+    point.bytesMissed[0]! += bytesMissed;
     cache.tail = tail;
     cache.used = used;
   }

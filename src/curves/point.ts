@@ -6,6 +6,7 @@
  * which depends on a few hot keys. The sample is cut into independent parts, whose spread gives the error.
  */
 import { createKeyCache, type KeyCache, POLICIES, type PolicyName, type Settings } from '../caching/index.js';
+import { sumOf } from '../kernel/collect.js';
 import { createStreams } from '../kernel/random.js';
 import { mean, meanInterval } from '../stats/interval.js';
 import { READ, type Requests, WRITE } from '../traces/requests.js';
@@ -43,6 +44,8 @@ export class Point {
   /** By part. */
   readonly misses: Float64Array;
   readonly bytesMissed: Float64Array;
+  /** Refusals, if the point is replayed by `LruLog`. */
+  tooLarge = 0;
   private readonly caches: readonly KeyCache[];
   private readonly bytes: boolean;
   private readonly operations: boolean;
@@ -56,7 +59,8 @@ export class Point {
     { settings, seed, sample, operations }: Plan,
   ) {
     const small = Math.ceil(Math.max((size * sample) / PARTS, ENTRIES_MIN * entrySize));
-    const [parts, capacity] = small * PARTS < size ? [PARTS, small] : [1, size];
+    // Pages, overheads and background work of real programs do not shrink with the cache.
+    const [parts, capacity] = small * PARTS < size && needsOf(policy) !== 'time' ? [PARTS, small] : [1, size];
     this.policy = policy;
     this.size = size;
     this.rate = (parts * capacity) / size;
@@ -64,11 +68,16 @@ export class Point {
     this.bytesMissed = new Float64Array(parts);
     const random = createStreams(seed).named(`${policy}/${size}`);
     this.caches = Array.from({ length: parts }, () =>
-      createKeyCache(policy, { ...settings, capacity, random }),
+      createKeyCache(policy, { ...settings, capacity, sample: capacity / size, random }),
     );
     this.bytes = settings.bytes === true;
     this.operations = operations;
     this.timed = operations || settings.ttl !== undefined || needsOf(policy) === 'time';
+  }
+
+  /** Entries that the policy did not store, scaled up to all keys. */
+  get refused(): number {
+    return Math.round((this.tooLarge + sumOf(this.caches, ({ refused }) => refused)) / this.rate);
   }
 
   replay({ batch, indices, lots, countFrom }: Selection): void {

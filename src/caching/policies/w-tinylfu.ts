@@ -13,14 +13,14 @@ const HITS_PER_HALVING = 32;
 export const wTinyLfu = definePolicy({
   name: 'w-tinylfu',
   doc: 'a key from a small LRU window replaces an entry only if it is requested more often',
-  create(store, { bytes, capacity }) {
+  create(store, { bytes, capacity, sample = 1 }) {
     const { table } = store;
     const window = table.queue();
     const windowLimit = store.segment(0.01);
     const mainLimit = store.capacity - windowLimit;
     const main = createSegments(store, [store.segment(0.2, mainLimit), store.segment(0.8, mainLimit)]);
     // libCacheSim provides for one key per byte, which takes gigabytes.
-    const frequencies = createFrequencies(capacity === Infinity ? 0 : mainLimit, bytes ? 2 ** 24 : 2 ** 27);
+    const frequencies = createFrequencies(capacity === Infinity ? 0 : mainLimit, bytes ? Math.ceil(2 ** 24 * sample) : 2 ** 27);
     const fitsMain = (size: number) => store.used - window.used + size <= mainLimit;
     const beats = (key: number, victim: number) =>
       victim !== NONE && frequencies.estimate(key) > frequencies.estimate(table.key(victim));

@@ -13,6 +13,8 @@ import { readSizes, SIZES, type Sizes } from './sizes.js';
 
 const NAMES: readonly PolicyName[] = POLICIES.map(({ name }) => name);
 const PROGRAMS = ['redis', 'memcached'];
+/** The versions that were measured, as scenarios name them. */
+const VERSIONS = ['redis@7.0', 'memcached@1.6'];
 const USUAL = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
 
 export interface CacheOptions extends OutputOptions, Stated {
@@ -67,7 +69,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
       `entries (1000,5000), bytes (4096B,64MiB), shares of the working set (1%,10%), or a range (1MiB..1GiB:6log) (default: ${SIZES})`,
       several('--sizes'),
     )
-    .addOption(new Option('--like <program>', 'the policies as this program has them').choices(PROGRAMS))
+    .option('--like <program>', `the policies as a program has them: ${PROGRAMS.join(' or ')}`, readProgram)
     .option('--format <format>', `${FORMATS.join(', ')} (default: by the content)`, (text) =>
       known('format', text, FORMATS),
     )
@@ -128,6 +130,8 @@ const quantity = (flags: string, about: string, kind: QuantityKind, example: str
     if (read.ok && read.value > 0) return read.value;
     throw new UsageError(`${flags.split(' ')[0]} takes a ${kind} above 0, such as ${example}, not "${text}"`);
   });
+
+const readProgram = (text: string): string => known('program', text, [...PROGRAMS, ...VERSIONS]).split('@')[0]!;
 
 /** Also takes the spellings of libCacheSim (`S3FIFO`, `TwoQ`) and of Redis (`allkeys-lru`). */
 function readPolicies(text: string, like: string | undefined): PolicyName[] {

@@ -61,7 +61,11 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[]): string[
   const cold = Math.min(1, census.keys / census.requests);
   const isCold = warmUp === 0 && !operations && rows.some(({ missRatio }) => cold > missRatio / 4);
   const timed = settings.ttl !== undefined || policies.some((policy) => needsOf(policy) === 'time');
+  const refusing = rows.filter(({ refused }) => refused > 0);
   return [
+    refusing.length > 0 && `Some entries found no room in the cache, or in the part of it for new entries: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
+    refusing.some((row) => row.sample < 1) && 'The small caches of a sample refuse more than the real one, which the intervals do not cover. Take a larger --sample.',
+    pass.inSeconds && policies.some((policy) => policy.startsWith('memcached')) && 'The requests of each second come at one instant, which outruns the background work of memcached. --rate spreads them.',
     pass.sized &&
       !settings.bytes &&
       'Sizes count entries. For bytes, give them a unit, as in --sizes 4096B,64MiB.',
@@ -74,7 +78,7 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[]): string[
     timed &&
       `The figures depend on the pace: ${formatCount(pass.requests, 'request')} in ${formatDuration(pass.elapsed)}.`,
     rows.some((row) => row.sample > 1.1 * sample) &&
-      `A sample of ${formatRatio(sample)} is too small for the smaller sizes, which got more of the keys or all of them.`,
+      `A sample of ${formatRatio(sample)} would misjudge small caches, Redis and memcached. These got more of the keys, or all.`,
     settings.bytes === true &&
       policies.some((policy) => needsOf(policy) === 'future') &&
       'Belady is the optimum for entries of equal size. With different sizes, another policy can miss less.',

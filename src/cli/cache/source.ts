@@ -86,6 +86,8 @@ export class Pass implements Iterable<Requests> {
   empty = 0;
   /** The time of the last request. */
   elapsed = 0;
+  /** Whether times are whole seconds, judged by the end of each batch. */
+  inSeconds = true;
   private shareRead = 0;
   private start = NaN;
   private readonly limit: number;
@@ -146,6 +148,7 @@ export class Pass implements Iterable<Requests> {
       times[kept++] = this.elapsed;
       this.requests++;
     }
+    this.inSeconds &&= this.elapsed % 1e9 === 0;
     batch.length = kept;
   }
 }

@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# A day, with one second for each hour: a quiet night, a busy noon and a peak of 1,500 requests per second in the evening.
+# The database serves 400, so the cache must answer three in four reads at the peak. With a smaller one the queue of the
+# database outgrows the timeout of a fetch, late answers are not cached, and the evening is lost.
+#
+#     foretell sweep scenarios/caching/normal-day.yaml
+#     foretell size scenarios/caching/normal-day.yaml --vary nodes.cache.params.capacity=100..5000 --slo "p99(users) < 100ms"
+name: The cache that a normal day needs
+question: How many entries must the cache hold, so that the database survives the evening peak?
+duration: 24s
+warmUp: 0s
+runs: 2
+nodes:
+  cache:
+    model: caching/cache
+    params: { store: db, policy: lru, capacity: 2000 }
+    calls: { db: { timeout: 250ms } }
+  db: { model: service, params: { threads: 4, operations: [ compute exponential(10ms) ] } }
+network: { latency: 0.25ms }
+clients:
+  users:
+    target: cache
+    arrivals: profile(0s 200/s, 5s 100/s, 12s 900/s, 16s 700/s, 19s 1500/s, 21s 1500/s, 24s 200/s)
+    operations: { read: 100% }
+    keys: zipf(5000, 1)
+    timeout: 500ms
+judge:
+  - p99(users) < 100ms
+  - availability(users) > 99.9%
+report: [ cache-over-time, sizing ]
+sweep:
+  nodes.cache.params.capacity: [ 250, 500, 1000, 2000 ]
