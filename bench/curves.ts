@@ -38,18 +38,33 @@ const ENCODERS: Record<string, (block: number[], time: number) => string | Buffe
 
 /** Writes the trace, and returns the arguments that name it and the sizes. */
 function prepare(format: string, path: string): string[] {
-  if (format === 'generated') return [`zipf(${keys}, 1)`, `--requests=${requests}`, `--sizes=${keys / 1000}..${keys}:10log`];
+  if (format === 'generated')
+    return [`zipf(${keys}, 1)`, `--requests=${requests}`, `--sizes=${keys / 1000}..${keys}:10log`];
   const { quantile } = zipfLaw(keys, 1);
   const draw = createStreams('1').named('keys');
   for (let time = 0; time < requests / BLOCK; time++)
-    appendFileSync(path, ENCODERS[format]!(Array.from({ length: BLOCK }, () => quantile(draw())), time));
+    appendFileSync(
+      path,
+      ENCODERS[format]!(
+        Array.from({ length: BLOCK }, () => quantile(draw())),
+        time,
+      ),
+    );
   return [path, `--sizes=${keys / 1000}kB..${keys}kB:10log`];
 }
 
 for (const format of process.argv[4]?.split(',') ?? ['generated', ...Object.keys(ENCODERS)]) {
   const cwd = mkdtempSync(join(tmpdir(), 'foretell-curves-'));
   try {
-    const args = ['--import', USAGE, CLI, 'cache', ...prepare(format, join(cwd, 'trace')), '--policy=lru', '--json'];
+    const args = [
+      '--import',
+      USAGE,
+      CLI,
+      'cache',
+      ...prepare(format, join(cwd, 'trace')),
+      '--policy=lru',
+      '--json',
+    ];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
     if (status !== 0) throw new Error(stderr);
     const result: CacheResult = JSON.parse(stdout);

@@ -8,6 +8,7 @@ import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
+import { hitRatio } from './hit-ratio.js';
 import { huntCoverage } from './hunt-coverage.js';
 import { latencyAgainstLoad } from './latency-against-load.js';
 import { latencyBudget } from './latency-budget.js';
@@ -52,6 +53,7 @@ export const sweepCharts: readonly Chart<SweepResult>[] = [
   tVisibility,
   moves,
   stampedes,
+  hitRatio,
   cacheByVariant,
   throughputByVariant,
   latencyAgainstLoad,

@@ -5,6 +5,7 @@ import { figuresUpTo, highest, sweptAxis } from './axes.js';
 import type { Chart, Spec } from './chart.js';
 import { byName, frame, sentences, stacked } from './frame.js';
 import { curves, figuresIn, group, has } from './marks.js';
+import { SHAPES } from './swept-panel.js';
 import { SERIES, WIDTH } from './theme.js';
 
 /** The columns of a row that hold one figure. */
@@ -71,8 +72,6 @@ export function findingOf(result: CacheResult, { value, high, low, of }: Figure)
   const tie = sum(best, high) >= sum(second, low) ? `, with no clear lead over ${second[0]!.policy}` : '';
   return `${policy} misses the fewest ${of}${best.length > 1 ? ' on average' : ''}${tie}: ${figures}`;
 }
-
-const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'cross', 'triangle-down', 'triangle-right'];
 
 function specOf(result: CacheResult, figure: Figure): Spec {
   const sampled = result.rows.some(({ sample }) => sample < 1);

@@ -41,7 +41,15 @@ export interface SweptPanel {
   readonly kneeLabel?: string;
 }
 
-const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'cross', 'triangle-down', 'triangle-right'];
+export const SHAPES = [
+  'circle',
+  'square',
+  'triangle-up',
+  'diamond',
+  'cross',
+  'triangle-down',
+  'triangle-right',
+];
 
 /** A limit further above all figures than this factor would flatten the curves. */
 const LIMIT_MAX = 4;

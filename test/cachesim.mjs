@@ -27,7 +27,15 @@ writeFileSync(join(cwd, 'cachesim'), program, { encoding: 'latin1', mode: 0o755 
 const CASES = [
   ['oracleGeneral.bin', 'zstd', `${POLICIES},belady`, BYTES, 'oracleGeneral'],
   ['oracleGeneral.bin', '', 'lru,belady', ENTRIES, 'oracleGeneral', '--ignore-obj-size=1'],
-  ['csv', 'gzip', POLICIES, BYTES, 'csv', '-t', 'time-col=2,obj-id-col=5,obj-size-col=4,delimiter=,,has-header=true,obj-id-is-num=1'],
+  [
+    'csv',
+    'gzip',
+    POLICIES,
+    BYTES,
+    'csv',
+    '-t',
+    'time-col=2,obj-id-col=5,obj-size-col=4,delimiter=,,has-header=true,obj-id-is-num=1',
+  ],
   ['txt', '', POLICIES, ENTRIES, 'txt'],
 ];
 
@@ -37,7 +45,9 @@ for (const [ending, compressor, policies, sizes, format, ...options] of CASES) {
   const printed = run('./cachesim', file, format, policies, sizes.join(), '--num-thread=1', ...options);
   const theirs = [...String(printed).matchAll(/(\d+) req, miss ratio (\S+), byte miss ratio (\S+)/g)];
   const ours = sizes.map((size) => (sizes === BYTES ? `${size}B` : size));
-  const { rows } = JSON.parse(run('node', CLI, 'cache', 'trace', `--policy=${policies}`, `--sizes=${ours}`, '--json', '--no-report'));
+  const { rows } = JSON.parse(
+    run('node', CLI, 'cache', 'trace', `--policy=${policies}`, `--sizes=${ours}`, '--json', '--no-report'),
+  );
   const different = rows.filter((row, i) => {
     const [, requests, ratio, byteRatio] = theirs[i].map(Number);
     const sameBytes = sizes !== BYTES || row.bytesMissed === Math.round(byteRatio * row.bytes);

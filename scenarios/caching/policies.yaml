@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three caches get three kinds of traffic over 500 keys. With steady popularity, policies that count uses beat LRU. When
+# A cache gets three kinds of traffic over 500 keys. With steady popularity, policies that count uses beat LRU. When
 # popularity shifts, LFU clings to yesterday's keys and loses. A loop that is larger than the cache gives LRU no hit at
 # all, since each key is evicted just before it comes again; LIRS keeps a part of the loop.
 #
@@ -9,19 +9,19 @@
 # For hit ratios alone, `foretell cache` takes the same keys or a trace, and is much faster.
 name: Hit ratio by policy, size and traffic
 question: Which eviction policy hits most, for steady popularity, shifting popularity and a loop?
-duration: 8s
+duration: 10s
 warmUp: 3s
 nodes:
-  steady: &cache { model: caching/cache, params: { store: db, policy: lru, capacity: 100 } }
-  shifting: *cache
-  loop: *cache
+  cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 100 } }
   db: { model: service, params: { threads: 100, operations: [ wait 0.1ms ] } }
 network: { latency: 0ms }
 clients:
-  shop: { target: steady, keys: 'zipf(500, 0.9)', arrivals: poisson(1000/s), operations: { read: 100% } }
-  news: { target: shifting, keys: 'shifting(500, 0.9, every=1000)', arrivals: poisson(1000/s), operations: { read: 100% } }
-  batch: { target: loop, keys: scan(500), arrivals: poisson(1000/s), operations: { read: 100% } }
-report: [ measures-by-value ]
+  users: { target: cache, arrivals: poisson(1000/s), operations: { read: 100% }, keys: 'zipf(500, 0.9)' }
+report: [ hit-ratio ]
 sweep:
-  nodes.*.params.capacity: [ 25, 50, 100, 200, 400 ]
-  nodes.*.params.policy: [ lru, lfu, lirs, sieve, s3-fifo ]
+  traffic:
+    steady popularity: {}
+    shifting popularity: { clients.users.keys: 'shifting(500, 0.9, every=1000)' }
+    a loop: { clients.users.keys: scan(500) }
+  nodes.cache.params.policy: [ lru, lfu, arc, lirs, sieve, s3-fifo ]
+  nodes.cache.params.capacity: [ 50, 100, 200, 400 ]

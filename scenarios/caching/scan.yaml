@@ -1,21 +1,22 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The keys of the users fit into the cache. At 20 s an export reads 8,000 rows through it in two seconds. LRU stores
+# The keys of the users fit into the cache. At 20 s an export reads 4,000 rows through it in one second. LRU stores
 # each of them and evicts what the users need, so they miss for long after the export has ended. ARC, SIEVE and S3-FIFO
-# evict the rows that were read only once. So does admission at the second miss, in front of LRU.
+# evict the rows that were read only once. So does admission at the second miss, in front of LRU. The hit ratio in
+# the chart includes the export's own misses.
 #
 #     foretell sweep scenarios/caching/scan.yaml
 name: A scan wipes the cache
-question: An export reads a whole table through the cache. With which policy do the users keep their hits?
+question: An export reads a table through the cache. With which policy do the users keep their hits?
 duration: 30s
-warmUp: 19s
+warmUp: 17s
 nodes:
   cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 1200 } }
   db: { model: service, params: { threads: 100, operations: [ wait 10ms ] } }
 network: { latency: 0.25ms }
 clients:
   users: { target: cache, arrivals: poisson(400/s), operations: { read: 100% }, keys: 'zipf(1000, 0.5)' }
-  export: { target: cache, arrivals: poisson(4000/s), operations: { read: 100% }, keys: scan(10000), from: 20s, until: 22s }
+  export: { target: cache, arrivals: poisson(4000/s), operations: { read: 100% }, keys: scan(10000), from: 20s, until: 21s }
 judge:
   - p90(users) < 5ms
 report: [ cache-over-time ]

@@ -2,7 +2,7 @@
  * Counts the different keys of a trace, their sizes and their requests, in bounded memory.
  *
  * When there are too many keys, half of them are dropped by their hash and the others count double (P. Gibbons,
- * "Distinct sampling for highly-accurate answers to distinct values queries", VLDB 2001). Counts are then off by 0.1 %.
+ * "Distinct sampling for highly-accurate answers to distinct values queries", VLDB 2001). Their number is then off by about 0.1 %.
  */
 import type { KeyClass } from '../stats/theory.js';
 import { KeyMap, lotOf } from '../traces/key-map.js';
@@ -40,16 +40,17 @@ export class Census {
     }
   }
 
-  /** The keys by their number of requests, with sizes in bytes. */
+  /** The keys by their number of requests and the power of two of their size, which is in bytes. */
   classes(): KeyClass[] {
     const { cells } = this.seen;
     const classes = new Map<number, { keys: number; share: number; size: number }>();
     for (let at = 0; at < cells.length; at += 3) {
       const requests = cells[at + 1]!;
       if (Number.isNaN(requests)) continue;
-      if (!classes.has(requests))
-        classes.set(requests, { keys: 0, share: requests / this.requests, size: 0 });
-      const each = classes.get(requests)!;
+      const id = 64 * requests + Math.clz32(Math.min(cells[at + 2]!, 2 ** 31));
+      if (!classes.has(id))
+        classes.set(id, { keys: 0, share: requests / this.requests, size: 0 });
+      const each = classes.get(id)!;
       each.keys += 1 / this.rate;
       each.size += cells[at + 2]! / this.rate;
     }

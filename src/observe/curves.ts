@@ -30,7 +30,9 @@ export const cacheRow = record(
     byteMissRatio: numberOrNull('Bytes missed over bytes.'),
     byteLow: numberOrNull('Lower end of its 95 % confidence interval; null if it is exact.'),
     byteHigh: numberOrNull('Upper end.'),
-    refused: count('Entries that were not stored, mostly because they are too large for a part of the cache.'),
+    refused: count(
+      'Entries that were not stored, mostly because they are too large for a part of the cache.',
+    ),
     sample: number('The share of the keys that was simulated; 1 for exact counts.'),
     che: numberOrNull(
       'The miss ratio of LRU at this size by Che’s approximation; null with TTLs, admission or writes.',

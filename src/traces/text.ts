@@ -126,7 +126,7 @@ export class TextParser implements Parser {
     if (Number.isNaN(value)) {
       let [dot, scale] = [to - 1, 1];
       for (; dot > from && bytes[dot] !== DOT; dot--) scale *= 10;
-      value = digitsOf(bytes, from, dot) + digitsOf(bytes, dot + 1, to) / scale;
+      if (dot > from) value = digitsOf(bytes, from, dot) + digitsOf(bytes, dot + 1, to) / scale;
     }
     if (Number.isNaN(value)) value = timeOf(asciiOf(bytes.subarray(from, to)));
     if (Number.isFinite(value)) return value;

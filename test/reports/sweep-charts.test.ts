@@ -49,6 +49,7 @@ const PINNED = new Map([
   ['latency-by-variant', () => variability()],
   ['measures-by-value', () => placement()],
   ['t-visibility', () => quorums()],
+  ['hit-ratio', () => policies()],
   ['moves', () => changes()],
 ]);
 

@@ -20,7 +20,10 @@ export const wTinyLfu = definePolicy({
     const mainLimit = store.capacity - windowLimit;
     const main = createSegments(store, [store.segment(0.2, mainLimit), store.segment(0.8, mainLimit)]);
     // libCacheSim provides for one key per byte, which takes gigabytes.
-    const frequencies = createFrequencies(capacity === Infinity ? 0 : mainLimit, bytes ? Math.ceil(2 ** 24 * sample) : 2 ** 27);
+    const frequencies = createFrequencies(
+      capacity === Infinity ? 0 : mainLimit,
+      bytes ? Math.ceil(2 ** 24 * sample) : 2 ** 27,
+    );
     const fitsMain = (size: number) => store.used - window.used + size <= mainLimit;
     const beats = (key: number, victim: number) =>
       victim !== NONE && frequencies.estimate(key) > frequencies.estimate(table.key(victim));

@@ -131,7 +131,8 @@ const quantity = (flags: string, about: string, kind: QuantityKind, example: str
     throw new UsageError(`${flags.split(' ')[0]} takes a ${kind} above 0, such as ${example}, not "${text}"`);
   });
 
-const readProgram = (text: string): string => known('program', text, [...PROGRAMS, ...VERSIONS]).split('@')[0]!;
+const readProgram = (text: string): string =>
+  known('program', text, [...PROGRAMS, ...VERSIONS]).split('@')[0]!;
 
 /** Also takes the spellings of libCacheSim (`S3FIFO`, `TwoQ`) and of Redis (`allkeys-lru`). */
 function readPolicies(text: string, like: string | undefined): PolicyName[] {

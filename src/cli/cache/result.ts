@@ -49,13 +49,13 @@ export function resultOf(
     unit: bytes ? 'bytes' : 'entries',
     rows,
     stopped,
-    notes: notesOf(replayed, rows),
+    notes: notesOf(replayed, rows, keys?.kind === 'zipf'),
     rerun,
     files: {},
   };
 }
 
-function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[]): string[] {
+function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: boolean): string[] {
   const { census, changes } = curves;
   const { policies, settings, sample, operations, warmUp } = curves.asked;
   const cold = Math.min(1, census.keys / census.requests);
@@ -63,9 +63,13 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[]): string[
   const timed = settings.ttl !== undefined || policies.some((policy) => needsOf(policy) === 'time');
   const refusing = rows.filter(({ refused }) => refused > 0);
   return [
-    refusing.length > 0 && `Some entries found no room in the cache, or in the part of it for new entries: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
-    refusing.some((row) => row.sample < 1) && 'The small caches of a sample refuse more than the real one, which the intervals do not cover. Take a larger --sample.',
-    pass.inSeconds && policies.some((policy) => policy.startsWith('memcached')) && 'The requests of each second come at one instant, which outruns the background work of memcached. --rate spreads them.',
+    refusing.length > 0 &&
+      `Some entries found no room in the cache, or in the part of it for new entries: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
+    refusing.some((row) => row.sample < 1) &&
+      'The small caches of a sample refuse more than the real one, which the intervals do not cover. Take a larger --sample.',
+    pass.inSeconds &&
+      policies.some((policy) => policy.startsWith('memcached')) &&
+      'The requests of each second come at one instant, which outruns the background work of memcached. --rate spreads them.',
     pass.sized &&
       !settings.bytes &&
       'Sizes count entries. For bytes, give them a unit, as in --sizes 4096B,64MiB.',
@@ -82,6 +86,7 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[]): string[
     settings.bytes === true &&
       policies.some((policy) => needsOf(policy) === 'future') &&
       'Belady is the optimum for entries of equal size. With different sizes, another policy can miss less.',
+    census.rate < 1 && !isZipf && rows[0]!.che !== null && `Che’s approximation uses one key in ${1 / census.rate}, and is rough for small caches.`,
     pass.trace.hashed === true &&
       `Keys after the first ${formatCount(CHECKED_MAX)} are told apart by a hash of 53 bits. In a cache of a million entries, about one miss in nine billion counts as a hit.`,
   ].filter((note) => note !== false);

@@ -8,7 +8,7 @@ import { sumOf } from '../../kernel/collect.js';
 import { exp, expm1, pow } from '../../kernel/math.js';
 import { rootBetween } from './root.js';
 
-/** Keys that are equally popular. */
+/** Keys that are equally popular, and about equally large. */
 export interface KeyClass {
   readonly keys: number;
   /** The share of all requests that each of them gets, above 0. */
@@ -17,8 +17,15 @@ export interface KeyClass {
   readonly size: number;
 }
 
-/** The miss ratio. A key stays for T requests after its last use, where T is such that the keys that stay fill the cache. */
+/** The miss ratio. Keys that are larger than the cache always miss. */
 export function che(classes: readonly KeyClass[], capacity: number): number {
+  const fits = ({ keys, size }: KeyClass) => size <= keys * capacity;
+  const tooLarge = sumOf(classes, (each) => (fits(each) ? 0 : each.keys * each.share));
+  return Math.min(1, tooLarge + missing(classes.filter(fits), capacity));
+}
+
+/** A key stays for T requests after its last use, where T is such that the keys that stay fill the cache. */
+function missing(classes: readonly KeyClass[], capacity: number): number {
   if (sumOf(classes, ({ size }) => size) <= capacity) return 0;
   const excess = (time: number) =>
     sumOf(classes, ({ share, size }) => -size * expm1(-share * time)) - capacity;
