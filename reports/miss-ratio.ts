@@ -45,6 +45,9 @@ export const missRatioCharts = FIGURES.map(
     howToRead: ({ rows }) =>
       sentences(
         'Lower is better. Where a curve is flat, more memory buys nothing. Only the marked sizes were simulated.',
+        figure.of === 'requests' &&
+          rows[0]!.che !== null &&
+          'Che’s line leaves out the first miss of each key, so for a short trace it can lie below all policies.',
         rows.some(({ policy }) => policy === 'belady') &&
           'Belady knows the future, so no real cache can follow it.',
       ),

@@ -149,6 +149,14 @@ function matchesPrinted(printed: string, output: string): boolean {
   ).test(output);
 }
 
+test('the guide to miss-ratio curves prints what it shows', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const ran = runAll('src/curves/README.md', project);
+  project.remove();
+  expect(ran.map(({ code }) => code)).toEqual([0, 0, 0]);
+  expect(ran.filter(({ printed, output }) => !matchesPrinted(printed, output))).toEqual([]);
+});
+
 describe('the README', () => {
   const blocks = blocksOf('README.md');
   const project = projectOutside({ without: ['fast-check', 'vitest'] });

@@ -57,6 +57,7 @@ const PICTURES = [
     ['--set', 'clients.users.arrivals=poisson(300/s..800/s:6)', '--set', 'nodes.api.params.servers=6..18:13'],
     { 'heat-map': 'api-servers-map' },
   ],
+  ['sweep', 'caching/policies', [], { 'hit-ratio': 'eviction-policies' }],
   ['sweep', 'capacity/scalability', [], { scalability: 'scalability' }],
   ['run', 'capacity/ad-serving', [], { 'latency-budget': 'ad-serving' }],
   ['run', 'capacity/above-the-limit', [], { 'stations-over-time': 'above-the-limit' }],

@@ -5,7 +5,8 @@
 # database outgrows the timeout of a fetch, late answers are not cached, and users get no answer.
 #
 #     foretell sweep scenarios/caching/normal-day.yaml
-#     foretell size scenarios/caching/normal-day.yaml --vary nodes.cache.params.capacity=100..5000 --slo "p99(users) < 100ms"
+#     foretell size scenarios/caching/normal-day.yaml --vary nodes.cache.params.capacity=100..5000 \
+#       --slo "p99(users) < 100ms" --precision 10%
 name: The cache that a normal day needs
 question: How many entries must the cache hold, so that the database survives the evening peak?
 duration: 24s
@@ -28,6 +29,6 @@ clients:
 judge:
   - p99(users) < 100ms
   - availability(users) > 99.9%
-report: [ cache-over-time, sizing ]
+report: [ cache-by-variant, cache-over-time, sizing ]
 sweep:
   nodes.cache.params.capacity: [ 250, 500, 1000, 2000 ]

@@ -19,7 +19,7 @@ clients:
   export: { target: cache, arrivals: poisson(4000/s), operations: { read: 100% }, keys: scan(10000), from: 20s, until: 21s }
 judge:
   - p90(users) < 5ms
-report: [ cache-over-time ]
+report: [ cache-by-variant, cache-over-time ]
 sweep:
   policy:
     lru: {}

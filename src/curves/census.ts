@@ -48,8 +48,7 @@ export class Census {
       const requests = cells[at + 1]!;
       if (Number.isNaN(requests)) continue;
       const id = 64 * requests + Math.clz32(Math.min(cells[at + 2]!, 2 ** 31));
-      if (!classes.has(id))
-        classes.set(id, { keys: 0, share: requests / this.requests, size: 0 });
+      if (!classes.has(id)) classes.set(id, { keys: 0, share: requests / this.requests, size: 0 });
       const each = classes.get(id)!;
       each.keys += 1 / this.rate;
       each.size += cells[at + 2]! / this.rate;

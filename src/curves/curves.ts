@@ -74,9 +74,7 @@ export class Curves {
    */
   rows(popularity: readonly KeyClass[], sized: boolean): CacheRow[] {
     const { requests, bytes, asked } = this;
-    const theory = new Map(
-      asked.sizes.map((size) => [size, isPlain(asked) ? che(popularity, size) : null]),
-    );
+    const theory = new Map(asked.sizes.map((size) => [size, isPlain(asked) ? che(popularity, size) : null]));
     return asked.policies
       .flatMap((policy) => this.points.filter((point) => point.policy === policy))
       .map((point) => {

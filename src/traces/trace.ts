@@ -1,12 +1,13 @@
 /** Reads a cache trace of any format from chunks of bytes, a batch at a time, up to its end or its first broken line. */
 import { type Columns, layoutOf, type Stated } from './columns.js';
 import { KeyNumbers } from './key-numbers.js';
-import { isRecord, OracleParser, RECORD_BYTES } from './oracle.js';
+import { hasRecords, OracleParser, RECORD_BYTES } from './oracle.js';
 import { asciiOf, BATCH, BrokenTrace, type Format, type Parser, Requests } from './requests.js';
 import { TextParser } from './text.js';
 
 /** The longest line, and how much is read to detect the format. */
 const LINE_MAX = 2 ** 16;
+const NEWLINE = 10;
 
 /** Requests that can be read once. The other fields are known from the first batch on. */
 export interface Trace extends Iterable<Requests> {
@@ -30,10 +31,10 @@ export function readTrace(name: string, chunks: Iterable<Uint8Array>, stated: St
   let rest: Uint8Array = new Uint8Array(0);
 
   function begin(): Parser {
-    if (stated.format === undefined ? isRecord(rest, 0) : stated.format === 'oracleGeneral')
+    if (stated.format === undefined ? hasRecords(rest) : stated.format === 'oracleGeneral')
       return new OracleParser(numbers);
     if (rest[0] === 0xef && rest[1] === 0xbb && rest[2] === 0xbf) rest = rest.subarray(3); // byte order mark
-    if (rest.subarray(0, RECORD_BYTES).includes(0))
+    if (rest.subarray(0, rest.indexOf(NEWLINE)).includes(0))
       throw new BrokenTrace(
         'expected UTF-8 text or oracleGeneral records, as they are or in gzip or zstd, found other bytes',
       );
@@ -63,7 +64,7 @@ export function readTrace(name: string, chunks: Iterable<Uint8Array>, stated: St
     if (rest.length === 0) return;
     if (parser instanceof OracleParser)
       throw new BrokenTrace(`expected ${RECORD_BYTES} bytes, found ${rest.length}; the file is truncated`);
-    rest = joined(rest, Uint8Array.of(10));
+    rest = joined(rest, Uint8Array.of(NEWLINE));
     yield* drain();
   }
 

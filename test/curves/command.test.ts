@@ -165,6 +165,33 @@ describe('the keys of clients', () => {
     );
   });
 
+  test('a hunt writes the part of the trace that its failure uses', () => {
+    const settings = [
+      'nodes.cache.params.invalidation=ttl',
+      'clients.app.operations={read: 50%, write: 50%}',
+      'clients.app.keys=trace(ab.zst)',
+      'expect=[linearizable(app)]',
+    ];
+    expect(
+      foretell(
+        'hunt',
+        'clients.yaml',
+        ...settings.map((each) => `--set=${each}`),
+        '--as-is',
+        '--no-shrink',
+        '--jobs=1',
+        '--no-report',
+      ).status,
+    ).toBe(1);
+    const minimal = readFileSync(
+      join(folder, JSON.parse(read('out/clients/latest/result.json')).files.minimal),
+      'utf8',
+    );
+    expect(minimal).toMatch(/trace\(\[0,1,[01,]{60,90}\]\)/);
+    const { digest } = JSON.parse(foretell('replay', 'out/clients/latest', '--json', '--no-report').stdout);
+    expect(minimal).toContain(`# digest ${digest}`);
+  });
+
   test('a trace that is broken or missing is an error', () => {
     expect(run('trace(broken.csv)')).toMatchObject({
       status: 64,

@@ -99,7 +99,7 @@ test.each<[string, string | Buffer, number]>([
   ['t:1: expected time,key,size,operation or a header with "key", found "a,10"; name them', 'a,10\n', 0],
   ['t:1: expected UTF-8 text or oracleGeneral', Buffer.from('a\nb\n', 'utf16le'), 0],
   ['t: record 3: expected 24 bytes, found 2', oracle([1n, 2n, 3n]).subarray(0, 50), 2],
-  ['t: record 2: expected a record', oracle([1n, 2n, 3n]).fill('x', 30, 60), 1],
+  ['t: record 101: expected a record', oracle(Array(200).fill(1n)).fill('x', 2410, 2500), 100],
 ])('%s', (message, content, kept) => {
   const { broken, keys } = read(cut(content, 4096));
   expect(broken).toContain(message);

@@ -16,6 +16,7 @@ import { coldCache } from '../report/fixture-cache.js';
 import { guaranteesSweep, judgedSweep } from '../report/fixture-judged.js';
 import { changes } from '../report/fixture-moves.js';
 import { placement } from '../report/fixture-placement.js';
+import { policies } from '../report/fixture-policies.js';
 import { quorums } from '../report/fixture-quorums.js';
 import {
   curve,
@@ -78,6 +79,7 @@ keepsContract({
     ['variants alone', variability()],
     ['many variants alone, one run', variability({ runs: 1, count: 60 })],
     ['outcomes over time', overTime()],
+    ['policies of a cache', policies()],
     ['quorums', quorums()],
     [
       'quorums of seven, one run, no theory, no costs',

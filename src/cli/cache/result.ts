@@ -86,7 +86,10 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: 
     settings.bytes === true &&
       policies.some((policy) => needsOf(policy) === 'future') &&
       'Belady is the optimum for entries of equal size. With different sizes, another policy can miss less.',
-    census.rate < 1 && !isZipf && rows[0]!.che !== null && `Che’s approximation uses one key in ${1 / census.rate}, and is rough for small caches.`,
+    census.rate < 1 &&
+      !isZipf &&
+      rows[0]!.che !== null &&
+      `Che’s approximation uses one key in ${1 / census.rate}, and is rough for small caches.`,
     pass.trace.hashed === true &&
       `Keys after the first ${formatCount(CHECKED_MAX)} are told apart by a hash of 53 bits. In a cache of a million entries, about one miss in nine billion counts as a hit.`,
   ].filter((note) => note !== false);
