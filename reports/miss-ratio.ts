@@ -73,7 +73,8 @@ export function findingOf(result: CacheResult, { value, high, low, of }: Figure)
   const { policy } = best[0]!;
   if (second === undefined) return `The share of ${of} that ${policy} misses is ${figures}`;
   const tie = sum(best, high) >= sum(second, low) ? `, with no clear lead over ${second[0]!.policy}` : '';
-  return `${policy} misses the fewest ${of}${best.length > 1 ? ' on average' : ''}${tie}: ${figures}`;
+  const apart = result.rows.some((row) => row.policy === 'belady') ? 'Apart from belady, ' : '';
+  return `${apart}${policy} misses the fewest ${of}${best.length > 1 ? ' on average' : ''}${tie}: ${figures}`;
 }
 
 function specOf(result: CacheResult, figure: Figure): Spec {

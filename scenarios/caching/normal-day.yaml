@@ -6,7 +6,7 @@
 #
 #     foretell sweep scenarios/caching/normal-day.yaml
 #     foretell size scenarios/caching/normal-day.yaml --vary nodes.cache.params.capacity=100..5000 \
-#       --slo "p99(users) < 100ms" --precision 10%
+#       --slo "p99(users) < 100ms" --runs 10
 name: The cache that a normal day needs
 question: How many entries must the cache hold, so that the database survives the evening peak?
 duration: 24s

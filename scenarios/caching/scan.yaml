@@ -10,6 +10,7 @@ name: A scan wipes the cache
 question: An export reads a table through the cache. With which policy do the users keep their hits?
 duration: 30s
 warmUp: 17s
+runs: 3
 nodes:
   cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 1200 } }
   db: { model: service, params: { threads: 100, operations: [ wait 10ms ] } }

@@ -201,7 +201,7 @@ test('expressions come with examples, which the parser accepts', () => {
     for (const text of examples) {
       const fields = { target: 'db', arrivals: 'poisson(1/s)', [key]: text };
       const file = JSON.stringify({ nodes: { db: { model: 'consensus/raft' } }, clients: { app: fields } });
-      const read = parseScenario(file, { file: 'x', models, readFile: () => '1s\n2s\n' });
+      const read = parseScenario(file, { file: 'x', models, readFile: (name) => (name.includes('?') ? '1 1 0' : '1s\n2s\n') });
       expect(read, text).toMatchObject({ ok: true });
     }
   }
