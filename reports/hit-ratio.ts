@@ -32,7 +32,8 @@ export const hitRatio: Chart<SweepResult> = {
     const drawn = panels.slice(0, PANELS_MAX).map((heading) =>
       curvePanel({
         rows: rows.filter(({ panel, series }) => panel === heading && names.includes(series)),
-        ...{ names, legend: 'policy', title: 'hit ratio (%)', log: false, heading, height: 200 },
+        ...{ names, legend: 'policy', title: 'hit ratio (%)', log: false, height: 200 },
+        ...(panels.length > 1 && { heading }),
         ...{ xs, xTitle: parameterTitle(parameter), xUnit: parameter.unit },
       }),
     );

@@ -16,8 +16,8 @@ import { Pass, type Source } from './source.js';
 
 /** Keys whose next requests are looked for at once, in 128 MiB. */
 const KEYS_PER_ROUND = 6_000_000;
-/** The share of the memory at which the replay ends. Tables double, so much must be left. */
-const MEMORY_SHARE = 0.75;
+/** The share of the memory at which the replay ends. */
+const MEMORY_SHARE = 0.9;
 const TOO_LARGE = 'the caches fill the memory; take fewer policies or sizes, or --sample 1%';
 
 export interface Replayed {
