@@ -75,9 +75,6 @@ function remarks(variants: readonly Variant[]): Remarks {
     variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: what the store can serve at once.',
     variants.some((each) => measuredOf(each).some(isFailing)) &&
       'Red: over 1 % of the requests failed or timed out. A fetch that times out fills nothing.',
-    variants.some((each) =>
-      measuredOf(each).some((window) => window.p99_ms === null && !isFailing(window)),
-    ) && 'Windows with too few requests have no p99; more runs fill them.',
   ];
 }
 
@@ -88,7 +85,7 @@ interface Figure {
   readonly limit?: (variant: Variant) => number | null;
 }
 
-const figuresOf = ({ cache, store, clients }: Variant): readonly Figure[] => [
+const figuresOf = ({ cache, store, clients }: Variant, latency: 'p99' | 'max'): readonly Figure[] => [
   {
     title: ['hit ratio', `of ${cache}`],
     of: ({ hits, reads }) => (reads > 0 ? hits / reads : null),
@@ -101,7 +98,7 @@ const figuresOf = ({ cache, store, clients }: Variant): readonly Figure[] => [
         of: (each) => each.atStore,
         limit: (each) => each.storeServers,
       },
-  { title: ['p99 latency', `of ${clients} (ms)`], of: (each) => each.p99_ms },
+  { title: [`${latency} latency`, `of ${clients} (ms)`], of: (each) => each[`${latency}_ms`] },
   {
     title: [`requests of ${clients}`, 'answered'],
     of: (each) => each.answered,
@@ -110,7 +107,8 @@ const figuresOf = ({ cache, store, clients }: Variant): readonly Figure[] => [
 ];
 
 function grid(variants: readonly Variant[]): Spec {
-  const figures = figuresOf(variants[0]!);
+  const hasFew = (each: Window) => each.p99_ms === null && each.max_ms !== null;
+  const figures = figuresOf(variants[0]!, variants.flatMap(measuredOf).some(hasFew) ? 'max' : 'p99');
   const width = Math.floor((WIDTH + GAP) / variants.length) - GAP;
   const concat = figures.flatMap((figure, row) => {
     const values = variants
@@ -169,7 +167,8 @@ function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] 
   const x = { ...timeAxis(span, 'time_s'), axis };
   const outages = row >= ROW.latency ? outagesOf(windows, step) : [];
   const faults = variant.faults
-    .filter(({ at_s }) => at_s >= span[0])
+    .flatMap((fault) => [fault, { at_s: fault.at_s + fault.for_s, text: '' }])
+    .filter(({ at_s }) => at_s >= span[0] && at_s < span[1])
     .map(({ at_s, text }) => ({ time_s: at_s, text: text.replace(/ at \d.*/, '') }));
   const limit = figure.limit?.(variant) ?? null;
   const limits = limit === null ? [] : [{ value: limit }];

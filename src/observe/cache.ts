@@ -12,7 +12,11 @@ export const cacheOverTime = record(
     warmUp_s: number('End of the warm-up.'),
     faults: list(
       'The faults of the scenario.',
-      record('A fault.', { text: text('As printed.'), at_s: number('Its start.') }),
+      record('A fault.', {
+        text: text('As printed.'),
+        at_s: number('Its start.'),
+        for_s: number('Its duration; 0 if it has none.'),
+      }),
     ),
     windows: list(
       'Time windows. Numbers are means over the runs.',
@@ -24,6 +28,7 @@ export const cacheOverTime = record(
         waited_ms: number('Sum of the waits that ended.'),
         atStore: numberOrNull('Requests at the store, queued or in service.'),
         answered: numberOrNull('Share of the operations of the clients that were answered.'),
+        max_ms: numberOrNull('The highest latency of an answer; null if over 1 % had none.'),
         p99_ms: numberOrNull('Their p99 latency; null if over 1 % had no answer, or they were too few.'),
       }),
     ),

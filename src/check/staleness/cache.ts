@@ -1,7 +1,7 @@
 /** Names the cache that supplied a stale read, and tells how the old value got there and how long it stayed. */
 import { formatCount, formatDuration, formatInstant } from '../../observe/format.js';
 import type { Operation } from '../../observe/history.js';
-import type { CacheHit } from '../../observe/run-record.js';
+import type { CacheHit } from '../../observe/version-order.js';
 import { jsonKey } from '../objects/value.js';
 import type { StaleRead } from '../staleness.js';
 
