@@ -5,7 +5,14 @@
  * gets the same share of the keys. Misses are divided by the expected number of requests, not by those in the sample,
  * which depends on a few hot keys. The sample is cut into independent parts, whose spread gives the error.
  */
-import { createKeyCache, type KeyCache, POLICIES, type PolicyName, type Settings } from '../caching/index.js';
+import {
+  createKeyCache,
+  type KeyCache,
+  POLICIES,
+  type PolicyName,
+  PREFETCH,
+  type Settings,
+} from '../caching/index.js';
 import { sumOf } from '../kernel/collect.js';
 import { createStreams } from '../kernel/random.js';
 import { mean, meanInterval } from '../stats/interval.js';
@@ -87,6 +94,7 @@ export class Point {
       const i = indices[n]!;
       const part = rate === 1 ? 0 : ((lots[i]! / rate) * PARTS) | 0;
       const cache = caches[part]!;
+      if (rate === 1 && i % PREFETCH === 0) cache.prefetch(keys, i);
       const size = this.bytes === true ? sizes[i]! : 1;
       if (this.timed === true) cache.advance(times[i]!);
       const operation = this.operations === true ? operations[i] : READ;
