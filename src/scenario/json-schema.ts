@@ -15,6 +15,7 @@ import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
 import { checkResult } from '../observe/check-result.js';
 import { modelsResult, partitionResult, theoryResult } from '../observe/command-results.js';
+import { cacheResult } from '../observe/curves.js';
 import { determinismResult } from '../observe/determinism.js';
 import { huntResult } from '../observe/hunt.js';
 import { limitResult } from '../observe/limit.js';
@@ -139,6 +140,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   determinism: determinismResult,
   check: checkResult,
   ownership: partitionResult, // partitions are documented with the faults
+  curves: cacheResult,
   models: modelsResult,
 };
 
