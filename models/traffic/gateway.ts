@@ -8,6 +8,7 @@ import {
   type Context,
   type Model,
   type NodeId,
+  OWN_QUEUE,
   type Policy,
   type Process,
   type Request,
@@ -47,7 +48,7 @@ export const gateway: Model<Gateway> = {
   like: DEFAULTS_LIKE,
   checkParams,
   measures: { unchecked: share('requests for which the store gave no answer') },
-  resources: (given) => ({ ...(holds(given) && { queue: { servers: Infinity, queueLimit: 0 } }) }),
+  resources: (given) => ({ ...(holds(given) && { queue: OWN_QUEUE }) }),
   init(_durable, ctx) {
     const { algorithm, limit, period, burst, delay, countRefused, divide, timeout, storeTimeout } =
       ctx.params;

@@ -4,7 +4,7 @@
  * A request keeps its identity, tokens and deadline, so a store behind the balancer keeps its guarantees. Nodes of the
  * group share nothing, like the workers of nginx without `zone`. README.md describes the parameters.
  */
-import type { Model, Process, Request } from '../../src/model/index.js';
+import { type Model, OWN_QUEUE, type Process, type Request } from '../../src/model/index.js';
 import { administer, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
 import { checkForever, startChecks } from './load-balancer/checks.js';
@@ -35,7 +35,7 @@ export const loadBalancer: Model<LoadBalancer> = {
   measures,
   // `queue` measures requests that wait for a server, `requests` all. The first is the station of `queue(lb)`.
   resources: (given) => ({
-    ...(given.maxConnections < Infinity && { queue: { servers: Infinity, queueLimit: 0 } }),
+    ...(given.maxConnections < Infinity && { queue: OWN_QUEUE }),
     ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),
   }),
   queue: { kind: 'front', to: 'servers', spread: spreadOf },

@@ -36,7 +36,7 @@ export type {
   Resource,
   Router,
 } from './model.js';
-export { defineModel } from './model.js';
+export { defineModel, OWN_QUEUE } from './model.js';
 export type { Monitor, Violation, Watched } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {

@@ -67,7 +67,12 @@ export interface Resource {
    * caches, coherence traffic. Called when the number in service changes.
    */
   readonly pace?: (inService: number) => number;
+  /** Whether its jobs are reported as waiting instead of in service; see {@link OWN_QUEUE}. */
+  readonly isQueue?: boolean;
 }
+
+/** The resource of a model that queues requests itself. Hold one job in it for each request while it waits. */
+export const OWN_QUEUE: Resource = { servers: Infinity, queueLimit: 0, isQueue: true };
 
 /**
  * The parameters, by name, that make a model a queue with known theory: a station with its first resource, a source of

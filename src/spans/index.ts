@@ -53,11 +53,9 @@ export class Spans implements Observer {
 
   station(node: Node, resource: string, servers: number): JobObserver {
     const { ledger } = this;
-    // A model with a queue of its own keeps the waiting requests in an unlimited resource with this name.
-    const size = resource === 'queue' && servers === Infinity ? 0 : servers;
-    const gauge = size === Infinity ? undefined : new Gauge(node.name, resource, size, ledger.period);
+    const gauge = servers === Infinity ? undefined : new Gauge(node.name, resource, servers, ledger.period);
     if (gauge !== undefined) ledger.group(node).resources.push(gauge);
-    const hops = { queue: ledger.queue(node, resource), work: ledger.group(node).work };
+    const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
     return new Jobs(this.world.kernel, this.requests, hops, gauge);
   }
 

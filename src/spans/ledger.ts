@@ -36,9 +36,9 @@ export class Ledger {
   }
 
   /** The hop for waiting at a resource of the node's group. */
-  queue(node: Node, resource: string): Hop {
+  queue(node: Node, resource: string, isOwnQueue: boolean): Hop {
     const { name: at, queues } = this.group(node);
-    const hop = resource === 'queue' ? `queue at ${at}` : `queue for ${resource} at ${at}`;
+    const hop = isOwnQueue ? `${resource} at ${at}` : `queue for ${resource} at ${at}`;
     return queues.get(resource) ?? put(queues, resource, { hop, at, part: 'queue' });
   }
 }

@@ -12,6 +12,7 @@ export interface Observer {
   };
   readonly requests: RequestObserver;
   /** The observer of one resource of a node. */
+  /** `servers` is 0 for a model's own queue, whose jobs all wait. */
   station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
 }

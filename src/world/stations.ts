@@ -42,7 +42,7 @@ export class Stations {
     invariant(node.stations === undefined, 'stations open once');
     node.stations = Object.entries(specs).map(([name, spec], index) => {
       const shared = this.watchOf(node, name);
-      const watch = name === 'queue' && spec.servers === Infinity ? asWaiting(shared) : shared;
+      const watch = spec.isQueue === true ? asWaiting(shared) : shared;
       const station = new Station(this.port, node, name, index, spec, watch);
       if (this.measuring) station.beginMeasuring();
       return station;

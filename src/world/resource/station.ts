@@ -83,7 +83,7 @@ export class Station {
     this.line = spec.overload === undefined ? line : new ControlledLine(line, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline);
     this.orbit = new Orbit(port, node);
-    this.spans = port.spans?.station(node, name, spec.servers);
+    this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     watch.join(spec.servers);
   }
 

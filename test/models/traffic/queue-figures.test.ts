@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
+import { exampleStation } from '../../../models/index.js';
+import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { OWN_QUEUE, type Request } from '../../../src/model/index.js';
 import { parsed, resultOf } from '../../experiment/queues.js';
+import { hopsOf, scenarioWith } from '../../spans/followed.js';
+import { type Ctx, modelOf } from '../../support/world.js';
 
 test('requests that wait for a server count as the queue of the balancer', () => {
   // M/M/1 at half load: 0.5 wait on average.
@@ -13,3 +18,29 @@ clients: { users: { target: lb, arrivals: poisson(500/s), history: false } }
 expect: [ queue(lb) < 0.4, queue(lb) < 0.6 ]`;
   expect(resultOf(parsed(text), 2).expectations.map(({ verdict }) => verdict)).toEqual(['invalid', 'valid']);
 });
+
+test.each([
+  ['backlog', OWN_QUEUE, 'backlog at a'],
+  ['queue', { servers: Infinity, queueLimit: 0 }, 'work at a'],
+])(
+  'the declaration of the resource %s decides whether its jobs wait, not its name',
+  (name, resource, hop) => {
+    const holding = modelOf(
+      {
+        *request(_: unknown, request: Request, ctx: Ctx) {
+          yield* ctx.work(name, 5e6);
+          ctx.ok(request, null);
+        },
+      },
+      { params: exampleStation.params, resources: () => ({ [name]: resource }) },
+    );
+    const scenario = scenarioWith({ a: { model: 'examples/station' } });
+    const { system } = simulateAndFollow(
+      scenario,
+      new Map([['examples/station', holding]]),
+      { seed: '1' },
+      'spans',
+    );
+    expect(hopsOf(system!)).toMatchObject({ [hop]: 5 });
+  },
+);
