@@ -1,5 +1,7 @@
 /** The built-in models, by family. */
 import type { AnyModel } from '../src/model/index.js';
+import { httpOrigin } from './caching/http-origin.js';
+import { httpProxy } from './caching/http-proxy.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
@@ -35,6 +37,8 @@ export {
   gateway,
   gossip,
   hotKeys,
+  httpOrigin,
+  httpProxy,
   leaderFollower,
   leaderless,
   limiterStore,
@@ -72,6 +76,8 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  httpProxy,
+  httpOrigin,
   station,
   source,
   dispatcher,

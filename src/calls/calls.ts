@@ -340,7 +340,13 @@ export class Calls implements Engine {
     const { fallback } = policy;
     if (fallback.kind === 'none') this.finish(operation, answer);
     else if (fallback.kind === 'value')
-      this.finish(operation, { ...answer, status: 'ok', value: fallback.value, degraded: true });
+      this.finish(operation, {
+        ...answer,
+        status: 'ok',
+        value: fallback.value,
+        degraded: true,
+        http: undefined,
+      });
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {
       const rest = { ...question, until: operation.until };

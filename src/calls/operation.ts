@@ -24,7 +24,7 @@ export interface Question extends Identity {
  * The outcome of an operation: a reply, or a substitute without `from` if there was none. With several attempts, the
  * least certain outcome counts.
  */
-export interface Answer extends Pick<Reply, 'value' | 'error' | 'failure' | 'degraded' | 'tokens'> {
+export interface Answer extends Pick<Reply, 'value' | 'error' | 'failure' | 'http' | 'degraded' | 'tokens'> {
   readonly status: Exclude<Reply['status'], 'redirect'>;
   readonly from?: NodeId | undefined;
 }

@@ -62,6 +62,8 @@ export interface FaultWord<A extends Action> extends Word {
   withSelectors(action: A, other: (selector: Selector) => Selector): A;
   /** Whether it can hit client groups. */
   readonly hitsClients?: true;
+  /** The only model whose nodes it can hit, if there is one. */
+  readonly hitsModel?: string;
   /** Whether it takes effect in an instant, and has no `for`. */
   readonly instant?: true;
   /** The same, where it depends on the action. */

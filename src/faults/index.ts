@@ -18,6 +18,7 @@ import { fail } from './fail.js';
 import type { Active, FaultWord, When } from './fault.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
+import { respond } from './respond.js';
 import { restart } from './restart.js';
 import type { Scope } from './simpler/selectors.js';
 import { slow } from './slow.js';
@@ -46,6 +47,7 @@ const BUILT_IN = [
   pause,
   slow,
   fail,
+  respond,
   delay,
   degrade,
   clock,

@@ -178,7 +178,7 @@ function readAction(
   for (const selector of word.selectors(data) as readonly Selector[]) {
     // A selector stands under the key that prints as it does, or inside the shape that names the fault.
     const key = Object.keys(printed).find((each) => same(printed[each], printNodes(selector))) ?? name;
-    const allowed = { clients: word.hitsClients ?? false, roles: true };
+    const allowed = { clients: word.hitsClients ?? false, roles: true, model: word.hitsModel };
     checkSelector(context, selector, groups, allowed, section.node(key) ?? item, join(path, key));
   }
   return withWord(FAULTS, word, data) as FaultAction;

@@ -6,6 +6,7 @@
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { InjectedResponse } from './http.js';
 import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
 import type {
   ConditionsOf,
@@ -123,7 +124,7 @@ export interface Context<T extends ModelTypes> {
   /** Answers a request: it may have taken effect. */
   unknown(request: Request, error: string | Doubt, failure?: Failure): void;
   /** Answers a request with the result of a call, unchanged. */
-  answer(request: Request, result: CallResult): void;
+  answer(request: Request, result: Relayed): void;
   /**
    * Answers a request: it had no effect here; the client should ask `to`, or any other node if `undefined`. `news`
    * updates the client's `router`.
@@ -140,6 +141,8 @@ export interface Context<T extends ModelTypes> {
   draw(request: Request, purpose: string): number;
   /** Time until the caller's deadline; `Infinity` if it has none. */
   timeLeft(request: Request): Duration;
+  /** For an HTTP origin, once per request: the response that the fault `respond` prescribes now, if any. */
+  injectedResponse(): InjectedResponse | undefined;
   /** Sends a request and ignores the answer. */
   tell(to: Callee, ask: Ask): void;
 
@@ -213,7 +216,7 @@ export interface Context<T extends ModelTypes> {
    * In a process: passes a request on unchanged, as {@link forward} does, but returns the result instead of answering.
    * For proxies: if the server crashes meanwhile, the connection is reset and the result is `unknown` at once.
    */
-  relay(request: Request, to: NodeId, policy?: Partial<Policy>): Process<Relayed>;
+  relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed>;
   /** In a process: makes several calls concurrently and waits for all; results in the same order. */
   callAll(calls: readonly Call[]): Process<readonly CallResult[]>;
   /**

@@ -9,6 +9,8 @@ export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
+export type { HttpHead, HttpHeaders } from './http.js';
+export { HEADERS, headersOf } from './http.js';
 export type {
   Ask,
   CallResult,
@@ -60,6 +62,7 @@ export {
   duration,
   durations,
   flag,
+  headers,
   names,
   nodes,
   rate,

@@ -6,6 +6,7 @@
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { HttpHead } from './http.js';
 
 /** A node's number in the world, from 0. For its name, such as `db/1`, see `ctx.name(id)`. */
 export type NodeId = number;
@@ -75,6 +76,8 @@ export interface Reply extends Message {
   readonly error?: string | undefined;
   /** With `fail` or `unknown`; absent for an ordinary error. */
   readonly failure?: Failure | undefined;
+  /** Only from HTTP origins and proxies. */
+  readonly http?: HttpHead | undefined;
   readonly to?: NodeId | undefined;
   /** With a redirect: an update for the client's `router`. */
   readonly news?: Json | undefined;
@@ -133,4 +136,5 @@ export type Relayed = CallResult & {
   readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
   /** Details of the server's error, which `ctx.answer` passes on. */
   readonly failure?: Failure | undefined;
+  readonly http?: HttpHead | undefined;
 };

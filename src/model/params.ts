@@ -42,6 +42,7 @@ export type ParamSpec =
   | { readonly kind: 'nodes'; readonly default: ''; readonly doc: string }
   | { readonly kind: 'routes'; readonly default: ''; readonly doc: string }
   | { readonly kind: 'names'; readonly default: ''; readonly doc: string }
+  | { readonly kind: 'headers'; readonly default: ''; readonly doc: string }
   | { readonly kind: 'steps'; readonly default: string; readonly doc: string };
 
 export type ParamsSpec = Readonly<Record<string, ParamSpec>>;
@@ -91,6 +92,7 @@ interface ValueOfKind {
   readonly nodes: readonly NodeId[];
   readonly routes: readonly Route[];
   readonly names: readonly string[];
+  readonly headers: readonly string[];
   readonly steps: StepsByOperation;
   readonly durations: readonly Duration[];
   readonly counts: readonly number[];
@@ -204,6 +206,9 @@ export const routes = (doc: string) => ({ kind: 'routes', default: '', doc }) as
 
 /** An ordered list of distinct words, such as `[gold, silver]`. */
 export const names = (doc: string) => ({ kind: 'names', default: '', doc }) as const;
+
+/** Cache headers of an HTTP response, such as `[max-age=60, set-cookie]`; default none. See `headersOf`. */
+export const headers = (doc: string) => ({ kind: 'headers', default: '', doc }) as const;
 
 /**
  * The steps for a request: `[compute 1ms, call db]`, or a section of them by operation. The model must have the

@@ -317,6 +317,11 @@ function paramSchema(spec: ParamSpec): Schema {
       const share = { type: ['string', 'number'], pattern: quantityPattern('ratio') };
       return { description: spec.doc, ...namedValues, additionalProperties: share };
     }
+    case 'headers':
+      return {
+        description: spec.doc,
+        anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
+      };
     case 'counts': {
       const one = { type: 'integer', minimum: 0 };
       return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };

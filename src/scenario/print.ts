@@ -159,6 +159,7 @@ function paramSection(setting: Extract<ParamSetting, object>): Tree {
     return setting.durations.length === 0
       ? undefined
       : setting.durations.map((each) => notation('duration', each));
+  if ('headers' in setting) return unlessEmpty(setting.headers);
   if ('counts' in setting) return unlessEmpty(setting.counts);
   if ('steps' in setting) {
     const [first, ...more] = setting.steps;

@@ -70,6 +70,7 @@ export type ParamSetting =
   | { readonly names: readonly string[] }
   /** By operation. */
   | { readonly steps: readonly OperationSteps[] }
+  | { readonly headers: readonly string[] }
   | { readonly counts: readonly number[] }
   /** In ns, ascending. */
   | { readonly durations: readonly number[] };

@@ -29,6 +29,8 @@ interface Allowed {
   readonly clients: boolean;
   /** Roles, which exist only during a run. */
   readonly roles: boolean;
+  /** The model that the nodes must have, if any. */
+  readonly model?: string | undefined;
 }
 
 export const namesOf = (groups: Groups, kind?: Group['kind']): readonly string[] =>
@@ -84,6 +86,8 @@ function checkNamed(
   } else if (group.kind === 'clients' && (!allowed.clients || selector.kind === 'role')) {
     const hint = 'clients can be cut off with partition, hold and degrade, nothing else';
     report(group.name, `a node group: ${oneOf(eligible)}`, `the client group ${group.name}`, hint);
+  } else if (allowed.model !== undefined && group.model !== undefined && group.model.name !== allowed.model) {
+    report(group.name, `nodes of the model ${allowed.model}`, `${group.name}, a ${group.model.name}`);
   } else if (selector.kind === 'node' && group.count !== undefined && selector.index > group.count) {
     const written = `${group.name}/${selector.index}`;
     report(written, `a node of ${group.name}: ${rangeOf(group.name, group.count)}`, written);

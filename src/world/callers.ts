@@ -131,11 +131,12 @@ export class Callers {
   private passOn(answer: Answer, { edge, question }: Operation): void {
     const node = this.world.nodes[edge.asker]!;
     const request = question.ask as Request;
-    const { status, value, error, degraded, failure } = answer;
+    const { status, value, error, degraded, failure, http } = answer;
     // The connection to this node is intact, whatever happened to the next one.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
     this.keepTokens(request, answer);
-    this.answer(node, request, status, value, error, undefined, degraded, isPassed ? { failure } : undefined);
+    const details = isPassed ? { failure, http } : http && { http };
+    this.answer(node, request, status, value, error, undefined, degraded, details);
   }
 
   /** Sends a request without waiting for an answer. */
@@ -153,7 +154,7 @@ export class Callers {
     error?: string,
     token?: Json,
     degraded?: true,
-    where?: Pick<Reply, 'to' | 'news' | 'failure'>,
+    where?: Pick<Reply, 'to' | 'news' | 'failure' | 'http'>,
   ): void {
     const { id, twice } = request;
     let tokens: Tokens | undefined;
@@ -180,6 +181,7 @@ export class Callers {
       news: where?.news,
     };
     if (where?.failure !== undefined) Object.assign(reply, { failure: where.failure });
+    if (where?.http !== undefined) Object.assign(reply, { http: where.http });
     this.world.send(node.id, request.from, reply);
   }
 

@@ -18,6 +18,7 @@ import type {
   Ticket,
   WorkOptions,
 } from '../model/context.js';
+import type { InjectedResponse } from '../model/http.js';
 import type {
   Ask,
   CallResult,
@@ -139,8 +140,11 @@ export class NodeContext implements Context<any> {
   }
 
   answer(request: Request, result: Relayed): void {
+    const { callers } = this.world;
+    const { failure, http } = result;
+    const details = (failure ?? http) && { failure, http };
     if (result.ok)
-      this.world.callers.answer(
+      callers.answer(
         this.node,
         request,
         'ok',
@@ -148,10 +152,12 @@ export class NodeContext implements Context<any> {
         undefined,
         undefined,
         result.degraded || undefined,
+        details,
       );
-    else if (result.status === 'unknown') this.unknown(request, result.error, result.failure);
-    else if (result.status === 'no') this.no(request, result.error);
-    else this.fail(request, String(result.error), result.failure);
+    else {
+      const status = result.status === 'unknown' || result.status === 'no' ? result.status : 'fail';
+      callers.answer(this.node, request, status, null, String(result.error), undefined, undefined, details);
+    }
   }
 
   redirect(request: Request, to: NodeId | undefined, news?: Json): void {
@@ -180,6 +186,12 @@ export class NodeContext implements Context<any> {
   timeLeft({ until }: Request): Duration {
     if (until === undefined) return Infinity;
     return Math.max(0, this.node.clock.onClock(until - this.world.kernel.now));
+  }
+
+  injectedResponse(): InjectedResponse | undefined {
+    const effect = this.node.responding?.at(-1);
+    if (effect !== undefined) effect.touched++;
+    return effect?.response;
   }
 
   tell(to: Callee, ask: Ask): void {
@@ -331,7 +343,7 @@ export class NodeContext implements Context<any> {
     return (yield { kind: 'call', to, ask, policy }) as CallResult;
   }
 
-  *relay(request: Request, to: NodeId, policy?: Partial<Policy>): Process<Relayed> {
+  *relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
     return (yield { kind: 'relay', to, ask: request, policy }) as Relayed;
   }
 

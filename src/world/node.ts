@@ -3,10 +3,12 @@
  *
  * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
  */
+
 import type { Edge } from '../calls/edge.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { InjectedResponse } from '../model/http.js';
 import type { Failure, Message, NodeId } from '../model/message.js';
 import type { AnyModel } from '../model/model.js';
 import type { Monitor } from '../model/monitor.js';
@@ -77,6 +79,8 @@ export interface Node {
   delay: DelayBy | undefined;
   /** Active faults that make it fail requests. */
   readonly failing: FailBy[];
+  /** Active faults `respond`, in the order in which they began. */
+  responding?: readonly { readonly response: InjectedResponse; touched: number }[];
   pausedAt: Instant;
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];

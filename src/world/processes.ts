@@ -350,5 +350,6 @@ function relayedOf(answer: Answer): Relayed {
   const kind = answer.failure?.kind;
   const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
   if (broken !== undefined) return { ...resultOf(answer), broken };
-  return kind === undefined ? resultOf(answer) : { ...resultOf(answer), failure: answer.failure };
+  const { failure, http } = answer;
+  return (failure ?? http) === undefined ? resultOf(answer) : { ...resultOf(answer), failure, http };
 }

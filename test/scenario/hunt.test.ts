@@ -9,7 +9,7 @@ import type { Setting } from '../../src/scenario/settings.js';
 import { MS, S } from '../support/scenario.js';
 import { models } from './models.js';
 
-const KINDS = FAULTS.map(({ name }) => name).filter((name) => name !== 'fail');
+const KINDS = FAULTS.map(({ name }) => name).filter((name) => name !== 'fail' && name !== 'respond');
 
 const FILE = `
 duration: 20s

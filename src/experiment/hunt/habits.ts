@@ -122,9 +122,9 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
       toAny(callee);
       ctx.forward(request, callee, policy);
     },
-    relay(request, node, policy) {
-      to(node);
-      return ctx.relay(request, node, policy);
+    relay(request, callee, policy) {
+      toAny(callee);
+      return ctx.relay(request, callee, policy);
     },
     tell(callee, ask) {
       toAny(callee);

@@ -8,6 +8,7 @@ import type { AnyFault, FaultAction } from '../index.js';
 /** A node group that faults may hit. */
 export interface Target {
   readonly name: string;
+  readonly model: string;
   readonly count: number;
   /** Selectors that its model defines, such as `leader`. */
   readonly roles: readonly string[];

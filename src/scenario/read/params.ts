@@ -3,6 +3,7 @@ import { type Distribution, parseDistribution, quantile } from '../../distributi
 import { invariant } from '../../kernel/invariant.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
+import { readHeaders } from '../../language/headers.js';
 import type { Outside } from '../../language/outside.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
 import {
@@ -158,6 +159,10 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
         ? { ok: true, value: { counts: counts.map(Number) } }
         : wrong('whole numbers of at least 0, such as [5, 1, 1]');
     }
+    case 'headers': {
+      const read = readHeaders(given);
+      return 'expected' in read ? { ok: false, problem: read } : { ok: true, value: { headers: read } };
+    }
     case 'flag':
       return typeof given === 'boolean' ? { ok: true, value: given } : wrong('true or false');
     case 'choice': {
@@ -230,6 +235,7 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     }
     if ('routes' in setting) return setting.routes.map((route) => ({ ...route, members: [] }));
     if ('durations' in setting) return setting.durations;
+    if ('headers' in setting) return setting.headers;
     if ('counts' in setting) return setting.counts;
     if ('steps' in setting) return { operations: setting.steps.map(({ operation }) => operation) };
     return 'names' in setting ? setting.names : setting.nodes.map((_, index) => index);

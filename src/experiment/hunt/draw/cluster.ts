@@ -49,7 +49,7 @@ export function clusterOf(
     const near = clients.filter(({ target }) => !system || target === name).map((each) => each.name);
     return [
       {
-        ...{ name, count, roles: Object.keys(selectors), admin, never, driftMax, goneMax, lingers },
+        ...{ name, model, count, roles: Object.keys(selectors), admin, never, driftMax, goneMax, lingers },
         ...{ readsWallClock, syncsDisk, works, talksTo, clients: near },
         edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
       },

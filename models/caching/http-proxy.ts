@@ -1,0 +1,69 @@
+/**
+ * A caching HTTP proxy, or one tier of a CDN, in front of any model. HTTP.md describes the parameters.
+ *
+ * Each node has a cache of its own, which is empty after a restart.
+ */
+import { duration, type Model, OWN_QUEUE, READS, share } from '../../src/model/index.js';
+import { createCache } from '../kit/cache.js';
+import { fetchFromOrigin } from './http-proxy/fetch.js';
+import { PURGES, pass, purge } from './http-proxy/invalidate.js';
+import { lookUp, poll } from './http-proxy/look-up.js';
+import { checkParams, params } from './http-proxy/params.js';
+import { DEFAULTS_LIKE, HABITS } from './http-proxy/programs.js';
+import { urlOf } from './http-proxy/store.js';
+import type { HttpProxy } from './http-proxy/types.js';
+
+export const httpProxy: Model<HttpProxy> = {
+  name: 'caching/http-proxy',
+  about:
+    'A caching HTTP proxy or a tier of a CDN; it can behave like Varnish, nginx, Squid or Traffic Server.',
+  source:
+    'RFC 9111; RFC 5861; measurements and manuals of Varnish 7.1.1, nginx 1.22.1, Squid 5.7 and Traffic Server 9.2',
+  leavesOut:
+    'headers of requests, Vary, conditional requests (a revalidation is a full fetch), streaming of bodies, its own ' +
+    'CPU time, health checks, disk caches that survive a restart; races between the threads of Traffic Server; the ' +
+    'repeated fetches of Squid and Varnish on a reused connection that breaks',
+  params,
+  like: DEFAULTS_LIKE,
+  checkParams,
+  measures: {
+    hit: share('reads answered from the cache without waiting'),
+    stale: share('reads answered with an expired response'),
+    age: duration('age of the content since it left the origin'),
+  },
+  resources: () => ({ queue: OWN_QUEUE }),
+  init(_durable, ctx) {
+    const { like, policy, capacity, memory, valueSize, cached } = ctx.params;
+    const habits = HABITS[like];
+    const size = Math.ceil(valueSize / habits.blockBytes) * habits.blockBytes;
+    return {
+      habits,
+      cached: [...READS, ...cached],
+      store: createCache({ policy, capacity, memory, valueSize: size }, ctx),
+      flights: new Map(),
+      fetches: new Map(),
+      waiters: new Map(),
+      nextId: 0,
+    };
+  },
+  on: {
+    request(state, request, ctx) {
+      if (PURGES.includes(request.f)) return purge(state, request, ctx);
+      if (!state.cached.includes(request.f)) return pass(state, request, ctx);
+      // Other clients may depend on a fetch, so it outlives the deadline and the cancellation of its own client.
+      const lasting = { ...request, until: undefined, revocable: undefined };
+      const url = urlOf(request.f, request.key);
+      const read = {
+        request: lasting,
+        url,
+        arrivedAt: ctx.monotonicClock(),
+        rounds: 0,
+        mayWait: true,
+        waited: false,
+      };
+      return void lookUp(state, read, ctx);
+    },
+    fetch: (state, { id }, ctx) => fetchFromOrigin(state, id, ctx),
+    poll: (state, { id }, ctx) => poll(state, id, ctx),
+  },
+};

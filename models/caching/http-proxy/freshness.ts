@@ -1,0 +1,93 @@
+/** Whether a response may be stored, and for how long it is fresh or may be served stale (RFC 9111 §3, §4.2; RFC 5861). */
+import { type Duration, type HttpHeaders, type Instant, SECOND } from '../../../src/model/index.js';
+import { NGINX, SQUID, VARNISH } from './programs.js';
+import { isNotFound, type Response } from './response.js';
+import type { Copy, Ctx, State } from './types.js';
+
+export const ignores = ({ habits }: State, name: string, ctx: Ctx): boolean =>
+  habits.ignores.includes(name) || ctx.params.ignoreHeaders.includes(name);
+
+/** The headers that the proxy obeys. */
+export const obeyed = (state: State, { http }: Response, ctx: Ctx): HttpHeaders =>
+  Object.fromEntries(Object.entries(http.headers).filter(([name]) => !ignores(state, name, ctx)));
+
+/** Whether the response is for one client only. RFC 9111 §7.3 allows to share a cookie, but few proxies do. */
+export const isPersonal = (headers: HttpHeaders): boolean =>
+  (headers.private ?? headers['no-store'] ?? headers['set-cookie']) === true;
+
+/** The copy to store of a response that has just arrived; `undefined` if it is uncacheable. */
+export function copyOf(state: State, response: Response, beganAt: Duration, ctx: Ctx): Copy | undefined {
+  const headers = obeyed(state, response, ctx);
+  const { like } = ctx.params;
+  const { status } = response.http;
+  const lifetime = headers['no-cache'] ? 0 : lifetimeOf(state, status, headers, ctx);
+  const { grace, ifError, ifDown } = staleTimesOf(headers, ctx);
+  const { countsFetch, expires, statuses } = state.habits;
+  const keepsExpired =
+    like === SQUID
+      ? statuses!.includes(status)
+      : like === 'none' && headers['max-age'] === 0 && grace + ifError + ifDown > 0;
+  if (isPersonal(headers) || (lifetime === 0 && !keepsExpired)) return undefined;
+  const now = ctx.monotonicClock();
+  const age = seconds(headers.age, 0) + (countsFetch && status < 500 ? now - beganAt : 0);
+  if (like === VARNISH && age >= lifetime) return undefined;
+  const bornAt = now - age - (expires === 'exactly' ? 0 : partOfSecond(ctx.wallClock() - age));
+  const freshUntil = bornAt + lifetime + (expires === 'second ends' ? SECOND : 0);
+  return {
+    response,
+    bornAt,
+    freshUntil,
+    graceUntil: freshUntil + grace,
+    ifErrorUntil: freshUntil + ifError,
+    ifDownUntil: freshUntil + ifDown,
+  };
+}
+
+/** A copy, or a mark, with the given times from now. */
+export function copyFor(response: Response | undefined, ttl: Duration, grace: Duration, ctx: Ctx): Copy {
+  const now = ctx.monotonicClock();
+  return {
+    response,
+    bornAt: now,
+    freshUntil: now + ttl,
+    graceUntil: now + ttl + grace,
+    ifErrorUntil: now,
+    ifDownUntil: now,
+  };
+}
+
+function lifetimeOf({ habits }: State, status: number, headers: HttpHeaders, ctx: Ctx): Duration {
+  const { defaultTtl, negativeTtl, errorTtl } = ctx.params;
+  const ofFailure = status >= 500 ? errorTtl : isNotFound(status) ? negativeTtl : 0;
+  if (habits.statuses?.includes(status) === false) return ofFailure;
+  const stated = headers['s-maxage'] ?? headers['max-age'];
+  if (stated !== undefined || !habits.byDefault.includes(status)) return seconds(stated, ofFailure);
+  const unchanged = headers['last-modified'];
+  return seconds(unchanged && unchanged * habits.heuristic, defaultTtl);
+}
+
+/** A header takes the place of the parameter. In Squid the shorter counts; in nginx the longer, but never for a 5xx. */
+function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
+  const { like, grace, staleIfError, staleIfDown } = params;
+  const { 'stale-while-revalidate': whileRevalidate, 'stale-if-error': ifError } = headers;
+  if (headers['must-revalidate'] || headers['no-cache']) return { grace: 0, ifError: 0, ifDown: 0 };
+  const limit = seconds(ifError, Infinity);
+  if (like === SQUID)
+    return { grace, ifError: Math.min(staleIfError, limit), ifDown: Math.min(staleIfDown, limit) };
+  if (like === NGINX)
+    return {
+      grace: Math.max(grace, seconds(whileRevalidate, 0)),
+      ifError: staleIfError,
+      ifDown: Math.max(staleIfDown, seconds(ifError ?? whileRevalidate, 0)),
+    };
+  return {
+    grace: seconds(whileRevalidate, grace),
+    ifError: seconds(ifError, staleIfError),
+    ifDown: seconds(ifError, staleIfDown),
+  };
+}
+
+const seconds = (header: number | undefined, otherwise: Duration): Duration =>
+  header === undefined ? otherwise : Math.round(header * SECOND);
+
+const partOfSecond = (instant: Instant): Duration => instant - Math.floor(instant / SECOND) * SECOND;

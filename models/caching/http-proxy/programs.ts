@@ -1,0 +1,100 @@
+/** Real proxies as measured: their defaults, and the rules that they have no setting for. */
+import type { Params } from './params.js';
+
+export const VARNISH = 'varnish@7.1';
+export const NGINX = 'nginx@1.22';
+export const SQUID = 'squid@5.7';
+export const TRAFFICSERVER = 'trafficserver@9.2';
+
+const PLAIN = { defaultTtl: '0s', uncacheableTtl: '0s' };
+
+export const DEFAULTS_LIKE = {
+  [VARNISH]: {
+    defaultTtl: '120s',
+    negativeTtl: '120s',
+    grace: '10s',
+    errorsReplace: true,
+    rush: 9,
+    invalidate: false,
+  },
+  [NGINX]: {
+    ...PLAIN,
+    collapse: false,
+    lockTimeout: '5s',
+    lockAge: '5s',
+    lockPoll: '500ms',
+    backgroundUpdate: false,
+    invalidate: false,
+    inactive: '10min',
+  },
+  [SQUID]: { ...PLAIN, timeout: '15min', collapse: false },
+  [TRAFFICSERVER]: {
+    ...PLAIN,
+    timeout: '30s',
+    attempts: 4,
+    lockTimeout: '900ms',
+    lockPoll: '100ms',
+    staleIfError: '7d',
+    staleIfDown: '7d',
+  },
+} satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
+
+export interface Habits {
+  /** Headers without effect. */
+  readonly ignores: readonly string[];
+  /** The only statuses that are ever stored; `undefined`: any. */
+  readonly statuses: readonly number[] | undefined;
+  /** Statuses that get `defaultTtl`. */
+  readonly byDefault: readonly number[];
+  /** Lifetime as a share of the time since `last-modified` (RFC 9111 §4.2.2). */
+  readonly heuristic: number;
+  /** Whether the duration of the fetch counts towards the age (RFC 9111 §4.2.3). */
+  readonly countsFetch: boolean;
+  /** With a clock of whole seconds, a response expires when the second of its expiry begins, or when it ends. */
+  readonly expires: 'exactly' | 'second begins' | 'second ends';
+  /** Status for a broken connection, and for a timeout. */
+  readonly failed: readonly [number, number];
+  readonly blockBytes: number;
+}
+
+const RFC: Habits = {
+  ignores: [],
+  statuses: undefined,
+  byDefault: [200, 203, 204, 300, 301, 308],
+  heuristic: 0.1,
+  countsFetch: true,
+  expires: 'exactly',
+  failed: [502, 504],
+  blockBytes: 1,
+};
+
+export const HABITS: Readonly<Record<Params['like'], Habits>> = {
+  none: RFC,
+  [VARNISH]: {
+    ...RFC,
+    ignores: ['stale-if-error', 'must-revalidate', 'last-modified'],
+    statuses: [200, 203, 204, 300, 301, 302, 307, 404, 410, 414],
+    countsFetch: false,
+    failed: [503, 503],
+  },
+  [NGINX]: {
+    ...RFC,
+    ignores: ['age', 'must-revalidate', 'last-modified'],
+    byDefault: [200, 301, 302],
+    countsFetch: false,
+    expires: 'second ends',
+    blockBytes: 4096,
+  },
+  [SQUID]: {
+    ...RFC,
+    ignores: ['set-cookie', 'stale-while-revalidate'],
+    statuses: [200, 203, 300, 301, 302, 307, 308, 410],
+    heuristic: 0.2,
+    expires: 'second begins',
+  },
+  [TRAFFICSERVER]: {
+    ...RFC,
+    ignores: ['set-cookie', 'stale-while-revalidate', 'stale-if-error', 'last-modified'],
+    expires: 'second ends',
+  },
+};

@@ -1,0 +1,32 @@
+/** Translates between HTTP statuses and the results of calls. */
+import type { HttpHead, Instant, Json, Relayed } from '../../../src/model/index.js';
+
+export type Response = Relayed & { readonly http: HttpHead };
+
+export const isNotFound = (status: number): boolean => status === 404 || status === 410;
+
+/** Whether it says that the origin is in trouble, and nothing about the URL. */
+export const isError = ({ http }: Response): boolean => http.status >= 500 || http.status === 429;
+
+/** Not found is an answer (`no`); other statuses from 400 are failures. */
+export function withStatus(http: HttpHead, value: Json): Response {
+  const { status } = http;
+  const error = `HTTP ${status}`;
+  if (status < 400) return { ok: true, value, degraded: false, http };
+  if (isNotFound(status)) return { ok: false, status: 'no', error, http };
+  const kind = status >= 500 ? 'error' : status === 429 ? 'throttled' : 'permanent';
+  return { ok: false, status: 'failed', error, failure: { kind }, http };
+}
+
+/** Gives the answer of a model that knows no HTTP a status, and no headers. */
+export const responseOf = (result: Relayed, date: Instant): Response => ({
+  ...result,
+  http: result.http ?? { status: statusOf(result), headers: {}, date },
+});
+
+function statusOf(result: Relayed): number {
+  if (result.ok) return 200;
+  if (result.status === 'no') return 404;
+  if (result.failure?.kind === 'throttled') return 429;
+  return result.failure?.kind === 'permanent' ? 400 : 503;
+}

@@ -1,0 +1,34 @@
+/** The stored copies of each URL. */
+import type { Json } from '../../../src/model/index.js';
+import { VARNISH } from './programs.js';
+import type { Copy, Ctx, Fetch, State } from './types.js';
+
+/** Most copies and marks of one URL; beyond it the oldest is dropped. */
+const COPIES_MAX = 1000;
+
+export const urlOf = (f: string, key: Json = null): string => `${f} ${JSON.stringify(key)}`;
+
+/** The newest fresh copy or mark, else the newest expired one. Counts as a use. */
+export function find({ store }: State, url: string, ctx: Ctx): Copy | undefined {
+  const entry = store.get(url)?.value;
+  if (entry === undefined) return undefined;
+  const now = ctx.monotonicClock();
+  if (now - entry.usedAt >= ctx.params.inactive) entry.copies = [];
+  entry.usedAt = now;
+  return (
+    entry.copies.findLast(({ freshUntil }) => now < freshUntil) ??
+    entry.copies.findLast(({ graceUntil }) => now < graceUntil) ??
+    entry.copies.findLast(({ response }) => response !== undefined)
+  );
+}
+
+/**
+ * Stores the result of a fetch. Varnish replaces only the copy that the fetch found. So concurrent uncacheable responses
+ * leave a mark each, and one of them comes to light whenever a later response expires.
+ */
+export function replace({ store }: State, { read, found }: Fetch, copy: Copy, ctx: Ctx): void {
+  const now = ctx.monotonicClock();
+  const others = (ctx.params.like === VARNISH && store.peek(read.url)?.value.copies) || [];
+  const kept = others.filter((other) => other !== found && now < other.graceUntil);
+  store.set(read.url, { copies: [...kept, copy].slice(-COPIES_MAX), usedAt: now });
+}

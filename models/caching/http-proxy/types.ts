@@ -1,0 +1,79 @@
+/** The state and the messages of the HTTP proxy. Times are readings of the node's monotonic clock. */
+import type { Context, Duration, Request, Ticket } from '../../../src/model/index.js';
+import type { Cache } from '../../kit/cache.js';
+import type { params } from './params.js';
+import type { Habits } from './programs.js';
+import type { Response } from './response.js';
+
+/** A stored response. */
+export interface Copy {
+  /** `undefined` for a mark that the URL is uncacheable (Varnish: hit-for-miss). */
+  readonly response: Response | undefined;
+  /** When its age was 0. */
+  readonly bornAt: Duration;
+  readonly freshUntil: Duration;
+  /** Until when it is served during a refresh, instead of a 5xx, and instead of a failed fetch. */
+  readonly graceUntil: Duration;
+  readonly ifErrorUntil: Duration;
+  readonly ifDownUntil: Duration;
+}
+
+/** A request for a cached operation, until it is answered. */
+export interface Read {
+  readonly request: Request;
+  readonly url: string;
+  readonly arrivedAt: Duration;
+  /** Whether it has waited for any fetch, and for how many fetches of others to their end. */
+  waited: boolean;
+  rounds: number;
+  mayWait: boolean;
+}
+
+export interface Fetch {
+  readonly read: Read;
+  readonly flight: Flight;
+  readonly beganAt: Duration;
+  /** `background`: its client has been answered. `bypass`: it neither reads nor changes the cache. */
+  readonly mode: 'foreground' | 'background' | 'bypass';
+  /** The expired copy or the mark that its client found. */
+  readonly found: Copy | undefined;
+}
+
+export interface Waiter {
+  readonly id: number;
+  readonly read: Read;
+  readonly flight: Flight;
+  readonly ticket: Ticket;
+}
+
+/** The fetches in progress for one URL. */
+export interface Flight {
+  fetches: number;
+  /** Those that other requests wait for, and when the last of them began. */
+  readonly locks: Set<Fetch>;
+  lockedAt: Duration;
+  readonly waiters: Set<Waiter>;
+}
+
+export interface State {
+  readonly habits: Habits;
+  readonly cached: readonly string[];
+  /** By URL. The newest copy is the last; only Varnish keeps several. */
+  readonly store: Cache<{ copies: Copy[]; usedAt: Duration }>;
+  /** By URL. An invalidation removes the flight, whose responses then are not stored. */
+  readonly flights: Map<string, Flight>;
+  /** By id, for messages. */
+  readonly fetches: Map<number, Fetch>;
+  readonly waiters: Map<number, Waiter>;
+  nextId: number;
+}
+
+export interface HttpProxy {
+  params: typeof params;
+  state: State;
+  messages: Request | { kind: 'fetch'; id: number } | { kind: 'poll'; id: number; request?: Request };
+  measures: 'hit' | 'stale' | 'age';
+  resources: 'queue';
+}
+
+export type Ctx = Context<HttpProxy>;

@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Two tiers that follow RFC 9111 count the age of a page together, including its time on the network. So no fault makes
+# a read more stale than max-age, except for the drift of clocks.
+#
+#     foretell hunt scenarios/cdn/tiers-hunt.yaml
+name: Two tiers of proxies under random faults
+question: Is a read ever more stale than max-age?
+duration: 8s
+nodes:
+  edge: { model: caching/http-proxy, count: 2, params: { origin: shield, timeout: 400ms } }
+  shield: { model: caching/http-proxy, params: { origin: origin, timeout: 300ms } }
+  origin: { model: caching/http-origin, params: { backend: db, headers: [ max-age=1 ] } }
+  db: { model: consensus/raft }
+clients:
+  app: { count: 3, target: edge, balance: random, arrivals: poisson(20/s), operations: { read: 80%, write: 20% }, keys: uniform(2) }
+expect:
+  - staleness(app) <= 1s
+hunt:
+  kinds: [ partition, hold, crash, pause, slow, delay, degrade, fail, respond ]
+  vary:
+    nodes.shield.params.invalidate: [ true, false ]
+    nodes.edge.params.collapse: [ true, false ]

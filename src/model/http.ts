@@ -1,0 +1,47 @@
+/** The status and the cache headers of HTTP responses (RFC 9111, RFC 5861), and their notation in scenario files. */
+import type { Duration, Instant } from '../kernel/time.js';
+
+/** Written with whole seconds: `max-age=60`. `last-modified` is the time since the last change. */
+const TIMES = [
+  'max-age',
+  's-maxage',
+  'stale-while-revalidate',
+  'stale-if-error',
+  'age',
+  'last-modified',
+] as const;
+const FLAGS = ['public', 'private', 'no-store', 'no-cache', 'must-revalidate', 'set-cookie'] as const;
+export const HEADERS: readonly string[] = [...TIMES, ...FLAGS];
+
+/** Headers, and directives of `Cache-Control`. Times are in seconds, as in HTTP. */
+export type HttpHeaders = { readonly [Name in (typeof TIMES)[number]]?: number } & {
+  readonly [Name in (typeof FLAGS)[number]]?: true;
+};
+
+/** The head of a response. It passes through `ctx.forward`, `ctx.relay` and `ctx.answer`. */
+export interface HttpHead {
+  readonly status: number;
+  readonly headers: HttpHeaders;
+  /** When the origin sent it, by its wall clock. */
+  readonly date: Instant;
+}
+
+/** How an origin answers during the fault `respond`. */
+export interface InjectedResponse {
+  readonly status: number;
+  readonly headers: readonly string[];
+  /** Closes the connection instead of answering. */
+  readonly close: boolean;
+  /** The origin's own service time if `undefined`. */
+  readonly service: Duration | undefined;
+}
+
+export const takesSeconds = (name: string): boolean => TIMES.some((time) => time === name);
+
+/** Converts valid words such as `max-age=60` and `private`. */
+export const headersOf = (words: readonly string[]): HttpHeaders =>
+  Object.fromEntries(
+    words
+      .map((word) => word.split('='))
+      .map(([name, seconds]) => [name, seconds === undefined || Number(seconds)]),
+  );
