@@ -1,7 +1,9 @@
 /** The built-in models, by family. */
 import type { AnyModel } from '../src/model/index.js';
+import { cache } from './caching/cache.js';
 import { httpOrigin } from './caching/http-origin.js';
 import { httpProxy } from './caching/http-proxy.js';
+import { cachingService } from './caching/service.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
@@ -29,6 +31,8 @@ import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
 
 export {
+  cache,
+  cachingService,
   chain,
   dispatcher,
   exampleStation,
@@ -73,6 +77,8 @@ export const builtinModels: readonly AnyModel[] = [
   tenants,
   secondaryIndex,
   service,
+  cache,
+  cachingService,
   loadBalancer,
   gateway,
   limiterStore,

@@ -23,7 +23,7 @@ export type {
   Reply,
   Request,
 } from './message.js';
-export { CONNECT, READS } from './message.js';
+export { CACHED_NULL, CONNECT, doubt, READS, REFUSED } from './message.js';
 export type {
   AdminRequest,
   AnyModel,
@@ -42,6 +42,7 @@ export { defineModel, OWN_QUEUE } from './model.js';
 export type { Monitor, Violation, Watched } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {
+  Caller,
   Draw,
   DrawByOperation,
   MeasureSpec,
@@ -65,6 +66,7 @@ export {
   headers,
   names,
   nodes,
+  overTime,
   rate,
   ratio,
   routes,
