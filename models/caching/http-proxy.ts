@@ -3,7 +3,7 @@
  *
  * Each node has a cache of its own, which is empty after a restart.
  */
-import { duration, type Model, OWN_QUEUE, READS, share } from '../../src/model/index.js';
+import { duration, type Model, OWN_QUEUE, overTime, READS, share } from '../../src/model/index.js';
 import { createCache } from '../kit/cache.js';
 import { fetchFromOrigin } from './http-proxy/fetch.js';
 import { PURGES, pass, purge } from './http-proxy/invalidate.js';
@@ -21,14 +21,17 @@ export const httpProxy: Model<HttpProxy> = {
     'RFC 9111; RFC 5861; measurements and manuals of Varnish 7.1.1, nginx 1.22.1, Squid 5.7 and Traffic Server 9.2',
   leavesOut:
     'headers of requests, Vary, conditional requests (a revalidation is a full fetch), streaming of bodies, its own ' +
-    'CPU time, health checks, disk caches that survive a restart; races between the threads of Traffic Server; the ' +
+    'CPU time, health checks, disk caches that survive a restart; races between the threads of Traffic Server, and its caching of a bare 301 or 410; ' +
+    'the ' +
     'repeated fetches of Squid and Varnish on a reused connection that breaks',
   params,
   like: DEFAULTS_LIKE,
   checkParams,
   measures: {
-    hit: share('reads answered from the cache without waiting'),
-    stale: share('reads answered with an expired response'),
+    hit: overTime(share('reads answered from the cache without waiting')),
+    fetch: overTime(share('reads that caused a fetch')),
+    wait: overTime(duration('wait of a read that missed')),
+    stale: overTime(share('reads answered with an expired response')),
     age: duration('age of the content since it left the origin'),
   },
   resources: () => ({ queue: OWN_QUEUE }),
@@ -60,6 +63,7 @@ export const httpProxy: Model<HttpProxy> = {
         rounds: 0,
         mayWait: true,
         waited: false,
+        fetched: false,
       };
       return void lookUp(state, read, ctx);
     },

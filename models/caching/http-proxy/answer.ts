@@ -4,8 +4,11 @@ import { ignores } from './freshness.js';
 import type { Response } from './response.js';
 import type { Copy, Ctx, Read, State } from './types.js';
 
-export function answer({ request, waited }: Read, response: Response, isStale: boolean, ctx: Ctx): void {
+export function answer(read: Read, response: Response, isStale: boolean, ctx: Ctx): void {
+  const { request, waited, fetched, arrivedAt } = read;
   ctx.measure('hit', !waited);
+  ctx.measure('fetch', fetched);
+  if (waited) ctx.measure('wait', ctx.monotonicClock() - arrivedAt);
   ctx.measure('stale', isStale);
   if (response.ok) ctx.measure('age', Math.max(0, ctx.wallClock() - response.http.date));
   ctx.answer(request, response);
@@ -18,5 +21,6 @@ export function answerWithCopy(state: State, read: Read, copy: Copy, ctx: Ctx): 
   const exact = (now - copy.bornAt) / SECOND;
   const age = ctx.params.like === 'none' ? exact : Math.floor(exact);
   const http = { ...response.http, headers: { ...response.http.headers, age } };
+  if (response.ok) ctx.cached(read.request, response.value, now - copy.storedAt, copy.took);
   answer(read, ignores(state, 'age', ctx) ? response : { ...response, http }, now >= copy.freshUntil, ctx);
 }

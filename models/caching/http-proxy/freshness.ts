@@ -35,6 +35,8 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
   const freshUntil = bornAt + lifetime + (expires === 'second ends' ? SECOND : 0);
   return {
     response,
+    storedAt: now,
+    took: now - beganAt,
     bornAt,
     freshUntil,
     graceUntil: freshUntil + grace,
@@ -48,6 +50,8 @@ export function copyFor(response: Response | undefined, ttl: Duration, grace: Du
   const now = ctx.monotonicClock();
   return {
     response,
+    storedAt: now,
+    took: 0,
     bornAt: now,
     freshUntil: now + ttl,
     graceUntil: now + ttl + grace,

@@ -14,8 +14,8 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
   const isFresh = found !== undefined && now < found.freshUntil;
   if (found?.response && (isFresh || (now < found.graceUntil && (isLocked || backgroundUpdate)))) {
     stopWaiting(state, waiter, ctx);
-    answerWithCopy(state, read, found, ctx);
     if (!isFresh && !isLocked) startFetch(state, read, found, 'background', ctx);
+    answerWithCopy(state, read, found, ctx);
     return false;
   }
   read.waited = true;
@@ -79,6 +79,7 @@ function startFetch(state: State, read: Read, found: Copy | undefined, mode: Fet
   state.flights.set(read.url, flight);
   state.fetches.set(id, fetch);
   flight.fetches++;
+  read.fetched = true;
   const takesLock = flight.locks.size === 0 ? collapse || found !== undefined : like === VARNISH;
   if (takesLock && mode !== 'bypass') {
     flight.locks.add(fetch);

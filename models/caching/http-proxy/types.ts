@@ -9,6 +9,9 @@ import type { Response } from './response.js';
 export interface Copy {
   /** `undefined` for a mark that the URL is uncacheable (Varnish: hit-for-miss). */
   readonly response: Response | undefined;
+  readonly storedAt: Duration;
+  /** How long its fetch took. */
+  readonly took: Duration;
   /** When its age was 0. */
   readonly bornAt: Duration;
   readonly freshUntil: Duration;
@@ -27,6 +30,7 @@ export interface Read {
   waited: boolean;
   rounds: number;
   mayWait: boolean;
+  fetched: boolean;
 }
 
 export interface Fetch {
@@ -72,7 +76,7 @@ export interface HttpProxy {
   params: typeof params;
   state: State;
   messages: Request | { kind: 'fetch'; id: number } | { kind: 'poll'; id: number; request?: Request };
-  measures: 'hit' | 'stale' | 'age';
+  measures: 'hit' | 'fetch' | 'wait' | 'stale' | 'age';
   resources: 'queue';
 }
 
