@@ -24,6 +24,12 @@ export const httpOrigin = defineModel({
     }),
     backend: nodes('the group that has the content, if any; its errors get no cache headers'),
   },
+  checkParams: (_, groupsOf) => [
+    groupsOf('backend').some(({ isOwn }) => isOwn) && {
+      param: 'backend',
+      problem: 'a group other than the origin itself',
+    },
+  ],
   resources: ({ workers, queueLimit }) => ({ workers: { servers: workers, queueLimit } }),
   init: () => null,
   on: {

@@ -31,6 +31,7 @@ export type {
   Discipline,
   Handler,
   Model,
+  NamedGroup,
   NodeView,
   Overload,
   Queue,

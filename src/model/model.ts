@@ -144,6 +144,14 @@ export interface Quorums<P extends ParamsSpec = ParamsSpec, Measure = string> {
   readonly plain: (settings: SettingsOf<P>) => 'all' | 'random' | undefined;
 }
 
+/** A node group that a parameter of the kind `nodes` names. `isOwn`: it is the group that has the parameter. */
+export interface NamedGroup {
+  readonly name: string;
+  /** `undefined` if the file's count is wrong. */
+  readonly count: number | undefined;
+  readonly isOwn: boolean;
+}
+
 /** Mishaps of nodes and messages that some protocols do not tolerate. */
 export type Mishap =
   | 'crash'
@@ -207,6 +215,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. */
   readonly checkParams?: (
     params: ParamsOf<P>,
+    groupsOf: (param: string) => readonly NamedGroup[],
   ) => readonly (false | { readonly param: keyof P & string; readonly problem: string })[];
   /** Its measures, recorded by `ctx.measure` or by its monitor, in the order of tables. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;

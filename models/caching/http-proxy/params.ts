@@ -5,6 +5,7 @@ import {
   duration,
   flag,
   HEADERS,
+  type NamedGroup,
   names,
   nodes,
   type ParamsOf,
@@ -68,10 +69,15 @@ export const params = {
 
 export type Params = ParamsOf<typeof params>;
 
-export function checkParams(p: Params) {
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   return [
     rule(p.origin.length === 0, 'origin', 'a node group'),
+    rule(
+      groupsOf('origin').some(({ isOwn }) => isOwn),
+      'origin',
+      'a group other than the proxy itself',
+    ),
     rule(
       p.ignoreHeaders.some((name) => !HEADERS.includes(name)),
       'ignoreHeaders',

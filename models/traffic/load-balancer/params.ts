@@ -5,6 +5,7 @@ import {
   counts,
   duration,
   flag,
+  type NamedGroup,
   names,
   nodes,
   type ParamsOf,
@@ -167,7 +168,11 @@ export const isHash = ({ balance }: Params): boolean =>
   balance === 'hash' || balance === 'ip-hash' || balance === 'consistent-hash';
 
 /** Problems of the parameters taken together. Here `servers` has one entry for each group. */
-export function checkParams(p: Params) {
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const weighted = new Map(
+    ['servers', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
+  );
+  const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
   const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
   const times = [
@@ -180,6 +185,18 @@ export function checkParams(p: Params) {
   ] as const;
   return [
     rule(p.servers.length === 0, 'servers', 'at least one node group'),
+    ...(['servers', 'local', 'backup'] as const).map((param) =>
+      rule(
+        groupsOf(param).some(({ isOwn }) => isOwn),
+        param,
+        'groups other than the balancer itself',
+      ),
+    ),
+    rule(
+      p.servers.length > 0 && p.weights.length > weightsMax,
+      'weights',
+      `no more weights than servers and backups, which are ${weightsMax}`,
+    ),
     rule(
       p.weights.length > 0 && p.weights.length < p.servers.length,
       'weights',

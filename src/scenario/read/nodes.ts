@@ -165,6 +165,7 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
       join(path, 'params'),
       model,
       sketch.groups,
+      entry.key,
       at,
     );
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, entry.key);

@@ -19,7 +19,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Draw, ParamSpec, ParamsSpec } from '../../model/params.js';
 import { expectedQuantity, parseQuantity } from '../../model/quantity.js';
-import { type Groups, namesOf } from '../../selectors/groups.js';
+import { type Group, type Groups, namesOf } from '../../selectors/groups.js';
 import type { ParamSetting } from '../scenario.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 
@@ -29,15 +29,21 @@ type Setting =
 
 type Settings = Readonly<Record<string, ParamSetting>>;
 
+interface ParamProblem {
+  readonly param: string;
+  readonly problem: string;
+}
+
 type ValueSpec = Exclude<ParamSpec, SectionSpec>;
 
-/** Reads `params`; `undefined` after an error. `at` is the position of the group. */
+/** Reads `params`; `undefined` after an error. `own` is the name and `at` the position of the group. */
 export function readParams(
   context: ParseContext,
   node: Node | undefined,
   path: string,
   model: AnyModel,
   groups: Groups,
+  own: string,
   at: number,
 ): Settings | undefined {
   const spec: ParamsSpec = model.params;
@@ -64,7 +70,10 @@ export function readParams(
     if (setting === undefined) sound = false;
     else settings[name] = setting;
   }
-  return sound && checkTogether(context, model, settings, given, path, at) ? settings : undefined;
+  if (!sound) return undefined;
+  const problems = settingProblems(model, settings, own, [...groups.values()]);
+  reportProblems(context, problems, given, path, at);
+  return problems.length === 0 ? settings : undefined;
 }
 
 /** `nginx@1.22` for `nginx`; any other word stays. */
@@ -84,11 +93,21 @@ export function defaultSettings({ params }: AnyModel): Settings {
 }
 
 /** Problems that the model finds in the combination of parameters. Delays are represented by their medians. */
-export const settingProblems = (
+export function settingProblems(
   model: AnyModel,
   settings: Settings,
-): readonly { readonly param: string; readonly problem: string }[] =>
-  (model.checkParams?.(visible(settings)) ?? []).filter((found) => found !== false);
+  own: string,
+  groups: readonly Pick<Group, 'name' | 'count'>[],
+): readonly ParamProblem[] {
+  const groupsOf = (param: string) => {
+    const setting = settings[param];
+    const names = typeof setting === 'object' && 'nodes' in setting ? setting.nodes : [];
+    return groups
+      .filter(({ name }) => names.includes(name))
+      .map(({ name, count }) => ({ name, count, isOwn: name === own }));
+  };
+  return (model.checkParams?.(visible(settings), groupsOf) ?? []).filter((found) => found !== false);
+}
 
 function defaultOf(
   spec: ParamSpec,
@@ -197,15 +216,13 @@ function shownValue(value: unknown): string {
   return typeof value === 'object' ? 'a section' : String(value);
 }
 
-function checkTogether(
+function reportProblems(
   context: ParseContext,
-  model: AnyModel,
-  settings: Settings,
+  problems: readonly ParamProblem[],
   given: ReadonlyMap<string, { readonly value: Node }>,
   path: string,
   at: number,
-): boolean {
-  const problems = settingProblems(model, settings);
+): void {
   for (const { param, problem } of problems) {
     const node = given.get(param)?.value;
     const details = {
@@ -216,7 +233,6 @@ function checkTogether(
     if (node === undefined) context.reportAt(at, join(path, param), details);
     else context.report(node, join(path, param), details);
   }
-  return problems.length === 0;
 }
 
 function visible(settings: Settings): Readonly<Record<string, unknown>> {

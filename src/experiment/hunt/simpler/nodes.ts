@@ -25,7 +25,8 @@ export function* fewerNodes(scenario: Scenario, models: Models): Iterable<Simple
       if (named === undefined) continue;
       const renamed = renumbered(scenario, name, named);
       const what = `${name}: ${formatCount(fewer, 'node')}, not ${count}`;
-      yield { scenario: withNodes(renamed, { ...group, count: fewer }, models), what };
+      const smaller = withNodes(renamed, { ...group, count: fewer }, models);
+      if (isSound(smaller, models)) yield { scenario: smaller, what };
     }
   }
 }
@@ -44,11 +45,15 @@ const ZERO = { kind: 'constant', value: 0 } as const;
 
 export function* plainerNodes(scenario: Scenario, models: Models): Iterable<Simpler> {
   for (const group of scenario.nodes)
-    for (const [plainer, what] of waysPlainer(group, models.get(group.model)))
+    for (const [plainer, what] of waysPlainer(scenario, group, models.get(group.model)))
       yield { scenario: withNodes(scenario, plainer, models), what: `${group.name}: ${what}` };
 }
 
-function* waysPlainer(group: NodeGroup, model: AnyModel | undefined): Iterable<readonly [NodeGroup, string]> {
+function* waysPlainer(
+  { nodes }: Scenario,
+  group: NodeGroup,
+  model: AnyModel | undefined,
+): Iterable<readonly [NodeGroup, string]> {
   const { clock, params } = group;
   yield [{ ...group, clock: { offset: ZERO, drift: ZERO } }, 'clocks are right'];
   yield [{ ...group, clock: { ...clock, offset: ZERO } }, 'no clock is off'];
@@ -56,7 +61,8 @@ function* waysPlainer(group: NodeGroup, model: AnyModel | undefined): Iterable<r
   if (model === undefined) return;
   const defaults = defaultSettings(model);
   const names = changedParams(group, defaults);
-  const sound = (settings: NodeGroup['params']) => settingProblems(model, settings).length === 0;
+  const sound = (settings: NodeGroup['params']) =>
+    settingProblems(model, settings, group.name, nodes).length === 0;
   if (names.length > 1 && sound(defaults)) yield [{ ...group, params: defaults }, 'parameters as by default'];
   for (const name of names) {
     const plain = { ...params, [name]: defaults[name]! };

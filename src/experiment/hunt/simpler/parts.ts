@@ -27,10 +27,11 @@ export function withoutGroups(scenario: Scenario, ...gone: readonly string[]): S
 /** Whether the load matters, so that the number of requests must not change. */
 export const isAboutLoad = ({ expect }: Scenario): boolean => expect.some(({ kind }) => kind === 'recovers');
 
-/** Whether the parameters of all models are valid, after callees were removed. */
+/** Whether the parameters of all models are valid, after callees or nodes were removed. */
 export const isSound = ({ nodes }: Scenario, models: Models): boolean =>
   nodes.every(
-    ({ model, params }) => !models.has(model) || settingProblems(models.get(model)!, params).length === 0,
+    ({ name, model, params }) =>
+      !models.has(model) || settingProblems(models.get(model)!, params, name, nodes).length === 0,
   );
 
 /** Replaces the client group of the same name. */

@@ -71,6 +71,7 @@ test.each([
   [{ headers: '{ max-age: 3 }' }, 'cache headers, such as'],
   [{ fault: 'respond: origin, headers: [private=1]' }, 'private without a value'],
   [{ fault: 'respond: lb, status: 503' }, 'nodes of the model caching/http-origin'],
+  [{ proxy: 'origin: cdn' }, 'other than the proxy itself'],
   [{ proxy: '' }, 'a node group'],
 ])('%o is rejected', (parts, message) => {
   expect(() => parsed(site(parts))).toThrow(message);

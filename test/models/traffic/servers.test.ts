@@ -1,0 +1,29 @@
+/** The servers and weights of a balancer must fit the groups of the scenario. */
+import { expect, test } from 'vitest';
+import { fewerNodes } from '../../../src/experiment/hunt/simpler/nodes.js';
+import { models, parsed } from '../../experiment/queues.js';
+
+const balanced = (params: string) =>
+  parsed(`
+nodes:
+  lb: { model: traffic/load-balancer, params: { ${params} } }
+  api: { model: service, count: 3 }
+  spare: { model: service }
+clients: { users: { target: lb, arrivals: constant(1/s) } }`);
+
+test('each weight needs a server or a backup', () => {
+  expect(() => balanced('servers: api, weights: [1, 2, 3, 4]')).toThrow('servers and backups, which are 3');
+  expect(() => balanced('servers: api, backup: spare, weights: [1, 2, 3, 4]')).not.toThrow();
+});
+
+test.each(['servers: [api, lb]', 'servers: api, backup: lb', 'servers: api, local: lb'])(
+  '%s is rejected',
+  (params) => {
+    expect(() => balanced(params)).toThrow('other than the balancer itself');
+  },
+);
+
+test('shrinking keeps a server for each weight', () => {
+  const steps = [...fewerNodes(balanced('servers: api, weights: [1, 2]'), models)].map(({ what }) => what);
+  expect(steps.filter((what) => what.startsWith('api'))).toEqual(['api: 2 nodes, not 3']);
+});
