@@ -44,8 +44,8 @@ const ABSENT: readonly string[] = ['down', 'crashed', 'paused'];
 
 export const leadership: Chart = {
   name: 'leadership',
-  title: 'Leadership and terms',
-  question: 'Which node was the leader when, and which state was each node in?',
+  title: 'States of the nodes',
+  question: 'Which state was each node in, and when?',
   howToRead: (data) =>
     inCharge(data.detail.series).length > 0
       ? 'One lane per node. The colour is the node’s own view of its role; numbers are its state at that time. Two leaders at one time: one of them has not yet learned of the other. Black: the node was down.'

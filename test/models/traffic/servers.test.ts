@@ -1,5 +1,6 @@
 /** The servers and weights of a balancer must fit the groups of the scenario. */
 import { expect, test } from 'vitest';
+import { leadership } from '../../../reports/leadership.js';
 import { fewerNodes } from '../../../src/experiment/hunt/simpler/nodes.js';
 import { models, parsed } from '../../experiment/queues.js';
 
@@ -22,6 +23,10 @@ test.each(['servers: [api, lb]', 'servers: api, backup: lb', 'servers: api, loca
     expect(() => balanced(params)).toThrow('other than the balancer itself');
   },
 );
+
+test('the chart that shows servers in rotation does not speak of leaders', () => {
+  expect(`${leadership.title} ${leadership.question}`).not.toMatch(/leader|term/i);
+});
 
 test('shrinking keeps a server for each weight', () => {
   const steps = [...fewerNodes(balanced('servers: api, weights: [1, 2]'), models)].map(({ what }) => what);
