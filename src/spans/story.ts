@@ -1,12 +1,12 @@
 /** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
 import { greatest } from '../kernel/collect.js';
-import { type Instant, SECOND } from '../kernel/time.js';
+import { type Instant, MILLISECOND, SECOND } from '../kernel/time.js';
 import { OF_CLIENTS } from '../observe/first-to-give.js';
 import { formatDuration, formatInstant } from '../observe/format.js';
 import type { StoryEvent } from '../observe/system.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
 import type { ClientRecord } from './operations.js';
-import type { Period } from './series.js';
+import { type Period, WINDOWS } from './series.js';
 import { Detector } from './story/detector.js';
 import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './story/symptoms.js';
 import type { Trigger } from './story/triggers.js';
@@ -66,7 +66,11 @@ export function storyOf(
 /** Whether the symptoms that followed a trigger have ended. */
 function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end: Instant): Symptom[] {
   const caused = symptoms.filter(({ from }) => from >= (triggers[0]?.from ?? Infinity));
-  const last = greatest(caused, ({ to }) => to);
+  const backlog = backlogOf(caused, end);
+  const last = greatest(
+    caused.filter((symptom) => !backlog.includes(symptom)),
+    ({ to }) => to,
+  );
   if (last === undefined) return [];
   const before = triggers.filter(({ from }) => from <= last.to);
   const trigger = greatest(before, ({ to }) => to)!;
@@ -75,16 +79,28 @@ function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end:
   const since = (at: Instant) =>
     trigger.to >= end || at < trigger.to
       ? `before ${what} is over`
-      : at === trigger.to
+      : at - trigger.to < MILLISECOND
         ? `as ${what} ends`
         : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
   if (last.to < end) {
-    const text = `The system is back to normal by itself, ${since(last.to)}.`;
+    const text =
+      backlog.length === 0
+        ? `The system is back to normal by itself, ${since(last.to)}.`
+        : `The clients are back to normal, ${since(last.to)}. Still fully busy then: ${placesOf(backlog)}.`;
     return [{ kind: 'recovered', at: last.at, text, from: last.to, to: Infinity }];
   }
   const lasting = caused.filter(({ to }) => to >= end);
-  const places = [...new Set(lasting.map(({ at }) => at))].join(', ');
   const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind)) ? '' : ', but not the clients';
-  const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${places}${clients}.`;
+  const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}${clients}.`;
   return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
 }
+
+/** Resources that stay full ten windows after clients and calls have recovered: under LIFO, old requests harm nobody. */
+function backlogOf(caused: readonly Symptom[], end: Instant): readonly Symptom[] {
+  if (!caused.some(({ kind }) => OF_CLIENTS.includes(kind))) return [];
+  const back = Math.max(...caused.filter(({ kind }) => kind !== 'full').map(({ to }) => to));
+  return caused.filter(({ to }) => Math.min(to, end) > back + (10 * end) / WINDOWS);
+}
+
+const placesOf = (symptoms: readonly Symptom[]): string =>
+  [...new Set(symptoms.map(({ at }) => at))].join(', ');

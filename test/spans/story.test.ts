@@ -106,3 +106,16 @@ test('of several faults, the recovery names the one that it follows', () => {
   const faults = ['3s', '7s'].map((at) => ({ at, for: '1s', fail: 'a' }));
   expect(followed(SERVER, LOAD, { faults }).story.at(-1)!.text).toContain('the fault that began at 7');
 });
+
+test.each([
+  ['remedies', { remedy: 'LIFO' }, 30, /^The clients are back.*busy then: api/],
+  ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system is back/],
+])(
+  'users are back in spite of a backlog, or of a scraper that always fails: %s',
+  (name, settings, by, text) => {
+    const scenario = scenarioOf(`overload/${name}.yaml`, settings);
+    const last = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!.story.at(-1)!;
+    expect(last).toMatchObject({ kind: 'recovered', text: expect.stringMatching(text) });
+    expect(last.time_s).toBeLessThan(by);
+  },
+);

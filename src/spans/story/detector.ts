@@ -33,10 +33,17 @@ export class Detector {
     return summary.weight < USUAL_MIN ? undefined : summary;
   }
 
-  /** When a share is twice as high as usual. If nothing is usual, or it was always high: when it is notable at all. */
+  /** When a share is twice as high as usual. If nothing is usual: when it is notable at all. */
   frequent(series: Series): readonly Episode[] {
     const usual = this.usual(series);
-    if (usual === undefined || usual.mean > 0.4) return this.merged(this.above(series, SHARE_MIN, 2));
+    if (usual === undefined) return this.merged(this.above(series, SHARE_MIN, 2));
+    if (usual.mean > 0.4) {
+      // A share that was always high is told once, and again when it rises halfway to 100 %.
+      const always = this.above(series, SHARE_MIN, 2);
+      return always.length === 0
+        ? []
+        : [spanning(always), ...this.triggered(series, (1 + usual.mean) / 2, 8)];
+    }
     // Where failures are usual, a few more in a row are chance.
     return this.triggered(series, 2 * usual.mean + SHARE_MIN, usual.mean === 0 ? 2 : 8);
   }
