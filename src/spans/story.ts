@@ -1,7 +1,7 @@
 /** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
 import { greatest } from '../kernel/collect.js';
 import { type Instant, MILLISECOND, SECOND } from '../kernel/time.js';
-import { OF_CLIENTS } from '../observe/first-to-give.js';
+import { GIVING, OF_CLIENTS } from '../observe/first-to-give.js';
 import { formatDuration, formatInstant } from '../observe/format.js';
 import type { StoryEvent } from '../observe/system.js';
 import type { EdgeRecord, GroupRecord } from './ledger.js';
@@ -37,18 +37,16 @@ export function storyOf(
     warmUp,
     Math.max(...latencies.map(({ windows }) => windows.length - 1)),
   );
-  // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
-  const repeats = ({ from, retrying }: EdgeRecord) =>
-    retrying.sum === 0 && clients.some(({ client }) => client === from);
-  const symptoms = [
-    ...groups.flatMap((group) => groupSymptoms(group, detector)),
-    ...edges
-      .toReversed()
-      .flatMap((edge) =>
-        edgeSymptoms(edge, detector).filter(({ kind }) => kind !== 'failing' || !repeats(edge)),
-      ),
-    ...clients.flatMap((client) => clientSymptoms(client, detector)),
-  ];
+  const symptoms = groups.flatMap((group) => groupSymptoms(group, detector));
+  const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
+  for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
+    // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
+    const repeats = edge.retrying.sum === 0 && isOfClients(edge);
+    const isTold = (symptom: Symptom) =>
+      symptom.kind !== 'failing' || !repeats || givesFirst(edge, symptom, symptoms, triggers);
+    symptoms.push(...edgeSymptoms(edge, detector).filter(isTold));
+  }
+  symptoms.push(...clients.flatMap((client) => clientSymptoms(client, detector)));
   const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
   const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
   const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
@@ -62,6 +60,16 @@ export function storyOf(
       text,
     }));
 }
+
+/** Whether a fault of the callee makes the edge fail, before anything else has given way. */
+const givesFirst = (
+  { to }: EdgeRecord,
+  { from }: Symptom,
+  others: readonly Symptom[],
+  triggers: readonly Trigger[],
+) =>
+  triggers.some((trigger) => trigger.from <= from && ` ${trigger.at}`.includes(` ${to}/`)) &&
+  !others.some((other) => GIVING.includes(other.kind) && other.from <= from);
 
 /** Whether the symptoms that followed a trigger have ended. */
 function ending(symptoms: readonly Symptom[], triggers: readonly Trigger[], end: Instant): Symptom[] {

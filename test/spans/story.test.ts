@@ -119,3 +119,16 @@ test.each([
     expect(last.time_s).toBeLessThan(by);
   },
 );
+
+test.each([
+  ['a', 'users → a'],
+  ['b', 'a → b'],
+])('after a crash of %s, the calls to it give first', (crash, at) => {
+  const { story } = followed(
+    { a: service(['call b']), b: service(['wait 1ms']) },
+    {},
+    { faults: [{ at: '4s', for: '2s', crash }] },
+  );
+  expect(firstToGive(story)).toMatchObject({ kind: 'failing', at });
+  expect(story.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
+});
