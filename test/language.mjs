@@ -88,6 +88,7 @@ const table = (titles, rows) =>
   [titles, titles.map(() => '---'), ...rows].map((row) => `| ${row.map(cell).join(' | ')} |`).join('\n');
 
 const quantities = new Map(Object.entries(QUANTITIES).map(([kind, name]) => [quantityPattern(kind), name]));
+quantities.set(quantityPattern('time'), QUANTITIES.duration);
 
 /** What may be written: a link, the words there are, or a kind of value. */
 function valueText(property) {

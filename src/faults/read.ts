@@ -53,7 +53,7 @@ const duration = quantity('duration', 'How long it lasts; until the end of the r
 }).optional();
 const every = quantity(
   'time',
-  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, it happens once, and the report states the minutes that it costs per year.',
+  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, 2w or 1y, it happens once, and the report states the minutes that it costs per year.',
   {
     positive: true,
   },

@@ -6,13 +6,7 @@
  * issue. Examples are in `samples`, because zod's `examples` describe the parsed value.
  */
 import * as z from 'zod';
-import {
-  expectedQuantity,
-  parseQuantity,
-  type QuantityKind,
-  type QuantityProblem,
-  type ReadKind,
-} from '../model/quantity.js';
+import { expectedQuantity, parseQuantity, type QuantityProblem, type ReadKind } from '../model/quantity.js';
 import type { Read } from './problem.js';
 import { didYouMean, oneOf } from './suggest.js';
 
@@ -44,7 +38,8 @@ export const expression = <T>(
   read: (text: string) => Read<T>,
 ) => fromText(expected, read).meta({ description: doc, samples: [...examples] });
 
-const UNIT_PATTERN: Readonly<Record<QuantityKind, string>> = {
+const UNIT_PATTERN: Readonly<Record<ReadKind, string>> = {
+  time: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(ns|us|µs|μs|ms|s|m|min|h|d|w|y)?\\s*$',
   duration: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(ns|us|µs|μs|ms|s|m|min|h|d)?\\s*$',
   ratio: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(%|ppm)?\\s*$',
   rate: '^\\s*[0-9.]+(e[+-]?[0-9]+)?\\s*([kM]?/s|/ms|/min|/m|/h)?\\s*$',
@@ -53,7 +48,7 @@ const UNIT_PATTERN: Readonly<Record<QuantityKind, string>> = {
 };
 
 /** Regular expression for quantities, for editors. */
-export const quantityPattern = (kind: QuantityKind): string => UNIT_PATTERN[kind];
+export const quantityPattern = (kind: ReadKind): string => UNIT_PATTERN[kind];
 
 export const quantity = (
   kind: ReadKind,
@@ -65,7 +60,7 @@ export const quantity = (
     if (!read.ok || options.positive !== true || read.value > 0) return read;
     const problem = { expected: expectedQuantity(kind), received: text, hint: 'it must be more than zero' };
     return { ok: false, problem };
-  }).meta({ description: doc, pattern: quantityPattern(kind === 'time' ? 'duration' : kind) });
+  }).meta({ description: doc, pattern: quantityPattern(kind) });
 
 const SOME_TIME = `${expectedQuantity('duration')}, or unlimited`;
 

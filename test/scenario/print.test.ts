@@ -24,3 +24,14 @@ test('control: a printed file with one value changed is another scenario', () =>
   const text = printScenario(base, models).replace('300ms', '301ms');
   expect(parsed(text)).not.toEqual(base);
 });
+
+test.each([
+  ['1y', 365],
+  ['2w', 14],
+  ['10y', 3650],
+])('a fault every %s is read and printed', (every, days) => {
+  const faults = `faults: [{ at: 1s, crash: db, every: ${every} }]`;
+  const scenario = parsed(`${printScenario({ ...base, faults: [], expect: [] }, models)}\n${faults}`);
+  expect(scenario.faults[0]!.every).toBe(days * 86_400e9);
+  expect(parsed(printScenario(scenario, models))).toEqual(scenario);
+});
