@@ -8,9 +8,11 @@ import { invariant } from '../kernel/invariant.js';
 import { formatBeside, formatCount, formatMissing, formatQuantile, formatRatio } from '../observe/format.js';
 import { type Measure, measure, ofAnswered } from '../observe/measure.js';
 import type { Metrics, Share } from '../observe/metrics.js';
+import type { Interval } from '../stats/interval.js';
 import type { Compared } from './holds.js';
 import { holds } from './holds.js';
 import { formatOf, type Metric } from './metrics.js';
+import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 
 /** A resource of a node group, and which of its customers' times are meant. */
 export interface StationPart {
@@ -41,12 +43,12 @@ const ANSWERED_MIN = 0.99;
  * them, and a mean or maximum if fewer than 99 % were answered. `unknown` if there are too few operations for the
  * quantile, or if the bound lies within the histogram bucket (0.8 % wide) that contains the figure.
  *
- * @param halfWidth half the width of the figure's confidence interval, for display only
+ * @param intervalOf the figure's confidence interval, for display only
  */
 export function judgeBound(
   bound: Bound,
   metrics: Metrics,
-  halfWidth: (value: number) => number | undefined = () => undefined,
+  intervalOf: (value: number) => Interval | undefined = () => undefined,
 ): Judgement {
   const measured = measure(metrics, bound);
   if (measured.kind === 'nothing') return judgedNothing(measured.reason);
@@ -73,7 +75,7 @@ export function judgeBound(
       : judgement('invalid', observed, judged, { value, reason });
   }
   const { value, judged, bucket, answered = 1 } = measured;
-  const observed = describe(bound, measured, halfWidth(measured.value));
+  const observed = describe(bound, measured, intervalOf(measured.value));
   if (answered < ANSWERED_MIN) {
     const reason = `observed ${observed}; it stands for all only where ${formatRatio(ANSWERED_MIN)} are`;
     return judgement('invalid', observed, judged, { value, reason });
@@ -98,13 +100,11 @@ function noQuantile(metric: Metric): string {
 function describe(
   { metric, bound }: Bound,
   { value, part, judged, answered }: Measured,
-  half: number | undefined,
+  interval: Interval | undefined,
 ): string {
   const format = formatOf(metric);
   const figure = formatBeside(value, bound, format);
-  // No interval if all runs agree exactly.
-  const text =
-    half === undefined || half === 0 ? figure : `${figure} ± ${format(half, half < value / 10 ? 2 : 3)}`;
+  const text = figure + spreadText(value, interval, format === formatRatio ? SHARES : NOT_NEGATIVE, format);
   return part === undefined
     ? ofAnswered(text, answered)
     : `${text} (${formatCount(part)} of ${formatCount(judged)})`;

@@ -13,10 +13,11 @@ import {
   formatRatio,
 } from '../observe/format.js';
 import type { MeasureRecord } from '../observe/run-record.js';
-import { mean } from '../stats/interval.js';
+import { type Interval, mean } from '../stats/interval.js';
 import type { Compared } from './holds.js';
 import { holds } from './holds.js';
 import type { FigureMetric } from './metrics.js';
+import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 
 export interface Measured extends Compared {
   readonly kind: 'measured';
@@ -39,11 +40,11 @@ export const figuresIn = (
 ): readonly number[] =>
   measures.filter((each) => each.group === group && each.key === measure).flatMap(({ values }) => values);
 
-/** @param halfWidth half the width of the figure's confidence interval, for display only */
+/** @param intervalOf the figure's confidence interval, for display only */
 export function judgeMeasured(
   expectation: Measured,
   figures: readonly number[],
-  halfWidth: (value: number) => number | undefined = () => undefined,
+  intervalOf: (value: number) => Interval | undefined = () => undefined,
 ): Judgement {
   const { group, measure, metric, unit, bound } = expectation;
   const count = figures.length;
@@ -54,9 +55,9 @@ export function judgeMeasured(
   }
   const value = figureOf(metric, figures);
   const format = FORMATS[unit];
-  const half = halfWidth(value);
+  const others = figures.every((each) => each >= 0) ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
   const figure = formatBeside(value, bound, format);
-  const spread = half === undefined || half === 0 ? '' : ` ± ${format(half, half < value / 10 ? 2 : 3)}`;
+  const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
   const observed = `${figure}${spread} (${formatCount(count, 'figure')})`;
   return holds(expectation, value)
     ? judgement('valid', observed, count, { value })

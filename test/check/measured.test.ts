@@ -129,7 +129,9 @@ describe('verdicts', () => {
     };
     const few = [0, 0, 0, 0];
     expect(pooled([few, few, [1, 0, 0, 0]])).toMatchObject({ verdict: 'valid', judged: 12 });
-    expect(pooled([few, few, [1, 0, 0, 0]]).observed).toMatch(/^8\.33 % ± .* % \(12 figures\)$/);
+    expect(pooled([few, few, [1, 0, 0, 0]]).observed).toMatch(
+      /^8\.33 %, between 0 % and .* % \(12 figures\)$/,
+    );
     // One run alone is over the bound, and is not named as long as all together keep it.
     expect(pooled([few, [1, 1, 0, 0], few])).toMatchObject({ verdict: 'valid', seeds: [] });
     expect(pooled([[1, 1, 0, 0], [1, 1, 1, 0], few])).toMatchObject({
@@ -137,4 +139,15 @@ describe('verdicts', () => {
       seeds: ['0', '1'],
     });
   });
+});
+
+test.each([
+  [0.03, -0.04, 0.1, ', between 0 % and 10.0 %'],
+  [0.97, 0.9, 1.04, ', between 90.0 % and 100 %'],
+  [0.5, 0.4, 0.6, ' ± 10.0 %'],
+])('the interval of the share %f stays within 0 and 100 percent', (value, low, high, printed) => {
+  expect(
+    judgeMeasured({ ...read('max(leader.rto) < 5s'), unit: 'ratio' }, [value], () => ({ low, high }))
+      .observed,
+  ).toContain(printed);
 });

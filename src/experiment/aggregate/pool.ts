@@ -46,25 +46,23 @@ export interface AllRuns extends Together {
 function poolBound(bound: Bound, heard: readonly Heard[], all: AllRuns): Pooled {
   const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
   const { merged, steadiness } = all;
-  const halfWidth = (estimate: number) => {
+  const around = (estimate: number) => {
     if (untrusted(bound, steadiness) !== undefined) return undefined;
-    const interval = intervalOf(bound, estimate, { runs: heard.length, values }, all);
-    return interval && Math.max(interval.high - estimate, estimate - interval.low);
+    return intervalOf(bound, estimate, { runs: heard.length, values }, all);
   };
-  const judged = inTheLongRun(bound, judgeBound(bound, merged, halfWidth), steadiness);
+  const judged = inTheLongRun(bound, judgeBound(bound, merged, around), steadiness);
   return poolFigure(bound.text, judged, heard);
 }
 
 /** Judges the pooled values of all runs, with a confidence interval. */
 function poolMeasured(bound: Measured, heard: readonly Heard[], { measures }: AllRuns): Pooled {
   const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
-  const halfWidth = (estimate: number) => {
+  const around = (estimate: number) => {
     if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
-    const interval = sectionedInterval(estimate, values);
-    return interval && Math.max(interval.high - estimate, estimate - interval.low);
+    return sectionedInterval(estimate, values);
   };
   const figures = measures.flatMap((each) => figuresIn(bound, each));
-  return poolFigure(bound.text, judgeMeasured(bound, figures, halfWidth), heard);
+  return poolFigure(bound.text, judgeMeasured(bound, figures, around), heard);
 }
 
 function poolFigure(text: string, pooled: Judgement, heard: readonly Heard[]): Pooled {
