@@ -98,14 +98,18 @@ function wake(state: State, fetched: Fetched, isCurrent: boolean, ctx: Ctx): voi
 function nextFor(
   state: State,
   read: Read,
-  { response, copy, found }: Fetched,
+  { response, copy, found, beganAt }: Fetched,
   ctx: Ctx,
 ): 'shares' | 'may wait' | 'fetches alone' {
   const { like } = ctx.params;
   if (like === VARNISH || like === NGINX) return 'may wait';
   const headers = obeyed(state, response, ctx);
   if (like === TRAFFICSERVER || isPersonal(headers)) return 'fetches alone';
-  if (like !== SQUID) return copy !== undefined || isError(response) ? 'shares' : 'fetches alone';
+  if (like === 'none') {
+    if (copy === undefined) return isError(response) ? 'shares' : 'fetches alone';
+    // The response may have expired on its way, before this read arrived.
+    return read.arrivedAt <= Math.max(beganAt, copy.graceUntil) ? 'shares' : 'may wait';
+  }
   // Squid revalidates a response that is not fresh once, for all waiting reads together.
   if (response.broken || response.http.status === 429) return 'fetches alone';
   const isFresh = (headers['max-age'] ?? 0) > (headers.age ?? 0);

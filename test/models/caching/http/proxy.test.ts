@@ -13,6 +13,7 @@ import { play } from './play.js';
 // Rule | parameters | responses | requests | fetches | answers, in the notation of recorded.txt.
 const RULES = `
 RFC 9111 §4.2.3: Age and the fetch count | | 0: 200 1s max-age=5 age=2 | 0: 9; 2.9: 1; 3.1: 2 | 0.0 3.1 | 9*v0.0@1.0; v0.0@2.9; 2*v3.1@4.1
+§4: a late client gets nothing that expired on its way | | 0: 200 3s max-age=1 | 0: 1; 0.5: 1; 2: 2 | 0.0 3.0 | v0.0@3.0; v0.0@3.0; 2*v3.0@6.0
 §5.1: tiers add up the age | grace: 0s > grace: 0s | 0: 200 0s max-age=4 | 0: 1^; 3.9: 1; 4.1: 1 | 0.0 4.1 | v0.0@0.0; v0.0@3.9; v4.1@4.1
 §4.2.2: a tenth of the time since the change | | 0: 200 0s last-modified=50 | 0: 1; 4.9: 1; 5.1: 1 | 0.0 5.1 | v0.0@0.0; v0.0@4.9; v5.1@5.1
 §5.2.2.7: private is never shared | | 0: 200 1s private | 0: 20; 5: 3 | 0.0 19*1.0 3*5.0 | v0.0@1.0 19*v1.0@2.0; 3*v5.0@6.0
