@@ -3,7 +3,7 @@ import { type Process, type Request, SECOND } from '../../../src/model/index.js'
 import { answer, answerWithCopy } from './answer.js';
 import { copyFor, copyOf, isPersonal, obeyed } from './freshness.js';
 import { lookUp, stopWaiting } from './look-up.js';
-import { NGINX, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
+import { NGINX, TRAFFICSERVER, VARNISH } from './programs.js';
 import { isError, type Response, responseOf, withStatus } from './response.js';
 import { find, replace } from './store.js';
 import type { Copy, Ctx, Fetch, Read, State } from './types.js';
