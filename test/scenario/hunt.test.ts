@@ -9,7 +9,9 @@ import type { Setting } from '../../src/scenario/settings.js';
 import { MS, S } from '../support/scenario.js';
 import { models } from './models.js';
 
-const KINDS = FAULTS.map(({ name }) => name).filter((name) => name !== 'fail' && name !== 'respond');
+const KINDS = FAULTS.map(({ name }) => name).filter(
+  (name) => !['fail', 'respond', 'hold-next', 'drop-next'].includes(name),
+);
 
 const FILE = `
 duration: 20s

@@ -21,6 +21,7 @@ const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'>, FaultAction>
   restart: { kind: 'restart', nodes: one },
   pause: { kind: 'pause', nodes: one },
   slow: { kind: 'slow', nodes: one, by: 2 },
+  respond: { kind: 'respond', nodes: one, status: 503, headers: [], close: false, service: undefined },
   fail: { kind: 'fail', nodes: one, share: 0.5 },
   delay: { kind: 'delay', nodes: one, by: constant(MS) },
   degrade: { kind: 'degrade', nodes: one, link: { loss: 0.5 } },
@@ -31,11 +32,11 @@ const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'>, FaultAction>
 const { crash, restart, pause, partition } = ACTIONS;
 const jump: FaultAction = { kind: 'clock', nodes: one, jump: S, drift: 0 };
 
-/** Three nodes that answer whatever is asked. */
+/** Three nodes that answer whatever is asked, under the name of the only model that `respond` hits. */
 function town(): World {
   const world = createWorld();
   const request = (_s: unknown, message: Request, ctx: Ctx) => ctx.ok(message, null);
-  world.addGroup({ name: 'db', count: 3, model: modelOf({ request }) });
+  world.addGroup({ name: 'db', count: 3, model: modelOf({ request }, { name: 'caching/http-origin' }) });
   return world;
 }
 

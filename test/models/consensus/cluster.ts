@@ -169,6 +169,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       call: absent,
       callAll: absent,
       relay: absent,
+      injectedResponse: absent,
       firstOf: absent,
       share: absent,
       together: absent,

@@ -289,7 +289,7 @@ describe('traps', () => {
 describe('scenario files', () => {
   const parse = (text: string) => parseScenario(text, { file: 'x', models, readFile: () => undefined });
   const file = (params: string) =>
-    `duration: 1s\nnodes: { s: { model: service }, lb: { model: traffic/load-balancer, params: { servers: s, ${params} } } }`;
+    `duration: 1s\nnodes: { s: { model: service, count: 2 }, lb: { model: traffic/load-balancer, params: { servers: s, ${params} } } }`;
 
   test('stated values beat those of like, and survive printing', () => {
     const parsed = parse(file('like: nginx@1.22, maxFails: 0, weights: [2, 2]'));

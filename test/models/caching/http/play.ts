@@ -47,7 +47,7 @@ export function play(tiers: string, responses: string, requests: string): [strin
     operations
       .toSorted((a, b) => a.completedAt! - b.completedAt!)
       .map(({ f, output, error, completedAt }) => {
-        const what = error?.replace('HTTP ', '') ?? `v${(Number(output) / 1000).toFixed(1)}`;
+        const what = error?.toString().replace('HTTP ', '') ?? `v${(Number(output) / 1000).toFixed(1)}`;
         return f === 'read' ? `${what}@${(completedAt! / S).toFixed(1)}` : '-';
       }),
   );

@@ -1,5 +1,6 @@
 /** The proxy without `like`, in front of other models, and the mistakes that users make. */
 import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { printScenario } from '../../../../src/scenario/print.js';
@@ -33,6 +34,32 @@ test.each(
     .map((line) => line.split('|').map((part) => part.trim())),
 )('%s', (_, params, responses, requests, fetches, answers) => {
   expect(play(params, responses, requests)).toEqual([fetches, answers]);
+});
+
+test('every read is answered, whatever the parameters and responses', () => {
+  const one = fc.constantFrom<string>;
+  const settings =
+    'collapse: true|lockPoll: 0s|lockTimeout: 700ms|lockAge: 0s|rush: 1|capacity: 0|grace: unlimited|errorTtl: 1s|uncacheableTtl: 0s|backgroundUpdate: false|inactive: 0s';
+  const params = fc.tuple(
+    one('none', 'varnish', 'nginx', 'squid', 'trafficserver'),
+    fc.subarray(settings.split('|')),
+  );
+  const response = one(
+    '200 0.6s max-age=1',
+    '200 1s max-age=1 age=5',
+    '200 1s private',
+    '503 0s',
+    'close 0.3s',
+    '404 1s',
+  );
+  const steps = fc.array(one('1', '3', '3', 'write', 'purge'), { minLength: 8, maxLength: 8 });
+  const property = fc.property(params, response, response, steps, ([like, rest], first, second, asked) => {
+    const requests = asked.map((what, i) => `${i / 2}: ${what}`).join('; ');
+    expect(play([`like: ${like}`, ...rest].join(), `0: ${first}; 2: ${second}`, requests)[1]).not.toMatch(
+      /timeout|NaN/,
+    );
+  });
+  fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
 });
 
 const site = ({ proxy = 'origin: origin', headers = 'max-age=3', fault = '', users = '' }) => `
