@@ -6,7 +6,7 @@ mutants:
     scenario: scenarios/cdn/tiers-hunt.yaml
     find: "seconds(headers.age, 0)"
     replace: "0"
-    foundBy: ["staleness(app)"]
+    foundBy: ["staleness(app) <= 1s"]
   - name: a proxy stores a response that was fetched before a purge
     source: models/caching/HTTP.md
     file: models/caching/http-proxy/fetch.ts
