@@ -2,11 +2,11 @@
 import { oneOf } from '../kernel/choose.js';
 import type { Duration } from '../kernel/time.js';
 import { byDefault, flag, quantity, whole } from '../language/field.js';
-import { headersField } from '../language/headers.js';
 import type { InjectedResponse } from '../model/http.js';
 import { durationNotation } from '../model/quantity-format.js';
 import { drawTargets } from './drawing/nodes.js';
 import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
+import { headersField } from './respond/headers.js';
 
 export interface Respond extends OnNodes, InjectedResponse {
   readonly kind: 'respond';

@@ -1,9 +1,9 @@
 /** Reads the parameters of a model, checks them against its definition, and adds defaults. */
 import { type Distribution, parseDistribution, quantile } from '../../distributions/index.js';
+import { readHeaders } from '../../faults/respond/headers.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
-import { readHeaders } from '../../language/headers.js';
 import type { Outside } from '../../language/outside.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
 import {

@@ -1,8 +1,8 @@
 /** Reads the cache headers of an HTTP response: `[max-age=60, set-cookie]`, or the same as one text. */
 import * as z from 'zod';
-import { HEADERS, takesSeconds } from '../model/http.js';
-import type { QuantityProblem } from '../model/quantity.js';
-import { didYouMean, oneOf } from './suggest.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import { HEADERS, takesSeconds } from '../../model/http.js';
+import type { QuantityProblem } from '../../model/quantity.js';
 
 const EXPECTED = 'cache headers, such as [max-age=60, stale-if-error=600]';
 
