@@ -32,6 +32,7 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import { reportVersion } from '../observe/version-order.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
@@ -328,14 +329,16 @@ export class NodeContext implements Context<any> {
   }
 
   version(key: Json, value: Json, rank: readonly number[]): void {
-    this.world.orders.get(this.node.group.name)?.note(key, value, rank);
+    const order = this.world.orders.get(this.node.group.name);
+    if (order !== undefined) reportVersion(order, key, value, rank);
   }
 
   cached({ f, key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
     const { name: node, group } = this.node;
-    this.world.orders
-      .get(group.name)
-      ?.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
+    const order = this.world.orders.get(group.name);
+    if (order === undefined) return;
+    order.hits ??= [];
+    order.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
   }
 
   track(name: string, value: number | string): void {

@@ -2,7 +2,7 @@
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { CacheOverTime } from '../../observe/cache.js';
-import { countOf, finiteCountOf } from '../../observe/histogram.js';
+import { countOf, finiteCountOf, maxOf } from '../../observe/histogram.js';
 import { measureQuantile } from '../../observe/measure.js';
 import { type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
 import { wholeWindows } from '../../observe/windows.js';
@@ -66,7 +66,11 @@ export function cacheOverTime(
     storePeak:
       store === undefined ? null : sumOf(runs, ({ peaks }) => peaks.get(store.group) ?? 0) / runs.length,
     warmUp_s: scenario.warmUp / SECOND,
-    faults: scenario.faults.map(({ text, at }) => ({ text, at_s: at / SECOND })),
+    faults: scenario.faults.map(({ text, at, duration = 0 }) => ({
+      text,
+      at_s: at / SECOND,
+      for_s: duration / SECOND,
+    })),
     windows,
   };
 }
@@ -79,7 +83,8 @@ function storeOf({ nodes }: Scenario, { stations }: Metrics, caches: ReadonlySet
 }
 
 function seenBy(of: string, window: Tally | undefined) {
-  if (window === undefined || countOf(window.latency) === 0) return { answered: null, p99_ms: null };
+  if (window === undefined || countOf(window.latency) === 0)
+    return { answered: null, max_ms: null, p99_ms: null };
   const metric = { kind: 'quantile', quantile: 0.99 } as const;
   const p99 = measureQuantile(window, metric.quantile, {
     metric,
@@ -88,8 +93,10 @@ function seenBy(of: string, window: Tally | undefined) {
     during: 'always',
     station: undefined,
   });
+  const answered = finiteCountOf(window.latency) / countOf(window.latency);
   return {
-    answered: finiteCountOf(window.latency) / countOf(window.latency),
+    answered,
+    max_ms: answered < metric.quantile ? null : maxOf(window.latency)! / MILLISECOND,
     p99_ms: p99.kind === 'measured' ? p99.value / MILLISECOND : null,
   };
 }
