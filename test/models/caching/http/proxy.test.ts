@@ -37,7 +37,7 @@ test.each(
 });
 
 test('every read is answered, whatever the parameters and responses', () => {
-  const one = fc.constantFrom<string>;
+  const one = (...words: string[]) => fc.constantFrom(...words);
   const settings =
     'collapse: true|lockPoll: 0s|lockTimeout: 700ms|lockAge: 0s|rush: 1|capacity: 0|grace: unlimited|errorTtl: 1s|uncacheableTtl: 0s|backgroundUpdate: false|inactive: 0s';
   const params = fc.tuple(
