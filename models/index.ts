@@ -1,6 +1,8 @@
 /** The built-in models, by family. */
 import type { AnyModel } from '../src/model/index.js';
 import { cache } from './caching/cache.js';
+import { httpOrigin } from './caching/http-origin.js';
+import { httpProxy } from './caching/http-proxy.js';
 import { cachingService } from './caching/service.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
@@ -39,6 +41,8 @@ export {
   gateway,
   gossip,
   hotKeys,
+  httpOrigin,
+  httpProxy,
   leaderFollower,
   leaderless,
   limiterStore,
@@ -78,6 +82,8 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  httpProxy,
+  httpOrigin,
   station,
   source,
   dispatcher,

@@ -19,6 +19,7 @@ import type { Active, FaultWord, When } from './fault.js';
 import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
+import { respond } from './respond.js';
 import { restart } from './restart.js';
 import type { Scope } from './simpler/selectors.js';
 import { slow } from './slow.js';
@@ -47,6 +48,7 @@ const BUILT_IN = [
   pause,
   slow,
   fail,
+  respond,
   delay,
   degrade,
   clock,

@@ -53,7 +53,7 @@ const duration = quantity('duration', 'How long it lasts; until the end of the r
 }).optional();
 const every = quantity(
   'time',
-  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, it happens once, and the report states the minutes that it costs per year.',
+  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, 2w or 1y, it happens once, and the report states the minutes that it costs per year.',
   {
     positive: true,
   },
@@ -178,7 +178,7 @@ function readAction(
   for (const selector of word.selectors(data) as readonly Selector[]) {
     // A selector stands under the key that prints as it does, or inside the shape that names the fault.
     const key = Object.keys(printed).find((each) => same(printed[each], printNodes(selector))) ?? name;
-    const allowed = { clients: word.hitsClients ?? false, roles: true };
+    const allowed = { clients: word.hitsClients ?? false, roles: true, model: word.hitsModel };
     checkSelector(context, selector, groups, allowed, section.node(key) ?? item, join(path, key));
   }
   return withWord(FAULTS, word, data) as FaultAction;

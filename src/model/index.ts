@@ -9,6 +9,8 @@ export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
+export type { HttpHead, HttpHeaders } from './http.js';
+export { HEADERS, headersOf } from './http.js';
 export type {
   Ask,
   CallResult,
@@ -29,6 +31,7 @@ export type {
   Discipline,
   Handler,
   Model,
+  NamedGroup,
   NodeView,
   Overload,
   Queue,
@@ -36,7 +39,7 @@ export type {
   Resource,
   Router,
 } from './model.js';
-export { defineModel } from './model.js';
+export { defineModel, OWN_QUEUE } from './model.js';
 export type { Monitor, Violation, Watched } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {
@@ -61,6 +64,7 @@ export {
   duration,
   durations,
   flag,
+  headers,
   names,
   nodes,
   overTime,

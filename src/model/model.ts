@@ -67,7 +67,12 @@ export interface Resource {
    * caches, coherence traffic. Called when the number in service changes.
    */
   readonly pace?: (inService: number) => number;
+  /** Whether its jobs are reported as waiting instead of in service; see {@link OWN_QUEUE}. */
+  readonly isQueue?: boolean;
 }
+
+/** The resource of a model that queues requests itself. Hold one job in it for each request while it waits. */
+export const OWN_QUEUE: Resource = { servers: Infinity, queueLimit: 0, isQueue: true };
 
 /**
  * The parameters, by name, that make a model a queue with known theory: a station with its first resource, a source of
@@ -139,6 +144,14 @@ export interface Quorums<P extends ParamsSpec = ParamsSpec, Measure = string> {
   readonly plain: (settings: SettingsOf<P>) => 'all' | 'random' | undefined;
 }
 
+/** A node group that a parameter of the kind `nodes` names. `isOwn`: it is the group that has the parameter. */
+export interface NamedGroup {
+  readonly name: string;
+  /** `undefined` if the file's count is wrong. */
+  readonly count: number | undefined;
+  readonly isOwn: boolean;
+}
+
 /** Mishaps of nodes and messages that some protocols do not tolerate. */
 export type Mishap =
   | 'crash'
@@ -202,6 +215,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. */
   readonly checkParams?: (
     params: ParamsOf<P>,
+    groupsOf: (param: string) => readonly NamedGroup[],
   ) => readonly (false | { readonly param: keyof P & string; readonly problem: string })[];
   /** Its measures, recorded by `ctx.measure` or by its monitor, in the order of tables. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;

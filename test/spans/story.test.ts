@@ -106,3 +106,29 @@ test('of several faults, the recovery names the one that it follows', () => {
   const faults = ['3s', '7s'].map((at) => ({ at, for: '1s', fail: 'a' }));
   expect(followed(SERVER, LOAD, { faults }).story.at(-1)!.text).toContain('the fault that began at 7');
 });
+
+test.each([
+  ['remedies', { remedy: 'LIFO' }, 30, /^The clients are back.*busy then: api/],
+  ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system is back/],
+])(
+  'users are back in spite of a backlog, or of a scraper that always fails: %s',
+  (name, settings, by, text) => {
+    const scenario = scenarioOf(`overload/${name}.yaml`, settings);
+    const last = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!.story.at(-1)!;
+    expect(last).toMatchObject({ kind: 'recovered', text: expect.stringMatching(text) });
+    expect(last.time_s).toBeLessThan(by);
+  },
+);
+
+test.each([
+  ['a', 'users → a'],
+  ['b', 'a → b'],
+])('after a crash of %s, the calls to it give first', (crash, at) => {
+  const { story } = followed(
+    { a: service(['call b']), b: service(['wait 1ms']) },
+    {},
+    { faults: [{ at: '4s', for: '2s', crash }] },
+  );
+  expect(firstToGive(story)).toMatchObject({ kind: 'failing', at });
+  expect(story.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
+});
