@@ -41,6 +41,8 @@ export interface JudgedClients {
   /** Timeout of one attempt, and whether there are retries. */
   readonly timeout: Duration;
   readonly attempts: number;
+  /** The operations that are transactions, by name. */
+  readonly transactions?: Readonly<Record<string, { readonly kind: string; readonly stock?: number }>>;
 }
 
 /** Identifies an operation of a run: ids start at 0 in each client group. */

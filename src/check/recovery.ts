@@ -78,7 +78,7 @@ function latenciesOf(
   const operations = clients.find(({ name }) => name === client)?.operations ?? [];
   return operations.flatMap((each) => {
     const { invokedAt, intendedAt = invokedAt, completedAt = Infinity } = each;
-    if (intendedAt < from || intendedAt >= to) return [];
+    if (intendedAt < from || intendedAt >= to || each.restarted) return [];
     return [isAnswered(each) ? completedAt - intendedAt : Infinity];
   });
 }

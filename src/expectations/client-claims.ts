@@ -40,3 +40,7 @@ export function untellingObject(claim: string, { name, operations, object }: Gro
     hint: object === undefined ? `${name} does ${stranger}` : `${name} has object: ${object}`,
   };
 }
+
+/** The transactions of all clients with this target. */
+export const transactionsAt = (target: string | undefined, groups: Groups) =>
+  [...groups.values()].flatMap((each) => (each.target === target && each.transactions) || []);

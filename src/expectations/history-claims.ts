@@ -41,7 +41,12 @@ const claim =
 
 export const linearizable = claim(
   (_: 'linearizable', client, evidence) => judgeLinearizable(client, evidence, evidence.linearizable),
-  () => undefined,
+  (_, { name, transactions }) =>
+    transactions && {
+      word: name,
+      expected: 'clients without transactions',
+      hint: `write strict-serializable(${name})`,
+    },
   ['orders'],
   'one operation alone cannot be linearizable',
 )('linearizable', 'Some order of all operations, each within its start and end, explains every answer.');

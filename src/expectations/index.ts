@@ -1,4 +1,5 @@
 /** Expectations: conditions that a run must satisfy. One file per claim; the metrics of bounds are in `metrics.ts`. */
+
 import type { Judgement } from '../check/judgement.js';
 import { andThen } from '../language/arguments.js';
 import {
@@ -20,11 +21,13 @@ import { didYouMean, oneOf } from '../language/suggest.js';
 import { type Own, type Word, withWord, wordOf } from '../language/word.js';
 import { type Group, type Groups, namesOf } from '../selectors/groups.js';
 import { progress, recovers } from './after-faults.js';
+import { AMOUNT_CLAIMS } from './amounts.js';
 import { type Bound, judgeBound } from './bound.js';
 import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
 import { converges } from './converges.js';
 import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
 import { invariant } from './invariant.js';
+import { ISOLATION_CLAIMS } from './isolation.js';
 import { figuresIn, judgeMeasured, type Measured } from './measured.js';
 import { METRICS, metricOf } from './metrics.js';
 import { type Known, readBound, resolveBound } from './read-bound.js';
@@ -38,6 +41,8 @@ const BUILT_IN = [
   linearizable,
   invariant,
   ...HISTORY_CLAIMS,
+  ...ISOLATION_CLAIMS,
+  ...AMOUNT_CLAIMS,
   staleness,
   progress,
   converges,

@@ -16,6 +16,8 @@ export type Metric =
         | 'availability'
         | 'errors'
         | 'degraded'
+        | 'aborted'
+        | 'deadlocks'
         | 'throughput'
         | 'utilisation'
         | 'delayed'
@@ -76,6 +78,21 @@ export const METRICS: readonly MetricWord[] = [
     about:
       'Share of the operations with a degraded answer: from a fallback, or from a service that left a part out.',
     example: 'degraded(app) < 1%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'aborted',
+    about:
+      'Share of the transactions that concurrency control rolled back. Each restart counts as a transaction.',
+    example: 'aborted(app) < 5%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'deadlocks',
+    about: 'Share of the transactions that were aborted for a deadlock.',
+    example: 'deadlocks(app) < 1%',
     unit: 'ratio',
     of: 'clients',
   },

@@ -26,6 +26,7 @@ import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
+import { keyspacesOf } from '../workload/transactions.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import type { Observer } from '../world/observer.js';
 import { createOrders } from '../world/orders.js';
@@ -85,6 +86,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const world: World = buildWorld(scenario, models, options, { trace, watch, steps });
   const positions = { next: 0 };
   let sessions = 0;
+  const keyspaces = keyspacesOf(scenario.clients);
   const live = emptyMetrics(scenario);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const clients = scenario.clients.map((group) => {
@@ -103,7 +105,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
     // constant.
     const until = group.until >= scenario.duration ? Infinity : group.until;
-    return addClients(world, { ...group, until }, recorder, () => sessions++);
+    return addClients(world, { ...group, until }, recorder, () => sessions++, keyspaces.get(group.target));
   });
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   warmUpUntil(world, scenario.warmUp);

@@ -86,12 +86,12 @@ export const whole = (doc: string, min: number, max: number): Schema<number> =>
     .max(max, { error: wholeExpected(min, max) })
     .meta({ description: doc });
 
-const UNLIMITED = 'a whole number of at least 1, or unlimited';
+const unlimitedFrom = (min: number) => ({ error: `a whole number of at least ${min}, or unlimited` });
 
 /** A whole number; `Infinity` for `unlimited`. */
-export const wholeOrUnlimited = (doc: string): Schema<number> =>
+export const wholeOrUnlimited = (doc: string, min = 1): Schema<number> =>
   z
-    .union([z.int().min(1, { error: UNLIMITED }), z.literal('unlimited')], { error: UNLIMITED })
+    .union([z.int().min(min, unlimitedFrom(min)), z.literal('unlimited')], unlimitedFrom(min))
     .transform((value) => (value === 'unlimited' ? Infinity : value))
     .meta({ description: doc });
 

@@ -116,6 +116,11 @@ export interface Context<T extends ModelTypes> {
    */
   no(request: Request, why: string): void;
   /**
+   * Answers a transaction: concurrency control rolled it back, and the client may restart it. It counts in `deadlocks`
+   * if `why` contains "deadlock". Models that call see a `no` with the error `aborted: why`.
+   */
+  abort(request: Request, why: string): void;
+  /**
    * Refuses a request: it had no effect and never will, for example because the queue is full or there is no leader.
    * `failure` gives details for the caller's retries, such as `{ kind: 'throttled', retryAfter: 3 * SECOND }`.
    */

@@ -71,3 +71,14 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
+export type { Access, Buffered, Condition, MicroOp } from './transaction.js';
+export {
+  completed,
+  holds,
+  isCondition,
+  isWrite,
+  keysOf,
+  microOpsOf,
+  runBuffered,
+  valueAfter,
+} from './transaction.js';

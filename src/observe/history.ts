@@ -13,12 +13,19 @@ export type Outcome = 'ok' | 'fail' | 'info';
 
 /**
  * What a client was told: an outcome; `no`, a negative answer that the operation provides for and that is recorded as
- * `fail`; or `degraded`, a substitute for the real answer that is recorded as `info`.
+ * `fail`; or `degraded`, a substitute for the real answer that is recorded as `info`. `restarted`: a transaction
+ * was aborted and is tried again; recorded as `fail`.
  */
-export type Told = Outcome | 'no' | 'degraded';
+export type Told = Outcome | 'no' | 'degraded' | 'restarted';
 
 /** Error of an operation whose client stopped waiting. */
 export const TIMEOUT = 'timeout';
+
+/** Start of the error of a transaction that concurrency control rolled back. */
+export const ABORTED = 'aborted: ';
+
+export const isAbort = (error: Json | undefined): error is string =>
+  typeof error === 'string' && error.startsWith(ABORTED);
 
 /** One line of a Jepsen history. */
 export interface HistoryEvent {
@@ -56,6 +63,8 @@ export interface Operation {
   readonly no?: true;
   /** Whether it ended as `info` because the client received a substitute for the answer. */
   readonly degraded?: true;
+  /** Whether it is an aborted transaction that a later operation continues. Only that one counts in latencies. */
+  readonly restarted?: true;
   /** Position of the invocation in the history. */
   readonly start: number;
   /** Position of the completion; `Infinity` for `info`, because it may still take effect. */

@@ -16,7 +16,16 @@ import {
   quantileBucket,
   tooFew,
 } from './histogram.js';
-import { answeredOf, askedOf, type Metrics, type Share, type Tally, tallyOf, timeOf } from './metrics.js';
+import {
+  answeredOf,
+  askedOf,
+  type Metrics,
+  type Share,
+  startedOf,
+  type Tally,
+  tallyOf,
+  timeOf,
+} from './metrics.js';
 import { ALL_MOMENTS, stationKey } from './station.js';
 
 export type Measure =
@@ -57,6 +66,8 @@ export type Measurable =
   | { readonly kind: 'mean' | 'max' }
   /** Shares of operations: answered, not answered, answered with a substitute. */
   | { readonly kind: 'availability' | 'errors' | 'degraded' }
+  /** Shares of the transactions that were started, restarts included. */
+  | { readonly kind: 'aborted' | 'deadlocks' }
   /** Answered operations, or served customers, per second. */
   | { readonly kind: 'throughput' }
   /** For stations only; over all nodes of the group. */
@@ -116,6 +127,9 @@ export function measureTally(tally: Tally, timeNs: Duration, what: What, moments
       return exact((total - answered) / total, total, total - answered);
     case 'degraded':
       return exact(tally.degraded / total, total, tally.degraded);
+    case 'aborted':
+    case 'deadlocks':
+      return exact(tally[metric.kind] / startedOf(tally), startedOf(tally), tally[metric.kind]);
     case 'throughput':
       if (timeNs === 0) return { kind: 'nothing', reason: `no time passed ${what.during}` };
       return exact(answered / (timeNs / 1e9), total, undefined);

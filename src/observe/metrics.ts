@@ -16,7 +16,7 @@ import { countHolding, joined, type Span } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram, recordBeyond, recordValue } from './histogram.js';
-import { type Operation, TIMEOUT } from './history.js';
+import { isAbort, type Operation, TIMEOUT } from './history.js';
 import { emptyStation, mergeStation, type StationMetrics } from './station.js';
 import { windowCount, windowOf, windowStep } from './windows.js';
 
@@ -31,6 +31,10 @@ export interface Tally {
   degraded: number;
   fail: number;
   info: number;
+  /** Aborts of transactions; of them, those for a deadlock, and those with a restart, which count nowhere else. */
+  aborted: number;
+  deadlocks: number;
+  restarted: number;
   /** Of `info`: number of timeouts, and the shortest time after which one occurred, in ns. */
   timedOut: number;
   patience: Duration;
@@ -53,6 +57,8 @@ export const AT_PEAK = 'utilisation at peak';
 export const FAILURE_LATENCY = 'failure latency';
 
 export const askedOf = ({ ok, no, degraded, fail, info }: Tally): number => ok + no + degraded + fail + info;
+/** Operations and restarts. */
+export const startedOf = (tally: Tally): number => askedOf(tally) + tally.restarted;
 export const answeredOf = ({ ok, no, degraded }: Tally): number => ok + no + degraded;
 
 /** Metrics of one operation name of one client group. */
@@ -108,7 +114,9 @@ export interface MetricsOptions {
 
 /** The fields of an operation that metrics need. */
 export type Observed = Pick<Operation, 'f' | 'outcome' | 'invokedAt' | 'completedAt'> & {
-  readonly [K in 'no' | 'degraded' | 'error' | 'node' | 'intendedAt']?: Operation[K] | undefined;
+  readonly [K in 'no' | 'degraded' | 'restarted' | 'error' | 'node' | 'intendedAt']?:
+    | Operation[K]
+    | undefined;
 };
 
 export interface MetricsRecorder {
@@ -166,6 +174,11 @@ export function count(
   const entry = entryOf(metrics, client, operation.f);
   const tally = faultyDuring(from, to) ? entry.during : entry.outside;
   const began = windowAt(entry, windowOf(metrics, from));
+  if (outcome === 'fail' && isAbort(operation.error)) {
+    countAbort(tally, operation);
+    if (to <= metrics.duration) countAbort(windowAt(entry, windowOf(metrics, to)), operation);
+    if (operation.restarted) return;
+  }
   const ending = operation.no === true ? 'no' : operation.degraded === true ? 'degraded' : outcome;
   tally[ending]++;
   if (to <= metrics.duration) windowAt(entry, windowOf(metrics, to))[ending]++;
@@ -188,6 +201,12 @@ export function count(
     each.timedOut++;
     each.patience = Math.min(each.patience, to - from);
   }
+}
+
+function countAbort(tally: Tally, { error, restarted }: Observed): void {
+  tally.aborted++;
+  if (String(error).includes('deadlock')) tally.deadlocks++;
+  if (restarted) tally.restarted++;
 }
 
 /** Adds `source` to `target`. Counts are exact, so the order of merges does not affect figures. */
@@ -275,6 +294,9 @@ export function createTally(): Tally {
     degraded: 0,
     fail: 0,
     info: 0,
+    aborted: 0,
+    deadlocks: 0,
+    restarted: 0,
     timedOut: 0,
     patience: Infinity,
     error: undefined,
@@ -285,6 +307,9 @@ export function mergeTally(target: Tally, source: Tally): void {
   mergeHistogram(target.latency, source.latency);
   for (const ending of ENDINGS) target[ending] += source[ending];
   target.degraded += source.degraded;
+  target.aborted += source.aborted;
+  target.deadlocks += source.deadlocks;
+  target.restarted += source.restarted;
   target.timedOut += source.timedOut;
   target.patience = Math.min(target.patience, source.patience);
   target.error ??= source.error;

@@ -1,13 +1,15 @@
 /**
  * Converts a run's operations to a history in Jepsen's form, in real-time order.
  *
- * Operations on a key have values `[key, value]`, like Jepsen's independent keys.
+ * Operations on a key have values `[key, value]`, like Jepsen's independent keys. Transactions are `txn`, as in Elle.
  */
+
 import type { Json } from '../kernel/json.js';
 import { writeEdnHistory } from './edn.js';
 import type { HistoryEvent, Operation } from './history.js';
 import { writeJsonlHistory } from './jsonl.js';
 import type { RunRecord } from './run-record.js';
+import { plainReads } from './transaction.js';
 
 /** All events of the run, numbered from 0. */
 export function recordEvents(record: Pick<RunRecord, 'clients'>): readonly HistoryEvent[] {
@@ -33,8 +35,11 @@ interface Placed {
 }
 
 function eventsOf(client: string, op: Operation): Placed[] {
-  const keyed = (value: Json): Json => (op.key === undefined ? value : [op.key, value]);
-  const { process, f } = op;
+  const { process, key, input } = op;
+  const isTransaction = key === undefined && isSteps(input);
+  const f = isTransaction ? 'txn' : op.f;
+  const keyed = (value: Json): Json =>
+    key !== undefined ? [key, value] : isSteps(value) ? plainReads(value) : value;
   const invoke: Placed = {
     event: {
       index: 0,
@@ -53,13 +58,16 @@ function eventsOf(client: string, op: Operation): Placed[] {
     process,
     f,
     type: op.outcome,
-    value: keyed(op.outcome === 'ok' ? completedValue(op) : op.input),
+    value: keyed(op.outcome !== 'ok' ? input : isTransaction ? op.output : completedValue(op)),
     time: op.completedAt,
     ...(op.error !== undefined && { error: op.error }),
     extra: { client, ...(op.node !== undefined && { node: op.node }) },
   };
   return [invoke, { event: complete, position: op.end }];
 }
+
+const isSteps = (value: Json): value is readonly (readonly Json[])[] =>
+  Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
 
 /** Reads complete with the value read, writes with the value written, as in Jepsen. */
 const completedValue = ({ f, input, output }: Operation): Json =>

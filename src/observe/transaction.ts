@@ -73,6 +73,12 @@ function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Tr
   };
 }
 
+/** The steps with `r` for `r-for-update`, because locks mean nothing to checkers. */
+export const plainReads = (steps: readonly (readonly Json[])[]): readonly (readonly Json[])[] =>
+  steps.some(locks) ? steps.map((step) => (locks(step) ? step.with(0, 'r') : step)) : steps;
+
+const locks = (step: readonly Json[]): boolean => step[0] === 'r-for-update';
+
 /** Treats `[r, x]` as a read without an answer. */
 function withAnswers(steps: readonly MicroOp[]): readonly MicroOp[] {
   return steps.every(({ length }) => length === 3)

@@ -62,6 +62,8 @@ interface Figure {
 const FIGURES: readonly (readonly [title: string, figure: Figure, weight: number])[] = [
   ['per s', { metric: 'throughput' }, 10],
   ['answered', { metric: 'availability' }, 9],
+  ['aborted', { metric: 'aborted' }, 6.8],
+  ['deadlocks', { metric: 'deadlocks' }, 6.2],
   ['mean', { metric: 'latency mean' }, 1],
   ['p50', { metric: 'latency', quantile: 0.5 }, 8],
   ['p90', { metric: 'latency', quantile: 0.9 }, 2],
@@ -79,11 +81,15 @@ function operations(rows: readonly Row[]): Block[] {
     ({ of, operation }) => operation === 'all' || rates.filter((each) => each.of === of).length > 2,
   );
   if (lines.length === 0) return [];
+  const mayAbort = rows.some(
+    ({ metric, of }) => metric === 'aborted' && lines.some((line) => line.of === of),
+  );
+  const shown = FIGURES.filter(([title]) => mayAbort || (title !== 'aborted' && title !== 'deadlocks'));
   const body = lines.flatMap(({ of, operation }) => {
     const own = rows.filter((row) => row.of === of && row.operation === operation);
     const find = ({ metric, quantile }: Figure) =>
       own.find((row) => row.metric === metric && row.quantile === quantile);
-    const figures = FIGURES.map(([, figure]) => find(figure));
+    const figures = shown.map(([, figure]) => find(figure));
     const counts = ENDINGS.map((metric) => find({ metric })?.value);
     const theory = figures.some((row) => row?.theory !== undefined);
     return [
@@ -99,7 +105,7 @@ function operations(rows: readonly Row[]): Block[] {
   const columns = [
     'Clients',
     // Theory is most often available for the mean.
-    ...FIGURES.map(([title, , weight]) => right(title, title === 'mean' && hasTheory ? 8 : weight)),
+    ...shown.map(([title, , weight]) => right(title, title === 'mean' && hasTheory ? 8 : weight)),
     right('ok / no / fail / info', 0),
   ];
   return [

@@ -54,6 +54,7 @@ export function pointFigures(result: SweepResult): PointFigures {
   const loads = [
     figureOf('per s', 6, { metric: 'throughput', of: client }),
     ...(allAnswered ? [] : [answered]),
+    figureOf('aborted', 7.5, { metric: 'aborted', of: client }),
     { title: 'busy', weight: 7, rowOf: busiest },
     { title: 'at peak', weight: 6.5, rowOf: atPeak },
   ].filter(hasRow);

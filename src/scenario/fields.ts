@@ -4,6 +4,7 @@
  * Both the parser and the JSON Schema use these definitions. Rules that involve several keys are in the readers of the
  * sections.
  */
+
 import * as z from 'zod';
 import { ARRIVALS, parseArrivals } from '../arrivals/index.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../calls/defaults.js';
@@ -29,6 +30,7 @@ import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../links/link.js'
 import { OBJECT_NAMES } from '../observe/object-names.js';
 import { selector } from '../selectors/field.js';
 import { MOST_NODES } from '../selectors/selector.js';
+import { parseTransaction, TRANSACTIONS } from '../transactions/index.js';
 import { parseFaultCount } from './expression/fault-count.js';
 import { parseWarmUp } from './expression/warm-up.js';
 
@@ -121,6 +123,14 @@ const clientFields = (outside: Outside) => ({
     (value) => parseArrivals(value, outside),
   ),
   operations: z.unknown().optional(),
+  transactions: z.unknown().optional(),
+  restarts: byDefault(
+    wholeOrUnlimited(
+      'How often an aborted transaction is started again, after the backoff and within the deadline.',
+      0,
+    ),
+    0,
+  ),
   keys: byDefault(
     expression(
       'keys such as uniform(100), zipf(20, 0.99)',
@@ -151,6 +161,14 @@ const clientFields = (outside: Outside) => ({
 });
 
 export const OPERATIONS_DEFAULT = { read: '50%', write: '50%' } as const;
+
+/** The values in `transactions`. */
+export const transactionField = expression(
+  'a transaction such as list-append, transfer or reserve(100)',
+  TRANSACTIONS.map(({ example }) => example),
+  'What the transaction does.',
+  parseTransaction,
+);
 
 /** The shares in `operations`. */
 export const weightField = quantity('ratio', 'Share of the operations; all of them sum to 100%.');

@@ -102,7 +102,14 @@ export function scenarioJsonSchema(
     ...section(fields.top, sections, ['nodes']),
     $defs: {
       nodeGroup: nodeGroup(fields, all),
-      clientGroup: section(fields.client, { operations: operations() }),
+      clientGroup: section(fields.client, {
+        operations: operations(),
+        transactions: named(
+          'Transactions by name. Each name is an operation; without operations, all have the same share. The target receives them as txn.',
+          '#/$defs/transaction',
+          1,
+        ),
+      }),
       policy: {
         ...section(fields.call),
         description:

@@ -5,6 +5,7 @@
  * values only where they differ from the defaults. Values with commas are quoted inside braces, as other YAML tools
  * need.
  */
+
 import { Document, isMap, isSeq, type Node, Scalar, visit } from 'yaml';
 import { printArrivals } from '../arrivals/index.js';
 import { CLIENT_DEFAULTS } from '../calls/defaults.js';
@@ -20,6 +21,7 @@ import type { AnyModel } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
 import { durationNotation, notation } from '../model/quantity-format.js';
 import { OTHER, printSteps } from '../steps/index.js';
+import { printTransaction } from '../transactions/index.js';
 import type { ClientGroup, NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
 /** The data to write as YAML; `undefined` is omitted. */
@@ -187,12 +189,18 @@ const besideDefaults = (network: Link): Tree & object =>
   );
 
 function clientTree(group: ClientGroup, runDuration: number): Tree {
+  const transactions = Object.entries(group.transactions ?? {}).map(([f, kind]) => [
+    f,
+    printTransaction(kind),
+  ]);
   const operations = group.operations.map(({ f, weight }) => [f, notation('ratio', weight)]);
   return {
     count: unless(group.count, 1),
     target: group.target,
     arrivals: printArrivals(group.arrivals),
     operations: Object.fromEntries(operations),
+    transactions: unlessEmpty(Object.fromEntries(transactions)),
+    restarts: unless(amount(group.restarts ?? 0), 0),
     keys: unless(printKeys(group.keys), 'uniform(10)'),
     object: unless(group.object, usualObject(group)),
     ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),

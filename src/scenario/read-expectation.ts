@@ -3,6 +3,7 @@
  *
  * Names are resolved as in the file's own expectations.
  */
+
 import type { Expectation } from '../expectations/index.js';
 import type { Node } from '../language/document.js';
 import { NOTHING_OUTSIDE } from '../language/outside.js';
@@ -11,6 +12,7 @@ import { createParseContext, type PathProblem } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { Group, Groups } from '../selectors/groups.js';
 import { readExpectations } from './read/expectations.js';
+import { summaryOf } from './read/transactions.js';
 import type { Scenario } from './scenario.js';
 
 export function readExpectation(
@@ -46,7 +48,13 @@ function groupsOf(
     ]),
     ...clients.map(({ operations, ...group }): [string, Group] => [
       group.name,
-      { ...none, ...group, kind: 'clients', operations: operations.map(({ f }) => f) },
+      {
+        ...none,
+        ...group,
+        kind: 'clients',
+        transactions: summaryOf(group.transactions),
+        operations: operations.map(({ f }) => f),
+      },
     ]),
   ]);
 }

@@ -3,6 +3,7 @@
  *
  * Plain, readonly data. Durations in ns, rates per second, ratios 0..1, sizes in bytes.
  */
+
 import type { Arrivals } from '../arrivals/index.js';
 import type { Distribution } from '../distributions/index.js';
 import type { Expectation } from '../expectations/index.js';
@@ -13,6 +14,7 @@ import type { Link } from '../links/link.js';
 import type { Policy } from '../model/policy.js';
 import type { Selector } from '../selectors/selector.js';
 import type { OperationSteps } from '../steps/index.js';
+import type { TransactionKinds } from '../transactions/index.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {
@@ -118,6 +120,10 @@ export interface ClientGroup extends Policy {
   readonly arrivals: Arrivals;
   /** Shares by operation name; their sum is 1. */
   readonly operations: readonly { readonly f: string; readonly weight: number }[];
+  /** The operations that are transactions, if any. */
+  readonly transactions?: TransactionKinds;
+  /** With transactions: how often an aborted one is started again; may be `Infinity`. */
+  readonly restarts?: number;
   readonly keys: Keys;
   /** Object type of each key for the linearizability checker: `cas-register` (read, write, cas), `list-append`, … */
   readonly object: string;

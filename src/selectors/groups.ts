@@ -19,6 +19,10 @@ export interface Group {
   readonly object: string | undefined;
   /** For clients: whether a history is kept. */
   readonly history: boolean | undefined;
+  /** For clients with transactions: the kind of each, and the data that it writes. */
+  readonly transactions?:
+    | readonly { readonly name: string; readonly kind: string; readonly data: string | undefined }[]
+    | undefined;
 }
 
 export type Groups = ReadonlyMap<string, Group>;

@@ -4,6 +4,7 @@
  * An operation without an answer in time is recorded as `info`, because its outcome is unknown. Latency counts from the
  * intended arrival. `src/calls` implements policies.
  */
+
 import { openLoop } from '../arrivals/index.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge } from '../calls/edge.js';
@@ -13,7 +14,7 @@ import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Ask } from '../model/message.js';
-import type { Told } from '../observe/history.js';
+import { isAbort, type Told } from '../observe/history.js';
 import type { ClientRecord } from '../observe/run-record.js';
 import type { ClientGroup } from '../scenario/scenario.js';
 import { compileDraw } from '../world/draw.js';
@@ -22,6 +23,7 @@ import type { World } from '../world/world.js';
 import { Mix } from './mix.js';
 import type { Recorder } from './recorder.js';
 import { type Session, Sessions } from './sessions.js';
+import { type Keyspace, shown, type Transaction, Transactions } from './transactions.js';
 
 /** Seeds of `ctx.draw` are unique for this many groups, with this many operations each. */
 const OPERATIONS_MAX = 2 ** 26;
@@ -34,6 +36,7 @@ interface PendingOperation extends Question {
   /** Numbers of the operation in the record and in the group. */
   readonly recorded: number;
   readonly ordinal: number;
+  readonly transaction: Transaction | undefined;
 }
 
 export interface Clients {
@@ -54,8 +57,9 @@ export function addClients(
   group: ClientGroup,
   recorder: Recorder,
   allocate: () => number,
+  keyspace?: Keyspace,
 ): Clients {
-  const driver = new Driver(world, group, recorder, allocate);
+  const driver = new Driver(world, group, recorder, allocate, keyspace);
   driver.start();
   return {
     close: (ended) => driver.close(ended),
@@ -77,6 +81,7 @@ class Driver {
   private readonly isClosed: boolean;
   private readonly edges: readonly Edge[];
   private readonly mix: Mix;
+  private readonly transactions: Transactions | undefined;
   private readonly sessions: Sessions;
   /** Seed of the first operation, less one. The ranges of groups do not overlap. */
   private readonly dice: number;
@@ -96,6 +101,7 @@ class Driver {
     group: ClientGroup,
     private readonly recorder: Recorder,
     allocate: () => number,
+    keyspace: Keyspace | undefined,
   ) {
     const stream = (purpose: string) => world.stream(`workload/${group.name}/${purpose}`);
     const { name, count, target, arrivals, from, until, maxOperations, maxInFlight, priority } = group;
@@ -105,6 +111,7 @@ class Driver {
     const targets = world.groups.get(target)!.members;
     this.edges = members.map((id) => world.callers.edge(world.nodes[id]!, targets, undefined));
     this.mix = new Mix(group, stream);
+    this.transactions = keyspace && new Transactions(group, keyspace, stream);
     this.sessions = new Sessions(group.count, allocate);
     this.dice = Math.floor(stream('dice')() * OPERATIONS_MAX) * OPERATIONS_MAX;
     const { kernel } = world;
@@ -157,9 +164,11 @@ class Driver {
     const { now } = world.kernel;
     if (now >= group.until || this.asked >= group.maxOperations) return;
     const ordinal = ++this.asked;
-    const ask = this.mix.next();
+    const drawn = this.mix.next();
+    const transaction = this.transactions?.begin(drawn.f, intendedAt);
+    const ask = transaction === undefined ? drawn : this.transactions!.ask(transaction);
     const session = this.sessions.take(client);
-    const recorded = recorder.invoke(session.number, ask, now, intendedAt);
+    const recorded = recorder.invoke(session.number, shown(ask, transaction), now, intendedAt);
     if (this.underWay >= group.maxInFlight) {
       world.spans?.calls.shed(this.edges[client]!, ask.f);
       recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations under way');
@@ -181,24 +190,55 @@ class Driver {
       of: session,
       recorded,
       ordinal,
+      transaction,
     };
     world.callers.calls.ask(this.edges[client]!, question, this.answered);
   }
 
   private readonly answered = this.onAnswer.bind(this);
 
-  private onAnswer(answer: Answer, { question }: Operation): void {
-    const { ask, of: session, client, recorded, ordinal } = question as PendingOperation;
+  private onAnswer(answer: Answer, { question, doubt }: Operation): void {
+    const { ask, of: session, client, recorded, ordinal, transaction } = question as PendingOperation;
     const { status, value, error, from, tokens, degraded } = answer;
     const { world } = this;
-    const outcome: Told = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
+    const node = from === undefined ? undefined : world.nodes[from]!.name;
+    let outcome: Told = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
+    if (transaction !== undefined && status === 'no' && isAbort(error)) {
+      // An earlier attempt may have committed.
+      outcome = doubt === undefined ? 'fail' : 'info';
+      if (outcome === 'fail' && this.restart(question as PendingOperation, node, error)) return;
+    }
     this.underWay--;
     if (ordinal < this.awaitedBelow) this.awaited();
-    const node = from === undefined ? undefined : world.nodes[from]!.name;
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error);
     if (outcome === 'ok' && this.mix.compares) this.learn(ask, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
     this.finish(client, session, outcome !== 'info' && outcome !== 'degraded');
+  }
+
+  /** Schedules the restart of an aborted transaction, if the policy allows one. */
+  private restart(aborted: PendingOperation, node: string | undefined, error: string): boolean {
+    const {
+      recorder,
+      world: { kernel, callers },
+    } = this;
+    const { of: session, client } = aborted;
+    const [transactions, transaction, edge] = [this.transactions!, aborted.transaction!, this.edges[client]!];
+    const at = transactions.restartAt(transaction, kernel.now);
+    if (at === undefined) return false;
+    recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error);
+    // It is invoked before the pause, so that it counts if the run ends meanwhile.
+    const ask = transactions.ask(transaction);
+    const recorded = recorder.invoke(
+      session.number,
+      shown(ask, transaction),
+      kernel.now,
+      transaction.intendedAt,
+    );
+    const until = transactions.deadlineOf(transaction);
+    const question = { ...aborted, ask, sequence: ++session.sequence, until, recorded };
+    callers.calls.laterAt(edge, at, () => callers.calls.ask(edge, question, this.answered));
+    return true;
   }
 
   /** Ends an operation. Its session continues only if the outcome is known. */

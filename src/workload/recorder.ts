@@ -78,6 +78,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       operation.outcome = outcome;
       if (told === 'no') operation.no = true;
       if (told === 'degraded') operation.degraded = true;
+      if (told === 'restarted') operation.restarted = true;
       operation.completedAt = now;
       if (outcome === 'ok') operation.output = value;
       if (outcome !== 'info') operation.end = positions.next;
@@ -176,10 +177,23 @@ function observed(
 ): Observed {
   const no = told === 'no' || undefined;
   const degraded = told === 'degraded' || undefined;
-  return { f, outcome: outcomeOf(told), no, degraded, error, node, invokedAt, intendedAt, completedAt };
+  const restarted = told === 'restarted' || undefined;
+  return {
+    f,
+    outcome: outcomeOf(told),
+    no,
+    degraded,
+    restarted,
+    error,
+    node,
+    invokedAt,
+    intendedAt,
+    completedAt,
+  };
 }
 
-const outcomeOf = (told: Told): Outcome => (told === 'no' ? 'fail' : told === 'degraded' ? 'info' : told);
+const outcomeOf = (told: Told): Outcome =>
+  told === 'no' || told === 'restarted' ? 'fail' : told === 'degraded' ? 'info' : told;
 
 function digestAsk(digest: Digest, ask: Ask): void {
   digest.name(ask.f);

@@ -31,6 +31,7 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import { ABORTED } from '../observe/history.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
@@ -107,6 +108,10 @@ export class NodeContext implements Context<any> {
 
   no(request: Request, why: string): void {
     this.reply(request, 'no', null, why);
+  }
+
+  abort(request: Request, why: string): void {
+    this.no(request, ABORTED + why);
   }
 
   fail(request: Request, error: string, failure?: Failure): void {

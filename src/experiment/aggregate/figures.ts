@@ -74,8 +74,8 @@ export function figuresOf(
   scenario: Pick<Scenario, 'clients'>,
   stations: readonly Station[],
 ): readonly Figure[] {
-  const clients = scenario.clients.flatMap(({ name, operations }) =>
-    partsOf({ operations }).flatMap((operation) => figuresOfOne(name, operation)),
+  const clients = scenario.clients.flatMap(({ name, operations, transactions }) =>
+    partsOf({ operations }).flatMap((operation) => figuresOfOne(name, operation, transactions !== undefined)),
   );
   const names = [...new Set(scenario.clients.flatMap(({ operations }) => operations.map(({ f }) => f)))];
   const classes = names.length > 1 ? names : [];
@@ -174,7 +174,7 @@ export function intervalOf(
 
 const numberIn = (reading: Reading): readonly number[] => (typeof reading === 'number' ? [reading] : []);
 
-function figuresOfOne(client: string, operation: string | undefined): Figure[] {
+function figuresOfOne(client: string, operation: string | undefined, mayAbort: boolean): Figure[] {
   const figure = (metric: Measurable, row = true): Figure => ({
     what: { metric, of: client, operation, during: 'always', station: undefined },
     of: client,
@@ -185,7 +185,8 @@ function figuresOfOne(client: string, operation: string | undefined): Figure[] {
     figure({ kind: 'quantile', quantile }, ROW_QUANTILES.includes(quantile)),
   );
   const others = ['mean', 'max', 'throughput', 'availability', 'errors'] as const;
-  return [...quantiles, ...others.map((kind) => figure({ kind }))];
+  const aborts = mayAbort ? (['aborted', 'deadlocks'] as const) : [];
+  return [...quantiles, ...[...others, ...aborts].map((kind) => figure({ kind }))];
 }
 
 /** For all customers, then by class: waiting and sojourn times. */
@@ -241,6 +242,8 @@ const NAMED: Readonly<Record<Measurable['kind'], Named>> = {
   availability: share('availability'),
   errors: share('errors'),
   degraded: share('degraded'),
+  aborted: share('aborted'),
+  deadlocks: share('deadlocks'),
   utilisation: share('utilisation'),
   delayed: share('wait probability'),
   dropped: share('dropped'),

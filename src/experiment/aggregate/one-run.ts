@@ -14,7 +14,14 @@ import {
   quantileOf,
 } from '../../observe/histogram.js';
 import type { What } from '../../observe/measure.js';
-import { answeredOf, askedOf, type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
+import {
+  answeredOf,
+  askedOf,
+  type Metrics,
+  startedOf,
+  type Tally,
+  windowsOf,
+} from '../../observe/metrics.js';
 import { type StationWindow, stationKey } from '../../observe/station.js';
 import { wholeWindows } from '../../observe/windows.js';
 import { type Batch, type BatchedInterval, batchMeanInterval } from '../../stats/batches.js';
@@ -64,6 +71,10 @@ function ofClients(metrics: Metrics, what: What, longEnough: boolean): BatchedIn
       return over((tally) => ({ total: answeredOf(tally), weight: askedOf(tally) }));
     case 'errors':
       return over((tally) => ({ total: askedOf(tally) - answeredOf(tally), weight: askedOf(tally) }));
+    case 'aborted':
+      return over((tally) => ({ total: tally.aborted, weight: startedOf(tally) }));
+    case 'deadlocks':
+      return over((tally) => ({ total: tally.deadlocks, weight: startedOf(tally) }));
     case 'degraded':
       return over((tally) => ({ total: tally.degraded, weight: askedOf(tally) }));
     default:

@@ -3,6 +3,7 @@
  *
  * A test checks that each kind's words match its examples.
  */
+
 import { ARRIVALS } from '../../arrivals/index.js';
 import { BACKOFFS } from '../../calls/backoff.js';
 import { BALANCES } from '../../calls/balance.js';
@@ -24,6 +25,7 @@ import type { Word } from '../../language/word.js';
 import { PARTITIONS } from '../../selectors/partition.js';
 import { SELECTORS } from '../../selectors/selector.js';
 import { STEPS } from '../../steps/index.js';
+import { TRANSACTIONS } from '../../transactions/index.js';
 
 interface Kind {
   readonly about: string;
@@ -100,6 +102,7 @@ export const EXPRESSION_KINDS: Readonly<Record<string, Kind>> = {
   distribution,
   arrivals,
   keys,
+  transaction: { about: 'What a transaction of clients does.', words: withDefaults(TRANSACTIONS) },
   selector,
   partition,
   expectation,

@@ -3,6 +3,7 @@
  *
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
+
 import { CLIENT_DEFAULTS, policyOf } from '../../calls/defaults.js';
 import { withProgram } from '../../calls/programs.js';
 import type { Entry, Node } from '../../language/document.js';
@@ -10,6 +11,7 @@ import { entriesOf, isNull, join, quoted, readFields, received } from '../../lan
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
+import { TXN } from '../../model/transaction.js';
 import type { Group, Groups } from '../../selectors/groups.js';
 import { namesOf } from '../../selectors/groups.js';
 import { NAME } from '../../selectors/selector.js';
@@ -17,8 +19,9 @@ import { checkSteps, type OperationSteps, OTHER } from '../../steps/index.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
 import type { ClientGroup, NodeGroup } from '../scenario.js';
 import { checkPolicy, fieldsFor, readCalls } from './calls.js';
-import { readObject, readOperations } from './operations.js';
+import { readObject } from './operations.js';
 import { readParams } from './params.js';
+import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 
 /** Keys of clients in earlier versions, and what replaced them. */
 const FORMER = {
@@ -42,6 +45,7 @@ interface Sketch {
     readonly section: ClientSection;
     readonly path: string;
     readonly operations: ClientGroup['operations'] | undefined;
+    readonly transactions: Workload['transactions'];
   }[];
 }
 
@@ -81,7 +85,7 @@ export function sketchGroups(
     const path = join('clients', entry.key);
     const fields = fieldsFor(entry.value, context.fields.client);
     const section = readFields(context, entry.value, path, fields, entry.keyOffset, FORMER);
-    const operations = readOperations(context, section.node('operations'), join(path, 'operations'));
+    const { operations, transactions } = readWorkload(context, section, path, groups);
     const names = operations?.map(({ f }) => f);
     addGroup(context, groups, entry, path, {
       kind: 'clients',
@@ -91,8 +95,9 @@ export function sketchGroups(
       target: section.values.target,
       object: section.values.object,
       history: section.values.history,
+      transactions: summaryOf(transactions),
     });
-    return { entry, section, path, operations };
+    return { entry, section, path, operations, transactions };
   });
   return { groups, nodes: sketchedNodes, clients: sketchedClients };
 }
@@ -176,8 +181,8 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
     return [{ name: entry.key, model: name, count, params, ...parts }];
   });
-  const asked = sketch.clients.flatMap(({ section, operations = [] }) =>
-    operations.map(({ f }) => ({ group: section.values.target ?? '', f })),
+  const asked = sketch.clients.flatMap(({ section, operations = [], transactions }) =>
+    operations.map(({ f }) => ({ group: section.values.target ?? '', f: sentAs(f, transactions) })),
   );
   checkSteps(context, sketch.groups, new Map(nodes.map((group) => [group.name, stepsOf(group)])), asked);
   return nodes;
@@ -207,7 +212,7 @@ export function readClients(
   sketch: Sketch,
   duration: number | undefined,
 ): readonly ClientGroup[] {
-  return sketch.clients.flatMap(({ entry, section, path, operations }) => {
+  return sketch.clients.flatMap(({ entry, section, path, operations, transactions }) => {
     const { values, node } = section;
     const target = node('target');
     const targets = namesOf(sketch.groups, 'nodes');
@@ -217,12 +222,25 @@ export function readClients(
         received: received(target),
         hint: didYouMean(values.target, targets),
       });
-    checkOperations(context, section, path, operations, sketch.groups.get(values.target ?? ''));
+    checkOperations(
+      context,
+      section,
+      path,
+      { operations, transactions },
+      sketch.groups.get(values.target ?? ''),
+    );
     checkPolicy(context, section, path, sketch.groups, values.target);
     const object =
       operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
     checkTimes(context, section, path, duration);
-    const complete = { name: entry.key, ...values, operations, object, until: values.until ?? duration };
+    const complete = {
+      name: entry.key,
+      ...values,
+      operations,
+      transactions,
+      object,
+      until: values.until ?? duration,
+    };
     return isComplete(complete) ? [asClientGroup(complete)] : [];
   });
 }
@@ -232,19 +250,21 @@ function checkOperations(
   context: ScenarioContext,
   { node }: ClientSection,
   path: string,
-  operations: ClientGroup['operations'] = [],
+  { operations = [], transactions }: Workload,
   target: Group | undefined,
 ): void {
   const known = target?.kind === 'nodes' ? target.operations : undefined;
   const section = node('operations') ?? node('target');
   if (known === undefined || section === undefined) return;
   for (const { f } of operations) {
-    if (known.includes(f)) continue;
+    if (known.includes(sentAs(f, transactions))) continue;
     const entry = section.kind === 'map' ? section.entries.find(({ key }) => key === f) : undefined;
     context.reportAt(entry?.keyOffset ?? section.offset, join(path, 'operations'), {
       expected: `an operation of ${target!.name}: ${oneOf(known)}`,
-      received: f,
-      hint: didYouMean(f, known),
+      received: sentAs(f, transactions),
+      hint: known.includes(TXN)
+        ? (didYouMean(f, Object.keys(transactions ?? {})) ?? `define ${f} under transactions`)
+        : didYouMean(f, known),
     });
   }
 }
@@ -297,10 +317,11 @@ function isComplete(draft: Draft): draft is ClientGroup {
 /** A client group with its keys in a fixed order. */
 function asClientGroup(draft: ClientGroup): ClientGroup {
   const { name, count, target, arrivals, operations, keys, object, priority } = draft;
-  const { from, until, maxInFlight, maxOperations, history } = draft;
+  const { from, until, maxInFlight, maxOperations, history, transactions, restarts = 0 } = draft;
   return {
     ...{ name, count, target, arrivals, operations, keys, object, ...CLIENT_DEFAULTS },
     ...withProgram(policyOf(draft)),
     ...{ priority, from, until, maxInFlight, maxOperations, history },
+    ...(transactions && { transactions, restarts }),
   };
 }

@@ -19,6 +19,7 @@ import type { Keys } from '../../../keys/index.js';
 import { formatDuration } from '../../../model/quantity-format.js';
 import { formatCount } from '../../../observe/format.js';
 import type { ClientGroup, Scenario } from '../../../scenario/scenario.js';
+import { printTransaction, shorterTransactions } from '../../../transactions/index.js';
 import { isAboutLoad, withClients, withoutGroups } from './parts.js';
 import { numbersNamed } from './refer.js';
 import type { Simpler } from './step.js';
@@ -79,6 +80,7 @@ function* simplerClients(group: ClientGroup, named: number): Iterable<readonly [
     for (const { f } of operations) yield [{ ...group, operations: mixWithout(operations, f) }, `no ${f}`];
     yield [{ ...group, operations: evenly(operations) }, 'as many of each operation'];
   }
+  yield* simplerTransactions(group);
   for (const fewer of simplerKeys(keys)) yield [{ ...group, keys: fewer }, formatCount(fewer.count, 'key')];
   for (const fewer of smallerCounts(count))
     if (fewer >= named) yield [{ ...group, count: fewer }, `${formatCount(fewer, 'client')}, not ${count}`];
@@ -89,6 +91,16 @@ function* simplerClients(group: ClientGroup, named: number): Iterable<readonly [
     yield [{ ...group, ...policy }, `a simpler ${word}`];
   for (const arrivals of simplerArrivals(group.arrivals))
     yield [{ ...group, arrivals }, printArrivals(arrivals)];
+}
+
+function* simplerTransactions(group: ClientGroup): Iterable<readonly [ClientGroup, string]> {
+  const { transactions = {}, operations, restarts } = group;
+  const used = Object.entries(transactions).filter(([name]) => operations.some(({ f }) => f === name));
+  if (used.length > 0) yield [{ ...group, transactions: Object.fromEntries(used) }, 'no unused transactions'];
+  if (restarts) yield [{ ...group, restarts: 0 }, 'no restarts'];
+  for (const [name, kind] of used)
+    for (const shorter of shorterTransactions(kind))
+      yield [{ ...group, transactions: { ...transactions, [name]: shorter } }, printTransaction(shorter)];
 }
 
 /** Single arrivals instead of batches, and rounder rates. */

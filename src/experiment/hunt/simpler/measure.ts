@@ -22,6 +22,7 @@ import type { Keys } from '../../../keys/index.js';
 import type { Link } from '../../../links/link.js';
 import type { ClientGroup, NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
 import type { Step } from '../../../steps/index.js';
+import { weightOfTransaction } from '../../../transactions/index.js';
 import { isUneven, weightOfArrivals } from './clients.js';
 import { isAboutLoad } from './parts.js';
 import { weightOfSteps } from './steps.js';
@@ -151,4 +152,7 @@ function weightOfLink({ latency, loss, duplicate, corrupt, checksum, order, band
 
 const weightOfKeys = ({ kind }: Keys): number => (kind === 'uniform' ? 0 : 1);
 
-const weightOfClients = (group: ClientGroup): number => changedIn(group, plainClients(group)).length;
+const weightOfClients = (group: ClientGroup): number =>
+  changedIn(group, plainClients(group)).length +
+  (group.restarts ? 1 : 0) +
+  sumOf(Object.values(group.transactions ?? {}), weightOfTransaction);

@@ -1,0 +1,89 @@
+/** Judges the transactions of a run by an isolation level, or by one anomaly. */
+import { formatCount } from '../observe/format.js';
+import { type MicroOp, plainReads, type Transaction } from '../observe/transaction.js';
+import { type Judgement, judgedNothing, judgement } from './judgement.js';
+import { show } from './transactions/findings.js';
+import { checkByLevels } from './transactions/implied.js';
+import type { IsolationLevel } from './transactions/levels.js';
+import {
+  judgeSent,
+  malformed,
+  refOf,
+  type Sent,
+  stepsOf,
+  type TransactionEvidence,
+} from './transactions/of-run.js';
+import type { Anomaly, TransactionOptions } from './transactions.js';
+
+/** Maximum number of transactions that an explanation lists. */
+const LISTED_MAX = 6;
+
+export const judgeLevel = (level: IsolationLevel, client: string, evidence: TransactionEvidence): Judgement =>
+  judge(client, evidence, { levels: [level] });
+
+/** Invalid if the anomaly or a special case of it occurs. A write is assumed to follow its transaction's read of the key. */
+export const judgeAbsence = (anomaly: string, client: string, evidence: TransactionEvidence): Judgement =>
+  anomaly === 'write-skew'
+    ? judge(client, evidence, { anomalies: ['G2-item'], assume: ['wfr-keys'] }, isWriteSkew)
+    : judge(client, evidence, { anomalies: [anomaly], assume: ['wfr-keys'] });
+
+const isWriteSkew = ({ type, cycle = [] }: Anomaly): boolean =>
+  type === 'G2-item' && new Set(cycle.filter(({ kind }) => kind === 'rw').map(({ key }) => key)).size > 1;
+
+function judge(
+  client: string,
+  evidence: TransactionEvidence,
+  options: Omit<TransactionOptions, 'model'>,
+  counts: (anomaly: Anomaly) => boolean = () => true,
+): Judgement {
+  const target = evidence.scenario.clients.find(({ name }) => name === client)?.target;
+  return judgeSent(target, evidence, (sent) => {
+    const transactions = sent.map(transactionOf);
+    const lists = transactions.some(({ steps }) => steps.some((step) => step[0] === 'append'));
+    const odd = lists ? transactions.find(({ steps }) => steps.some(readsNoList)) : undefined;
+    if (odd !== undefined) return malformed(sent[odd.id]!, 'a list or null as the value of a read');
+    const model = lists ? 'list-append' : 'rw-register';
+    const { verdict, reason, types, anomalies, judged } = checkByLevels(transactions, {
+      ...options,
+      model,
+      initial: null,
+    });
+    const seen = formatCount(judged, 'transaction');
+    if (verdict === 'unknown')
+      return types.includes('empty-transaction-graph')
+        ? judgedNothing('no transaction depends on another')
+        : judgement('unknown', seen, judged, { reason });
+    const found = anomalies.filter((each) => types.includes(each.type) && counts(each));
+    const [first] = found;
+    if (first === undefined) return judgement('valid', seen, judged);
+    const involved = first.transactions.map((id) => sent[id]!);
+    const names = [...new Set(found.map(({ type }) => type))].join(', ');
+    return judgement('invalid', `${names} in ${seen}`, judged, {
+      reason: explain(first, involved),
+      window: involved.map(refOf),
+    });
+  });
+}
+
+const readsNoList = (step: MicroOp): boolean => step[0] === 'r' && step[2] != null && !Array.isArray(step[2]);
+
+function transactionOf({ operation }: Sent, id: number): Transaction {
+  const { process, outcome, start, end } = operation;
+  return {
+    id,
+    process,
+    outcome,
+    start,
+    end,
+    index: start,
+    steps: plainReads(stepsOf(operation)) as readonly MicroOp[],
+  };
+}
+
+function explain({ type, cycle, explanation }: Anomaly, involved: readonly Sent[]): string {
+  const listed = involved.slice(0, LISTED_MAX).map(({ client, operation }, i) => {
+    const steps = stepsOf(operation).map(([f, key, value]) => `${f}(${key}, ${show(value)})`);
+    return ` T${i + 1} (${client}#${operation.process}, ${operation.outcome}): ${steps.join(' ')}.`;
+  });
+  return `${type}${cycle === undefined ? ' in T1' : ''}: ${explanation}.${listed.join('')}`;
+}

@@ -1,0 +1,107 @@
+/**
+ * Transactions as models receive them: a request `txn` whose value is a list of micro-operations, as in Elle.
+ *
+ * Every key starts as `null`, which counts as an empty list or as 0. A store decides which version each operation
+ * meets; these functions compute the rest.
+ */
+import type { Json } from '../kernel/json.js';
+import type { Ask } from './message.js';
+
+/**
+ * `r` reads; `r-for-update` reads and locks as a write does; `w` sets a register; `append` adds to a list. `add` adds
+ * to the number that it overwrites, as `SET v = v + 5`. `w+` adds to the number that this transaction saw last, as an
+ * application does.
+ */
+export type Access = readonly [
+  f: 'r' | 'r-for-update' | 'w' | 'append' | 'add' | 'w+',
+  key: number,
+  value: Json,
+];
+
+/** A bound on the sum of what the transaction saw last of these keys. If it does not hold, the answer is `ctx.no`. */
+export type Condition = readonly [f: 'at-least' | 'at-most', keys: readonly number[], bound: number];
+
+export type MicroOp = Access | Condition;
+
+/** Name of the operation. */
+export const TXN = 'txn';
+
+/** The micro-operations of a request. Throws if it is no transaction. */
+export function microOpsOf({ f, value }: Ask): readonly MicroOp[] {
+  if (!Array.isArray(value))
+    throw new Error(`${f} is no transaction: define it under transactions of the clients`);
+  return value;
+}
+
+export const isCondition = (op: MicroOp): op is Condition => op[0] === 'at-least' || op[0] === 'at-most';
+
+export const isWrite = (op: MicroOp): boolean =>
+  op[0] !== 'r' && op[0] !== 'r-for-update' && !isCondition(op);
+
+/** Whether a condition holds after the {@link completed} operations `done`. */
+export function holds([f, keys, bound]: Condition, done: readonly MicroOp[]): boolean {
+  let sum = 0;
+  for (const key of keys) sum += lastSeen(key, done);
+  return f === 'at-least' ? sum >= bound : sum <= bound;
+}
+
+/** The key's value after the operation, if it was `current` before. `done`: the {@link completed} operations so far. */
+export function valueAfter(op: Access, current: Json | undefined, done: readonly MicroOp[]): Json {
+  switch (op[0]) {
+    case 'w':
+      return op[2];
+    case 'append':
+      return [...((current ?? []) as readonly Json[]), op[2]];
+    case 'add':
+      return ((current ?? 0) as number) + (op[2] as number);
+    case 'w+':
+      return lastSeen(op[1], done) + (op[2] as number);
+    default:
+      return current ?? null;
+  }
+}
+
+/** The operation as it stands in the answer, given its {@link valueAfter}. */
+export const completed = (op: Access, value: Json): Access =>
+  op[0] === 'w' || op[0] === 'append' ? op : [op[0], op[1], value];
+
+/** The result of {@link runBuffered}. */
+export interface Buffered {
+  /** For `ctx.ok`. */
+  readonly answer: readonly MicroOp[];
+  /** The new value of each key that was written, and the old one of each that was only read for update. */
+  readonly writes: readonly (readonly [key: number, value: Json])[];
+}
+
+/**
+ * Runs a transaction with buffered writes. `read` is called once for each key whose stored value matters. Returns
+ * `undefined` if a condition does not hold.
+ */
+export function runBuffered(request: Ask, read: (key: number) => Json | undefined): Buffered | undefined {
+  const answer: MicroOp[] = [];
+  const values = new Map<number, Json>();
+  const writes = new Map<number, Json>();
+  for (const op of microOpsOf(request)) {
+    if (isCondition(op)) {
+      if (!holds(op, answer)) return undefined;
+      answer.push(op);
+      continue;
+    }
+    const [f, key] = op;
+    const value = valueAfter(op, f === 'w' || values.has(key) ? values.get(key) : read(key), answer);
+    values.set(key, value);
+    if (f !== 'r') writes.set(key, value);
+    answer.push(completed(op, value));
+  }
+  return { answer, writes: [...writes] };
+}
+
+/** The keys of a transaction, each once, in the order of their first use. */
+export const keysOf = (request: Ask): readonly number[] => [
+  ...new Set(microOpsOf(request).flatMap((op) => op[1])),
+];
+
+function lastSeen(key: number, done: readonly MicroOp[]): number {
+  for (let i = done.length - 1; i >= 0; i--) if (done[i]![1] === key) return (done[i]![2] ?? 0) as number;
+  return 0;
+}

@@ -1,0 +1,105 @@
+/** Reads the named transactions of a client group. */
+import { transactionsAt } from '../../expectations/client-claims.js';
+import type { Node } from '../../language/document.js';
+import {
+  entriesOf,
+  isNull,
+  join,
+  type ParseContext,
+  quoted,
+  readFields,
+  type Section,
+} from '../../language/section.js';
+import { TXN } from '../../model/transaction.js';
+import type { Group, Groups } from '../../selectors/groups.js';
+import { NAME } from '../../selectors/selector.js';
+import { dataOf, type TransactionKinds } from '../../transactions/index.js';
+import { type AllFields, transactionField } from '../fields.js';
+import type { ClientGroup } from '../scenario.js';
+import { readOperations } from './operations.js';
+
+const EXPECTED = 'transactions by name, such as { pay: transfer, total: audit }';
+
+export interface Workload {
+  /** `undefined` after an error. */
+  readonly operations: ClientGroup['operations'] | undefined;
+  readonly transactions: TransactionKinds | undefined;
+}
+
+/** Reads `operations` and `transactions`, each of which is a default for the other. */
+export function readWorkload(
+  context: ParseContext,
+  { node, values }: Section<AllFields['client']>,
+  path: string,
+  groups: Groups,
+): Workload {
+  const [shares, named] = [node('operations'), node('transactions')];
+  const operations = readOperations(context, shares, join(path, 'operations'));
+  if (named === undefined || isNull(named)) {
+    const hasTxn = operations?.some(({ f }) => f === TXN);
+    if (operations && !hasTxn && values.restarts)
+      context.report(node('restarts')!, join(path, 'restarts'), {
+        expected: 'clients with transactions',
+        received: 'restarts without transactions',
+        hint: 'attempts retries other operations',
+      });
+    return {
+      operations,
+      transactions: hasTxn ? { [TXN]: transactionField.parse('list-append') } : undefined,
+    };
+  }
+  const transactions = readTransactions(context, named, join(path, 'transactions'), groups, values.target);
+  if (transactions === undefined) return { operations: undefined, transactions };
+  if (shares !== undefined && !isNull(shares)) return { operations, transactions };
+  return {
+    operations: Object.keys(transactions).map((f, _, { length }) => ({ f, weight: 1 / length })),
+    transactions,
+  };
+}
+
+/** The name under which the target receives an operation. */
+export const sentAs = (f: string, transactions: TransactionKinds = {}): string =>
+  Object.hasOwn(transactions, f) ? TXN : f;
+
+export const summaryOf = (transactions: TransactionKinds | undefined): Group['transactions'] =>
+  transactions &&
+  Object.entries(transactions).map(([name, of]) => ({ name, kind: of.kind, data: dataOf(of) }));
+
+/**
+ * Reads `transactions: { pay: transfer }`; `undefined` after an error. The earlier `groups` with the same `target` share
+ * its keys.
+ */
+function readTransactions(
+  context: ParseContext,
+  node: Node,
+  path: string,
+  groups: Groups,
+  target: string | undefined,
+): TransactionKinds | undefined {
+  const entries = entriesOf(context, node, path, EXPECTED);
+  if (node.kind !== 'map') return undefined;
+  if (entries.length === 0)
+    context.report(node, path, { expected: EXPECTED, received: 'none', hint: undefined });
+  const fields = Object.fromEntries(entries.map(({ key }) => [key, transactionField]));
+  const { values } = readFields(context, node, path, fields, node.offset);
+  let first: { readonly name: string; readonly data: string | undefined } | undefined = transactionsAt(
+    target,
+    groups,
+  ).find(({ data }) => data);
+  for (const { key: name, keyOffset } of entries) {
+    const report = (expected: string, received: string, hint?: string) =>
+      context.reportAt(keyOffset, join(path, name), { expected, received, hint });
+    if (!NAME.test(name)) report('a name of letters, digits, - and _, a letter first', quoted(name));
+    const data = values[name] && dataOf(values[name]);
+    if (data === undefined) continue;
+    first ??= { name, data };
+    if (data !== first.data)
+      report(
+        `a transaction on ${first.data}, as ${first.name} is`,
+        `one on ${data}`,
+        `both use the keys of ${target}`,
+      );
+  }
+  const isSound = entries.length > 0 && entries.every(({ key }) => values[key] !== undefined);
+  return isSound ? (values as TransactionKinds) : undefined;
+}

@@ -1,0 +1,49 @@
+/** `transfer` and `audit`: Jepsen's bank test. Accounts start at 0 and have credit, so stores need no initial data. */
+import { type By, by, distinctKeys, read, some, type TransactionWord } from './word.js';
+
+export interface Transfer {
+  readonly kind: 'transfer';
+  readonly most: number;
+  readonly credit: number;
+  readonly by: By;
+}
+
+export interface Audit {
+  readonly kind: 'audit';
+}
+
+export const transfer: TransactionWord<Transfer> = {
+  name: 'transfer',
+  about:
+    'Moves an amount from 1 to most between two accounts. Accounts start at 0; the answer is no if one would owe more than its credit. by: read-write computes the balances in the application, for-update locks what it reads, add lets the store compute.',
+  example: 'transfer(20, by=for-update)',
+  arguments: { most: some(5), credit: some(100), by: by('read-write') },
+  data: () => 'numbers',
+  draw(kind, source) {
+    const [from, to] = distinctKeys(2, source) as [number, number];
+    const amount = 1 + Math.floor(source.uniform() * kind.most);
+    if (kind.by === 'add')
+      return [
+        ['add', from, -amount],
+        ['at-least', [from], -kind.credit],
+        ['add', to, amount],
+      ];
+    const locks = kind.by === 'for-update';
+    return [
+      read(from, locks),
+      read(to, locks),
+      ['at-least', [from], amount - kind.credit],
+      ['w+', from, -amount],
+      ['w+', to, amount],
+    ];
+  },
+};
+
+export const audit: TransactionWord<Audit> = {
+  name: 'audit',
+  about: 'Reads all accounts, for money-is-kept.',
+  example: 'audit',
+  arguments: {},
+  data: () => undefined,
+  draw: (_, { keys }) => Array.from({ length: Math.max(2, keys) }, (_, key) => read(key)),
+};
