@@ -1,4 +1,5 @@
 /** The built-in models, by family. */
+
 import type { AnyModel } from '../src/model/index.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
@@ -25,6 +26,8 @@ import { service } from './services/service.js';
 import { gateway } from './traffic/gateway.js';
 import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
+import { ledger, stock, task } from './transactions/participants.js';
+import { saga } from './transactions/saga.js';
 
 export {
   chain,
@@ -37,11 +40,13 @@ export {
   hotKeys,
   leaderFollower,
   leaderless,
+  ledger,
   limiterStore,
   loadBalancer,
   multiLeader,
   placement,
   raft,
+  saga,
   secondaryIndex,
   service,
   shard,
@@ -49,7 +54,9 @@ export {
   source,
   stamps,
   station,
+  stock,
   tablets,
+  task,
   tenants,
   threadPool,
 };
@@ -68,6 +75,10 @@ export const builtinModels: readonly AnyModel[] = [
   tablets,
   tenants,
   secondaryIndex,
+  saga,
+  ledger,
+  stock,
+  task,
   service,
   loadBalancer,
   gateway,

@@ -1,12 +1,9 @@
-/**
- * `money-is-kept` and `never-oversold`. If the group's model has a rule of that name, its monitor decides; otherwise the
- * transactions of the group's clients do.
- */
+/** `money-is-kept` and `never-oversold`: of a participant of sagas, or of a store whose clients send transactions. */
 import { judgeMoney, judgeStock } from '../check/amounts.js';
+import { judgePayments, judgeSales } from '../check/sagas.js';
 import { ok } from '../language/expression.js';
 import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
 import { transactionsAt, withoutHistory } from './client-claims.js';
-import { invariant } from './invariant.js';
 
 export interface AmountClaim extends ClaimData {
   readonly kind: 'money-is-kept' | 'never-oversold';
@@ -17,8 +14,9 @@ export interface AmountClaim extends ClaimData {
 const claim = (
   name: AmountClaim['kind'],
   about: string,
-  { needed, writer }: { readonly needed: string; readonly writer: string },
-  judge: typeof judgeMoney,
+  { needed, writer, role }: { readonly role: string; readonly needed: string; readonly writer: string },
+  ofTransactions: typeof judgeMoney,
+  ofSagas: typeof judgePayments,
 ): ClaimWord<AmountClaim> => ({
   name,
   about,
@@ -28,7 +26,7 @@ const claim = (
     wholeGroup(subject, 'a node group') ?? ok({ kind: name, text: subject.text, group: subject.of }),
   groupOf: ({ group }) => group,
   misuse({ group: word }, group, groups) {
-    if (group.model === undefined || group.model.rules?.includes(name)) return undefined;
+    if (group.model === undefined || group.model.sagaRole === role) return undefined;
     // Clients with errors have been reported.
     if ([...groups.values()].some((each) => each.target === word && !each.operations)) return undefined;
     const sent = transactionsAt(word, groups);
@@ -36,13 +34,13 @@ const claim = (
     if (other !== undefined)
       return { word, expected: `nodes that only ${writer} writes to`, hint: `${other.name} writes too` };
     if (sent.some(({ kind }) => kind === needed)) return withoutHistory({ ...group, target: word }, groups);
-    const expected = `the target of clients with ${needed} among their transactions, or a model with the rule ${name}`;
+    const expected = `the target of clients with ${needed} among their transactions, or a transactions/${role}`;
     return { word, expected, hint: undefined };
   },
-  judge: ({ group, text }, evidence) =>
-    evidence.record.rules.some((each) => each.group === group && each.rule === name)
-      ? invariant.judge({ kind: 'invariant', text, group, rule: name }, evidence)
-      : judge(group, evidence),
+  judge: ({ group }, evidence) =>
+    evidence.record.sagas?.some(({ groups }) => groups.includes(group))
+      ? ofSagas(group, evidence.record)
+      : ofTransactions(group, evidence),
   tells: 'checks',
   needs: [],
 });
@@ -50,14 +48,16 @@ const claim = (
 export const AMOUNT_CLAIMS = [
   claim(
     'money-is-kept',
-    'No money appears or disappears: every audit finds the same total.',
-    { needed: 'audit', writer: 'transfer' },
+    'No money appears or disappears: every audit finds the same total; a completed saga has paid its amount, and a compensated one nothing.',
+    { needed: 'audit', writer: 'transfer', role: 'ledger' },
     judgeMoney,
+    judgePayments,
   ),
   claim(
     'never-oversold',
     'No more units of an item are sold than its stock.',
-    { needed: 'reserve', writer: 'reserve' },
+    { needed: 'reserve', writer: 'reserve', role: 'stock' },
     judgeStock,
+    judgeSales,
   ),
 ];

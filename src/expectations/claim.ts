@@ -1,11 +1,13 @@
 /**
  * Definition of a claim, such as `linearizable(app)`: its syntax, which groups it applies to, and how to judge a run.
  */
+
 import type { ConvergenceEvidence } from '../check/converges.js';
 import type { HistoryEvidence } from '../check/histories.js';
 import type { Judgement, LinearizabilityCheck } from '../check/judgement.js';
 import type { ProgressEvidence } from '../check/progress.js';
 import type { RecoveryEvidence } from '../check/recovery.js';
+import type { SagaEvidence } from '../check/sagas.js';
 import type { Call } from '../language/arguments.js';
 import { type Cursor, fail } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
@@ -20,6 +22,7 @@ export interface Evidence {
   readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures'> &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
+    SagaEvidence &
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly trouble?: RecoveryEvidence['trouble'];

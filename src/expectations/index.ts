@@ -25,6 +25,7 @@ import { AMOUNT_CLAIMS } from './amounts.js';
 import { type Bound, judgeBound } from './bound.js';
 import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
 import { converges } from './converges.js';
+import { everySagaEnds } from './every-saga-ends.js';
 import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
 import { invariant } from './invariant.js';
 import { ISOLATION_CLAIMS } from './isolation.js';
@@ -43,6 +44,7 @@ const BUILT_IN = [
   ...HISTORY_CLAIMS,
   ...ISOLATION_CLAIMS,
   ...AMOUNT_CLAIMS,
+  everySagaEnds,
   staleness,
   progress,
   converges,

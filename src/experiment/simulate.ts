@@ -133,6 +133,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       series: world.series,
       counters,
       measures: world.figures.records(),
+      sagas: world.figures.sagas && [...world.figures.sagas.values()],
       violations: [...world.violations, ...audited(world, audits)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),

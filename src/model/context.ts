@@ -4,6 +4,7 @@
  * An interface only, implemented by `src/world`, which records and carries out the effects. So a crash can drop them, a
  * seed can replay them and a trace can show them.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
@@ -18,6 +19,7 @@ import type {
 } from './names.js';
 import type { Callee, Policy } from './policy.js';
 import type { Call, Process } from './process.js';
+import type { SagaEvent } from './saga.js';
 
 /**
  * A node's disk: named values and named append-only logs. Writes are visible to the node at once but
@@ -195,6 +197,8 @@ export interface Context<T extends ModelTypes> {
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
    */
   measure(measure: MeasuresOf<T>, value: number | boolean, options?: FigureOptions): void;
+  /** Reports an event of a saga, for `every-saga-ends`, `money-is-kept` and `never-oversold`. */
+  saga(event: SagaEvent): void;
   /** Records that one of the model's `sometimes` conditions was reached. */
   sometimes(condition: ConditionsOf<T>): void;
   /**

@@ -71,6 +71,7 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
+export type { SagaEvent } from './saga.js';
 export type { Access, Buffered, Condition, MicroOp } from './transaction.js';
 export {
   completed,

@@ -4,6 +4,7 @@
  * This is what authors of models write. All effects go through `ctx`.
  * A crash drops the state; `init` receives what was written to disk.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Context } from './context.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
@@ -11,6 +12,7 @@ import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { MeasureSpec, ParamsOf, ParamsSpec, SettingsOf } from './params.js';
 import type { Process } from './process.js';
+import type { SagaRole } from './saga.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement has type void
@@ -217,6 +219,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
     | ((params: SettingsOf<P>) => readonly (ConditionsOf<T> | false)[]);
   /** Invariants of the group, checked by its `monitor`: names for `expect: - invariant(db.NAME)`. */
   readonly rules?: readonly RulesOf<T>[];
+  /** Its part in sagas, which it reports with `ctx.saga`. */
+  readonly sagaRole?: SagaRole;
   /** Describes the model to queueing theory. */
   readonly queue?: Queue<P>;
   readonly quorums?: Quorums<P, MeasuresOf<T>>;

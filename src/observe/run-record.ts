@@ -3,10 +3,12 @@
  *
  * Instants in ns.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
+import type { SagaRecord } from './saga-record.js';
 import type { StationAudit, StationMetrics } from './station.js';
 
 export interface RunRecord {
@@ -25,6 +27,7 @@ export interface RunRecord {
   readonly unrecorded: Metrics['clients'];
   readonly faults: readonly FaultRecord[];
   readonly series: readonly SeriesPoint[];
+  readonly sagas?: readonly SagaRecord[] | undefined;
   readonly counters: readonly { readonly node: string; readonly name: string; readonly value: number }[];
   /** Values of each group's measures; durations in ns. */
   readonly measures: readonly MeasureRecord[];

@@ -31,6 +31,7 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import type { SagaEvent } from '../model/saga.js';
 import { ABORTED } from '../observe/history.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
@@ -314,6 +315,10 @@ export class NodeContext implements Context<any> {
 
   measure(measure: string, value: number | boolean, options?: FigureOptions): void {
     this.world.figures.note(this.node.group.name, measure, value, options);
+  }
+
+  saga(event: SagaEvent): void {
+    this.world.figures.saga(event, this.node.group.name, this.world.kernel.now);
   }
 
   sometimes(condition: string): void {

@@ -1,7 +1,12 @@
-/** Records the measures of nodes and monitors. */
+/** Records the measures of nodes and monitors, and the sagas that nodes report. */
+
+import type { Instant } from '../kernel/time.js';
 import type { FigureOptions } from '../model/context.js';
 import type { MeasureSpec, MeasuresSpec } from '../model/params.js';
+import type { SagaEvent } from '../model/saga.js';
 import type { MeasureRecord } from '../observe/run-record.js';
+import type { SagaRecord } from '../observe/saga-record.js';
+import { noteSaga } from './sagas.js';
 
 interface Measure extends MeasureRecord {
   readonly values: number[];
@@ -12,6 +17,12 @@ export class Figures {
   /** By group and name; for points of a curve also by the time since the event. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
+  sagas: Map<string, SagaRecord> | undefined = undefined;
+
+  saga(event: SagaEvent, group: string, at: Instant): void {
+    this.sagas ??= new Map();
+    noteSaga(this.sagas, event, group, at);
+  }
 
   /** Registers measures, to report those that are never recorded. */
   declare(group: string, measures: MeasuresSpec): void {

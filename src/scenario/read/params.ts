@@ -219,6 +219,8 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     const median = quantile(distribution)(0.5);
     return () => median;
   };
+  // A node group is one number, the same in all parameters.
+  const groups = Object.values(settings).flatMap((each) => (typeof each === 'object' && 'nodes' in each ? each.nodes : []));
   const of = (setting: ParamSetting): unknown => {
     if (typeof setting !== 'object') return setting;
     if ('distribution' in setting) return medianOf(setting.distribution);
@@ -232,7 +234,7 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     if ('durations' in setting) return setting.durations;
     if ('counts' in setting) return setting.counts;
     if ('steps' in setting) return { operations: setting.steps.map(({ operation }) => operation) };
-    return 'names' in setting ? setting.names : setting.nodes.map((_, index) => index);
+    return 'names' in setting ? setting.names : setting.nodes.map((name) => groups.indexOf(name));
   };
   return Object.fromEntries(Object.entries(settings).map(([name, setting]) => [name, of(setting)]));
 }

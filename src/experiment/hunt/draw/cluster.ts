@@ -88,6 +88,8 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
   );
+  // Some time is left over, because delayed messages arrive after their fault has ended.
+  for (const each of expect) if (each.kind === 'every-saga-ends') all.push(1.2 * each.within);
   if (progress !== undefined) all.push(CALM * progress);
   return all.length === 0 ? undefined : Math.max(...all);
 }

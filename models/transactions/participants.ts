@@ -1,0 +1,104 @@
+/** The participants of sagas. A step takes something from the row of its key: money, a unit of stock, or a task. */
+import { duration, type Model, type Request, share } from '../../src/model/index.js';
+import { decide, LOCKED, undo } from './participants/actions.js';
+import { recover, report, rowOf, write } from './participants/storage.js';
+import { type Ctx, type Participant, params, type State } from './participants/types.js';
+import { EVENT, passOn, publish, sagaIn } from './saga/events.js';
+import { memberFor, next, type Saga } from './saga/flow.js';
+import { synced, whenDurable } from './saga/journal.js';
+
+const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'>): Model<Participant> => ({
+  ...own,
+  source:
+    'Richardson, Microservices Patterns, 2018, §3.3.7 (outbox) and §4.3 (semantic locks, commutative updates)',
+  leavesOut:
+    'replication (several nodes divide the keys), deposits and restocking, a queue for semantic locks',
+  operations: { read: 'how much has been taken from the key, also by sagas that have not ended' },
+  params,
+  measures: {
+    held: duration('time until a step is final or undone'),
+    unfinished: share('reads that met an unfinished saga'),
+    expired: share('reservations that expired'),
+  },
+  resources: ({ servers }) => ({ servers: { servers, queueLimit: Infinity } }),
+  sometimes: ({ expiresAfter, semanticLock }) => [
+    'a step arrives again',
+    expiresAfter < Infinity && 'a reservation expires',
+    semanticLock && 'a step meets a lock',
+  ],
+  assumes: () => ({ goneMax: 0 }),
+  init: (_, ctx) => recover(ctx),
+  on: {
+    *request(state, request, ctx) {
+      const saga = sagaIn(request);
+      if (saga === undefined && request.f !== 'read')
+        return ctx.fail(request, 'neither a read nor a step of a saga', { kind: 'permanent' });
+      if (saga !== undefined && passOn(request, saga, ctx)) return;
+      const owner = memberFor(ctx.members, request.key);
+      if (saga === undefined && owner !== ctx.self) return ctx.forward(request, owner);
+      yield* ctx.work('servers', ctx.params.service(saga?.action ?? 'read'));
+      if (saga === undefined) read(state, request, ctx);
+      else execute(state, request, ctx, saga, own.sagaRole === 'ledger' ? saga.amount : 1);
+    },
+    synced: ({ journal }, _, ctx) => synced(journal, ctx),
+    committed(_, { id, net, request, result }, ctx) {
+      report(ctx, id, net);
+      if (request === undefined || result === undefined) return;
+      if ('why' in result && request.f !== EVENT) ctx.no(request, result.why);
+      else ctx.ok(request, result.kind);
+    },
+    *publish(state, { event }, ctx) {
+      yield* publish(event, ctx);
+      write(state, ctx, { sent: event });
+    },
+    expire(state, { id }, ctx) {
+      const step = state.steps.get(id)!;
+      if (step.status !== 'reserved') return;
+      ctx.sometimes('a reservation expires');
+      ctx.measure('expired', true);
+      write(state, ctx, undo(state, ctx, step));
+      whenDurable(state.journal, ctx, { kind: 'committed', id, net: state.nets.get(id)! });
+    },
+  },
+});
+
+function read(state: State, request: Request, ctx: Ctx): void {
+  const { taken, open } = rowOf(state, request.key ?? 0);
+  ctx.measure('unfinished', open > 0);
+  if (open > 0 && ctx.params.semanticLock) ctx.fail(request, LOCKED);
+  else ctx.ok(request, taken);
+}
+
+/** In a choreography, the step and the event that follows from it are one record: a transactional outbox. */
+function execute(state: State, request: Request, ctx: Ctx, saga: Saga, amount: number): void {
+  const decision = decide(state, ctx, saga, amount);
+  if (typeof decision === 'string') {
+    ctx.fail(request, decision);
+    return;
+  }
+  const { id, version } = saga;
+  const { result, change } = decision;
+  const isNewEvent = request.f === EVENT && version >= (state.versions.get(id) ?? 0);
+  const following = isNewEvent ? next(saga, result) : undefined;
+  const event = following?.action === 'none' ? undefined : following;
+  write(state, ctx, { ...change, ...(event && { event }) });
+  whenDurable(state.journal, ctx, { kind: 'committed', id, net: state.nets.get(id) ?? 0, request, result });
+  if (event !== undefined) whenDurable(state.journal, ctx, { kind: 'publish', event });
+}
+
+export const ledger = participant({
+  name: 'transactions/ledger',
+  about: 'A participant of sagas that charges the amount of an order, and refunds it.',
+  sagaRole: 'ledger',
+});
+
+export const stock = participant({
+  name: 'transactions/stock',
+  about: 'A participant of sagas that takes one unit of an item, and puts it back.',
+  sagaRole: 'stock',
+});
+
+export const task = participant({
+  name: 'transactions/task',
+  about: 'A participant of sagas that does something once per order, such as shipping it.',
+});

@@ -1,0 +1,76 @@
+/** The local transactions of a participant. Each can be repeated, and can arrive after a later one. */
+import { DONE, isUndoable, mayBeRefused, type Result, type Saga } from '../saga/flow.js';
+import { isOpen, rowOf } from './storage.js';
+import type { Change, Ctx, State, Step } from './types.js';
+
+export const LOCKED = 'the key is locked by a saga';
+
+/** A result with its change, or the reason to try again later. */
+type Decision = { readonly result: Result; readonly change?: Change } | string;
+
+const refused = (why: string): Result => ({ kind: 'refused', why });
+
+export function decide(state: State, ctx: Ctx, saga: Saga, amount: number): Decision {
+  const { id, key, action } = saga;
+  const known = state.steps.get(id);
+  const fresh: Step = {
+    id,
+    key,
+    status: 'void',
+    amount,
+    before: rowOf(state, key).taken,
+    at: ctx.wallClock(),
+  };
+  switch (action) {
+    case 'do':
+      if (known === undefined || fresh.at - known.at >= ctx.params.keysKept)
+        return take(state, ctx, saga, fresh);
+      ctx.sometimes('a step arrives again');
+      return { result: resultOf(known) };
+    case 'confirm':
+      return confirm(known, ctx);
+    case 'undo':
+      // The step may still be on its way, and must then be refused.
+      if (known === undefined) return { result: DONE, change: { step: fresh } };
+      return known.status === 'void' ? { result: DONE } : { result: DONE, change: undo(state, ctx, known) };
+    default:
+      return isOpen(known)
+        ? { result: DONE, change: { step: { ...known!, status: 'final' } } }
+        : { result: DONE };
+  }
+}
+
+function take(state: State, ctx: Ctx, saga: Saga, fresh: Step): Decision {
+  const { semanticLock, available, refuses, expiresAfter } = ctx.params;
+  if (semanticLock && rowOf(state, saga.key).open > 0) {
+    ctx.sometimes('a step meets a lock');
+    return LOCKED;
+  }
+  const taken = fresh.before + fresh.amount;
+  const why = taken > available ? 'not enough is left' : ctx.random() < refuses ? 'refused' : undefined;
+  if (why !== undefined) return mayBeRefused(saga) ? { result: refused(why), change: { step: fresh } } : why;
+  const step: Step = {
+    ...fresh,
+    status: !isUndoable(saga) ? 'final' : expiresAfter < Infinity ? 'reserved' : 'held',
+  };
+  return { result: resultOf(step), change: { step, taken } };
+}
+
+const resultOf = ({ status }: Step): Result =>
+  status === 'void' ? refused('refused or undone before') : status === 'final' ? DONE : { kind: status };
+
+function confirm(known: Step | undefined, ctx: Ctx): Decision {
+  if (known === undefined || known.status === 'void')
+    return { result: ctx.params.lateConfirm === 'accept' ? DONE : refused('the reservation has expired') };
+  if (known.status !== 'reserved') return { result: DONE };
+  ctx.measure('expired', false);
+  return { result: DONE, change: { step: { ...known, status: 'held' } } };
+}
+
+/** A final step cannot be undone. Restoring overwrites what other sagas did meanwhile (Garcia-Molina and Salem, §1). */
+export function undo(state: State, ctx: Ctx, step: Step): Change {
+  if (step.status === 'final') return {};
+  const taken =
+    ctx.params.compensation === 'restore' ? step.before : rowOf(state, step.key).taken - step.amount;
+  return { step: { ...step, status: 'void' }, taken };
+}

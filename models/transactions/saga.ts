@@ -1,0 +1,52 @@
+/** Sagas: each request runs local transactions at several participants, and compensates them if one is refused. */
+import { duration, type Model, type NodeId, share } from '../../src/model/index.js';
+import { drive, recover, save } from './saga/drive.js';
+import { passOn, sagaIn } from './saga/events.js';
+import { emptyJournal, synced, whenDurable } from './saga/journal.js';
+import { answer, groupOf, order } from './saga/orders.js';
+import { CONDITIONS, type Coordinator, params } from './saga/types.js';
+
+export const saga: Model<Coordinator> = {
+  name: 'transactions/saga',
+  about:
+    'Runs a saga for each request, orchestrated or choreographed: an order of one item, for an amount from 1 to 100.',
+  source: 'Garcia-Molina and Salem, Sagas, SIGMOD 1987; Richardson, Microservices Patterns, 2018, chapter 4',
+  leavesOut:
+    'parallel steps, branches, failover (the sagas of a crashed node wait for its restart), truncation of the log',
+  params,
+  checkParams: ({ steps, pivot }) => [
+    steps.length === 0 && {
+      param: 'steps',
+      problem: 'at least one node group, as in steps: [stock, ledger]',
+    },
+    new Set(steps).size < steps.length && { param: 'steps', problem: 'each node group once' },
+    !pivot.every((node) => steps.includes(node)) && { param: 'pivot', problem: 'one of the steps' },
+  ],
+  measures: {
+    compensated: share('sagas that were compensated'),
+    duration: duration('duration of a saga'),
+  },
+  sometimes: CONDITIONS,
+  sagaRole: 'coordinator',
+  assumes: () => ({ goneMax: 0 }),
+  init(_, ctx) {
+    const groups = new Map<string, readonly NodeId[]>();
+    for (const node of ctx.params.steps)
+      groups.set(groupOf(node, ctx), [...(groups.get(groupOf(node, ctx)) ?? []), node]);
+    return { groups, sagas: recover(ctx), waiting: new Map(), journal: emptyJournal() };
+  },
+  on: {
+    request(state, request, ctx) {
+      const event = sagaIn(request);
+      if (event === undefined) return order(state, request, ctx);
+      if (passOn(request, event, ctx)) return;
+      if (event.action !== 'end') return ctx.no(request, 'a saga cannot be a step of a saga');
+      if (!state.sagas.get(event.id)?.saga.hasEnded) save(state, ctx, event);
+      whenDurable(state.journal, ctx, { kind: 'acknowledge', request });
+    },
+    synced: ({ journal }, _, ctx) => synced(journal, ctx),
+    saved: drive,
+    answer,
+    acknowledge: (_, { request }, ctx) => ctx.ok(request, null),
+  },
+};

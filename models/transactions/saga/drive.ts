@@ -1,0 +1,61 @@
+/** The coordinator's loop: it logs the state of a saga, and only then acts on it (Garcia-Molina and Salem, §4 and §5). */
+import type { Process } from '../../../src/model/index.js';
+import { pause, publish } from './events.js';
+import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga } from './flow.js';
+import { whenDurable } from './journal.js';
+import type { Ctx, Entry, State } from './types.js';
+
+const LOG = 'sagas';
+
+export function save(state: State, ctx: Ctx, saga: Saga): void {
+  const entry: Entry = { saga, beganAt: state.sagas.get(saga.id)?.beganAt ?? ctx.wallClock() };
+  state.sagas.set(saga.id, entry);
+  ctx.disk.append(LOG, entry);
+  if (saga.action !== 'none') whenDurable(state.journal, ctx, { kind: 'saved', saga });
+}
+
+/** Reads the log, and resumes the sagas that have something left to do. */
+export function recover(ctx: Ctx): State['sagas'] {
+  const sagas = new Map((ctx.disk.log(LOG) as readonly Entry[]).map((entry) => [entry.saga.id, entry]));
+  for (const { saga } of sagas.values()) {
+    if (saga.action === 'none') continue;
+    ctx.sometimes('a saga resumes after a crash');
+    ctx.after(0, { kind: 'saved', saga });
+  }
+  return sagas;
+}
+
+export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx): Process {
+  if (saga.version === 0) ctx.saga({ kind: 'began', saga: saga.id, groups: [...state.groups.keys()] });
+  if (saga.action === 'end') return end(state, ctx, saga);
+  if (ctx.params.style === 'orchestrated') return save(state, ctx, next(saga, yield* perform(saga, ctx)));
+  yield* publish(saga, ctx);
+  // The last event may have come back before this acknowledgement.
+  if (state.sagas.get(saga.id)!.saga.version === saga.version) save(state, ctx, { ...saga, action: 'none' });
+}
+
+function* perform(saga: Saga, ctx: Ctx): Process<Result> {
+  const to = actorOf(saga);
+  const giveUpAt = isUndoable(saga) ? ctx.monotonicClock() + ctx.params.patience : Infinity;
+  for (;;) {
+    const result = yield* ctx.call(to, { f: saga.action, key: saga.key, value: saga });
+    if (result.ok && !result.degraded)
+      return result.value === 'held' || result.value === 'reserved' ? { kind: result.value } : DONE;
+    if (!result.ok && result.status === 'no' && mayBeRefused(saga))
+      return { kind: 'refused', why: result.error };
+    if (ctx.monotonicClock() >= giveUpAt) return { kind: 'silent', why: `gave up on ${ctx.name(to)}` };
+    yield* pause(ctx);
+  }
+}
+
+function end(state: State, ctx: Ctx, saga: Saga): void {
+  const { id, key, amount, failure } = saga;
+  ctx.saga(
+    failure === null ? { kind: 'completed', saga: id, key, amount } : { kind: 'compensated', saga: id },
+  );
+  ctx.sometimes(failure === null ? 'a saga is completed' : 'a saga is compensated');
+  ctx.measure('compensated', failure !== null);
+  ctx.measure('duration', Math.max(0, ctx.wallClock() - state.sagas.get(id)!.beganAt));
+  ctx.after(0, { kind: 'answer', id });
+  save(state, ctx, next(saga, DONE));
+}

@@ -1,0 +1,50 @@
+/** The events of a choreography: each carries the state of its saga, and is sent until it is acknowledged. */
+import {
+  type Context,
+  delay,
+  MILLISECOND,
+  type ModelTypes,
+  type Process,
+  type Request,
+} from '../../../src/model/index.js';
+import { actorOf, type Saga } from './flow.js';
+
+export const EVENT = 'event';
+
+export const retryParams = {
+  retryAfter: delay('uniform(25ms, 75ms)', 'Pause before a step, a compensation or an event is sent again'),
+};
+
+type Ctx = Pick<Context<{ params: typeof retryParams; state: unknown }>, 'call' | 'sleep' | 'params'>;
+
+/** Virtual time must advance, even on a network without latency. */
+export const pause = (ctx: Ctx): Process => ctx.sleep(Math.max(MILLISECOND, ctx.params.retryAfter()));
+
+export function* publish(saga: Saga, ctx: Ctx): Process {
+  const to = saga.queue.length > 0 ? saga.queue : actorOf(saga);
+  for (;;) {
+    const result = yield* ctx.call(to, { f: EVENT, key: saga.id, value: saga });
+    if (result.ok && !result.degraded) return;
+    yield* pause(ctx);
+  }
+}
+
+/** The saga that a request is about, if any. */
+export const sagaIn = ({ value }: Request): Saga | undefined =>
+  typeof value === 'object' && value !== null && 'pivot' in value ? (value as Saga) : undefined;
+
+/**
+ * A queue delivers an event to any member of each subscriber. Passes it on to the member that acts, or acknowledges it
+ * if that is in another group. Returns false if this node acts.
+ */
+export function passOn(
+  request: Request,
+  saga: Saga,
+  ctx: Pick<Context<ModelTypes>, 'self' | 'members' | 'forward' | 'ok'>,
+): boolean {
+  const actor = actorOf(saga);
+  if (actor === ctx.self) return false;
+  if (ctx.members.includes(actor)) ctx.forward(request, actor);
+  else ctx.ok(request, null);
+  return true;
+}

@@ -1,0 +1,93 @@
+/**
+ * The course of a saga, as a function from its state and the result of a step to its next state. An orchestrator keeps
+ * the state; in a choreography it travels with the events.
+ *
+ * Steps that can be undone come first, then their reservations are confirmed, then come the pivot and the steps that
+ * must succeed (Richardson, Microservices Patterns, §4.3). Compensations run in reverse (Garcia-Molina and Salem, §1).
+ */
+import type { Json, NodeId } from '../../../src/model/index.js';
+
+export type Saga = {
+  /** The idempotency key. */
+  readonly id: string;
+  readonly key: Json;
+  readonly amount: number;
+  readonly coordinator: NodeId;
+  readonly steps: readonly NodeId[];
+  /** Index of the first step that cannot be undone; the number of steps if all can. */
+  readonly pivot: number;
+  /** The queue for its events; empty if they are sent directly. */
+  readonly queue: readonly NodeId[];
+  /** Number of this state, from 0. */
+  readonly version: number;
+  /** What is due, and at which step. `end`: the coordinator records the outcome. `release`: a step becomes final. */
+  readonly action: 'do' | 'confirm' | 'undo' | 'end' | 'release' | 'none';
+  readonly step: number;
+  /** Steps that wait for `confirm`, and for `release`. */
+  readonly reserved: readonly number[];
+  readonly held: readonly number[];
+  /** Why it is compensated. */
+  readonly failure: Failure | null;
+  readonly hasEnded: boolean;
+};
+
+/** `silent`: the step may have happened. */
+type Failure = { readonly kind: 'refused' | 'silent'; readonly why: string };
+
+/** `held`: the participant wants a `release`. `reserved`: also a `confirm`. */
+export type Result = { readonly kind: 'done' | 'held' | 'reserved' } | Failure;
+
+export const DONE: Result = { kind: 'done' };
+
+export const next = (saga: Saga, result: Result): Saga => ({
+  ...saga,
+  ...changeOf(saga, result),
+  version: saga.version + 1,
+});
+
+/** The member of a group that holds a key. */
+export const memberFor = (members: readonly NodeId[], key: unknown): NodeId =>
+  members[Number.isInteger(key) ? Math.abs(key as number) % members.length : 0]!;
+
+/** The node that acts next. */
+export const actorOf = ({ action, coordinator, steps, step }: Saga): NodeId =>
+  action === 'end' ? coordinator : steps[step]!;
+
+/** Whether a refusal starts the compensation. Other actions are repeated until they succeed. */
+export const mayBeRefused = ({ action, step, pivot }: Saga): boolean =>
+  action === 'confirm' || (action === 'do' && step <= pivot);
+
+/** Whether the step can be undone, so that its answer need not be awaited. */
+export const isUndoable = ({ action, step, pivot }: Saga): boolean => action === 'do' && step < pivot;
+
+function changeOf(saga: Saga, result: Result): Partial<Saga> {
+  const { action, step, pivot, reserved, held, failure } = saga;
+  if ('why' in result) {
+    const lastDone = result.kind === 'silent' ? step : step - 1;
+    return { failure: result, ...backward(action === 'confirm' ? pivot - 1 : lastDone) };
+  }
+  switch (action) {
+    case 'do':
+      return {
+        held: result.kind === 'done' ? held : [...held, step],
+        ...forward(saga, step + 1, result.kind === 'reserved' ? [...reserved, step] : reserved),
+      };
+    case 'confirm':
+      return forward(saga, pivot, reserved.slice(1));
+    case 'undo':
+      return backward(step - 1);
+    default:
+      return failure === null && held.length > 0
+        ? { action: 'release', step: held[0]!, held: held.slice(1) }
+        : { action: 'none' };
+  }
+}
+
+const END = { action: 'end', hasEnded: true } as const;
+
+function forward({ pivot, steps }: Saga, step: number, reserved: readonly number[]): Partial<Saga> {
+  if (step === pivot && reserved.length > 0) return { action: 'confirm', step: reserved[0]!, reserved };
+  return step < steps.length ? { action: 'do', step, reserved } : END;
+}
+
+const backward = (step: number): Partial<Saga> => (step < 0 ? END : { action: 'undo', step });

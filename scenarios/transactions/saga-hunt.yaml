@@ -1,0 +1,38 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# A small checkout: stock is reserved, the customer is charged, the parcel is shipped, a mail is sent. Shipping cannot
+# be undone. Stock is scarce, reservations expire soon, and many steps are refused, so that sagas take every path.
+#
+#     foretell hunt scenarios/transactions/saga-hunt.yaml --seeds 10000
+name: Sagas, hunted
+question: Does every saga end with all its steps or none, whatever crashes and whichever message is lost?
+duration: 7.5s
+nodes:
+  orders:
+    model: transactions/saga
+    params: { steps: [stock, ledger, shipping, mail], pivot: shipping, patience: 100ms, reusedKeys: 5% }
+    calls: &calls { orders: &quick { timeout: 50ms }, stock: *quick, ledger: *quick, shipping: *quick, mail: *quick }
+  stock: { model: transactions/stock, params: { available: 4, expiresAfter: 150ms }, calls: *calls }
+  ledger: { model: transactions/ledger, params: { refuses: 15% }, calls: *calls }
+  shipping: { model: transactions/task, params: { refuses: 30% }, calls: *calls }
+  mail: { model: transactions/task, params: { refuses: 10% }, calls: *calls }
+network: { latency: exponential(2ms) }
+clients:
+  shoppers:
+    target: orders
+    arrivals: poisson(15/s)
+    until: 1.5s
+    operations: { checkout: 100% }
+    keys: uniform(3)
+    timeout: 200ms
+    attempts: 3
+expect:
+  - every-saga-ends(orders)
+  - money-is-kept(ledger)
+  - never-oversold(stock)
+hunt:
+  vary:
+    nodes.orders.params.style: [orchestrated, choreographed]
+    nodes.orders.count: [1, 2]
+    nodes.stock.count: [1, 2]
+    nodes.stock.params.semanticLock: [false, true]
