@@ -54,7 +54,7 @@ export function requestOf(
 ): Request {
   const { session, sequence, dice } = policy.idempotencyKeys === false ? stepOf(question, id, 0) : question;
   const { ask, tokens, priority, parent, depth } = question;
-  return {
+  return withDelivery(ask, {
     // A handshake has a kind of its own, so that it reaches no handler.
     kind: (ask === CONNECT ? HANDSHAKE : 'request') as 'request',
     from: asker,
@@ -72,25 +72,30 @@ export function requestOf(
     left,
     until: undefined,
     revocable: policy.cancel === 'never' ? undefined : policy.cancel,
-  };
+  });
 }
 
 /** The only request of a session, whose sender waits for no answer. Has the fields of others, in the same order. */
-export const oneWayRequest = ({ asker }: Edge, ask: Ask, id: number, session: number): Request => ({
-  kind: 'request',
-  from: asker,
-  id,
-  f: ask.f,
-  key: ask.key,
-  value: ask.value,
-  session,
-  sequence: 1,
-  dice: Math.abs(session),
-  tokens: undefined,
-  priority: undefined,
-  parent: undefined,
-  depth: 0,
-  left: undefined,
-  until: undefined,
-  revocable: undefined,
-});
+export const oneWayRequest = ({ asker }: Edge, ask: Ask, id: number, session: number): Request =>
+  withDelivery(ask, {
+    kind: 'request',
+    from: asker,
+    id,
+    f: ask.f,
+    key: ask.key,
+    value: ask.value,
+    session,
+    sequence: 1,
+    dice: Math.abs(session),
+    tokens: undefined,
+    priority: undefined,
+    parent: undefined,
+    depth: 0,
+    left: undefined,
+    until: undefined,
+    revocable: undefined,
+  });
+
+/** Only deliveries have the field, so that other requests stay small. */
+const withDelivery = ({ delivery }: Ask, request: Request): Request =>
+  delivery === undefined ? request : Object.assign(request, { dice: delivery.id, delivery });

@@ -198,6 +198,11 @@ export interface Context<T extends ModelTypes> {
    * measure staleness; free if no expectation needs it.
    */
   version(key: Json, value: Json, rank: readonly number[]): void;
+  /**
+   * For brokers: records that the message with that id was discarded on purpose, for one subscription or for all.
+   * `why` completes "dropped it:", as in `its TTL expired`. Free if no expectation needs it.
+   */
+  dropped(id: number, why: string, subscription?: number): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */
   track(name: string, value: number | string): void;
 

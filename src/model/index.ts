@@ -12,6 +12,7 @@ export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from
 export type {
   Ask,
   CallResult,
+  Delivery,
   Doubt,
   Failure,
   Message,

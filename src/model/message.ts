@@ -24,6 +24,16 @@ export interface Ask {
   readonly f: string;
   readonly key?: Json | undefined;
   readonly value?: Json | undefined;
+  /** Set by a broker that passes a message to a consumer or to another broker. */
+  readonly delivery?: Delivery | undefined;
+}
+
+/** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
+export interface Delivery {
+  /** The `dice` of the request that published the message. It becomes the `dice` of this request. */
+  readonly id: number;
+  /** The broker's warning that a consumer may have seen the message before. */
+  readonly redelivered: boolean;
 }
 
 /**

@@ -5,6 +5,7 @@
  * A crash drops the state; `init` receives what was written to disk.
  */
 import type { Json } from '../kernel/json.js';
+import type { Broker } from './broker.js';
 import type { Context } from './context.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
@@ -245,6 +246,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly contents?: (state: T['state']) => unknown;
   /** The nodes that currently hold a copy, if not all do: spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
+  /** Makes the model a broker, whose deliveries can be judged. */
+  readonly broker?: Broker<ParamsOf<P>, T['state']>;
   /** Creates the monitor of a group, for each run. */
   readonly monitor?: (group: Watched<T>) => Monitor<T>;
 }

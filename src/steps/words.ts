@@ -7,6 +7,7 @@ import { callEvery } from './call-every.js';
 import { compute } from './compute.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
+import { publish } from './publish.js';
 import { repeat } from './repeat.js';
 import type { Inside, Step, StepWord } from './step.js';
 import { first, together } from './together.js';
@@ -21,6 +22,7 @@ export const STEPS: readonly AnyStep[] = [
   wait,
   call,
   callEvery,
+  publish,
   ifFailed,
   ifNo,
   ifMissing,

@@ -186,6 +186,7 @@ export class Callers {
   /** The request as a handler receives it, with its deadline on this node's clock. */
   received(node: Node, request: Request): Request {
     this.world.spans?.requests.received(node, request);
+    this.world.deliveries?.received(node, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };

@@ -319,6 +319,10 @@ export class NodeContext implements Context<any> {
     this.world.orders.get(this.node.group.name)?.note(key, value, rank);
   }
 
+  dropped(id: number, why: string, subscription?: number): void {
+    this.world.deliveries?.dropped(this.node, id, why, subscription);
+  }
+
   track(name: string, value: number | string): void {
     track(this.world, this.self, name, value);
   }

@@ -28,7 +28,7 @@ import { fails, start } from './lifecycle.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
-import type { Observer } from './observer.js';
+import type { DeliveryObserver, Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
 import type { Orders } from './orders.js';
 import { processPort } from './process-port.js';
@@ -57,6 +57,7 @@ export class World {
   private readonly byOperation: boolean;
   readonly trace: Trace | undefined;
   readonly spans: Observer | undefined;
+  deliveries: DeliveryObserver | undefined = undefined;
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
@@ -213,6 +214,7 @@ export class World {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
     this.spans?.requests.sent(from, to, message);
+    this.deliveries?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
