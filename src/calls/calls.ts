@@ -129,7 +129,7 @@ export class Calls implements Engine {
     return this.waiting.size;
   }
 
-  private attemptOf(asker: NodeId, id: number): Attempt | undefined {
+  attemptOf(asker: NodeId, id: number): Attempt | undefined {
     const attempt = this.waiting.find(id);
     return attempt?.operation.edge.asker === asker ? attempt : undefined;
   }

@@ -7,12 +7,13 @@
  */
 import { groupedBy } from '../kernel/collect.js';
 import type { Json, Operation } from '../observe/history.js';
-import { TALLY_FUNCTIONS, type TallyName } from '../observe/tally-names.js';
+import { byDeliveryName, TALLY_FUNCTIONS, type TallyName } from '../observe/tally-names.js';
 import { validOf, worst } from '../observe/verdict.js';
 import { jsonKey, nameOfJson } from './objects/value.js';
 import { bank } from './tallies/bank.js';
 import { causalReverse } from './tallies/causal-reverse.js';
 import { counter } from './tallies/counter.js';
+import { delivery } from './tallies/delivery.js';
 import { longFork } from './tallies/long-fork.js';
 import { pnCounter } from './tallies/pn-counter.js';
 import { queue } from './tallies/queue.js';
@@ -42,6 +43,7 @@ const CHECKERS: { readonly [name in TallyName]: TallyChecker } = {
   'causal-reverse': causalReverse,
   comments: causalReverse,
   bank,
+  ...byDeliveryName(delivery),
 };
 
 export const tallyCheckerOf = (name: TallyName): TallyChecker => CHECKERS[name];
@@ -61,7 +63,7 @@ export function checkTally(
   const known = operations.filter(({ f }) => TALLY_FUNCTIONS[name].includes(f));
   const keyed = known.filter(({ key }) => key !== undefined);
   const byKey = groupedBy(keyed, ({ key }) => jsonKey(key!));
-  if (byKey.size === 0) return checker.check(known, options);
+  if (byKey.size === 0 || checker.knowsKeys) return checker.check(known, options);
   const parts = [...byKey.values()].map((own) => ({ key: own[0]!.key!, tally: checker.check(own, options) }));
   return together(parts);
 }

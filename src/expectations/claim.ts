@@ -16,8 +16,8 @@ import type { Group, Groups } from '../selectors/groups.js';
 
 /** The data of one run that claims are judged by. */
 export interface Evidence {
-  readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'];
-  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures'> &
+  readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'] & { readonly warmUp: number };
+  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'flows'> &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
     ConvergenceEvidence['record'] &
@@ -52,9 +52,9 @@ export interface ClaimWord<C extends ClaimData> extends Word {
   misuse?(claim: C, group: Group, groups: Groups): Misuse | undefined;
   judge(claim: C, evidence: Evidence): Judgement;
   /** Which figure to show if all runs are valid: the sum of operations or checks, or the longest duration. */
-  readonly tells: 'operations' | 'checks' | 'the longest';
-  /** Whether nodes must report the order of versions, or the contents of replicas. */
-  readonly needs: readonly ('orders' | 'contents')[];
+  readonly tells: 'operations' | 'checks' | 'messages' | 'the longest';
+  /** Whether nodes must report the order of versions or the contents of replicas, or messages be followed. */
+  readonly needs: readonly ('orders' | 'contents' | 'deliveries')[];
 }
 
 export interface Misuse {

@@ -23,6 +23,7 @@ import { progress, recovers } from './after-faults.js';
 import { type Bound, judgeBound } from './bound.js';
 import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
 import { converges } from './converges.js';
+import { DELIVERY_CLAIMS, lag } from './delivery.js';
 import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
 import { invariant } from './invariant.js';
 import { figuresIn, judgeMeasured, type Measured } from './measured.js';
@@ -42,6 +43,8 @@ const BUILT_IN = [
   progress,
   converges,
   recovers,
+  ...DELIVERY_CLAIMS,
+  lag,
 ] as const;
 const CLAIMS: readonly AnyClaim[] = BUILT_IN;
 
@@ -155,7 +158,7 @@ export function tellsOf(expectation: Expectation): AnyClaim['tells'] | undefined
 /** The node groups that must report the order of versions or their contents, so that it can be judged. */
 export function targetsOf(
   expectation: Expectation,
-  need: 'orders' | 'contents',
+  need: AnyClaim['needs'][number],
   clients: readonly { readonly name: string; readonly target: string }[],
 ): readonly string[] {
   if (isFigure(expectation)) return [];

@@ -34,6 +34,7 @@ import { resolve } from '../world/selector.js';
 import { createTrace, type Trace } from '../world/trace.js';
 import { World } from '../world/world.js';
 import { seedAt } from './seeds.js';
+import { followDeliveries } from './simulate/deliveries.js';
 import { compileParams } from './simulate/params.js';
 import { awaitAnswers, claimsOf, createLooking } from './simulate/run-to-end.js';
 import { momentsOf } from './theory/moments.js';
@@ -108,6 +109,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   warmUpUntil(world, scenario.warmUp);
   askForOrders(scenario, world);
+  const deliveries = followDeliveries(scenario, world);
   const { kernel } = world;
   const looking = createLooking(scenario, world);
   looking.runTo(scenario.duration);
@@ -136,6 +138,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       conditions: world.conditions.records(),
       orders: [...world.orders.values()].map((each) => each.record()),
       contents,
+      flows: deliveries?.record(faults.records(kernel.now)),
       stations:
         metrics.length === 0
           ? []

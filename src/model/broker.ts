@@ -8,7 +8,7 @@ import type { NodeId } from './message.js';
 import type { NodeView } from './model.js';
 
 export interface Broker<Params, State> {
-  /** The operations that publish a message; the answer `ok` confirms it. Default `publish`. */
+  /** The operations that publish a message; the answer `ok` confirms it. Default all. */
   readonly publishes?: readonly string[];
   /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
   readonly subscriptions: (params: Params) => readonly (readonly NodeId[])[];

@@ -5,6 +5,7 @@
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { Flow } from './deliveries.js';
 import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
 import type { StationAudit, StationMetrics } from './station.js';
@@ -37,6 +38,8 @@ export interface RunRecord {
   readonly orders: readonly OrderRecord[];
   /** Contents of replicas, for groups with expectations about them. */
   readonly contents: readonly ContentsRecord[];
+  /** Histories of the messages of brokers, if an expectation or a chart needs them. */
+  readonly flows?: readonly Flow[] | undefined;
   /** Metrics of each group's resources. */
   readonly stations: readonly StationMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */

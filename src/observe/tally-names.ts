@@ -1,5 +1,20 @@
 /** Names of the counting checkers, as in Jepsen; `check/tallies/` defines them. */
 
+/** `check/delivery/` defines these. */
+const DELIVERY_NAMES = [
+  'at-least-once',
+  'at-most-once',
+  'no-duplicates',
+  'duplicates-flagged',
+  'in-order',
+] as const;
+
+export type DeliveryName = (typeof DELIVERY_NAMES)[number];
+
+/** A table with a value for each delivery checker. */
+export const byDeliveryName = <T>(entryOf: (name: DeliveryName) => T) =>
+  Object.fromEntries(DELIVERY_NAMES.map((name) => [name, entryOf(name)])) as Record<DeliveryName, T>;
+
 export const TALLY_NAMES = [
   'queue',
   'total-queue',
@@ -12,6 +27,7 @@ export const TALLY_NAMES = [
   'causal-reverse',
   'comments',
   'bank',
+  ...DELIVERY_NAMES,
 ] as const;
 
 export type TallyName = (typeof TALLY_NAMES)[number];
@@ -29,6 +45,7 @@ export const TALLY_FUNCTIONS: { readonly [name in TallyName]: readonly string[] 
   'causal-reverse': ['write', 'read'],
   comments: ['write', 'read'],
   bank: ['transfer', 'read'],
+  ...byDeliveryName(() => ['enqueue', 'dequeue', 'drain']),
 };
 
 /** Checkers that a scenario can use; the others need histories of whole transactions or lists. */

@@ -1,26 +1,31 @@
-/** `answer`: ends the operation with an answer that is neither a success nor a failure. */
+/** `answer`: ends the operation early, with a negative answer or with success. */
 import { fail, ok } from '../language/expression.js';
 import type { StepWord } from './step.js';
 
-interface AnswerNo {
+interface Answer {
   readonly kind: 'answer';
+  /** Absent for `answer no`. */
+  readonly ok?: true;
 }
 
-export const answer: StepWord<AnswerNo> = {
+export const answer: StepWord<Answer> = {
   name: 'answer',
   about:
-    'Ends the operation with a negative answer, such as sold out or not permitted. It counts as answered, and no earlier step may have changed anything.',
+    'Ends the operation with a negative answer, such as sold out or not permitted. It counts as answered, and no earlier step may have changed anything. With answer ok, it ends with success: a consumer acknowledges its message.',
   example: 'answer no',
   inside: false,
   read: ({ text }) =>
     text((args) =>
-      args === 'no' ? ok({ kind: 'answer' }) : fail({ offset: 0 }, 'answer no', args || 'nothing'),
+      args === 'no' || args === 'ok'
+        ? ok<Answer>({ kind: 'answer', ...(args === 'ok' && { ok: true }) })
+        : fail({ offset: 0 }, 'answer no or answer ok', args || 'nothing'),
     ),
   mayEnd: () => true,
-  print: () => ({ args: 'no' }),
-  compile: () =>
+  print: (step) => ({ args: step.ok ? 'ok' : 'no' }),
+  compile: (step) =>
     // biome-ignore lint/correctness/useYield: it takes no time
     function* (execution) {
-      execution.answer = { ok: false, status: 'no', error: 'no' };
+      const { value, degraded } = execution;
+      execution.answer = step.ok ? { ok: true, value, degraded } : { ok: false, status: 'no', error: 'no' };
     },
 };

@@ -96,7 +96,7 @@ export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judge
 function withNeeds(expectation: Expectation, run: Run): Run {
   const { scenario, models, record } = run;
   const { clients, expect } = scenario;
-  const needsMore = (['orders', 'contents'] as const).some(
+  const needsMore = (['orders', 'contents', 'deliveries'] as const).some(
     (need) => targetsOf(expectation, need, clients).length > 0,
   );
   if (!needsMore || expect.some(({ text }) => text === expectation.text)) return run;

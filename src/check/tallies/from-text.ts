@@ -6,6 +6,7 @@ import type { TallySummary } from '../../observe/check-result.js';
 import type { HistoryText } from '../../observe/event-fields.js';
 import type { Operation } from '../../observe/history.js';
 import { pairOperations } from '../../observe/pair.js';
+import { type Pair, pairEvents } from '../../observe/pair-events.js';
 import { type HistoryProblem, PROBLEMS_MAX } from '../../observe/problem.js';
 import { TALLY_FUNCTIONS, type TallyName } from '../../observe/tally-names.js';
 import { isKeyed } from '../check-history/keyed.js';
@@ -51,9 +52,23 @@ export function checkTallyHistory(
   };
   return {
     kind: 'checked',
-    result: checkTally(operations, name, { ...options, faults: recordedFaults(history.events) }),
+    result: checkTally(operations, name, {
+      ...options,
+      faults: recordedFaults(history.events),
+      fieldOf: fieldsIn(history),
+    }),
     summary,
     notes: [...history.notes, ...notes],
+  };
+}
+
+/** Pairs the events again on first use, because few checkers need further fields. */
+function fieldsIn({ events }: HistoryText): NonNullable<TallyOptions['fieldOf']> {
+  let pairs: readonly Pair[] | undefined;
+  return ({ id }, name) => {
+    pairs ??= pairEvents(events).pairs;
+    const { invocation, completion } = pairs[id]!;
+    return completion?.extra?.[name] ?? invocation?.extra?.[name];
   };
 }
 

@@ -32,6 +32,8 @@ export interface TallyOptions {
   readonly negativeBalances?: boolean;
   /** Faults recorded in the history, to explain losses. */
   readonly faults?: readonly RecordedFault[];
+  /** A further field of an operation's events, such as `redelivered`. */
+  readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
   /** For `long-fork`: number of keys per read; default that of the first read. */
   readonly groupSize?: number;
 }
@@ -39,6 +41,8 @@ export interface TallyOptions {
 export interface TallyChecker {
   /** Operations that make judging impossible, with reasons. */
   readonly refuses?: { readonly [f: string]: string };
+  /** Whether it takes the operations of all keys at once. */
+  readonly knowsKeys?: true;
   /** What the values of an operation should be, if they are invalid. */
   malformed?(operation: Operation): string | undefined;
   /** Judges one object. Operations are sorted by invocation, and include failed ones. */

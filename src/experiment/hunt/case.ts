@@ -50,7 +50,8 @@ export interface CaseOutcome {
 }
 
 /** Whether an expectation is about correctness, not performance. */
-export const isClaim = (expectation: Expectation): boolean => !isFigure(expectation);
+export const isClaim = (expectation: Expectation): boolean =>
+  !isFigure(expectation) && expectation.kind !== 'lag';
 
 /** Runs a scenario with its own seed, and judges it. */
 export function runCase(scenario: Scenario, models: Models, options: CaseOptions = {}): CaseOutcome {

@@ -88,6 +88,7 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
   );
+  for (const each of expect) if (each.kind === 'at-least-once' && each.within) all.push(CALM * each.within);
   if (progress !== undefined) all.push(CALM * progress);
   return all.length === 0 ? undefined : Math.max(...all);
 }

@@ -1,0 +1,63 @@
+/**
+ * `at-least-once`: no confirmed message is lost, and only published ones are delivered. These are the rules of Jepsen's
+ * `total-queue`, with what the broker still holds in the place of the final drain.
+ */
+import { fateOf, firstOk, type MessageHistory } from '../../observe/deliveries.js';
+import {
+  type DeliveryChecker,
+  faultSentence,
+  nameOf,
+  outcomeOf,
+  type Setting,
+  type Violation,
+} from './checker.js';
+
+export const atLeastOnce: DeliveryChecker = {
+  offence: 'lost',
+  nothing: 'no confirmed message has left the queue',
+  check(messages, setting) {
+    const confirmed = messages.filter(
+      (each) => firstOk(each.publishes) !== undefined && fateOf(each) !== 'held',
+    );
+    const lost = confirmed.filter((each) => ['missing', 'dropped'].includes(fateOf(each)));
+    const unexpected = messages.filter((each) => each.publishes.length === 0 && each.deliveries.length > 0);
+    return {
+      judged: confirmed.length + unexpected.length,
+      ...(unexpected.length > 0 && { offence: 'lost or never published' }),
+      violations: [
+        ...lost.map((each) => loss(each, setting)),
+        ...unexpected.map((each) => stranger(each, setting)),
+      ],
+    };
+  },
+};
+
+function loss(message: MessageHistory, setting: Setting): Violation {
+  const { publishes, deliveries, dropped, unpublished } = message;
+  const { from: producer, to: broker, answered } = firstOk(publishes)!;
+  const last = deliveries.at(-1);
+  const moment = dropped ?? last?.sent ?? answered!;
+  const blame = (...nodes: string[]) => faultSentence(setting.fault(moment, undefined, nodes));
+  const cause = () => {
+    if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}.`;
+    if (last !== undefined)
+      return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. The broker no longer holds it.${blame(last.to, last.from)}`;
+    if (unpublished) return `no broker confirmed a message for this write.${blame(producer)}`;
+    return `it was never delivered, and the broker no longer holds it.${blame(broker)}`;
+  };
+  return {
+    messages: [message],
+    moment,
+    explain: () =>
+      `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(answered!)}, but ${cause()}`,
+  };
+}
+
+function stranger(message: MessageHistory, { when }: Setting): Violation {
+  const { to, sent } = message.deliveries[0]!;
+  return {
+    messages: [message],
+    moment: sent,
+    explain: () => `${nameOf(message)} was delivered to ${to} ${when(sent)}, but never published.`,
+  };
+}
