@@ -5,6 +5,7 @@ import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { queue } from './messaging/queue.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -41,6 +42,7 @@ export {
   loadBalancer,
   multiLeader,
   placement,
+  queue,
   raft,
   secondaryIndex,
   service,
@@ -72,6 +74,7 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  queue,
   station,
   source,
   dispatcher,

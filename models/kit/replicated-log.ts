@@ -17,7 +17,7 @@ import { takeSnapshot } from './raft/apply.js';
 import { handlers } from './raft/handlers.js';
 import { entryAt } from './raft/log.js';
 import { params } from './raft/params.js';
-import { appendCommand, replicate } from './raft/replication.js';
+import { appendCommand, replicate, sendAppend } from './raft/replication.js';
 import { start } from './raft/start.js';
 import type { State } from './raft/state.js';
 import { startSync } from './raft/storage.js';
@@ -49,7 +49,7 @@ export interface StateMachine<Command, Saved> {
 type Host = Pick<
   Context<ModelTypes & { messages: LogMessage }>,
   'self' | 'disk' | 'send' | 'setTimer' | 'cancelTimer' | 'monotonicClock' | 'wallClock' | 'count' | 'track'
-> & { readonly params: ParamsOf<typeof logParams> };
+> & { readonly params: ParamsOf<typeof logParams> & { readonly preVote?: boolean } };
 
 /** A snapshot holds the machine's state as the only key of Raft's own key-value store. */
 const SAVED = 'state';
@@ -85,6 +85,25 @@ export class ReplicatedLog<Command, Saved = unknown> {
   propose(command: Command): number {
     this.hasUnsent = true;
     return appendCommand(this.raft, { kind: 'custom', value: command }, this.ctx).index;
+  }
+
+  /** Tells a follower now what is committed, instead of with the next entry or heartbeat. Only while `isLeader`. */
+  announceCommit(follower: NodeId): void {
+    sendAppend(this.raft, this.raft.peers.get(follower)!, this.ctx);
+  }
+
+  /** There is known to be no leader: votes from now on, and campaigns after that time in ns. */
+  replaceLeader(after: number): void {
+    this.raft.heardAt = -Infinity;
+    this.raft.leader = undefined;
+    this.ctx.setTimer({ kind: 'election' }, after);
+  }
+
+  /** The commands in this node's log that it has not applied, committed or not. */
+  unapplied(): Command[] {
+    return this.raft.log.entries.flatMap(({ index, command }) =>
+      index > this.applied && command.kind === 'custom' ? [command.value as Command] : [],
+    );
   }
 
   receive(message: Received<LogMessage>): void {
@@ -134,7 +153,7 @@ export function logHandlers<S>(logOf: (state: S) => Pick<ReplicatedLog<never>, '
 
 /** Raft's view of the node. Raft gets no requests here, so it needs nothing for answers, reads or membership changes. */
 function raftContext(host: Host, members: readonly NodeId[]): Ctx {
-  const { electionTimeout, heartbeat } = host.params;
+  const { electionTimeout, heartbeat, preVote = true } = host.params;
   const ctx: Omit<Partial<Ctx>, 'params'> & { params: Partial<Ctx['params']> } = {
     self: host.self,
     members,
@@ -143,7 +162,7 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
       electionTimeout,
       heartbeat,
       lease: 2 * heartbeat,
-      preVote: true,
+      preVote,
       maxBatch: 64,
       pipeline: 16,
       snapshotEvery: 0,

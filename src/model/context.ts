@@ -98,6 +98,12 @@ export interface Context<T extends ModelTypes> {
   send(to: NodeId, message: MessagesOf<T> | SentBy<T> | Request | Reply): void;
   /** Sends to each other member of the group, in order. */
   broadcast(message: MessagesOf<T>): void;
+  /**
+   * Keeps a connection to another node, like TCP with a peer that always reconnects. From now on, messages between the
+   * two arrive in order and once; lost ones are retransmitted, unless one of the two crashes. Until this node crashes, it
+   * gets a `ConnectionEvent` when the peer is up and when it has crashed. Only a `Ping` detects pauses and partitions.
+   */
+  connect(peer: NodeId): void;
   /** Another member, chosen uniformly at random; this node if there is no other. */
   randomPeer(): NodeId;
 

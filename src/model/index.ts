@@ -12,11 +12,13 @@ export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from
 export type {
   Ask,
   CallResult,
+  ConnectionEvent,
   Delivery,
   Doubt,
   Failure,
   Message,
   NodeId,
+  Ping,
   Received,
   Relayed,
   Reply,

@@ -124,6 +124,15 @@ export const doubt = (why: string): Doubt => ({ why, toString: () => why });
  */
 export const CONNECT: Ask = { f: 'connect' };
 
+/** A heartbeat on a connection. Any node that runs answers with `pong` and the same `id`; its model is not involved. */
+export type Ping = { readonly kind: 'ping'; readonly id: number };
+
+/** What a node receives from a peer after `ctx.connect`. `incarnation`: how often the peer has crashed. */
+export type ConnectionEvent =
+  | { readonly kind: 'connected'; readonly incarnation: number }
+  | { readonly kind: 'disconnected'; readonly incarnation: number }
+  | { readonly kind: 'pong'; readonly id: number };
+
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 

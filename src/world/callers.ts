@@ -11,7 +11,7 @@ import type { Answer, Operation, Question } from '../calls/operation.js';
 import { HANDSHAKE } from '../calls/request.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
-import type { Ask, Failure, Message, Reply, Request } from '../model/message.js';
+import type { Ask, Failure, Message, Ping, Received, Reply, Request } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import { handlerOf } from './handlers.js';
 import { type Node, ownSession } from './node.js';
@@ -201,6 +201,9 @@ export class Callers {
       case HANDSHAKE:
         if (node.mode === 'down') this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
         else this.answer(node, message as Request, 'ok', null);
+        return true;
+      case 'ping':
+        node.ctx.send((message as Received<Ping>).from, { ...message, kind: 'pong' });
         return true;
       case CANCEL:
         this.cancelled(node, (message as Message & { readonly id: number }).id);

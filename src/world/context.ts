@@ -31,6 +31,7 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
@@ -87,6 +88,11 @@ export class NodeContext implements Context<any> {
       const member = this.members[i]!;
       if (member !== this.self) this.world.send(this.self, member, sent);
     }
+  }
+
+  connect(peer: NodeId): void {
+    this.world.connections ??= new Connections(this.world);
+    this.world.connections.connect(this.self, this.world.nodes[peer]!);
   }
 
   randomPeer(): NodeId {

@@ -20,6 +20,7 @@ export function start(world: World, node: Node): void {
   node.clock.restart(now);
   if (node.disk.restart() > 0) world.conditions.befell(node.group.name, 'a record is lost from the disk');
   if (node.incarnation > 0) world.trace?.mark(node.id, now, 'restart');
+  world.connections?.started(node);
   world.step(node, () => {
     if (node.stations === undefined) world.stations.open(node, model.resources?.(node.ctx.params) ?? {});
     node.state = model.init(deepCopy(node.persisted), node.ctx);
@@ -40,6 +41,7 @@ export function crash(world: World, node: Node, keep: number): number {
   node.incarnation++;
   node.ctx.cancelAllTimers();
   node.processes = undefined;
+  world.connections?.crashed(node);
   world.callers.crash(node);
   world.stations.crash(node);
   world.spans?.crashed(node);

@@ -81,6 +81,8 @@ const withChanges = (link: CompiledLink, changes: Partial<CompiledLink>): Compil
   bandwidth: changes.bandwidth ?? link.bandwidth,
 });
 
+const inOrder = cached((link: CompiledLink) => withChanges(link, { order: 'fifo' }));
+
 /** Compiles the link properties that a fault changes. */
 export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial<CompiledLink> {
   return latency === undefined ? rest : { ...rest, ...compileLatency(latency) };
@@ -132,6 +134,29 @@ export class Network {
       return;
     }
     this.forward(from, to, message);
+  }
+
+  /** Sends over a connection: in order, unaltered and once. Returns false if the message is lost. */
+  sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean {
+    this.sent++;
+    for (const rule of this.rules) {
+      if (!rule.blocks(from, to)) continue;
+      rule.touched++;
+      this.port.trace?.(from, to, message, undefined, 'partition');
+      return false;
+    }
+    const link = this.linkOf(from, to);
+    const sender = this.senders[from] ?? this.addSender(from);
+    const loss = link.loss + (1 - link.loss) * link.corrupt;
+    if (mayBeLost && loss > 0 && sender.loses(loss)) {
+      this.port.trace?.(from, to, message, undefined, 'loss');
+      return false;
+    }
+    const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
+    const at = this.carry(inOrder(link), from, to, message, latency);
+    for (const override of this.overrides)
+      if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
+    return true;
   }
 
   /** Removes a rule; the messages that it held are sent in their original order. */

@@ -19,6 +19,7 @@ import type { Process } from '../model/process.js';
 import type { SeriesPoint, ViolationRecord } from '../observe/run-record.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
+import type { Connections } from './connections.js';
 import { describeEvents } from './events.js';
 import { Figures } from './figures.js';
 import { addNodes, type GroupOptions } from './groups.js';
@@ -51,6 +52,7 @@ export class World {
   readonly inboxes: Inboxes;
   readonly stations: Stations;
   readonly callers: Callers;
+  connections: Connections | undefined = undefined;
   readonly freeze: boolean;
   /** Operation of the current message; only with {@link WorldOptions.byOperation}. */
   operation: string | undefined = undefined;
@@ -216,6 +218,7 @@ export class World {
     this.spans?.requests.sent(from, to, message);
     this.deliveries?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
+    if (this.connections?.send(from, to, message) === true) return;
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.

@@ -102,6 +102,10 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
       to(node);
       ctx.send(node, message);
     },
+    connect(node) {
+      to(node);
+      ctx.connect(node);
+    },
     broadcast(message) {
       to(ctx.self);
       ctx.broadcast(message);

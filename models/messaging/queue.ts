@@ -1,0 +1,76 @@
+/**
+ * A message broker with one work queue or topic. README.md describes its use.
+ *
+ * `queue/machine.ts` holds the rules. The leader turns publishes, answers of consumers and timers into commands, which
+ * reach the machine through a journal (one node, mirrors) or through Raft.
+ */
+import type { Model } from '../../src/model/index.js';
+import { leaderSelectors } from '../kit/leaders.js';
+import { logHandlers } from '../kit/replicated-log.js';
+import { isCommand } from './queue/admin.js';
+import {
+  consumerCrashed,
+  consumerStarted,
+  onPong,
+  onRenew,
+  onReply,
+  watchConsumers,
+} from './queue/channels.js';
+import { onStored } from './queue/journal.js';
+import { mirrorHandlers } from './queue/mirrors.js';
+import { onResend, onTick, proceed, start } from './queue/node.js';
+import { checkParams, params } from './queue/params.js';
+import { onStatus, peerCrashed, watchPeers } from './queue/peers.js';
+import { PROGRAMS } from './queue/programs.js';
+import { propose } from './queue/propose.js';
+import { onRequest } from './queue/requests.js';
+import { announce } from './queue/role.js';
+import { subscriptionsOf } from './queue/subscriptions.js';
+import { assumes, held, measures, sometimes } from './queue/testing.js';
+import type { Broker, State } from './queue/types.js';
+
+export const queue: Model<Broker> = {
+  name: 'messaging/queue',
+  about:
+    'A work queue or topic with acknowledgements, redelivery, dead letters and replication; it can behave like RabbitMQ, NATS JetStream or BullMQ.',
+  source:
+    'measurements and manuals of RabbitMQ 3.10.8, NATS 2.9.10 and BullMQ 6.7; the manual of Amazon SQS for visibility timeouts and FIFO groups',
+  leavesOut:
+    'routing by pattern, sizes of messages, its own CPU time and flow control towards consumers, transactions, ' +
+    'priorities of consumers, replay of acknowledged messages, clean shutdowns; the guide lists differences from each real broker',
+  params,
+  like: PROGRAMS,
+  checkParams,
+  measures,
+  sometimes,
+  assumes,
+  broker: { publishes: (f) => !isCommand(f), subscriptions: subscriptionsOf, held },
+  selectors: leaderSelectors(({ term }: State) => term),
+  init: (_durable, ctx) => start(ctx),
+  after: proceed,
+  on: {
+    request: onRequest,
+    reply: onReply,
+    stored: onStored,
+    ...logHandlers(({ log }: State) => log!),
+    ...mirrorHandlers,
+    submit(state, { command }, ctx) {
+      if (state.role === 'leader') propose(state, command, ctx);
+    },
+    connected(state, { from, incarnation }, ctx) {
+      if (state.peers.has(from)) announce(state, ctx);
+      else if (state.consumers.has(from)) consumerStarted(state, from, incarnation);
+    },
+    disconnected(state, { from, incarnation }, ctx) {
+      if (state.peers.has(from)) peerCrashed(state, from, ctx);
+      else if (state.consumers.has(from)) consumerCrashed(state, from, incarnation);
+    },
+    status: onStatus,
+    pong: onPong,
+    renew: onRenew,
+    tick: (state, _timer, ctx) => onTick(state, ctx),
+    resend: (state, _timer, ctx) => onResend(state, ctx),
+    'watch-peers': (state, _timer, ctx) => watchPeers(state, ctx),
+    'watch-consumers': (state, _timer, ctx) => watchConsumers(state, ctx),
+  },
+};

@@ -1,0 +1,42 @@
+/**
+ * Commands that the fault `ask` sends, for an administrator or on behalf of consumers:
+ *
+ *     { at: 10s, ask: orders, f: cancel-consumer, nodes: workers/1 }
+ *     { at: 20s, ask: orders, f: fetch-messages, value: { workers/1: 10 } }
+ */
+import type { Request } from '../../../src/model/index.js';
+import type { Command } from './machine/commands.js';
+import { propose } from './propose.js';
+import type { Ctx, State } from './types.js';
+
+const COMMANDS = ['purge-queue', 'fetch-messages', 'cancel-consumer', 'resume-consumer', 'close-channel'];
+
+export const isCommand = (f: string): boolean => COMMANDS.includes(f);
+
+/** Carries out a command. Throws if it names no consumer of this queue. */
+export function administer(state: State, request: Request, ctx: Ctx): void {
+  const commands = commandsOf(state, request, ctx);
+  for (const command of commands)
+    propose(state, command, ctx, command === commands.at(-1) ? request : undefined);
+}
+
+function commandsOf({ consumers }: State, { f, value }: Request, ctx: Ctx): readonly Command[] {
+  if (f === 'purge-queue') return [{ kind: 'purge' }];
+  if (f === 'fetch-messages') {
+    const usage = `${f} needs numbers by consumer of this queue, such as value: { workers/1: 10 }`;
+    if (typeof value !== 'object' || value === null) throw new Error(usage);
+    return Object.entries(value).map(([name, credit]) => {
+      const consumer = [...consumers.keys()].find((node) => ctx.name(node) === name);
+      if (consumer === undefined || typeof credit !== 'number') throw new Error(usage);
+      return { kind: 'credit', consumer, credit };
+    });
+  }
+  if (!Array.isArray(value) || !value.every((node) => consumers.has(node)))
+    throw new Error(`${f} needs consumers of this queue, such as nodes: workers/1`);
+  if (f === 'close-channel') return [{ kind: 'leave', consumers: value }];
+  return value.map((consumer) => ({
+    kind: 'credit',
+    consumer,
+    credit: f === 'cancel-consumer' ? 0 : Infinity,
+  }));
+}

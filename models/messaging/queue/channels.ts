@@ -1,0 +1,93 @@
+/** The connections to consumers: who is connected to which node, heartbeats, renewals and answers. */
+import type { NodeId } from '../../../src/model/index.js';
+import { onDeadLetterReply } from './dead-letters.js';
+import { BEATS, isAlive } from './link.js';
+import type { Channel, Command } from './machine/commands.js';
+import { isSameChannel } from './machine/consumers.js';
+import { propose, submit } from './propose.js';
+import type { Ctx, Of, State } from './types.js';
+
+export function consumerStarted({ consumers, changed }: State, node: NodeId, incarnation: number): void {
+  consumers.set(node, { incarnation, silent: 0, status: undefined });
+  changed.add(node);
+}
+
+export function consumerCrashed(
+  { consumers, changed, unanswered }: State,
+  node: NodeId,
+  crashes: number,
+): void {
+  consumers.get(node)!.incarnation = -1;
+  changed.add(node);
+  for (const [tag, { consumer, channel }] of unanswered)
+    if (consumer === node && channel.incarnation < crashes) unanswered.delete(tag);
+}
+
+/** The leader brings the queue's consumers in line with its connections. */
+export function updateChannels(state: State, ctx: Ctx): void {
+  const { queue, changed } = state;
+  const outdated = [...changed].filter(
+    (node) => !isSameChannel(queue.consumers.get(node)?.channel, channelOf(state, node, ctx)),
+  );
+  changed.clear();
+  const consumers = outdated.filter((node) => queue.consumers.has(node));
+  if (consumers.length > 0) propose(state, { kind: 'leave', consumers }, ctx);
+  // Those that leave join again when that is applied.
+  for (const consumer of outdated) {
+    const channel = channelOf(state, consumer, ctx);
+    if (channel !== undefined && !queue.consumers.has(consumer))
+      propose(state, { kind: 'join', consumer, channel }, ctx);
+  }
+}
+
+/** With `connectTo: any`, the n-th consumer uses the n-th node, or the leader while that node is taken for dead. */
+function channelOf(state: State, node: NodeId, { params, members, self }: Ctx): Channel | undefined {
+  const link = state.consumers.get(node)!;
+  if (!isAlive(link)) return undefined;
+  const { incarnation } = link;
+  const home = members[state.queue.setup.seats.get(node)!.number % members.length]!;
+  const peer = params.connectTo === 'any' ? state.peers.get(home) : undefined;
+  if (peer?.status !== undefined && isAlive(peer)) return { home, epoch: peer.status.epoch, incarnation };
+  return { home: self, epoch: state.epoch, incarnation };
+}
+
+export function watchConsumers({ consumers, changed }: State, ctx: Ctx): void {
+  const { heartbeatTimeout } = ctx.params;
+  if (heartbeatTimeout === Infinity || consumers.size === 0) return;
+  for (const [node, link] of consumers) {
+    if (link.incarnation < 0) continue;
+    if (link.silent++ === 0) ctx.send(node, { kind: 'ping', id: 0 });
+    if (!isAlive(link)) changed.add(node);
+  }
+  ctx.setTimer({ kind: 'watch-consumers' }, Math.ceil(heartbeatTimeout / BEATS));
+}
+
+/** A consumer renews a delivery only while it runs and can be reached, which a ping shows. */
+export function onRenew({ unanswered, epoch }: State, { id }: Of<'renew'>, ctx: Ctx): void {
+  const receipt = unanswered.get(id - epoch);
+  if (receipt === undefined) return;
+  ctx.send(receipt.consumer, { kind: 'ping', id });
+  ctx.after(ctx.params.renewEvery, { kind: 'renew', id });
+}
+
+export function onPong(state: State, { from, id }: Of<'pong'>, ctx: Ctx): void {
+  const link = state.consumers.get(from)!;
+  if (!isAlive(link)) state.changed.add(from);
+  link.silent = 0;
+  const receipt = state.unanswered.get(id - state.epoch);
+  if (receipt !== undefined) submit(state, { kind: 'renew', receipt }, ctx);
+}
+
+export function onReply(state: State, reply: Of<'reply'>, ctx: Ctx): void {
+  const { id, status } = reply;
+  const receipt = state.unanswered.get(id - state.epoch);
+  if (receipt === undefined) {
+    onDeadLetterReply(state, reply, ctx);
+    return;
+  }
+  state.unanswered.delete(receipt.tag);
+  const verdict = status === 'ok' ? 'ack' : status === 'no' ? 'reject' : ctx.params.onFailure;
+  const command: Command = { kind: 'settle', receipt, verdict };
+  if (state.log !== undefined) state.unsettled.set(receipt.tag, command);
+  submit(state, command, ctx);
+}

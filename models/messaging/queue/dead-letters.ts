@@ -1,0 +1,27 @@
+/** The leader passes dead letters on. The queue keeps each until its target confirms it, or until it is given up. */
+import { sendDeadLetter } from './effects.js';
+import { propose } from './propose.js';
+import type { Ctx, Of, State } from './types.js';
+
+export function onDeadLetterReply(state: State, { id, status, from, to }: Of<'reply'>, ctx: Ctx): void {
+  const number = id - state.epoch;
+  if (state.role !== 'leader' || !state.queue.dead.has(number)) return;
+  if (status === 'ok' || status === 'no') propose(state, { kind: 'forwarded', number }, ctx);
+  else if (status === 'redirect' && to !== undefined && to !== from) {
+    state.deadTarget = to;
+    sendDeadLetter(state, number, ctx);
+  }
+}
+
+/** Handles the dead letters that were unconfirmed at the last call already. Further ones go to the target's next node. */
+export function resendDeadLetters(state: State, ctx: Ctx): void {
+  const { deadLetters, retryDeadLetters } = ctx.params;
+  const overdue = [...state.queue.dead.keys()].filter((number) => number <= state.deadOverdue);
+  state.deadOverdue = state.queue.counter;
+  if (overdue.length === 0) return;
+  state.deadTarget = deadLetters[(deadLetters.indexOf(state.deadTarget!) + 1) % deadLetters.length];
+  for (const number of overdue) {
+    if (retryDeadLetters) sendDeadLetter(state, number, ctx);
+    else propose(state, { kind: 'forwarded', number }, ctx);
+  }
+}

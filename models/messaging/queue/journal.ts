@@ -1,0 +1,94 @@
+/**
+ * The log of a single node, a primary or a mirror. An entry is applied at once; its effects wait until it is safe, as
+ * `confirm` defines it. Entries that arrive during a sync share the next one.
+ */
+import { applyEntry, deliverAll, perform } from './effects.js';
+import { restore, type Snapshot, save } from './machine/snapshot.js';
+import type { Ctx, Entry, Of, State } from './types.js';
+
+/** A snapshot and the entries after it are in one of two logs, so that one write switches both. */
+interface Stored {
+  readonly term: number;
+  readonly index: number;
+  readonly snapshot: Snapshot;
+  readonly log: 'even' | 'odd';
+}
+
+export function recover(state: State, ctx: Ctx): void {
+  const { journal } = state;
+  const stored = ctx.disk.read('queue') as Stored | undefined;
+  if (stored !== undefined) {
+    state.queue = restore(state.queue.setup, stored.snapshot);
+    state.term = stored.term;
+    journal.snapshotIndex = stored.index;
+    journal.log = stored.log;
+  }
+  const entries = ctx.disk.log(journal.log) as readonly Entry[];
+  for (const entry of entries) applyEntry(state, entry, ctx);
+  journal.index = journal.snapshotIndex + entries.length;
+}
+
+export function append(state: State, entry: Entry, ctx: Ctx): void {
+  const { journal } = state;
+  ctx.disk.append(journal.log, entry);
+  journal.hasUnsynced = true;
+  const index = ++journal.index;
+  const effects = applyEntry(state, entry, ctx);
+  if (isSnapshotDue(state, ctx)) takeSnapshot(state, ctx);
+  if (state.role !== 'leader') return;
+  if (journal.mirrors.size > 0)
+    for (const [node, { epoch }] of journal.mirrors) ctx.send(node, { kind: 'mirror', epoch, entry });
+  if (ctx.params.deliverEarly) deliverAll(state, effects, ctx);
+  journal.unsafe.push({ index, entry, effects });
+}
+
+/** A long queue is copied less often, so that the cost for each entry stays constant. */
+function isSnapshotDue({ journal, queue }: State, { params }: Ctx): boolean {
+  const entries = journal.index - journal.snapshotIndex;
+  return (
+    entries % params.snapshotEvery === 0 &&
+    entries >= queue.seen.size &&
+    queue.subscriptions.every(({ items }) => entries >= items.size)
+  );
+}
+
+export function takeSnapshot({ journal, queue, term }: State, ctx: Ctx): void {
+  const log = journal.log === 'even' ? 'odd' : 'even';
+  ctx.disk.truncate(log, 0);
+  ctx.disk.write('queue', { term, index: journal.index, snapshot: save(queue), log } satisfies Stored);
+  journal.log = log;
+  journal.snapshotIndex = journal.index;
+  journal.hasUnsynced = true;
+}
+
+/** Carries out the effects of safe entries, and starts a sync if one is needed. */
+export function flushJournal(state: State, ctx: Ctx): void {
+  const { journal } = state;
+  const { confirm, deliverEarly } = ctx.params;
+  let safe = confirm === 'memory' ? journal.index : journal.durable;
+  if (confirm === 'mirrors' && journal.mirrors.size > 0)
+    for (const { durable } of journal.mirrors.values()) safe = Math.min(safe, durable);
+  while (journal.unsafe.length > 0 && journal.unsafe.first!.index <= safe) {
+    const { entry, effects } = journal.unsafe.shift()!;
+    perform(state, entry, effects, ctx);
+    if (!deliverEarly) deliverAll(state, effects, ctx);
+  }
+  if (!journal.hasUnsynced || journal.isSyncing) return;
+  journal.hasUnsynced = false;
+  journal.isSyncing = true;
+  ctx.disk.sync({ kind: 'stored', epoch: state.epoch, index: journal.index });
+}
+
+export function onStored({ journal, epoch, leader }: State, stored: Of<'stored'>, ctx: Ctx): void {
+  journal.isSyncing = false;
+  if (stored.epoch !== epoch) return;
+  journal.durable = stored.index;
+  if (leader !== undefined && leader !== ctx.self)
+    ctx.send(leader, { kind: 'mirrored', epoch, index: stored.index });
+}
+
+/** A sync on a full disk never completes, so it is started again from time to time. */
+export function retrySync({ journal }: State): void {
+  journal.hasUnsynced ||= journal.isSyncing;
+  journal.isSyncing = false;
+}

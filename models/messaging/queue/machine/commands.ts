@@ -1,0 +1,73 @@
+/** Input and output of the queue's state machine. All of it is immutable, so replicas and disks share it. */
+import type { Duration, Instant, Json, NodeId } from '../../../../src/model/index.js';
+
+/** A published message. */
+export interface Letter {
+  readonly id: number;
+  readonly f: string;
+  readonly key: Json;
+  readonly value: Json;
+  readonly priority: number;
+  readonly delay: Duration;
+  readonly ttl: Duration;
+  readonly publishedAt: Instant;
+  /** Of a dead letter: the queues, by their first node, where it has died since a consumer last rejected it. */
+  readonly diedIn: readonly NodeId[] | undefined;
+}
+
+/** The connection of one incarnation of a consumer to one epoch of a broker node. */
+export interface Channel {
+  readonly home: NodeId;
+  readonly epoch: number;
+  readonly incarnation: number;
+}
+
+/** Identifies one delivery. */
+export interface Receipt {
+  readonly consumer: NodeId;
+  readonly subscription: number;
+  readonly position: number;
+  readonly tag: number;
+}
+
+export type Verdict = 'ack' | 'requeue' | 'reject' | 'ignore';
+
+export type Command =
+  /** `body`: what a defective replica stores instead. */
+  | { readonly kind: 'publish'; readonly letter: Letter; readonly body?: Letter }
+  | { readonly kind: 'settle'; readonly receipt: Receipt; readonly verdict: Verdict }
+  | { readonly kind: 'renew'; readonly receipt: Receipt }
+  | { readonly kind: 'join'; readonly consumer: NodeId; readonly channel: Channel }
+  | { readonly kind: 'leave'; readonly consumers: readonly NodeId[] }
+  /** Sets how many more deliveries the consumer asks for. */
+  | { readonly kind: 'credit'; readonly consumer: NodeId; readonly credit: number }
+  /** The dead letter with that number need not be kept any longer. */
+  | { readonly kind: 'forwarded'; readonly number: number }
+  /** `recover`: deliveries may have been forgotten. `tick`: only time passes. */
+  | { readonly kind: 'purge' | 'recover' | 'tick' };
+
+export interface Deliver extends Receipt {
+  readonly kind: 'deliver';
+  readonly channel: Channel;
+  readonly letter: Letter;
+  readonly redelivered: boolean;
+}
+
+/** Why a message becomes a dead letter. */
+export const DEATHS = {
+  rejected: 'a consumer rejected it',
+  expired: 'its TTL expired',
+  overflowed: 'the queue was full',
+  exhausted: 'it was delivered too often',
+  stalled: 'it stalled too often',
+} as const;
+
+export type Death = keyof typeof DEATHS;
+
+export type Effect =
+  | Deliver
+  | { readonly kind: 'published' | 'deduplicated' | 'refused' | Death }
+  | { readonly kind: 'acked'; readonly letter: Letter }
+  | { readonly kind: 'dropped'; readonly letter: Letter; readonly subscription: number; readonly why: string }
+  | { readonly kind: 'dead-lettered'; readonly number: number }
+  | { readonly kind: 'channel'; readonly consumer: NodeId };

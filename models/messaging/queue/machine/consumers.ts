@@ -1,0 +1,124 @@
+/** Consumers connect, answer and leave; their messages are acknowledged or come back. */
+import type { NodeId } from '../../../../src/model/index.js';
+import type { Channel, Receipt, Verdict } from './commands.js';
+import { checkAt, dispatch, hold, updateTurn } from './dispatch.js';
+import { remove } from './heap.js';
+import { finish, kill } from './items.js';
+import { retry, takeBack } from './redelivery.js';
+import type { Consumer, Item, Queue } from './state.js';
+
+export const isSameChannel = (a: Channel | undefined, b: Channel | undefined): boolean =>
+  a?.epoch === b?.epoch && a?.incarnation === b?.incarnation;
+
+export function join(queue: Queue, node: NodeId, channel: Channel): void {
+  if (isSameChannel(queue.consumers.get(node)?.channel, channel)) return;
+  leave(queue, [node]);
+  const { params, seats } = queue.setup;
+  const { subscription, prefetch } = seats.get(node)!;
+  const consumer: Consumer = {
+    kind: 'consumer',
+    major: 0,
+    minor: 0,
+    place: -1,
+    node,
+    subscription,
+    prefetch,
+    channel,
+    unanswered: new Map(),
+    credit: 0,
+    inTurn: false,
+    answeredAt: queue.now,
+  };
+  queue.consumers.set(node, consumer);
+  queue.subscriptions[subscription]!.consumers.push(consumer);
+  queue.effects.push({ kind: 'channel', consumer: node });
+  if (params.onTimeout !== 'redeliver') check(queue, consumer);
+  setCredit(queue, node, params.pull ? 0 : Infinity);
+}
+
+/** All of them leave before any message is delivered again. */
+export function leave(queue: Queue, nodes: readonly NodeId[]): void {
+  const leaving = nodes.flatMap((node) => queue.consumers.get(node) ?? []);
+  for (const consumer of leaving) {
+    const { consumers } = queue.subscriptions[consumer.subscription]!;
+    consumer.credit = 0;
+    updateTurn(queue, consumer);
+    remove(queue.timers, consumer);
+    consumers.splice(consumers.indexOf(consumer), 1);
+    queue.consumers.delete(consumer.node);
+    queue.effects.push({ kind: 'channel', consumer: consumer.node });
+    if (queue.setup.params.onDisconnect === 'requeue')
+      for (const item of heldBy(queue, consumer)) takeBack(queue, item);
+  }
+  for (const { subscription } of leaving) dispatch(queue, queue.subscriptions[subscription]!);
+}
+
+export function setCredit(queue: Queue, node: NodeId, credit: number): void {
+  const consumer = queue.consumers.get(node);
+  if (consumer === undefined) return;
+  consumer.credit = credit;
+  updateTurn(queue, consumer);
+  dispatch(queue, queue.subscriptions[consumer.subscription]!);
+}
+
+/** Applies a consumer's answer. A repetition changes nothing. */
+export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
+  const { lateAck, onTimeout } = queue.setup.params;
+  // A broker that has no timeout for single messages cannot tell a silent failure from work.
+  if (verdict === 'ignore' && onTimeout === 'disconnect') return;
+  const subscription = queue.subscriptions[receipt.subscription]!;
+  const item = subscription.items.get(receipt.position);
+  const consumer = queue.consumers.get(receipt.consumer);
+  if (
+    item !== undefined &&
+    (isCurrent(queue, item, receipt.tag) || (verdict === 'ack' && lateAck === 'accept'))
+  ) {
+    if (verdict === 'requeue') retry(queue, item);
+    else if (verdict === 'reject') kill(queue, item, 'rejected');
+    else if (verdict === 'ack') {
+      finish(queue, item);
+      queue.effects.push({ kind: 'acked', letter: item.letter });
+    }
+  }
+  if (consumer?.unanswered.delete(receipt.tag)) {
+    consumer.answeredAt = queue.now;
+    updateTurn(queue, consumer);
+  }
+  dispatch(queue, subscription);
+}
+
+export function renew(queue: Queue, { subscription, position, tag }: Receipt): void {
+  const item = queue.subscriptions[subscription]!.items.get(position);
+  if (item !== undefined && isCurrent(queue, item, tag)) hold(queue, item);
+}
+
+/** The periodic check for timeouts that a consumer's connection causes. */
+export function check(queue: Queue, consumer: Consumer): void {
+  const { onTimeout, checkEvery, maxStalls } = queue.setup.params;
+  const { now } = queue;
+  const subscription = queue.subscriptions[consumer.subscription]!;
+  checkAt(queue, consumer, now + checkEvery);
+  if (onTimeout === 'disconnect') {
+    if (heldBy(queue, consumer).some(({ deadline }) => deadline < now)) leave(queue, [consumer.node]);
+    return;
+  }
+  // BullMQ: any worker checks all active jobs, unless another has done so within the interval.
+  if (now < subscription.checkedAt + checkEvery) return;
+  subscription.checkedAt = now;
+  for (const item of subscription.items.values()) {
+    if (item.status !== 'held') continue;
+    if (!item.suspect || item.deadline > now) item.suspect = true;
+    else if (++item.stalls > maxStalls) kill(queue, item, 'stalled');
+    else takeBack(queue, item);
+  }
+}
+
+/** A lock of BullMQ is gone at its deadline, even if no check has noticed yet. */
+const isCurrent = ({ setup, now }: Queue, item: Item, tag: number): boolean =>
+  item.status === 'held' && item.tag === tag && (setup.params.onTimeout !== 'stall' || now < item.deadline);
+
+const heldBy = (queue: Queue, { subscription, unanswered }: Consumer): Item[] =>
+  [...unanswered].flatMap(([tag, position]) => {
+    const item = queue.subscriptions[subscription]!.items.get(position);
+    return item?.status === 'held' && item.tag === tag ? item : [];
+  });

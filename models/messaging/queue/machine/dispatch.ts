@@ -1,0 +1,109 @@
+/** Gives ready messages to consumers that have room, and expires those at the head. */
+import { type Instant, SECOND } from '../../../../src/model/index.js';
+import { insert, remove } from './heap.js';
+import { detach, finish, kill } from './items.js';
+import { type Consumer, type Item, lengthOf, type Queue, type Subscription } from './state.js';
+
+/** A soft limit ends at this share of `maxLength`. */
+const REOPEN = 0.8;
+/** A channel of RabbitMQ that was idle for this long restarts its checks. */
+const IDLE = SECOND;
+
+/** Call it after each change of the subscription. */
+export function dispatch(queue: Queue, subscription: Subscription): void {
+  const { maxLength, softLimit } = queue.setup.params;
+  const { ready } = subscription;
+  remove(queue.timers, subscription);
+  while (ready.length > 0) {
+    const item = nextItem(queue, subscription);
+    const consumer = item && expiryOf(item) >= queue.now ? takeTurn(queue, subscription) : undefined;
+    const head = item ?? ready[0]!;
+    if (consumer !== undefined) deliver(queue, subscription, head, consumer);
+    else if (expiryOf(head) <= queue.now) kill(queue, head, 'expired');
+    else {
+      if (head.letter.ttl < Infinity) insert(queue.timers, subscription, expiryOf(head), head.position);
+      break;
+    }
+  }
+  if (softLimit)
+    subscription.isOverLimit =
+      lengthOf(queue, subscription) > maxLength * (subscription.isOverLimit ? REOPEN : 1);
+}
+
+const expiryOf = ({ letter }: Item): Instant => letter.publishedAt + letter.delay + letter.ttl;
+
+/** The head; at `maxUnacked` only a message that was delivered before. */
+function nextItem({ setup }: Queue, { ready, unacked, returned }: Subscription): Item | undefined {
+  if (unacked < setup.params.maxUnacked || ready[0]!.deliveries > 0) return ready[0];
+  return returned > 0 ? ready.find(({ deliveries }) => deliveries > 0) : undefined;
+}
+
+function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | undefined {
+  if (turn.length === 0) return undefined;
+  const { dispatch } = queue.setup.params;
+  if (dispatch === 'round-robin') return turn.shift();
+  if (dispatch === 'random') {
+    // The linear congruential generator of Numerical Recipes, so that all replicas draw alike.
+    queue.dice = (Math.imul(queue.dice, 1664525) + 1013904223) >>> 0;
+    return turn.splice(Math.floor((queue.dice / 2 ** 32) * turn.length), 1)[0];
+  }
+  const active = consumers.find(({ credit, unanswered }) => credit > 0 || unanswered.size > 0)!;
+  return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;
+}
+
+/** A consumer that has got room waits behind the others; one without leaves the line. */
+export function updateTurn(queue: Queue, consumer: Consumer): void {
+  const { turn } = queue.subscriptions[consumer.subscription]!;
+  const hasRoom = consumer.credit > 0 && consumer.unanswered.size < consumer.prefetch;
+  if (hasRoom === consumer.inTurn) return;
+  consumer.inTurn = hasRoom;
+  if (hasRoom) turn.push(consumer);
+  else turn.splice(turn.indexOf(consumer), 1);
+}
+
+function deliver(queue: Queue, subscription: Subscription, item: Item, consumer: Consumer): void {
+  const { ack, onTimeout, checkEvery } = queue.setup.params;
+  const { letter, position, redelivered } = item;
+  const { node, channel, unanswered } = consumer;
+  const tag = ++queue.counter;
+  queue.effects.push({
+    kind: 'deliver',
+    consumer: node,
+    subscription: subscription.index,
+    position,
+    tag,
+    channel,
+    letter,
+    redelivered,
+  });
+  if (ack === 'auto') finish(queue, item);
+  else {
+    if (onTimeout === 'disconnect' && unanswered.size === 0 && queue.now - consumer.answeredAt > IDLE)
+      checkAt(queue, consumer, queue.now + checkEvery);
+    detach(queue, item);
+    if (item.deliveries++ === 0) subscription.unacked++;
+    item.redelivered = true;
+    item.tag = tag;
+    hold(queue, item);
+    unanswered.set(tag, position);
+  }
+  consumer.credit--;
+  consumer.inTurn = false;
+  updateTurn(queue, consumer);
+}
+
+/** Starts or restarts the timeout of the item's delivery. */
+export function hold(queue: Queue, item: Item): void {
+  const { visibilityTimeout, visibilityTimeouts: list, onTimeout } = queue.setup.params;
+  detach(queue, item);
+  item.status = 'held';
+  item.suspect = false;
+  item.deadline =
+    queue.now + (list.length === 0 ? visibilityTimeout : list[Math.min(item.deliveries, list.length) - 1]!);
+  if (onTimeout === 'redeliver') insert(queue.timers, item, item.deadline, item.position);
+}
+
+export function checkAt(queue: Queue, consumer: Consumer, at: Instant): void {
+  remove(queue.timers, consumer);
+  insert(queue.timers, consumer, at, consumer.node);
+}

@@ -1,0 +1,108 @@
+/** The way of a message through one subscription: added, ready, returned, and finished or dead. */
+import { Fifo, type Instant } from '../../../../src/model/index.js';
+import { keyInData } from '../../../kit/key-value.js';
+import { DEATHS, type Death, type Letter } from './commands.js';
+import { insert, remove } from './heap.js';
+import type { Item, Queue, Subscription } from './state.js';
+
+/** Ranks of messages that return to the front begin here. */
+const FRONT = -(2 ** 52);
+
+export function add(queue: Queue, subscription: Subscription, letter: Letter): void {
+  const position = ++queue.counter;
+  const item: Item = {
+    kind: 'item',
+    major: 0,
+    minor: 0,
+    place: -1,
+    letter,
+    subscription: subscription.index,
+    position,
+    status: 'moving',
+    rank: position,
+    deliveries: 0,
+    stalls: 0,
+    redelivered: false,
+    tag: 0,
+    deadline: Infinity,
+    suspect: false,
+  };
+  subscription.items.set(position, item);
+  if (queue.setup.params.ordering === 'key') {
+    const group = subscription.groups.get(keyInData(letter.key));
+    if (group !== undefined) {
+      item.status = 'blocked';
+      subscription.blocked++;
+      group.push(item);
+      return;
+    }
+    subscription.groups.set(keyInData(letter.key), new Fifo());
+  }
+  release(queue, item);
+}
+
+function release(queue: Queue, item: Item): void {
+  const due = item.letter.publishedAt + item.letter.delay;
+  if (due > queue.now) delayUntil(queue, item, due);
+  else makeReady(queue, item, 'in-place');
+}
+
+/** Takes the item out of its heap. */
+export function detach(queue: Queue, item: Item): void {
+  const subscription = queue.subscriptions[item.subscription]!;
+  if (item.status === 'ready' && item.deliveries > 0) subscription.returned--;
+  remove(item.status === 'ready' ? subscription.ready : queue.timers, item);
+  item.status = 'moving';
+}
+
+export function delayUntil(queue: Queue, item: Item, due: Instant): void {
+  detach(queue, item);
+  item.status = 'delayed';
+  insert(queue.timers, item, due, item.position);
+}
+
+export function makeReady(queue: Queue, item: Item, where: 'in-place' | 'front' | 'back'): void {
+  detach(queue, item);
+  item.status = 'ready';
+  if (where !== 'in-place') item.rank = ++queue.counter + (where === 'front' ? FRONT : 0);
+  const subscription = queue.subscriptions[item.subscription]!;
+  if (item.deliveries > 0) subscription.returned++;
+  insert(subscription.ready, item, item.letter.priority, item.rank);
+}
+
+/** Deletes an item that is not blocked, and releases the next one of its FIFO group. */
+export function finish(queue: Queue, item: Item): void {
+  const subscription = queue.subscriptions[item.subscription]!;
+  detach(queue, item);
+  subscription.items.delete(item.position);
+  if (item.deliveries > 0) subscription.unacked--;
+  if (queue.setup.params.ordering === 'none') return;
+  const key = keyInData(item.letter.key);
+  const next = subscription.groups.get(key)!.shift();
+  if (next === undefined) subscription.groups.delete(key);
+  else {
+    subscription.blocked--;
+    release(queue, next);
+  }
+}
+
+export function kill(queue: Queue, item: Item, death: Death): void {
+  finish(queue, item);
+  deadLetter(queue, item.letter, item.subscription, death);
+}
+
+/** As in RabbitMQ, a dead letter is dropped if it would close a cycle in which no consumer rejected it. */
+export function deadLetter(queue: Queue, letter: Letter, subscription: number, death: Death): void {
+  const { setup, effects } = queue;
+  const [target] = setup.params.deadLetters;
+  const diedIn = death === 'rejected' ? [] : [...(letter.diedIn ?? []), setup.id];
+  effects.push({ kind: death });
+  if (target === undefined || diedIn.includes(target)) {
+    const why = target === undefined ? DEATHS[death] : `${DEATHS[death]}, in a cycle of dead letters`;
+    effects.push({ kind: 'dropped', letter, subscription, why });
+    return;
+  }
+  const number = ++queue.counter;
+  queue.dead.set(number, { letter: { ...letter, diedIn }, subscription });
+  effects.push({ kind: 'dead-lettered', number });
+}

@@ -1,0 +1,80 @@
+/** Publishing: deduplication, a copy for each subscription, and overflow. */
+import type { Json } from '../../../../src/model/index.js';
+import { keyInData } from '../../../kit/key-value.js';
+import type { Letter } from './commands.js';
+import { dispatch } from './dispatch.js';
+import { add, deadLetter, finish, kill } from './items.js';
+import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
+
+export function publish(queue: Queue, letter: Letter, body?: Letter): void {
+  const { overflow, softLimit, deduplicate } = queue.setup.params;
+  const { subscriptions, effects, seen } = queue;
+  const id = deduplicate > 0 && letter.diedIn === undefined ? idOf(queue, letter) : undefined;
+  while (seen.size > 0 && seen.get(queue.seenInOrder.first!)! + deduplicate <= queue.now)
+    seen.delete(queue.seenInOrder.shift()!);
+  if (id !== undefined && seen.has(id)) {
+    effects.push({ kind: 'deduplicated' });
+    return;
+  }
+  const rejects = overflow === 'reject-publish-dlx' || (overflow === 'reject-publish' && !softLimit);
+  const full = rejects ? fullOne(queue, 0) : undefined;
+  if (full !== undefined) {
+    if (overflow === 'reject-publish-dlx') deadLetter(queue, letter, full.index, 'overflowed');
+    effects.push({ kind: 'refused' });
+    return;
+  }
+  if (id !== undefined) {
+    seen.set(id, queue.now);
+    queue.seenInOrder.push(id);
+  }
+  queue.dice ^= letter.id ^ (letter.id / 2 ** 32);
+  effects.push({ kind: 'published' });
+  const stored = body === undefined ? letter : { ...letter, id: body.id, f: body.f, value: body.value };
+  for (const subscription of subscriptions) store(queue, subscription, stored);
+}
+
+/** A subscription that is full after `coming` more messages. */
+export function fullOne(queue: Queue, coming: number): Subscription | undefined {
+  const { maxLength } = queue.setup.params;
+  return maxLength === Infinity
+    ? undefined
+    : queue.subscriptions.find((each) => lengthOf(queue, each) + coming >= maxLength);
+}
+
+function idOf({ setup }: Queue, { id, key, value }: Letter): Json {
+  const by = setup.params.deduplicateBy;
+  return by === 'id' ? id : keyInData(by === 'key' ? key : [key, value]);
+}
+
+function store(queue: Queue, subscription: Subscription, letter: Letter): void {
+  const { overflow, maxLength } = queue.setup.params;
+  if (overflow === 'drop-new' && lengthOf(queue, subscription) >= maxLength) {
+    deadLetter(queue, letter, subscription.index, 'overflowed');
+    return;
+  }
+  add(queue, subscription, letter);
+  dispatch(queue, subscription);
+  while (overflow === 'drop-head' && lengthOf(queue, subscription) > maxLength) {
+    kill(queue, headOf(queue, subscription), 'overflowed');
+    dispatch(queue, subscription);
+  }
+}
+
+/** The next message; the oldest if all count for the length, or if all that wait are blocked. */
+const headOf = ({ setup }: Queue, { ready, items }: Subscription): Item =>
+  setup.params.lengthOf === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;
+
+/** Drops the ready messages, and those blocked behind them. */
+export function purge(queue: Queue, subscription: Subscription): void {
+  const { ready, index } = subscription;
+  while (ready.length > 0) {
+    queue.effects.push({
+      kind: 'dropped',
+      letter: ready[0]!.letter,
+      subscription: index,
+      why: 'the queue was purged',
+    });
+    finish(queue, ready[0]!);
+  }
+  dispatch(queue, subscription);
+}

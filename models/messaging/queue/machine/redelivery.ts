@@ -1,0 +1,38 @@
+/** Where and when a message comes back, and when it has come back too often. */
+import { delayUntil, kill, makeReady } from './items.js';
+import type { Item, Queue } from './state.js';
+
+const attemptsOf = ({ deliveries, stalls }: Item): number => deliveries - stalls;
+
+/** After a timeout or the loss of its consumer. It counts even if the consumer never began with the message. */
+export function takeBack(queue: Queue, item: Item): void {
+  const { maxDeliveries, requeue } = queue.setup.params;
+  if (attemptsOf(item) >= maxDeliveries) kill(queue, item, 'exhausted');
+  else makeReady(queue, item, requeue === 'in-place' ? requeue : 'front');
+}
+
+/** After a failure that the consumer has reported. */
+export function retry(queue: Queue, item: Item): void {
+  const { maxDeliveries, retryDelay, retryFactor, retryDelayMax } = queue.setup.params;
+  if (attemptsOf(item) >= maxDeliveries) kill(queue, item, 'exhausted');
+  else if (retryDelay === 0) requeue(queue, item);
+  else {
+    let delay = retryDelay;
+    for (let i = 1; retryFactor > 1 && i < attemptsOf(item) && delay < retryDelayMax; i++)
+      delay = Math.min(retryDelayMax, delay * retryFactor);
+    delayUntil(queue, item, queue.now + delay);
+  }
+}
+
+/** The timer of a held or delayed item is due. */
+export function wake(queue: Queue, item: Item): void {
+  if (item.status === 'held') takeBack(queue, item);
+  else if (item.deliveries > 0) requeue(queue, item);
+  else makeReady(queue, item, 'back');
+}
+
+function requeue(queue: Queue, item: Item): void {
+  const { requeue: where, maxDeliveries } = queue.setup.params;
+  if (where !== 'back-unless-limited') makeReady(queue, item, where);
+  else makeReady(queue, item, maxDeliveries === Infinity ? 'back' : 'front');
+}

@@ -1,0 +1,43 @@
+/** Copies of a queue for disks and other replicas. */
+import { Fifo } from '../../../../src/model/index.js';
+import { keyInData } from '../../../kit/key-value.js';
+import { emptyQueue, type Queue, type Setup } from './state.js';
+
+export type Snapshot = ReturnType<typeof save>;
+
+export const save = ({ now, counter, dice, subscriptions, seen, dead }: Queue) => ({
+  numbers: { now, counter, dice },
+  seen: [...seen],
+  dead: [...dead],
+  subscriptions: subscriptions.map(({ items, consumers, turn, ready, groups, ...numbers }) => ({
+    numbers,
+    items: Array.from(items.values(), (item) => ({ ...item })),
+    consumers: consumers.map((consumer) => ({ ...consumer, unanswered: [...consumer.unanswered] })),
+    turn: turn.map(({ node }) => node),
+  })),
+});
+
+export function restore(setup: Setup, snapshot: Snapshot): Queue {
+  const queue = Object.assign(emptyQueue(setup), snapshot.numbers);
+  for (const [id, at] of snapshot.seen) {
+    queue.seen.set(id, at);
+    queue.seenInOrder.push(id);
+  }
+  for (const [number, dead] of snapshot.dead) queue.dead.set(number, dead);
+  for (const saved of snapshot.subscriptions) {
+    const subscription = Object.assign(queue.subscriptions[saved.numbers.index]!, saved.numbers);
+    const { items, consumers, turn, ready, groups } = subscription;
+    for (const { ...item } of saved.items) {
+      items.set(item.position, item);
+      const key = keyInData(item.letter.key);
+      if (item.status === 'blocked') groups.get(key)!.push(item);
+      else if (setup.params.ordering === 'key') groups.set(key, new Fifo());
+      if (item.place >= 0) (item.status === 'ready' ? ready : queue.timers)[item.place] = item;
+    }
+    for (const each of saved.consumers) consumers.push({ ...each, unanswered: new Map(each.unanswered) });
+    for (const consumer of consumers) queue.consumers.set(consumer.node, consumer);
+    for (const node of saved.turn) turn.push(queue.consumers.get(node)!);
+    for (const timer of [subscription, ...consumers]) if (timer.place >= 0) queue.timers[timer.place] = timer;
+  }
+  return queue;
+}

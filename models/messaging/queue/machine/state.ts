@@ -1,0 +1,125 @@
+/** The state of a queue: subscriptions with their copies of messages, consumers and timers. */
+import { Fifo, type Instant, type Json, type NodeId } from '../../../../src/model/index.js';
+import type { Params } from '../params.js';
+import type { Channel, Effect, Letter } from './commands.js';
+import type { Ranked } from './heap.js';
+
+/** What never changes, and is the same on all replicas. */
+export interface Setup {
+  readonly params: Params;
+  /** The first node of the queue's group. */
+  readonly id: NodeId;
+  readonly subscriptions: number;
+  readonly seats: ReadonlyMap<
+    NodeId,
+    { readonly number: number; readonly subscription: number; readonly prefetch: number }
+  >;
+}
+
+/** A subscription's copy of a message. In its heap `ready` while ready; among the timers while delayed or held. */
+export interface Item extends Ranked {
+  readonly kind: 'item';
+  readonly letter: Letter;
+  readonly subscription: number;
+  /** Rises in the order of publishing. */
+  readonly position: number;
+  /** `blocked`: behind another of its FIFO group. `held`: by a consumer. `moving`: only within a command. */
+  status: 'moving' | 'blocked' | 'delayed' | 'ready' | 'held';
+  /** Place in the queue, within its priority. */
+  rank: number;
+  deliveries: number;
+  stalls: number;
+  redelivered: boolean;
+  /** Of the last delivery: its number and timeout, and whether a check has seen it since its last renewal. */
+  tag: number;
+  deadline: Instant;
+  suspect: boolean;
+}
+
+/** Among the timers with its next check. */
+export interface Consumer extends Ranked {
+  readonly kind: 'consumer';
+  readonly node: NodeId;
+  readonly subscription: number;
+  readonly prefetch: number;
+  readonly channel: Channel;
+  /** Positions by tag of the deliveries that count for its prefetch. */
+  readonly unanswered: Map<number, number>;
+  credit: number;
+  inTurn: boolean;
+  answeredAt: Instant;
+}
+
+/** Among the timers with the expiry of its head. */
+export interface Subscription extends Ranked {
+  readonly kind: 'subscription';
+  readonly index: number;
+  /** By position, in that order. */
+  readonly items: Map<number, Item>;
+  readonly ready: Item[];
+  /** For each FIFO group that has a message, those blocked behind it. */
+  readonly groups: Map<Json, Fifo<Item>>;
+  /** In the order of connecting. */
+  readonly consumers: Consumer[];
+  /** Consumers with room, the next one first. */
+  readonly turn: Consumer[];
+  blocked: number;
+  /** Number of items that were delivered at least once, and of those that are ready again. */
+  unacked: number;
+  returned: number;
+  checkedAt: Instant;
+  isOverLimit: boolean;
+}
+
+export interface Queue {
+  readonly setup: Setup;
+  now: Instant;
+  /** The last number used as a position, rank, tag or number of a dead letter. */
+  counter: number;
+  /** State of the generator for random dispatch. */
+  dice: number;
+  readonly subscriptions: readonly Subscription[];
+  readonly consumers: Map<NodeId, Consumer>;
+  readonly timers: (Item | Consumer | Subscription)[];
+  /** When each deduplication id was stored, and those ids in that order. */
+  readonly seen: Map<Json, Instant>;
+  readonly seenInOrder: Fifo<Json>;
+  /** Dead letters that their target has not confirmed, by number. */
+  readonly dead: Map<number, { readonly letter: Letter; readonly subscription: number }>;
+  /** Effects of the current command. */
+  effects: Effect[];
+}
+
+export const emptyQueue = (setup: Setup): Queue => ({
+  setup,
+  now: -Infinity,
+  counter: 0,
+  dice: 0,
+  subscriptions: Array.from({ length: setup.subscriptions }, (_, index) => ({
+    kind: 'subscription',
+    major: 0,
+    minor: 0,
+    place: -1,
+    index,
+    items: new Map(),
+    ready: [],
+    groups: new Map(),
+    consumers: [],
+    turn: [],
+    blocked: 0,
+    unacked: 0,
+    returned: 0,
+    checkedAt: -Infinity,
+    isOverLimit: false,
+  })),
+  consumers: new Map(),
+  timers: [],
+  seen: new Map(),
+  seenInOrder: new Fifo(),
+  dead: new Map(),
+  effects: [],
+});
+
+/** The length that `maxLength` limits. */
+export const lengthOf = ({ setup }: Queue, { items, ready, blocked }: Subscription): number =>
+  setup.params.lengthOf === 'all' ? items.size : ready.length + blocked;

@@ -1,0 +1,103 @@
+/** A broker node starts, and does what is due after each event. */
+import { Fifo, type NodeId, SECOND } from '../../../src/model/index.js';
+import { updateChannels, watchConsumers } from './channels.js';
+import { resendDeadLetters } from './dead-letters.js';
+import { flushJournal, recover, retrySync } from './journal.js';
+import { emptyQueue } from './machine/state.js';
+import { dueAt } from './machine.js';
+import { watchPeers } from './peers.js';
+import { propose, submit } from './propose.js';
+import { flushLog, openLog } from './quorum.js';
+import { admit, canAdmit } from './requests.js';
+import { newEpoch } from './role.js';
+import { setupOf } from './subscriptions.js';
+import type { Ctx, State } from './types.js';
+
+const RESEND_EVERY = SECOND;
+
+export function start(ctx: Ctx): State {
+  const { params, members, self } = ctx;
+  const setup = setupOf(ctx);
+  const links = (nodes: readonly NodeId[], incarnation: number) =>
+    new Map(nodes.map((node) => [node, { incarnation, silent: 0, status: undefined }]));
+  const state: State = {
+    queue: emptyQueue(setup),
+    epoch: 0,
+    role: 'follower',
+    term: 0,
+    leader: undefined,
+    log: undefined,
+    journal: {
+      log: 'even',
+      index: 0,
+      snapshotIndex: 0,
+      durable: -1,
+      hasUnsynced: false,
+      isSyncing: false,
+      mirrors: new Map(),
+      unsafe: new Fifo(),
+    },
+    // Peers count as alive at first, so that a restarted mirror waits for one with newer messages.
+    peers: links(
+      members.filter((node) => node !== self),
+      0,
+    ),
+    consumers: links([...setup.seats.keys()], -1),
+    inMinority: false,
+    unanswered: new Map(),
+    unsettled: new Map(),
+    changed: new Set(),
+    delivering: new Set(),
+    waiting: new Fifo(),
+    storing: new Fifo(),
+    tickAt: Infinity,
+    deadTarget: params.deadLetters[0],
+    deadOverdue: 0,
+    orphans: [],
+    deaf: new Set(),
+  };
+  for (const node of new Set([...state.peers.keys(), ...setup.seats.keys(), ...params.deadLetters]))
+    if (node !== self) ctx.connect(node);
+  // A soft limit depends on the time between proposing and applying, which the journal does not have.
+  if (params.replication === 'raft' && (members.length > 1 || params.softLimit)) {
+    state.log = openLog(state, ctx);
+    // A new queue is led by the node where it was declared.
+    if (self === members[0] && (state.log.term === 0 || members.length === 1)) state.log.replaceLeader(0);
+    else if (state.log.term === 0) state.log.replaceLeader(params.electionTimeout());
+  } else recover(state, ctx);
+  newEpoch(state, ctx);
+  watchPeers(state, ctx);
+  watchConsumers(state, ctx);
+  ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);
+  proceed(state, ctx);
+  return state;
+}
+
+export function proceed(state: State, ctx: Ctx): void {
+  for (;;) {
+    if (state.log === undefined) flushJournal(state, ctx);
+    else flushLog(state, state.log, ctx);
+    if (state.role !== 'leader') return;
+    if (state.changed.size > 0) updateChannels(state, ctx);
+    else if (canAdmit(state, ctx)) admit(state, ctx);
+    else break;
+  }
+  const due = dueAt(state.queue);
+  if (due >= state.tickAt) return;
+  state.tickAt = due;
+  ctx.setTimer({ kind: 'tick' }, Math.max(1, due - ctx.wallClock()));
+}
+
+export function onTick(state: State, ctx: Ctx): void {
+  const isDue = dueAt(state.queue) <= ctx.wallClock();
+  state.tickAt = isDue ? -Infinity : Infinity;
+  if (isDue) propose(state, { kind: 'tick' }, ctx);
+}
+
+/** Repeats what may have been lost. */
+export function onResend(state: State, ctx: Ctx): void {
+  retrySync(state);
+  if (state.role === 'leader') resendDeadLetters(state, ctx);
+  else for (const command of state.unsettled.values()) submit(state, command, ctx);
+  ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);
+}

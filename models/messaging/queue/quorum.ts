@@ -1,0 +1,68 @@
+/** The queue on a Raft log: every replica applies an entry when it is committed. With the two measured defects. */
+import { ReplicatedLog } from '../../kit/replicated-log.js';
+import { applyEntry, deliverAll, perform } from './effects.js';
+import { restore, type Snapshot, save } from './machine/snapshot.js';
+import { submit } from './propose.js';
+import { lead, newEpoch, resign } from './role.js';
+import type { Ctx, Entry, State } from './types.js';
+
+type Log = ReplicatedLog<Entry, Snapshot>;
+
+/** NATS 2.9.10 kept exactly one of its own messages after five of nine partitions, and more after the others. */
+const KEEPS_ONE = 5 / 9;
+
+export const openLog = (state: State, ctx: Ctx): Log =>
+  new ReplicatedLog<Entry, Snapshot>(ctx, ctx.members, {
+    apply(entry) {
+      const effects = applyEntry(state, state.orphans.length > 0 ? replaced(state, entry, ctx) : entry, ctx);
+      perform(state, entry, effects, ctx);
+      deliverAll(state, effects, ctx);
+    },
+    save: () => save(state.queue),
+    restore(snapshot) {
+      state.queue = restore(state.queue.setup, snapshot);
+      // The skipped entries may contain deliveries that this node had to make.
+      newEpoch(state, ctx);
+    },
+    lead() {
+      state.orphans = [];
+      state.deaf.clear();
+      lead(state, state.log!.term, ctx);
+    },
+    resign() {
+      const { storing, orphans } = state;
+      while (ctx.params.defect !== 'none' && storing.length > 0) orphans.push(storing.shift()!);
+      if (ctx.params.defect === 'keeps-uncommitted')
+        orphans.splice(ctx.random() < KEEPS_ONE ? 1 : Math.ceil(ctx.random() * orphans.length));
+      resign(state, ctx);
+    },
+  });
+
+export function flushLog(state: State, log: Log, ctx: Ctx): void {
+  log.flush();
+  if (state.delivering.size > 0) {
+    if (log.isLeader) for (const follower of state.delivering) log.announceCommit(follower);
+    state.delivering.clear();
+  }
+  const leader = log.leader === ctx.self && !log.isLeader ? undefined : log.leader;
+  if (leader === state.leader) return;
+  state.leader = leader;
+  for (const command of state.unsettled.values()) submit(state, command, ctx);
+  log.flush();
+}
+
+/** `keeps-uncommitted`: the former leader has a message of its own under the number of this publish. */
+function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
+  if (entry.command.kind !== 'publish') return entry;
+  const { command } = state.orphans.shift()!;
+  if (ctx.params.defect !== 'keeps-uncommitted' || command === entry.command || command.kind !== 'publish')
+    return entry;
+  ctx.count('replaced');
+  return { ...entry, command: { ...entry.command, body: command.letter } };
+}
+
+/** `deaf-publishers`: once the node notices the partition, publishers with an open publish are not heard again. */
+export function deafen({ orphans, deaf }: State, { params }: Ctx): void {
+  if (params.defect === 'deaf-publishers' && params.partitions === 'ignore')
+    for (const { request } of orphans) deaf.add(request!.from);
+}

@@ -1,0 +1,50 @@
+/** Publishes enter the leader's log, as far as there is room. */
+import { administer, isCommand } from './admin.js';
+import { FULL } from './effects.js';
+import type { Letter } from './machine/commands.js';
+import { fullOne } from './machine/publish.js';
+import { propose } from './propose.js';
+import type { Ctx, Publish, State } from './types.js';
+
+export function onRequest(state: State, request: Publish, ctx: Ctx): void {
+  if (state.role !== 'leader') {
+    if (!state.deaf.has(request.from)) ctx.redirect(request, state.leader);
+  } else if (isCommand(request.f)) administer(state, request, ctx);
+  else state.waiting.push(request);
+}
+
+/** Whether a publish waits and may go on. */
+export function canAdmit({ waiting, storing, queue, log }: State, { params }: Ctx): boolean {
+  if (waiting.length === 0 || storing.length >= params.publishWindow) return false;
+  return params.overflow !== 'block' || fullOne(queue, log === undefined ? 0 : storing.length) === undefined;
+}
+
+export function admit(state: State, ctx: Ctx): void {
+  const { softLimit, overflow } = ctx.params;
+  const request = state.waiting.shift()!;
+  if (
+    softLimit &&
+    overflow === 'reject-publish' &&
+    state.queue.subscriptions.some(({ isOverLimit }) => isOverLimit)
+  ) {
+    ctx.count('refused');
+    ctx.fail(request, FULL);
+  } else propose(state, { kind: 'publish', letter: letterOf(request, ctx) }, ctx, request);
+}
+
+function letterOf({ dice, f, key = null, value = null, priority = 0, diedIn }: Publish, ctx: Ctx): Letter {
+  const { priorities, delay, ttl, messageTtl } = ctx.params;
+  const named = priorities.includes(f) ? priorities.indexOf(f) : priorities.length;
+  return {
+    id: dice,
+    f,
+    key,
+    value,
+    priority: priorities.length > 0 ? named : priority,
+    delay: delay(f),
+    // As in RabbitMQ, a dead letter has lost its own TTL.
+    ttl: Math.min(ttl, (diedIn === undefined && messageTtl(f)) || Infinity),
+    publishedAt: ctx.wallClock(),
+    diedIn,
+  };
+}

@@ -1,0 +1,40 @@
+/** Epochs of a node, and what changes when it gains or loses the lead. */
+import type { Ctx, State } from './types.js';
+
+/**
+ * Closes the node's channels, and tells its peers. The ids of its requests are the epoch plus a tag, so epochs are drawn
+ * far from each other, and from the ids and sessions of calls.
+ */
+export function newEpoch(state: State, ctx: Ctx): void {
+  state.epoch = 2 ** 51 + Math.floor(ctx.random() * 2 ** 50);
+  state.unanswered.clear();
+  state.storing.clear();
+  reviewChannels(state);
+  announce(state, ctx);
+}
+
+export function announce({ epoch, leader, term, journal }: State, ctx: Ctx): void {
+  ctx.broadcast({ kind: 'status', epoch, leader, term, index: journal.index, mirrors: journal.mirrors.size });
+}
+
+export function reviewChannels({ consumers, changed }: State): void {
+  for (const node of consumers.keys()) changed.add(node);
+}
+
+export function lead(state: State, term: number, ctx: Ctx): void {
+  state.role = 'leader';
+  state.term = term;
+  state.tickAt = Infinity;
+  reviewChannels(state);
+  if (state.queue.subscriptions.some(({ items }) => items.size > 0))
+    ctx.sometimes('a node takes over stored messages');
+}
+
+/** Publishes that are being stored get no answer: they may still take effect. */
+export function resign(state: State, ctx: Ctx): void {
+  state.role = 'follower';
+  state.storing.clear();
+  state.delivering.clear();
+  ctx.cancelTimer('tick');
+  while (state.waiting.length > 0) ctx.redirect(state.waiting.shift()!, undefined);
+}

@@ -1,0 +1,44 @@
+/** Which consumer belongs to which subscription, and with what prefetch. */
+import type { NodeId } from '../../../src/model/index.js';
+import type { Setup } from './machine/state.js';
+import type { Params } from './params.js';
+import type { Ctx } from './types.js';
+
+type Name = (node: NodeId) => string;
+
+function groupsOf(nodes: readonly NodeId[], name: Name): NodeId[][] {
+  const groups: NodeId[][] = [];
+  for (const node of nodes) {
+    if (name(node).endsWith('/1')) groups.push([]);
+    groups.at(-1)!.push(node);
+  }
+  return groups;
+}
+
+/** The consumers of each subscription. A queue without any has one subscription, which keeps its messages. */
+export function subscriptionsOf(
+  { consumers, subscribers, fanOut }: Params,
+  name: Name,
+): (readonly NodeId[])[] {
+  const copies = fanOut === 'node' ? subscribers.map((node) => [node]) : groupsOf(subscribers, name);
+  return consumers.length > 0 || copies.length === 0 ? [consumers, ...copies] : copies;
+}
+
+/** Throws if a group consumes twice or from itself. */
+export function setupOf(ctx: Ctx): Setup {
+  const { params, members } = ctx;
+  const name = ctx.name.bind(ctx);
+  const subscriptions = subscriptionsOf(params, name);
+  const seats = new Map<NodeId, { number: number; subscription: number; prefetch: number }>();
+  for (const [subscription, nodes] of subscriptions.entries())
+    for (const node of nodes) {
+      if (seats.has(node) || members.includes(node))
+        throw new Error(`consumers and subscribers must be other groups, each named once: ${name(node)}`);
+      seats.set(node, { number: seats.size, subscription, prefetch: params.unlimitedPrefetch });
+    }
+  for (const [i, nodes] of groupsOf([...seats.keys()], name).entries()) {
+    const prefetch = params.prefetchByGroup[i] ?? params.prefetch;
+    if (prefetch > 0 && prefetch < Infinity) for (const node of nodes) seats.get(node)!.prefetch = prefetch;
+  }
+  return { params, id: members[0]!, subscriptions: subscriptions.length, seats };
+}
