@@ -7,7 +7,7 @@
 import type { Model } from '../../src/model/index.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { logHandlers } from '../kit/replicated-log.js';
-import { isCommand } from './queue/admin.js';
+import { COMMANDS } from './queue/admin.js';
 import {
   consumerCrashed,
   consumerStarted,
@@ -44,7 +44,7 @@ export const queue: Model<Broker> = {
   measures,
   sometimes,
   assumes,
-  broker: { publishes: (f) => !isCommand(f), subscriptions: subscriptionsOf, held },
+  broker: { commands: COMMANDS, subscriptions: subscriptionsOf, held },
   selectors: leaderSelectors(({ term }: State) => term),
   init: (_durable, ctx) => start(ctx),
   after: proceed,

@@ -10,8 +10,10 @@ import type { NodeView } from './model.js';
 export interface Broker<Params, State> {
   /** The operations that publish a message; the answer `ok` confirms it. Default all. */
   readonly publishes?: readonly string[];
+  /** Operations that do not, such as those of administrators. */
+  readonly commands?: readonly string[];
   /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
-  readonly subscriptions: (params: Params) => readonly (readonly NodeId[])[];
+  readonly subscriptions: (params: Params, name: (node: NodeId) => string) => readonly (readonly NodeId[])[];
   /**
    * Ids of the messages that the group still holds for the subscription with that index: ready, delayed or
    * unacknowledged. They are late, not lost. Called at the end of a run.

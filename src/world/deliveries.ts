@@ -115,7 +115,7 @@ export class Deliveries implements DeliveryObserver {
   private isPublish(group: Group, f: string): boolean {
     const broker = group.model?.broker;
     if (broker === undefined) return this.entries.has(group) && !READS.includes(f);
-    return broker.publishes?.includes(f) ?? true;
+    return broker.publishes?.includes(f) ?? !broker.commands?.includes(f);
   }
 
   private entry(group: Group, { key, value, dice }: Request, id: number, origin: number): Entry {

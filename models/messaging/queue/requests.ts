@@ -1,5 +1,5 @@
 /** Publishes enter the leader's log, as far as there is room. */
-import { administer, isCommand } from './admin.js';
+import { administer, COMMANDS } from './admin.js';
 import { FULL } from './effects.js';
 import type { Letter } from './machine/commands.js';
 import { fullOne } from './machine/publish.js';
@@ -9,7 +9,7 @@ import type { Ctx, Publish, State } from './types.js';
 export function onRequest(state: State, request: Publish, ctx: Ctx): void {
   if (state.role !== 'leader') {
     if (!state.deaf.has(request.from)) ctx.redirect(request, state.leader);
-  } else if (isCommand(request.f)) administer(state, request, ctx);
+  } else if (COMMANDS.includes(request.f)) administer(state, request, ctx);
   else state.waiting.push(request);
 }
 
