@@ -15,6 +15,7 @@ export interface StepsPort {
   readonly draw: (distribution: Distribution, purpose: string) => Draw;
   readonly uniform: (purpose: string) => () => number;
   readonly members: (group: string) => readonly NodeId[];
+  readonly exit: OnNode['exit'];
   readonly now: () => Instant;
   /** Returns what records how long a step took, given when it began. */
   readonly timeOf: (step: string) => (began: Instant) => void;
@@ -114,6 +115,7 @@ function onNode({ kind }: Step, operation: string, port: StepsPort, seen: Map<st
     draw: (distribution) => port.draw(distribution, name),
     uniform: port.uniform(name),
     members: port.members,
+    exit: port.exit,
     inOrder: (inner) => inOrder(inner, operation, port, seen),
     branches: (inner) =>
       inner.flatMap((step) => {

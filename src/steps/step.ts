@@ -97,6 +97,8 @@ export interface OnNode {
   /** Draws from [0, 1) from the step's own stream. */
   readonly uniform: () => number;
   members(group: string): readonly NodeId[];
+  /** Crashes the node after the current event, for that many ns. */
+  exit(node: NodeId, down: number): void;
   /** Compiles nested steps to run in order. */
   inOrder(steps: readonly Step[]): RunStep;
   /** Compiles nested steps to run concurrently. */

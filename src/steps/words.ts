@@ -5,8 +5,10 @@ import { byChance } from './by-chance.js';
 import { call } from './call.js';
 import { callEvery } from './call-every.js';
 import { compute } from './compute.js';
+import { crash } from './crash.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
+import { ifFirstDelivery, ifRedelivered } from './if-delivery.js';
 import { publish } from './publish.js';
 import { repeat } from './repeat.js';
 import type { Inside, Step, StepWord } from './step.js';
@@ -26,11 +28,14 @@ export const STEPS: readonly AnyStep[] = [
   ifFailed,
   ifNo,
   ifMissing,
+  ifRedelivered,
+  ifFirstDelivery,
   together,
   first,
   byChance,
   repeat,
   fails,
+  crash,
   answer,
 ];
 

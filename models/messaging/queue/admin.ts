@@ -9,7 +9,13 @@ import type { Command } from './machine/commands.js';
 import { propose } from './propose.js';
 import type { Ctx, State } from './types.js';
 
-export const COMMANDS = ['purge-queue', 'fetch-messages', 'cancel-consumer', 'resume-consumer', 'close-channel'];
+export const COMMANDS = [
+  'purge-queue',
+  'fetch-messages',
+  'cancel-consumer',
+  'resume-consumer',
+  'close-channel',
+];
 
 /** Carries out a command. Throws if it names no consumer of this queue. */
 export function administer(state: State, request: Request, ctx: Ctx): void {

@@ -16,6 +16,7 @@ import { type StationMetrics, stepOf } from '../../observe/station.js';
 import type { NodeGroup, ParamSetting } from '../../scenario/scenario.js';
 import { compileSteps } from '../../steps/index.js';
 import { compileDraw, type DrawFactory } from '../../world/draw.js';
+import { exitIn } from '../../world/exit.js';
 import type { World } from '../../world/world.js';
 
 /** Creates a parameter for one node; `purpose` names its random streams. */
@@ -101,6 +102,7 @@ function bindOperations(
 ): Bind {
   invariant(typeof setting === 'object' && 'steps' in setting, 'steps are set by operation');
   const compiled = new Map<Distribution, DrawFactory>();
+  const exit = exitIn(world);
   return (node) =>
     compileSteps(setting.steps, {
       draw(distribution, purpose) {
@@ -116,6 +118,7 @@ function bindOperations(
         };
       },
       members: (group) => numbers.get(group)!,
+      exit,
       now: () => world.kernel.now,
       timeOf(step) {
         const times = stepOf(steps.times, step);

@@ -35,7 +35,7 @@ function ofBroker(
   const broker = model?.broker;
   if (broker === undefined) return [];
   const own = members.map((id) => nodes[id]!);
-  const subscriptions = broker.subscriptions(own[0]!.ctx.params);
+  const subscriptions = broker.subscriptions(own[0]!.ctx.params, (id) => nodes[id]!.name);
   const namesOf = (ids: readonly number[]) => new Set(ids.map((id) => nodes[id]!.name));
   const entriesOf = (ids: Iterable<number> = []) => new Set(Array.from(ids, (id) => entries.get(id)));
   const subscribers = namesOf(subscriptions.flat());
