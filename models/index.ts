@@ -6,6 +6,7 @@ import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { queue } from './messaging/queue.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -45,6 +46,7 @@ export {
   loadBalancer,
   multiLeader,
   placement,
+  queue,
   raft,
   saga,
   secondaryIndex,
@@ -83,6 +85,7 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  queue,
   station,
   source,
   dispatcher,

@@ -100,6 +100,12 @@ export interface Context<T extends ModelTypes> {
   send(to: NodeId, message: MessagesOf<T> | SentBy<T> | Request | Reply): void;
   /** Sends to each other member of the group, in order. */
   broadcast(message: MessagesOf<T>): void;
+  /**
+   * Keeps a connection to another node, like TCP with a peer that always reconnects. From now on, messages between the
+   * two arrive in order and once; lost ones are retransmitted, unless one of the two crashes. Until this node crashes, it
+   * gets a `ConnectionEvent` when the peer is up and when it has crashed. Only a `Ping` detects pauses and partitions.
+   */
+  connect(peer: NodeId): void;
   /** Another member, chosen uniformly at random; this node if there is no other. */
   randomPeer(): NodeId;
 
@@ -207,6 +213,11 @@ export interface Context<T extends ModelTypes> {
    * measure staleness; free if no expectation needs it.
    */
   version(key: Json, value: Json, rank: readonly number[]): void;
+  /**
+   * For brokers: records that the message with that id was discarded on purpose, for one subscription or for all.
+   * `why` completes "dropped it:", as in `its TTL expired`. Free if no expectation needs it.
+   */
+  dropped(id: number, why: string, subscription?: number): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */
   track(name: string, value: number | string): void;
 

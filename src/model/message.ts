@@ -24,6 +24,16 @@ export interface Ask {
   readonly f: string;
   readonly key?: Json | undefined;
   readonly value?: Json | undefined;
+  /** Set by a broker that passes a message to a consumer or to another broker. */
+  readonly delivery?: Delivery | undefined;
+}
+
+/** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
+export interface Delivery {
+  /** The `dice` of the request that published the message. It becomes the `dice` of this request. */
+  readonly id: number;
+  /** The broker's warning that a consumer may have seen the message before. */
+  readonly redelivered: boolean;
 }
 
 /**
@@ -113,6 +123,15 @@ export const doubt = (why: string): Doubt => ({ why, toString: () => why });
  * a crashed one refuses, and one that is cut off is silent.
  */
 export const CONNECT: Ask = { f: 'connect' };
+
+/** A heartbeat on a connection. Any node that runs answers with `pong` and the same `id`; its model is not involved. */
+export type Ping = { readonly kind: 'ping'; readonly id: number };
+
+/** What a node receives from a peer after `ctx.connect`. `incarnation`: how often the peer has crashed. */
+export type ConnectionEvent =
+  | { readonly kind: 'connected'; readonly incarnation: number }
+  | { readonly kind: 'disconnected'; readonly incarnation: number }
+  | { readonly kind: 'pong'; readonly id: number };
 
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];

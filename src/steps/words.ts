@@ -5,8 +5,11 @@ import { byChance } from './by-chance.js';
 import { call } from './call.js';
 import { callEvery } from './call-every.js';
 import { compute } from './compute.js';
+import { crash } from './crash.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
+import { ifFirstDelivery, ifRedelivered } from './if-delivery.js';
+import { publish } from './publish.js';
 import { repeat } from './repeat.js';
 import type { Inside, Step, StepWord } from './step.js';
 import { first, together } from './together.js';
@@ -21,14 +24,18 @@ export const STEPS: readonly AnyStep[] = [
   wait,
   call,
   callEvery,
+  publish,
   ifFailed,
   ifNo,
   ifMissing,
+  ifRedelivered,
+  ifFirstDelivery,
   together,
   first,
   byChance,
   repeat,
   fails,
+  crash,
   answer,
 ];
 

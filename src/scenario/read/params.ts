@@ -220,7 +220,9 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     return () => median;
   };
   // A node group is one number, the same in all parameters.
-  const groups = Object.values(settings).flatMap((each) => (typeof each === 'object' && 'nodes' in each ? each.nodes : []));
+  const groups = Object.values(settings).flatMap((each) =>
+    typeof each === 'object' && 'nodes' in each ? each.nodes : [],
+  );
   const of = (setting: ParamSetting): unknown => {
     if (typeof setting !== 'object') return setting;
     if ('distribution' in setting) return medianOf(setting.distribution);
