@@ -1,0 +1,26 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# No node directs this saga. Each participant commits its step together with an event, which a queue delivers to the
+# others. The queue redelivers after a crash, so participants meet events twice.
+#
+#     foretell hunt scenarios/transactions/saga-events.yaml --seeds 10000
+name: A saga choreographed through a queue
+question: Does every saga end when its events go through a broker that delivers at least once?
+duration: 7s
+nodes:
+  orders:
+    model: transactions/saga
+    params: { style: choreographed, events: bus, steps: [stock, ledger, shipping], pivot: shipping }
+    calls: &calls { bus: { timeout: 100ms } }
+  bus:
+    model: messaging/queue
+    params: { subscribers: [orders, stock, ledger, shipping], prefetch: 20, retryDelay: 50ms, visibilityTimeout: 300ms }
+  stock: { model: transactions/stock, params: { available: 3, expiresAfter: 300ms }, calls: *calls }
+  ledger: { model: transactions/ledger, params: { refuses: 15% }, calls: *calls }
+  shipping: { model: transactions/task, params: { refuses: 20% }, calls: *calls }
+clients:
+  shoppers: { target: orders, arrivals: poisson(10/s), until: 1s, operations: { checkout: 100% }, keys: uniform(2) }
+expect:
+  - every-saga-ends(orders)
+  - money-is-kept(ledger)
+  - never-oversold(stock)
