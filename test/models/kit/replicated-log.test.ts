@@ -50,7 +50,7 @@ faults:
   );
   const acknowledged = operations.filter(({ outcome }) => outcome === 'ok').map(({ output }) => output);
   expect(acknowledged.length).toBeGreaterThan(200);
-  expect(lists[0]).toEqual(expect.arrayContaining(acknowledged));
+  expect(acknowledged.filter((each) => !lists[0]!.includes(each as number))).toEqual([]);
   expect(lists).toEqual([lists[0], lists[0], lists[0]]);
   expect(counters.map(({ name }) => name)).toContain('snapshots-installed');
 });
