@@ -25,6 +25,7 @@ import { service } from './services/service.js';
 import { gateway } from './traffic/gateway.js';
 import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
+import { store } from './transactions/store.js';
 
 export {
   chain,
@@ -49,6 +50,7 @@ export {
   source,
   stamps,
   station,
+  store,
   tablets,
   tenants,
   threadPool,
@@ -72,6 +74,7 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  store,
   station,
   source,
   dispatcher,

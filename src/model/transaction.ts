@@ -10,10 +10,10 @@ import type { Ask } from './message.js';
 /**
  * `r` reads; `r-for-update` reads and locks as a write does; `w` sets a register; `append` adds to a list. `add` adds
  * to the number that it overwrites, as `SET v = v + 5`. `w+` adds to the number that this transaction saw last, as an
- * application does.
+ * application does. `scan` reads a row, or the gap in its place, for a predicate; only scripts send it.
  */
 export type Access = readonly [
-  f: 'r' | 'r-for-update' | 'w' | 'append' | 'add' | 'w+',
+  f: 'r' | 'scan' | 'r-for-update' | 'w' | 'append' | 'add' | 'w+',
   key: number,
   value: Json,
 ];
@@ -36,7 +36,7 @@ export function microOpsOf({ f, value }: Ask): readonly MicroOp[] {
 export const isCondition = (op: MicroOp): op is Condition => op[0] === 'at-least' || op[0] === 'at-most';
 
 export const isWrite = (op: MicroOp): boolean =>
-  op[0] !== 'r' && op[0] !== 'r-for-update' && !isCondition(op);
+  op[0] !== 'r' && op[0] !== 'scan' && op[0] !== 'r-for-update' && !isCondition(op);
 
 /** Whether a condition holds after the {@link completed} operations `done`. */
 export function holds([f, keys, bound]: Condition, done: readonly MicroOp[]): boolean {
@@ -90,7 +90,7 @@ export function runBuffered(request: Ask, read: (key: number) => Json | undefine
     const [f, key] = op;
     const value = valueAfter(op, f === 'w' || values.has(key) ? values.get(key) : read(key), answer);
     values.set(key, value);
-    if (f !== 'r') writes.set(key, value);
+    if (f !== 'r' && f !== 'scan') writes.set(key, value);
     answer.push(completed(op, value));
   }
   return { answer, writes: [...writes] };

@@ -1,0 +1,165 @@
+/**
+ * A transactional key-value store: on one node, replicated, sharded, or both.
+ *
+ * The leader of the shard with a request's key coordinates the transaction. Each shard that it touches runs a branch of
+ * it. Locks and uncommitted writes live in the leader's memory; only prepares and decisions go through the shard's log.
+ */
+import {
+  type Handler,
+  type Model,
+  type NodeId,
+  type NodeView,
+  type Received,
+  type Router,
+  SECOND,
+} from '../../src/model/index.js';
+import { logHandlers } from '../kit/replicated-log.js';
+import { onAnnounce, onInquire, onPrepared, onRefused, watchTransaction } from './store/coordinator.js';
+import { onDeadlock, onProbe, onSuspect } from './store/deadlocks.js';
+import { monitor } from './store/monitor.js';
+import { measures, params, sometimes } from './store/params.js';
+import { onDecision, onPrepare, onUndecided, watchBranch } from './store/participant.js';
+import { OPERATIONS, onExecuted, onProceed, onRequest } from './store/requests.js';
+import { shardOfKey, shardOfNode, shardsOf } from './store/shards.js';
+import { start } from './store/start.js';
+import { execute, onExecute, onWorked } from './store/statements.js';
+import type { Ctx, Leader, Sent, State, Store, Transaction } from './store/types.js';
+
+/** How often a leader tells all nodes where to redirect its clients. */
+const ADVERTISE_EVERY = SECOND;
+
+export const store: Model<Store> = {
+  name: 'transactions/store',
+  about:
+    'A transactional key-value store with seven isolation levels, two-phase commit across shards, and Raft within each.',
+  source:
+    'Berenson et al., A Critique of ANSI SQL Isolation Levels, 1995; Kung and Robinson 1981; Ports and Grittner, ' +
+    'Serializable Snapshot Isolation in PostgreSQL, 2012; Mohan et al., Transaction Management in R*, 1986',
+  leavesOut:
+    'One level for all transactions. No indexes, lock escalation, savepoints or resharding. Operations run one after the ' +
+    'other, and only at leaders. Locks and validation take no processor time. Shards that a transaction only read prepare ' +
+    'too, and aborts are logged. Participants in doubt do not ask each other. A transaction that its own condition rolls ' +
+    'back is not validated.',
+  operations: OPERATIONS,
+  params,
+  checkParams: ({ isolation, conflicts, resendAfter, heartbeat, timeout }) => [
+    isolation === 'serializable-snapshot' &&
+      conflicts === 'ignored' && {
+        param: 'conflicts',
+        problem: 'must let the first writer win under serializable-snapshot',
+      },
+    resendAfter === 0 && { param: 'resendAfter', problem: 'must be longer than 0' },
+    heartbeat === 0 && { param: 'heartbeat', problem: 'must be longer than 0' },
+    timeout === 0 && { param: 'timeout', problem: 'must be longer than 0' },
+  ],
+  measures,
+  sometimes,
+  rules: ['atomic-commit'],
+  resources: ({ cores }) => ({ cores: { servers: cores, queueLimit: Infinity } }),
+  init: (restarts, ctx) => start(Number(restarts ?? 0), ctx),
+  before(state) {
+    if (state.applied.length > 0) state.applied = [];
+  },
+  after,
+  on: {
+    execute: leading(onExecute),
+    worked: leading(onWorked),
+    executed: leading(onExecuted),
+    request({ shard, shards, leaders, leader, log }, request, ctx) {
+      const home = shardOfKey(request.key, shards);
+      if (home === shard && leader !== undefined) onRequest(leader, request, ctx);
+      else {
+        const replicas = shards[home]!;
+        const known = home === shard ? (log.leader ?? ctx.self) : leaders[home];
+        const to = known ?? replicas[Math.floor(ctx.random() * replicas.length)]!;
+        ctx.redirect(request, to, to);
+      }
+    },
+    prepare: leading(onPrepare),
+    prepared: leading(onPrepared),
+    announce: leading(onAnnounce),
+    decision: leading(onDecision),
+    proceed: leading(onProceed),
+    ...logHandlers(({ log }: State) => log),
+    refused: leading(onRefused),
+    suspect: leading<Sent<'suspect'>>(onSuspect),
+    probe: leading(onProbe),
+    deadlock: leading(onDeadlock),
+    inquire: leading(onInquire),
+    undecided: leading(onUndecided),
+    advertise: leading((_leader, timer, ctx) => {
+      ctx.broadcast({ kind: 'leading' });
+      ctx.setTimer(timer, ADVERTISE_EVERY);
+    }),
+    leading({ shards, leaders }, { from }) {
+      leaders[shardOfNode(from, shards)] = from;
+    },
+    tick: leading((leader, _tick, ctx) => {
+      leader.isTicking = false;
+      for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
+      for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
+    }),
+  },
+  selectors: {
+    leader: first(() => true),
+    executing: coordinating('executing'),
+    preparing: coordinating('preparing'),
+    deciding: coordinating('deciding'),
+    committing: coordinating('committing'),
+    prepared: first(({ data }) => data.prepared.size > 0),
+  },
+  router({ members, params: { replicas } }) {
+    const shards = shardsOf(members, replicas);
+    return routerTo(
+      shards,
+      shards.map((each) => each[0]!),
+    );
+  },
+  assumes: ({ replicas }) => ({ goneMax: Math.ceil(replicas / 2) - 1 }),
+  monitor,
+};
+
+function after(state: State, ctx: Ctx): void {
+  state.log.flush();
+  const { leader } = state;
+  if (leader === undefined) return;
+  while (leader.ready.length > 0) execute(leader, leader.ready.shift()!, ctx);
+  if (leader.isTicking || leader.transactions.size + leader.branches.size === 0) return;
+  leader.isTicking = true;
+  ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.resendAfter, ctx.params.timeout));
+}
+
+/** Only leaders send and handle the messages of transactions. */
+function leading<M extends Sent>(
+  handle: (leader: Leader, message: Received<M>, ctx: Ctx) => void,
+): Handler<Store, M> {
+  return ({ leader }, message, ctx) => {
+    if (leader === undefined) return;
+    leader.leaders[shardOfNode(message.from, leader.shards)] = message.from;
+    handle(leader, message, ctx);
+  };
+}
+
+/** Selects the first leader that matches. */
+function first(matches: (leader: Leader) => boolean) {
+  return (nodes: readonly NodeView<State>[]): readonly NodeId[] => {
+    const found = nodes.find(({ state }) => state?.leader !== undefined && matches(state.leader));
+    return found === undefined ? [] : [found.id];
+  };
+}
+
+/** Selects a coordinator that has a transaction with another shard in this phase. */
+function coordinating(phase: Transaction['phase']) {
+  return first(({ transactions, shard }) =>
+    [...transactions.values()].some(
+      (each) => each.phase === phase && each.participants.some((other) => other.shard !== shard),
+    ),
+  );
+}
+
+function routerTo(shards: Leader['shards'], leaders: readonly NodeId[]): Router {
+  return {
+    whom: ({ key }) => leaders[shardOfKey(key, shards)]!,
+    learn: (node) => routerTo(shards, leaders.with(shardOfNode(node as NodeId, shards), node as NodeId)),
+  };
+}

@@ -1,0 +1,51 @@
+/** Opens and closes the part of a transaction at one shard. */
+import { unlock } from './locks.js';
+import { coordinatorOf, newNumber, send } from './shards.js';
+import { NO_CONFLICTS } from './ssi.js';
+import type { Branch, Ctx, Leader } from './types.js';
+
+export function open(leader: Leader, id: number, snapshot: number, ctx: Ctx): Branch {
+  const branch: Branch = {
+    id,
+    number: newNumber(leader),
+    snapshot,
+    phase: 'active',
+    at: Infinity,
+    conflicts: NO_CONFLICTS,
+    reads: new Map(),
+    writes: new Map(),
+    locks: [],
+    statement: undefined,
+    result: undefined,
+    wait: undefined,
+    heardAt: ctx.monotonicClock(),
+    victims: 0,
+  };
+  leader.branches.set(id, branch);
+  return branch;
+}
+
+export function close(leader: Leader, id: number, ctx: Ctx): void {
+  const branch = leader.branches.get(id);
+  if (branch === undefined) return;
+  leader.branches.delete(id);
+  branch.statement = undefined;
+  unlock(leader, branch, ctx);
+}
+
+/** Asks the coordinator to abort. A branch that has not prepared rolls back at once. */
+export function refuse(leader: Leader, id: number, why: string, ctx: Ctx): void {
+  if (leader.branches.get(id)?.phase === 'active') close(leader, id, ctx);
+  send(leader, coordinatorOf(leader, id), { kind: 'refused', id, why, clock: leader.clock }, ctx);
+}
+
+export const LOST = 'a shard has lost the transaction';
+
+/** The branch that the coordinator continues. If a crash or a timeout has ended it, the transaction is refused. */
+export function continued(leader: Leader, id: number, number: number, ctx: Ctx): Branch | undefined {
+  const branch = leader.branches.get(id);
+  if (branch?.number === number) return branch;
+  ctx.sometimes('a participant has lost its locks');
+  refuse(leader, id, LOST, ctx);
+  return undefined;
+}

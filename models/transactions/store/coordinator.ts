@@ -1,0 +1,178 @@
+/**
+ * The coordinator of two-phase commit with presumed abort (Mohan, Lindsay and Obermarck 1986, §3).
+ *
+ * Its own shard votes last, and one record holds that shard's writes and the decision. So a transaction within one shard
+ * commits in one phase.
+ */
+import type { Json, Received, Request } from '../../../src/model/index.js';
+import { close, LOST } from './branch.js';
+import { type Answer, type LogRecord, remember } from './data.js';
+import { newTimestamp, resend, send, shardOfNode, termOf, witness } from './shards.js';
+import { DEPENDENCIES, isPivot, joined, markReads } from './ssi.js';
+import { validate } from './statements.js';
+import type { Ctx, Leader, Sent, Transaction } from './types.js';
+
+const isDecided = ({ phase }: Transaction): boolean => phase === 'deciding' || phase === 'committing';
+
+export function prepare(leader: Leader, transaction: Transaction, ctx: Ctx): void {
+  const { id, readOnly, participants } = transaction;
+  transaction.phase = 'preparing';
+  for (const participant of participants) {
+    if (participant.shard === leader.shard) continue;
+    participant.unanswered = { kind: 'prepare', id, branch: participant.branch!, readOnly };
+    send(leader, participant.shard, participant.unanswered, ctx);
+  }
+  decide(leader, transaction, ctx);
+}
+
+export function onPrepared(leader: Leader, vote: Received<Sent<'prepared'>>, ctx: Ctx): void {
+  const transaction = leader.transactions.get(vote.id);
+  if (transaction?.phase !== 'preparing') return;
+  const shard = shardOfNode(vote.from, leader.shards);
+  const participant = transaction.participants.find((each) => each.shard === shard)!;
+  participant.unanswered = undefined;
+  participant.finished = vote.finished;
+  transaction.conflicts = joined(transaction.conflicts, vote.conflicts);
+  witness(leader, vote.at);
+  decide(leader, transaction, ctx);
+}
+
+export function onRefused(leader: Leader, { id, why, clock }: Sent<'refused'>, ctx: Ctx): void {
+  witness(leader, clock);
+  const transaction = leader.transactions.get(id);
+  if (transaction !== undefined && !isDecided(transaction)) abort(leader, transaction, 'abort', why, ctx);
+}
+
+/** Commits if all have voted, and its own shard agrees. */
+function decide(leader: Leader, transaction: Transaction, ctx: Ctx): void {
+  const { id, participants, readOnly, snapshot } = transaction;
+  if (participants.some(({ unanswered }) => unanswered !== undefined)) return;
+  const others = participants.filter(({ shard }) => shard !== leader.shard);
+  const why = others.length < participants.length ? ownVeto(leader, transaction, ctx) : undefined;
+  if (why !== undefined || isPivot(transaction.conflicts, ctx)) {
+    abort(leader, transaction, 'abort', why ?? DEPENDENCIES, ctx);
+    return;
+  }
+  transaction.phase = 'deciding';
+  const commit = { at: newTimestamp(leader, ctx), overwrittenAt: transaction.conflicts.overwrittenAt };
+  const own = leader.branches.get(id);
+  if (own !== undefined) {
+    own.phase = 'committing';
+    own.at = commit.at;
+    own.conflicts = transaction.conflicts;
+    if (leader.level.isSsi) markReads(leader, own.reads.keys(), readOnly ? snapshot : commit.at);
+  }
+  const answer = answerOf(transaction, 'ok', resultOf(transaction));
+  const record: LogRecord = { kind: 'commit', id, commit, writes: [...(own?.writes ?? [])], others, answer };
+  if (!readOnly || others.length > 0 || logsReads(leader)) leader.log.propose(record);
+  else {
+    remember(leader.data, answer);
+    decided(leader, record, ctx);
+  }
+}
+
+function ownVeto(leader: Leader, transaction: Transaction, ctx: Ctx): string | undefined {
+  const own = leader.branches.get(transaction.id);
+  if (own === undefined) return LOST;
+  const why = validate(leader, own, transaction.readOnly, ctx);
+  transaction.conflicts = joined(transaction.conflicts, own.conflicts);
+  return why;
+}
+
+/** The record proves that a replica still leads, and keeps the clock ahead of the snapshot after a crash. */
+const logsReads = ({ shards, shard, level }: Leader): boolean =>
+  shards[shard]!.length > 1 || (shards.length > 1 && level.reads === 'snapshot');
+
+const resultOf = ({ request: { f }, done }: Transaction): Json =>
+  f === 'txn' ? done : f === 'read' ? done[0]![2] : null;
+
+export function abort(
+  leader: Leader,
+  transaction: Transaction,
+  status: Answer['status'],
+  why: Json,
+  ctx: Ctx,
+): void {
+  const { id, participants, phase } = transaction;
+  for (const { shard } of participants) send(leader, shard, { kind: 'decision', id, commit: undefined }, ctx);
+  transaction.phase = 'deciding';
+  if (phase === 'idle') forget(leader, transaction);
+  else leader.log.propose({ kind: 'abort', id, answer: answerOf(transaction, status, why) });
+}
+
+/** The decision is durable. */
+export function decided(leader: Leader, record: Extract<LogRecord, { answer: Answer }>, ctx: Ctx): void {
+  const { id } = record;
+  const transaction = leader.transactions.get(id)!;
+  close(leader, id, ctx);
+  if (record.kind === 'commit') ctx.measure('distributed', record.others.length > 0);
+  if (record.kind === 'commit' && record.others.length > 0) {
+    transaction.phase = 'committing';
+    ctx.serve('cores', ctx.params.service(), { kind: 'announce', id, commit: record.commit });
+    return;
+  }
+  reply(leader, transaction.request, record.answer, ctx);
+  forget(leader, transaction);
+}
+
+export function onAnnounce(leader: Leader, { id, commit }: Sent<'announce'>, ctx: Ctx): void {
+  const transaction = leader.transactions.get(id);
+  if (transaction === undefined) return;
+  for (const { shard } of transaction.participants)
+    if (shard !== leader.shard) send(leader, shard, { kind: 'decision', id, commit }, ctx);
+  reply(leader, transaction.request, answerOf(transaction, 'ok', resultOf(transaction)), ctx);
+  forget(leader, transaction);
+}
+
+export function onInquire(leader: Leader, { id, from }: Received<Sent<'inquire'>>, ctx: Ctx): void {
+  if (termOf(leader, id) > leader.log.term) return; // a deposed leader knows nothing of its successor's commits
+  if (leader.transactions.has(id)) ctx.send(from, { kind: 'undecided', id });
+  else {
+    const commit = leader.data.commits[shardOfNode(from, leader.shards)]!.get(id);
+    ctx.sometimes(
+      commit === undefined ? 'an abort is presumed' : 'a participant asks and learns of a commit',
+    );
+    ctx.send(from, { kind: 'decision', id, commit });
+  }
+}
+
+/** Repeats unanswered messages, until the timeout. */
+export function watchTransaction(leader: Leader, transaction: Transaction, ctx: Ctx): void {
+  const waited = ctx.monotonicClock() - transaction.since;
+  if (isDecided(transaction)) return;
+  if (waited >= ctx.params.timeout)
+    abort(leader, transaction, 'fail', 'waited too long for a lock or a shard', ctx);
+  else if (waited >= ctx.params.resendAfter)
+    for (const { shard, unanswered } of transaction.participants)
+      if (unanswered !== undefined) resend(leader, shard, unanswered, ctx);
+}
+
+/** Answers a request of a transaction that stays open. The answer is not logged: a crash ends the transaction. */
+export function pause(leader: Leader, transaction: Transaction, result: Json, ctx: Ctx): void {
+  transaction.phase = 'idle';
+  remember(leader.data, answerOf(transaction, 'ok', result));
+  leader.bySession.delete(transaction.request.session);
+  ctx.ok(transaction.request, result);
+}
+
+function forget({ transactions, bySession }: Leader, transaction: Transaction): void {
+  transactions.delete(transaction.id);
+  if (bySession.get(transaction.request.session) === transaction)
+    bySession.delete(transaction.request.session);
+}
+
+function answerOf({ request }: Transaction, status: Answer['status'], value: Json): Answer {
+  return {
+    session: request.session,
+    sequence: request.sequence,
+    asked: request.value ?? null,
+    status,
+    value,
+  };
+}
+
+/** The token makes the session's next snapshot include this commit. */
+export function reply(leader: Leader, request: Request, { status, value }: Answer, ctx: Ctx): void {
+  if (status === 'ok') ctx.ok(request, value, leader.level.reads === 'snapshot' ? leader.clock : undefined);
+  else ctx[status](request, value as string);
+}

@@ -1,0 +1,84 @@
+/** The write-ahead log of a shard without replicas, with group commit and checkpoints. */
+import { Fifo, SECOND } from '../../../src/model/index.js';
+import type { LogMessage, ReplicatedLog, StateMachine } from '../../kit/replicated-log.js';
+import type { Data, LogRecord } from './data.js';
+import type { Ctx } from './types.js';
+
+export type Log = Pick<ReplicatedLog<LogRecord>, 'term' | 'leader' | 'propose' | 'receive' | 'flush'>;
+
+/** The state after `index` records, and the records that were not applied yet. Later ones are in a new file. */
+interface Checkpoint {
+  readonly index: number;
+  readonly data: Data;
+  readonly pending: readonly LogRecord[];
+}
+
+/** A sync that takes longer is started again, because on a full disk it never completes. */
+const SYNC_RETRY = SECOND;
+
+export class LocalLog implements Log {
+  readonly leader = undefined;
+  private readonly pending = new Fifo<LogRecord>();
+  private file = 'log after 0';
+  /** Numbers of records. */
+  private checkpointed = 0;
+  private applied = 0;
+  private syncing = 0;
+  private syncingSince = 0;
+
+  /** `term`: how often the node has restarted. */
+  constructor(
+    private readonly ctx: Ctx,
+    readonly term: number,
+    private readonly machine: StateMachine<LogRecord, Data>,
+  ) {}
+
+  recover(): void {
+    const { ctx, machine } = this;
+    const checkpoint = ctx.disk.read('checkpoint') as Checkpoint | undefined;
+    if (checkpoint !== undefined) {
+      machine.restore(checkpoint.data);
+      this.applied = checkpoint.index;
+      this.nextFile();
+    }
+    for (const record of [...(checkpoint?.pending ?? []), ...ctx.disk.log(this.file)])
+      machine.apply(record as LogRecord, ++this.applied);
+    machine.lead();
+  }
+
+  propose(record: LogRecord): number {
+    this.ctx.disk.append(this.file, record);
+    this.pending.push(record);
+    return this.applied + this.pending.length;
+  }
+
+  receive(message: LogMessage): void {
+    if (message.kind !== 'synced') return;
+    while (this.applied < message.writes) this.machine.apply(this.pending.shift()!, ++this.applied);
+    const every = this.ctx.params.snapshotEvery;
+    if (every > 0 && this.applied - this.checkpointed >= every) this.checkpoint();
+  }
+
+  flush(): void {
+    if (this.pending.length === 0) return;
+    const now = this.ctx.monotonicClock();
+    if (this.syncing > this.applied && now - this.syncingSince < SYNC_RETRY) return;
+    this.syncing = this.applied + this.pending.length;
+    this.syncingSince = now;
+    this.ctx.disk.sync({ kind: 'synced', writes: this.syncing });
+  }
+
+  private checkpoint(): void {
+    const pending = Array.from({ length: this.pending.length }, () => this.pending.shift()!);
+    for (const record of pending) this.pending.push(record);
+    const checkpoint: Checkpoint = { index: this.applied, data: this.machine.save(), pending };
+    this.ctx.disk.write('checkpoint', checkpoint);
+    this.ctx.disk.truncate(this.file, 0);
+    this.nextFile();
+  }
+
+  private nextFile(): void {
+    this.checkpointed = this.applied;
+    this.file = `log after ${this.applied}`;
+  }
+}

@@ -1,0 +1,95 @@
+/** Shared and exclusive locks on keys, granted in order of arrival; upgrades go first (Gray and Reuter 1993, ch. 8). */
+import type { Json } from '../../../src/model/index.js';
+import type { Branch, Ctx, Leader, Lock, Wait } from './types.js';
+
+export const isInDoubt = ({ phase }: Branch): boolean => phase !== 'active' && phase !== 'committing';
+
+/** The branch that has locked and written the key. */
+export function writerOf({ locks }: Leader, key: Json): Branch | undefined {
+  const lock = locks.get(key);
+  return lock?.isExclusive === true && lock.holders[0]!.writes.has(key) ? lock.holders[0] : undefined;
+}
+
+/** Takes the lock if that needs no wait. */
+export function tryLock({ locks }: Leader, branch: Branch, key: Json, isExclusive: boolean): boolean {
+  const lock = locks.get(key);
+  if (lock === undefined) {
+    const fresh: Lock = { key, holders: [branch], isExclusive, queue: [], readers: [] };
+    locks.set(key, fresh);
+    branch.locks.push(fresh);
+    return true;
+  }
+  return (lock.queue.length === 0 || lock.holders.includes(branch)) && grant(lock, branch, isExclusive);
+}
+
+function grant(lock: Lock, branch: Branch, isExclusive: boolean): boolean {
+  const holds = lock.holders.includes(branch);
+  const others = lock.holders.length - (holds ? 1 : 0);
+  if (others > 0 && (isExclusive || lock.isExclusive)) return false;
+  lock.isExclusive ||= isExclusive;
+  if (holds) return true;
+  lock.holders.push(branch);
+  branch.locks.push(lock);
+  return true;
+}
+
+/** Makes the branch wait at a locked key. It is added to `ready` when it can go on. */
+export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait['wants'], ctx: Ctx): void {
+  const lock = leader.locks.get(key)!;
+  branch.wait = { lock, wants, since: ctx.monotonicClock(), probes: new Set(), isBehindDoubt: blame(lock) };
+  if (wants === 'outcome') lock.readers.push(branch);
+  else if (lock.holders.includes(branch)) lock.queue.unshift(branch);
+  else lock.queue.push(branch);
+}
+
+/** Counts a victim for each holder in doubt, and tells whether there is one. */
+export function blame({ holders }: Lock): boolean {
+  for (const holder of holders) if (isInDoubt(holder)) holder.victims++;
+  return holders.some(isInDoubt);
+}
+
+/** The branch is in doubt from now on: all that wait for its locks are its victims. */
+export function blockWaiters(branch: Branch): void {
+  for (const { queue } of branch.locks) {
+    branch.victims += queue.length;
+    for (const { wait } of queue) wait!.isBehindDoubt = true;
+  }
+}
+
+function endWait(branch: Branch, ctx: Ctx): void {
+  const { since, isBehindDoubt } = branch.wait!;
+  const waited = ctx.monotonicClock() - since;
+  ctx.measure('waited', waited);
+  if (isBehindDoubt) ctx.measure('blocked', waited);
+  branch.wait = undefined;
+}
+
+/** Ends the branch's wait and releases its locks. */
+export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
+  if (branch.wait !== undefined) {
+    const { lock, wants } = branch.wait;
+    const line = wants === 'outcome' ? lock.readers : lock.queue;
+    line.splice(line.indexOf(branch), 1);
+    endWait(branch, ctx);
+    admit(leader, lock, ctx);
+  }
+  while (branch.locks.length > 0) {
+    const lock = branch.locks.pop()!;
+    lock.holders.splice(lock.holders.indexOf(branch), 1);
+    lock.isExclusive = false;
+    while (lock.readers.length > 0) wake(leader, lock.readers.shift()!, ctx);
+    admit(leader, lock, ctx);
+  }
+}
+
+function admit(leader: Leader, lock: Lock, ctx: Ctx): void {
+  const { queue } = lock;
+  while (queue.length > 0 && grant(lock, queue[0]!, queue[0]!.wait!.wants === 'exclusive'))
+    wake(leader, queue.shift()!, ctx);
+  if (lock.holders.length === 0) leader.locks.delete(lock.key);
+}
+
+function wake({ ready }: Leader, branch: Branch, ctx: Ctx): void {
+  endWait(branch, ctx);
+  ready.push(branch);
+}

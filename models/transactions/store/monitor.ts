@@ -1,0 +1,67 @@
+/** Checks that all shards of a transaction decide alike, and measures time in doubt across crashes and leaders. */
+import type { Instant, Monitor, Violation, Watched } from '../../../src/model/index.js';
+import type { LogRecord } from './data.js';
+import type { State, Store } from './types.js';
+
+interface Seen {
+  /** Index of the last record that any replica has applied. */
+  index: number;
+  readonly inDoubt: Map<number, { readonly since: Instant; isCommitted: boolean }>;
+  leader: State['leader'];
+}
+
+type Found = Violation<Store['rules']> | undefined;
+
+export function monitor(group: Watched<Store>): Monitor<Store> {
+  const shards = group.members.map((): Seen => ({ index: 0, inDoubt: new Map(), leader: undefined }));
+  let now = 0;
+
+  function see(at: number, record: LogRecord): Found {
+    const { id } = record;
+    const { inDoubt } = shards[at]!;
+    if (record.kind === 'prepare') inDoubt.set(id, { since: now, isCommitted: false });
+    if (record.kind === 'commit')
+      for (const { shard } of record.others) {
+        const doubt = shards[shard]!.inDoubt.get(id);
+        if (doubt === undefined)
+          return group.check(
+            'atomic-commit',
+            false,
+            () => `transaction ${id} commits, but shard ${shard} is not prepared.`,
+          );
+        doubt.isCommitted = true;
+      }
+    if (record.kind !== 'resolve') return undefined;
+    const { since = now, isCommitted = false } = inDoubt.get(id) ?? {};
+    inDoubt.delete(id);
+    group.measure('doubt', now - since);
+    return group.check('atomic-commit', isCommitted === (record.commit !== undefined), () =>
+      isCommitted
+        ? `shard ${at} aborts transaction ${id}, which its coordinator has committed.`
+        : `shard ${at} commits transaction ${id}, but its coordinator has logged no commit.`,
+    );
+  }
+
+  return {
+    after(_node, { shard, applied, leader }, instant) {
+      now = instant;
+      const seen = shards[shard]!;
+      seen.leader = leader ?? seen.leader;
+      let found: Found;
+      for (const { record, index } of applied) {
+        if (index <= seen.index) continue;
+        seen.index = index;
+        found = see(shard, record) ?? found;
+      }
+      return found;
+    },
+    // A participant whose coordinator never comes back counts until the end of the run.
+    ended() {
+      for (const { inDoubt, leader } of shards)
+        for (const [id, { since }] of inDoubt) {
+          group.measure('doubt', now - since);
+          group.measure('victims', leader?.branches.get(id)?.victims ?? 0);
+        }
+    },
+  };
+}

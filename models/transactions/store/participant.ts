@@ -1,0 +1,95 @@
+/** The participant of two-phase commit. From its vote to the decision it is in doubt, and keeps its locks. */
+import { close, continued, open, refuse } from './branch.js';
+import type { Commit, Prepared } from './data.js';
+import { blockWaiters, tryLock } from './locks.js';
+import { coordinatorOf, newTimestamp, resend, send, witness } from './shards.js';
+import { markReads } from './ssi.js';
+import { validate } from './statements.js';
+import type { Branch, Ctx, Leader, Sent } from './types.js';
+
+export function onPrepare(leader: Leader, { id, branch: number, readOnly }: Sent<'prepare'>, ctx: Ctx): void {
+  const branch = continued(leader, id, number, ctx);
+  if (branch?.phase === 'prepared') vote(leader, branch, ctx);
+  if (branch?.phase !== 'active') return;
+  const why = validate(leader, branch, readOnly, ctx);
+  if (why !== undefined) {
+    refuse(leader, id, why, ctx);
+    return;
+  }
+  branch.phase = 'preparing';
+  branch.at = newTimestamp(leader, ctx);
+  blockWaiters(branch);
+  const reads = leader.level.isSsi ? [...branch.reads.keys()] : [];
+  markReads(leader, reads, branch.snapshot, readOnly ? 0 : 1);
+  const locks = branch.locks.map(({ key, isExclusive }) => [key, isExclusive] as const);
+  const marked = readOnly ? [] : reads;
+  leader.log.propose({ kind: 'prepare', id, at: branch.at, writes: [...branch.writes], locks, marked });
+}
+
+/** The prepare record is durable. */
+export function prepared(leader: Leader, id: number, ctx: Ctx): void {
+  const branch = leader.branches.get(id)!;
+  if (branch.phase !== 'preparing') return;
+  branch.phase = 'prepared';
+  vote(leader, branch, ctx);
+}
+
+function vote(leader: Leader, { id, at, conflicts }: Branch, ctx: Ctx): void {
+  const shard = coordinatorOf(leader, id);
+  send(
+    leader,
+    shard,
+    { kind: 'prepared', id, at, conflicts, finished: leader.finished[shard]!.splice(0) },
+    ctx,
+  );
+}
+
+export function onDecision(leader: Leader, { id, commit }: Sent<'decision'>, ctx: Ctx): void {
+  const branch = leader.branches.get(id);
+  if (branch === undefined || branch.phase === 'resolving') return;
+  if (branch.phase === 'active') close(leader, id, ctx);
+  else {
+    branch.phase = 'resolving';
+    leader.log.propose({ kind: 'resolve', id, commit });
+  }
+}
+
+/** The decision is durable here. */
+export function resolved(
+  leader: Leader,
+  { id, marked }: Prepared,
+  commit: Commit | undefined,
+  ctx: Ctx,
+): void {
+  markReads(leader, marked, commit?.at ?? 0, -1);
+  if (commit !== undefined) {
+    witness(leader, commit.at);
+    leader.finished[coordinatorOf(leader, id)]!.push(id);
+  }
+  ctx.measure('victims', leader.branches.get(id)!.victims);
+  close(leader, id, ctx);
+}
+
+/** A new leader takes the locks of a prepared transaction again, before it serves any other. */
+export function recover(leader: Leader, { id, at, writes, locks, marked }: Prepared, ctx: Ctx): void {
+  ctx.sometimes('a participant recovers in doubt');
+  const branch = open(leader, id, at, ctx);
+  branch.phase = 'prepared';
+  branch.at = at;
+  for (const [key, value] of writes) branch.writes.set(key, value);
+  for (const [key, isExclusive] of locks) tryLock(leader, branch, key, isExclusive);
+  markReads(leader, marked, 0, 1);
+}
+
+/** Asks a silent coordinator for its decision. Only a branch that has not voted may give up. */
+export function watchBranch(leader: Leader, { id, phase, heardAt }: Branch, ctx: Ctx): void {
+  const silence = ctx.monotonicClock() - heardAt;
+  if (silence < ctx.params.resendAfter || leader.transactions.has(id)) return;
+  if (phase === 'active' && silence >= ctx.params.timeout) close(leader, id, ctx);
+  else resend(leader, coordinatorOf(leader, id), { kind: 'inquire', id }, ctx);
+}
+
+export function onUndecided({ branches }: Leader, { id }: Sent<'undecided'>, ctx: Ctx): void {
+  const branch = branches.get(id);
+  if (branch !== undefined) branch.heardAt = ctx.monotonicClock();
+}

@@ -1,0 +1,162 @@
+/** Requests of clients: the coordinator recognises repeated ones, and sends each operation to the shard of its key. */
+import {
+  type Access,
+  completed,
+  holds,
+  isCondition,
+  isWrite,
+  type Json,
+  type MicroOp,
+  type Request,
+  valueAfter,
+} from '../../../src/model/index.js';
+import { REUSED } from '../../kit/key-value.js';
+import { LOST } from './branch.js';
+import { abort, pause, prepare, reply } from './coordinator.js';
+import { newNumber, newTimestamp, send, shardOfKey, witness } from './shards.js';
+import { NO_CONFLICTS } from './ssi.js';
+import type { Ctx, Leader, Sent, Transaction } from './types.js';
+
+export const OPERATIONS = {
+  txn: 'a whole transaction: a list of [f, key, value]',
+  read: 'a transaction that reads one key',
+  write: 'a transaction that sets one key',
+  begin: 'opens a transaction and answers its id; all its requests must have the same key',
+  execute: 'runs operations in an open transaction: { id, ops }',
+  commit: 'commits an open transaction: { id }',
+  rollback: 'rolls it back: { id }',
+} as const;
+
+export function onRequest(leader: Leader, request: Request, ctx: Ctx): void {
+  const { f, value, session } = request;
+  const ops = opsOf(request);
+  if (!Array.isArray(ops) || !ops.every(Array.isArray)) {
+    ctx.fail(request, `${f} needs a list of [f, key, value]: give the clients transactions`, {
+      kind: 'permanent',
+    });
+    return;
+  }
+  if (isRepeated(leader, request, ctx)) return;
+  const continues = f === 'execute' || f === 'commit' || f === 'rollback';
+  const open = continues ? leader.transactions.get((value as { id: number } | null)?.id ?? -1) : undefined;
+  if (open !== undefined && open.phase !== 'idle') {
+    ctx.unknown(request, 'the transaction is busy with another request');
+    return;
+  }
+  const transaction = open ?? begin(leader, request);
+  transaction.request = request;
+  transaction.ops = ops as readonly Json[] as readonly MicroOp[];
+  transaction.done = [];
+  transaction.phase = 'executing';
+  leader.bySession.set(session, transaction);
+  if (f === 'rollback') abort(leader, transaction, 'ok', null, ctx);
+  else if (continues && open === undefined) abort(leader, transaction, 'abort', LOST, ctx);
+  else proceed(leader, transaction, ctx);
+}
+
+function opsOf({ f, key = null, value = null }: Request): Json | undefined {
+  if (f === 'txn') return value;
+  if (f === 'read' || f === 'write') return [[f === 'read' ? 'r' : 'w', key, value]];
+  if (f === 'execute') return (value as { ops?: Json } | null)?.ops;
+  return Object.hasOwn(OPERATIONS, f) ? [] : undefined;
+}
+
+/** Handles the request if its session has sent it, or a later one, before. */
+function isRepeated(leader: Leader, request: Request, ctx: Ctx): boolean {
+  const running = leader.bySession.get(request.session);
+  const answer = leader.data.answers.get(request.session);
+  const last = Math.max(running?.request.sequence ?? -1, answer?.sequence ?? -1);
+  if (request.sequence > last) return false;
+  const asked = answer?.sequence === last ? answer.asked : running!.request.value;
+  if (request.sequence < last) ctx.unknown(request, 'superseded by a later operation of its session');
+  else if (JSON.stringify(asked ?? null) !== JSON.stringify(request.value ?? null)) ctx.fail(request, REUSED);
+  else if (answer?.sequence === last) {
+    ctx.sometimes('a repeated request gets its first answer');
+    reply(leader, request, answer, ctx);
+  } else running!.request = request;
+  return true;
+}
+
+function begin(leader: Leader, request: Request): Transaction {
+  const transaction: Transaction = {
+    id: newNumber(leader),
+    request,
+    ops: [],
+    done: [],
+    phase: 'idle',
+    step: 0,
+    snapshot: 0,
+    readOnly: true,
+    conflicts: NO_CONFLICTS,
+    participants: [],
+    since: 0,
+  };
+  leader.transactions.set(transaction.id, transaction);
+  return transaction;
+}
+
+/** Starts the next operation, or ends the request. */
+function proceed(leader: Leader, transaction: Transaction, ctx: Ctx): void {
+  const { id, ops, done, request } = transaction;
+  transaction.since = ctx.monotonicClock();
+  if (done.length < ops.length) {
+    const op = ops[done.length]!;
+    if (!isCondition(op)) dispatch(leader, transaction, op, ctx);
+    else if (!holds(op, done)) abort(leader, transaction, 'no', 'a condition does not hold', ctx);
+    else {
+      done.push(op);
+      proceed(leader, transaction, ctx);
+    }
+  } else if (request.f === 'begin' || request.f === 'execute')
+    pause(leader, transaction, request.f === 'begin' ? id : done, ctx);
+  else prepare(leader, transaction, ctx);
+}
+
+function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: Ctx): void {
+  const { id, step, participants, done } = transaction;
+  if (step === 0 && leader.level.reads === 'snapshot')
+    transaction.snapshot = newSnapshot(leader, transaction, ctx);
+  if (isWrite(asked)) transaction.readOnly = false;
+  const op: Access = asked[0] === 'w+' ? ['w', asked[1], valueAfter(asked, null, done)] : asked;
+  const shard = shardOfKey(op[1], leader.shards);
+  let participant = participants.find((each) => each.shard === shard);
+  if (participant === undefined) {
+    participant = { shard, branch: undefined, unanswered: undefined, finished: [] };
+    participants.push(participant);
+  }
+  participant.unanswered = {
+    kind: 'execute',
+    id,
+    step,
+    branch: participant.branch,
+    snapshot: transaction.snapshot,
+    op,
+  };
+  send(leader, shard, participant.unanswered, ctx);
+}
+
+/** A single shard knows all commits. Its snapshots leave out those that are not durable yet, so readers never wait. */
+function newSnapshot(leader: Leader, { request }: Transaction, ctx: Ctx): number {
+  if (leader.shards.length === 1) return leader.data.clock;
+  witness(leader, Number(ctx.token(request) ?? 0));
+  return newTimestamp(leader, ctx);
+}
+
+export function onExecuted(leader: Leader, { id, step, branch, value }: Sent<'executed'>, ctx: Ctx): void {
+  const transaction = leader.transactions.get(id);
+  if (transaction?.phase !== 'executing' || transaction.step !== step) return;
+  const { participants, ops, done, request } = transaction;
+  const participant = participants.find(({ unanswered }) => unanswered !== undefined)!;
+  participant.unanswered = undefined;
+  participant.branch = branch;
+  transaction.step++;
+  done.push(completed(ops[done.length] as Access, value));
+  const roundTrip = request.f === 'txn' ? ctx.params.roundTrip() : 0;
+  if (roundTrip > 0) ctx.after(roundTrip, { kind: 'proceed', id });
+  else proceed(leader, transaction, ctx);
+}
+
+export function onProceed(leader: Leader, { id }: Sent<'proceed'>, ctx: Ctx): void {
+  const transaction = leader.transactions.get(id);
+  if (transaction?.phase === 'executing') proceed(leader, transaction, ctx);
+}

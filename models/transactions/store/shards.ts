@@ -1,0 +1,50 @@
+/** Where keys and coordinators are, how shards reach each other, and their ids and timestamps. */
+import type { Json, NodeId } from '../../../src/model/index.js';
+import { hashOf } from '../../../src/partitioning/index.js';
+import type { Ctx, Leader, Sent } from './types.js';
+
+/** The replicas of each shard. Nodes are dealt out in turn. */
+export function shardsOf(members: readonly NodeId[], replicas: number): readonly (readonly NodeId[])[] {
+  const length = Math.max(1, Math.floor(members.length / replicas));
+  return Array.from({ length }, (_, shard) => members.filter((_, i) => i % length === shard));
+}
+
+export const shardOfNode = (node: NodeId, shards: Leader['shards']): number =>
+  (node - shards[0]![0]!) % shards.length;
+
+/** Whole numbers are dealt out in turn, other keys by their hash. */
+export const shardOfKey = (key: Json | undefined, shards: Leader['shards']): number =>
+  Math.abs(Number.isInteger(key) ? (key as number) : hashOf(JSON.stringify(key ?? null)).low) % shards.length;
+
+const NUMBERS_PER_TERM = 2 ** 32;
+
+/** A number that is unique in the run, and tells its shard and term. */
+export const newNumber = (leader: Leader): number =>
+  (leader.log.term * NUMBERS_PER_TERM + ++leader.numbers) * leader.shards.length + leader.shard;
+
+export const coordinatorOf = ({ shards }: Leader, id: number): number => id % shards.length;
+export const termOf = ({ shards }: Leader, id: number): number =>
+  Math.floor(id / shards.length / NUMBERS_PER_TERM);
+
+/** Sends to the shard's leader, or to all its replicas if none is known. */
+export function send(leader: Leader, shard: number, message: Sent, ctx: Ctx): void {
+  const known = shard === leader.shard ? ctx.self : leader.leaders[shard];
+  if (known !== undefined) ctx.send(known, message);
+  else for (const replica of leader.shards[shard]!) ctx.send(replica, message);
+}
+
+/** Sends to a shard that has been silent, and may have another leader. */
+export function resend(leader: Leader, shard: number, message: Sent, ctx: Ctx): void {
+  leader.leaders[shard] = undefined;
+  send(leader, shard, message, ctx);
+}
+
+export function witness(leader: Leader, timestamp: number): void {
+  if (timestamp > leader.clock) leader.clock = timestamp;
+}
+
+/** A timestamp after all that this leader has seen (Kulkarni et al., "Logical Physical Clocks", 2014). */
+export function newTimestamp(leader: Leader, ctx: Ctx): number {
+  leader.clock = Math.max(leader.clock + 1, ctx.wallClock());
+  return leader.clock;
+}

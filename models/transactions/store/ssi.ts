@@ -1,0 +1,79 @@
+/**
+ * Serializable snapshot isolation (Cahill, Röhm and Fekete 2008; Ports and Grittner 2012, §3.3 and §4.1).
+ *
+ * Every cycle under snapshot isolation has a pivot: a reader misses the pivot's write, and the pivot misses the write of
+ * a third transaction. That one commits first, and before the reader's snapshot if the reader writes nothing. Of reader
+ * and pivot, the later to commit aborts. The timestamp of a transaction in doubt is unknown, so one conflict with it is
+ * enough for an abort.
+ */
+import type { Json } from '../../../src/model/index.js';
+import { type Commit, versionAt } from './data.js';
+import { isInDoubt, writerOf } from './locks.js';
+import type { Branch, Conflicts, Ctx, Leader } from './types.js';
+
+export const NO_CONFLICTS: Conflicts = { readAt: 0, overwrittenAt: Infinity };
+export const DEPENDENCIES = 'read-write dependencies among transactions';
+export const TOO_OLD = 'snapshot too old';
+const IN_DOUBT = 'read-write conflict with a prepared transaction';
+
+export const joined = (a: Conflicts, b: Conflicts): Conflicts => ({
+  readAt: Math.max(a.readAt, b.readAt),
+  overwrittenAt: Math.min(a.overwrittenAt, b.overwrittenAt),
+});
+
+export function isPivot({ readAt, overwrittenAt }: Conflicts, ctx: Ctx): boolean {
+  if (overwrittenAt > readAt) return false;
+  ctx.sometimes('a pivot aborts');
+  return true;
+}
+
+/** Sets the conflicts of an active branch, or returns why it cannot commit now. */
+export function findConflicts(
+  leader: Leader,
+  branch: Branch,
+  readOnly: boolean,
+  ctx: Ctx,
+): string | undefined {
+  let { readAt, overwrittenAt } = NO_CONFLICTS;
+  for (const key of branch.reads.keys()) {
+    const next = overwriter(leader, key, branch.snapshot);
+    if (next === undefined) continue;
+    if (typeof next === 'string') return next;
+    if (readOnly ? next.overwrittenAt <= branch.snapshot : next.overwrittenAt < Infinity) {
+      ctx.sometimes('a reader aborts because the pivot has committed');
+      return DEPENDENCIES;
+    }
+    overwrittenAt = Math.min(overwrittenAt, next.at);
+  }
+  for (const key of branch.writes.keys()) {
+    const mark = leader.marks.get(key);
+    if (mark === undefined) continue;
+    if (mark.inDoubt > 0) return IN_DOUBT;
+    readAt = Math.max(readAt, mark.readAt);
+  }
+  branch.conflicts = { readAt, overwrittenAt };
+  return undefined;
+}
+
+/** The first commit of the key after the snapshot, if any, or why that is unknown. */
+function overwriter(leader: Leader, key: Json, snapshot: number): Commit | string | undefined {
+  const next = versionAt(leader.data, key, snapshot, 1);
+  if (next !== undefined) return versionAt(leader.data, key, snapshot) === undefined ? TOO_OLD : next;
+  const writer = writerOf(leader, key);
+  if (writer === undefined || writer.phase === 'active') return undefined;
+  if (!isInDoubt(writer)) return { at: writer.at, overwrittenAt: writer.conflicts.overwrittenAt };
+  writer.victims++;
+  return IN_DOUBT;
+}
+
+/** Notes a reader's timestamp on these keys, and changes their number of readers in doubt. */
+export function markReads({ marks }: Leader, keys: Iterable<Json>, readAt: number, inDoubt = 0): void {
+  for (const key of keys) {
+    const mark = marks.get(key);
+    if (mark === undefined) marks.set(key, { readAt, inDoubt });
+    else {
+      mark.readAt = Math.max(mark.readAt, readAt);
+      mark.inDoubt += inDoubt;
+    }
+  }
+}

@@ -1,0 +1,124 @@
+/** Reads and writes at a shard under each level (Berenson et al. 1995, §2.3 and §4.2), and their check at the commit. */
+import { type Access, isWrite, type Json, valueAfter } from '../../../src/model/index.js';
+import { continued, open, refuse } from './branch.js';
+import { latest, versionAt } from './data.js';
+import { onSuspect } from './deadlocks.js';
+import { beginWait, blame, isInDoubt, tryLock, writerOf } from './locks.js';
+import { coordinatorOf, send, witness } from './shards.js';
+import { findConflicts, TOO_OLD } from './ssi.js';
+import type { Branch, Ctx, Leader, Sent, Wait } from './types.js';
+
+const CONCURRENT_UPDATE = 'concurrent update';
+
+export function onExecute(leader: Leader, statement: Sent<'execute'>, ctx: Ctx): void {
+  const { id, step, snapshot } = statement;
+  const branch =
+    statement.branch === undefined
+      ? (leader.branches.get(id) ?? open(leader, id, snapshot, ctx))
+      : continued(leader, id, statement.branch, ctx);
+  if (branch?.phase !== 'active') return;
+  branch.heardAt = ctx.monotonicClock();
+  witness(leader, snapshot); // later commits here stay out of the snapshot
+  if (step > (branch.statement?.step ?? -1)) {
+    branch.statement = statement;
+    execute(leader, branch, ctx);
+  } else if (branch.result?.step === step) send(leader, coordinatorOf(leader, id), branch.result, ctx);
+  else if (branch.wait !== undefined && branch.heardAt - branch.wait.since >= ctx.params.deadlockTimeout)
+    onSuspect(leader, statement, ctx); // the first probe may be lost
+}
+
+/** Carries out the branch's statement, or makes it wait, or aborts. Called again after a wait. */
+export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
+  if (branch.statement === undefined) return;
+  const { id, step, op } = branch.statement;
+  const key = op[1];
+  const lock = lockFor(leader, op);
+  if (lock === 'exclusive' && isSecondWriter(leader, branch, key, ctx)) {
+    refuse(leader, id, CONCURRENT_UPDATE, ctx);
+    return;
+  }
+  if (
+    lock === 'outcome'
+      ? needsOutcome(leader, branch, key)
+      : !tryLock(leader, branch, key, lock === 'exclusive')
+  ) {
+    beginWait(leader, branch, key, lock, ctx);
+    if (lock !== 'outcome') ctx.after(ctx.params.deadlockTimeout, { kind: 'suspect', id, step });
+    return;
+  }
+  const current = op[0] === 'w' ? null : read(leader, branch, key, lock === 'exclusive');
+  if (current === undefined || (leader.level.reads === 'snapshot' && branch.snapshot < leader.snapshotMin)) {
+    refuse(leader, id, TOO_OLD, ctx);
+    return;
+  }
+  const value = valueAfter(op, current, []);
+  if (isWrite(op)) branch.writes.set(key, value);
+  const result = { kind: 'executed', id, step, branch: branch.number, value } as const;
+  ctx.serve('cores', ctx.params.service(), { kind: 'worked', result });
+}
+
+export function onWorked(leader: Leader, { result }: Sent<'worked'>, ctx: Ctx): void {
+  const branch = leader.branches.get(result.id);
+  if (branch?.number !== result.branch) return;
+  branch.result = result;
+  send(leader, coordinatorOf(leader, result.id), result, ctx);
+}
+
+function lockFor(leader: Leader, op: Access): Wait['wants'] {
+  const { level, data } = leader;
+  if (op[0] === 'r-for-update') return 'exclusive';
+  if (isWrite(op)) return level.defersLocks ? 'outcome' : 'exclusive';
+  if (level.reads !== 'locked') return 'outcome';
+  const isGap =
+    op[0] === 'scan' && latest(data, op[1]).value === null && writerOf(leader, op[1]) === undefined;
+  return isGap && !level.locksGaps ? 'outcome' : 'shared';
+}
+
+/** Whether the key's writer may commit into the snapshot (Du et al., "Clock-SI", 2013), or has committed elsewhere. */
+function needsOutcome(leader: Leader, { snapshot }: Branch, key: Json): boolean {
+  const writer = writerOf(leader, key);
+  if (writer === undefined || leader.level.reads === 'dirty') return false;
+  return leader.level.reads === 'snapshot' ? writer.at <= snapshot : isInDoubt(writer);
+}
+
+/** The value that the branch sees; `undefined` if that version is gone. */
+function read(leader: Leader, branch: Branch, key: Json, isForUpdate: boolean): Json | undefined {
+  const { level, data } = leader;
+  const written = (level.reads === 'dirty' ? writerOf(leader, key) : branch)?.writes.get(key);
+  if (written !== undefined) return written;
+  const version =
+    level.reads === 'snapshot' && !isForUpdate
+      ? versionAt(data, key, branch.snapshot)
+      : (branch.reads.get(key) ?? latest(data, key));
+  if (version !== undefined && (level.isSsi || level.reads === 'validated')) branch.reads.set(key, version);
+  return version?.value;
+}
+
+function isSecondWriter({ level, data }: Leader, { snapshot }: Branch, key: Json, ctx: Ctx): boolean {
+  if (!level.firstWins || latest(data, key).at <= snapshot) return false;
+  ctx.sometimes('the second writer aborts');
+  return true;
+}
+
+/** Why the branch cannot commit, if so. It never waits for a lock here, so commits cannot deadlock. */
+export function validate(leader: Leader, branch: Branch, readOnly: boolean, ctx: Ctx): string | undefined {
+  const { level, data } = leader;
+  if (level.defersLocks)
+    for (const key of branch.writes.keys())
+      if (isSecondWriter(leader, branch, key, ctx) || !lockNow(leader, branch, key, true))
+        return CONCURRENT_UPDATE;
+  if (level.isSsi) return findConflicts(leader, branch, readOnly, ctx);
+  // Kung and Robinson 1981. The lock keeps the read valid until all other shards have validated.
+  for (const [key, version] of branch.reads) {
+    if (latest(data, key) === version && lockNow(leader, branch, key, false)) continue;
+    ctx.sometimes('a read is out of date at the commit');
+    return 'a read is out of date';
+  }
+  return undefined;
+}
+
+function lockNow(leader: Leader, branch: Branch, key: Json, isExclusive: boolean): boolean {
+  if (tryLock(leader, branch, key, isExclusive)) return true;
+  blame(leader.locks.get(key)!);
+  return false;
+}

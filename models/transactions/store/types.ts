@@ -1,0 +1,172 @@
+/** Messages and state of the transactional store. Timestamps are ns of a hybrid logical clock. */
+import type {
+  Access,
+  Context,
+  Duration,
+  Fifo,
+  Json,
+  MicroOp,
+  NodeId,
+  Request,
+} from '../../../src/model/index.js';
+import type { LogMessage } from '../../kit/replicated-log.js';
+import type { Commit, Data, LogRecord, Version } from './data.js';
+import type { Log } from './local-log.js';
+import type { Level, measures, params, sometimes } from './params.js';
+
+/** `id` is the transaction's. `step` counts its reads and writes, from 0. `branch`: see {@link Branch.number}. */
+type Protocol =
+  | { kind: 'execute'; id: number; step: number; branch: number | undefined; snapshot: number; op: Access }
+  | { kind: 'executed'; id: number; step: number; branch: number; value: Json }
+  | { kind: 'prepare'; id: number; branch: number; readOnly: boolean }
+  /** `finished`: earlier commits that the participant has logged, and will not ask for again. */
+  | { kind: 'prepared'; id: number; at: number; conflicts: Conflicts; finished: readonly number[] }
+  | { kind: 'refused'; id: number; why: string; clock: number }
+  /** An abort has no `commit`. */
+  | { kind: 'decision'; id: number; commit: Commit | undefined }
+  | { kind: 'inquire'; id: number }
+  | { kind: 'undecided'; id: number }
+  | { kind: 'probe'; id: number; probe: Probe }
+  | { kind: 'deadlock'; id: number; step: number }
+  | { kind: 'leading' }
+  // A node sends the others to itself.
+  | { kind: 'worked'; result: Sent<'executed'> }
+  | { kind: 'proceed'; id: number }
+  | { kind: 'announce'; id: number; commit: Commit }
+  | { kind: 'suspect'; id: number; step: number }
+  | { kind: 'advertise' }
+  | { kind: 'tick' };
+
+export type Sent<Kind extends Protocol['kind'] = Protocol['kind']> = Readonly<
+  Extract<Protocol, { kind: Kind }>
+>;
+
+/** A search for a deadlock, started by transaction `id`, which waits at `shard`. */
+export interface Probe {
+  readonly number: number;
+  readonly id: number;
+  readonly step: number;
+  readonly shard: number;
+}
+
+/** A transaction's read-write conflicts with committed ones; see `ssi.ts`. */
+export interface Conflicts {
+  /** The latest timestamp of a reader of what it writes; 0 if none. */
+  readonly readAt: number;
+  /** The earliest commit that overwrote what it read; `Infinity` if none. */
+  readonly overwrittenAt: number;
+}
+
+/** A transaction at its coordinator. */
+export interface Transaction {
+  readonly id: number;
+  /** The latest attempt of the request in progress, and its operations. */
+  request: Request;
+  ops: readonly MicroOp[];
+  done: MicroOp[];
+  /** `idle`: between requests; `deciding`: the decision is not durable yet; `committing`: it is, but nobody knows. */
+  phase: 'idle' | 'executing' | 'preparing' | 'deciding' | 'committing';
+  step: number;
+  snapshot: number;
+  readOnly: boolean;
+  conflicts: Conflicts;
+  readonly participants: Participant[];
+  /** Monotonic time of its last progress. */
+  since: Duration;
+}
+
+/** A shard of a transaction, as the coordinator sees it. */
+export interface Participant {
+  readonly shard: number;
+  branch: number | undefined;
+  unanswered: Sent<'execute' | 'prepare'> | undefined;
+  finished: readonly number[];
+}
+
+/** The part of a transaction at one shard. */
+export interface Branch {
+  readonly id: number;
+  /** Differs if a late copy of a message opens the branch again, so that the coordinator never continues that one. */
+  readonly number: number;
+  readonly snapshot: number;
+  /** `committing`: at the coordinator's shard, which is never in doubt. `resolving`: the decision is being logged. */
+  phase: 'active' | 'committing' | 'preparing' | 'prepared' | 'resolving';
+  /** The earliest timestamp that it can commit with; `Infinity` while it is active. */
+  at: number;
+  conflicts: Conflicts;
+  readonly reads: Map<Json, Version>;
+  readonly writes: Map<Json, Json>;
+  readonly locks: Lock[];
+  statement: Sent<'execute'> | undefined;
+  result: Sent<'executed'> | undefined;
+  wait: Wait | undefined;
+  /** Monotonic time of the coordinator's last message. */
+  heardAt: Duration;
+  victims: number;
+}
+
+export interface Lock {
+  readonly key: Json;
+  readonly holders: Branch[];
+  isExclusive: boolean;
+  readonly queue: Branch[];
+  /** Branches that need no lock, but the holder's outcome. */
+  readonly readers: Branch[];
+}
+
+export interface Wait {
+  readonly lock: Lock;
+  readonly wants: 'shared' | 'exclusive' | 'outcome';
+  readonly since: Duration;
+  /** Numbers of the probes that have passed. */
+  readonly probes: Set<number>;
+  isBehindDoubt: boolean;
+}
+
+/** What a shard's leader has in memory only. */
+export interface Leader {
+  readonly shard: number;
+  /** The replicas of each shard, and the one that last spoke as its leader. */
+  readonly shards: readonly (readonly NodeId[])[];
+  readonly leaders: (NodeId | undefined)[];
+  readonly level: Level;
+  readonly data: Data;
+  readonly log: Log;
+  clock: number;
+  /** Earlier snapshots are refused: the versions and read marks that they need may be lost. */
+  readonly snapshotMin: number;
+  numbers: number;
+  readonly transactions: Map<number, Transaction>;
+  readonly bySession: Map<number, Transaction>;
+  readonly branches: Map<number, Branch>;
+  readonly locks: Map<Json, Lock>;
+  /** Branches whose wait is over. */
+  readonly ready: Fifo<Branch>;
+  /** By key: the latest timestamp of a reader, and the number of readers in doubt. */
+  readonly marks: Map<Json, { readAt: number; inDoubt: number }>;
+  /** By coordinator's shard: commits to acknowledge with the next vote. */
+  readonly finished: number[][];
+  isTicking: boolean;
+}
+
+export interface State {
+  readonly shard: number;
+  readonly shards: Leader['shards'];
+  readonly leaders: Leader['leaders'];
+  readonly log: Log;
+  data: Data;
+  leader: Leader | undefined;
+  /** The records that the last handler applied, for the monitor. */
+  applied: { readonly record: LogRecord; readonly index: number }[];
+}
+
+export interface Store {
+  params: typeof params;
+  state: State;
+  messages: Request | Sent | LogMessage;
+  measures: keyof typeof measures;
+  resources: 'cores';
+  conditions: Exclude<ReturnType<typeof sometimes>[number], false>;
+  rules: 'atomic-commit';
+}
+export type Ctx = Context<Store>;
