@@ -1,10 +1,12 @@
 /** The built-in models, by family. */
+
 import type { AnyModel } from '../src/model/index.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { queue } from './messaging/queue.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -25,6 +27,8 @@ import { service } from './services/service.js';
 import { gateway } from './traffic/gateway.js';
 import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
+import { ledger, stock, task } from './transactions/participants.js';
+import { saga } from './transactions/saga.js';
 import { store } from './transactions/store.js';
 
 export {
@@ -38,11 +42,14 @@ export {
   hotKeys,
   leaderFollower,
   leaderless,
+  ledger,
   limiterStore,
   loadBalancer,
   multiLeader,
   placement,
+  queue,
   raft,
+  saga,
   secondaryIndex,
   service,
   shard,
@@ -50,8 +57,10 @@ export {
   source,
   stamps,
   station,
+  stock,
   store,
   tablets,
+  task,
   tenants,
   threadPool,
 };
@@ -70,11 +79,16 @@ export const builtinModels: readonly AnyModel[] = [
   tablets,
   tenants,
   secondaryIndex,
+  saga,
+  ledger,
+  stock,
+  task,
   service,
   loadBalancer,
   gateway,
   limiterStore,
   store,
+  queue,
   station,
   source,
   dispatcher,

@@ -1,11 +1,13 @@
 /**
  * Definition of a claim, such as `linearizable(app)`: its syntax, which groups it applies to, and how to judge a run.
  */
+
 import type { ConvergenceEvidence } from '../check/converges.js';
 import type { HistoryEvidence } from '../check/histories.js';
 import type { Judgement, LinearizabilityCheck } from '../check/judgement.js';
 import type { ProgressEvidence } from '../check/progress.js';
 import type { RecoveryEvidence } from '../check/recovery.js';
+import type { SagaEvidence } from '../check/sagas.js';
 import type { Call } from '../language/arguments.js';
 import { type Cursor, fail } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
@@ -16,10 +18,11 @@ import type { Group, Groups } from '../selectors/groups.js';
 
 /** The data of one run that claims are judged by. */
 export interface Evidence {
-  readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'];
-  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures'> &
+  readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'] & { readonly warmUp: number };
+  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'flows'> &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
+    SagaEvidence &
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly trouble?: RecoveryEvidence['trouble'];
@@ -52,9 +55,9 @@ export interface ClaimWord<C extends ClaimData> extends Word {
   misuse?(claim: C, group: Group, groups: Groups): Misuse | undefined;
   judge(claim: C, evidence: Evidence): Judgement;
   /** Which figure to show if all runs are valid: the sum of operations or checks, or the longest duration. */
-  readonly tells: 'operations' | 'checks' | 'the longest';
-  /** Whether nodes must report the order of versions, or the contents of replicas. */
-  readonly needs: readonly ('orders' | 'contents')[];
+  readonly tells: 'operations' | 'checks' | 'messages' | 'the longest';
+  /** Whether nodes must report the order of versions or the contents of replicas, or messages be followed. */
+  readonly needs: readonly ('orders' | 'contents' | 'deliveries')[];
 }
 
 export interface Misuse {

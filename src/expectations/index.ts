@@ -25,6 +25,8 @@ import { AMOUNT_CLAIMS } from './amounts.js';
 import { type Bound, judgeBound } from './bound.js';
 import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
 import { converges } from './converges.js';
+import { DELIVERY_CLAIMS, lag } from './delivery.js';
+import { everySagaEnds } from './every-saga-ends.js';
 import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
 import { invariant } from './invariant.js';
 import { ISOLATION_CLAIMS } from './isolation.js';
@@ -43,10 +45,13 @@ const BUILT_IN = [
   ...HISTORY_CLAIMS,
   ...ISOLATION_CLAIMS,
   ...AMOUNT_CLAIMS,
+  everySagaEnds,
   staleness,
   progress,
   converges,
   recovers,
+  ...DELIVERY_CLAIMS,
+  lag,
 ] as const;
 const CLAIMS: readonly AnyClaim[] = BUILT_IN;
 
@@ -160,7 +165,7 @@ export function tellsOf(expectation: Expectation): AnyClaim['tells'] | undefined
 /** The node groups that must report the order of versions or their contents, so that it can be judged. */
 export function targetsOf(
   expectation: Expectation,
-  need: 'orders' | 'contents',
+  need: AnyClaim['needs'][number],
   clients: readonly { readonly name: string; readonly target: string }[],
 ): readonly string[] {
   if (isFigure(expectation)) return [];

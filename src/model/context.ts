@@ -4,6 +4,7 @@
  * An interface only, implemented by `src/world`, which records and carries out the effects. So a crash can drop them, a
  * seed can replay them and a trace can show them.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
@@ -18,6 +19,7 @@ import type {
 } from './names.js';
 import type { Callee, Policy } from './policy.js';
 import type { Call, Process } from './process.js';
+import type { SagaEvent } from './saga.js';
 
 /**
  * A node's disk: named values and named append-only logs. Writes are visible to the node at once but
@@ -98,6 +100,12 @@ export interface Context<T extends ModelTypes> {
   send(to: NodeId, message: MessagesOf<T> | SentBy<T> | Request | Reply): void;
   /** Sends to each other member of the group, in order. */
   broadcast(message: MessagesOf<T>): void;
+  /**
+   * Keeps a connection to another node, like TCP with a peer that always reconnects. From now on, messages between the
+   * two arrive in order and once; lost ones are retransmitted, unless one of the two crashes. Until this node crashes, it
+   * gets a `ConnectionEvent` when the peer is up and when it has crashed. Only a `Ping` detects pauses and partitions.
+   */
+  connect(peer: NodeId): void;
   /** Another member, chosen uniformly at random; this node if there is no other. */
   randomPeer(): NodeId;
 
@@ -195,6 +203,8 @@ export interface Context<T extends ModelTypes> {
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
    */
   measure(measure: MeasuresOf<T>, value: number | boolean, options?: FigureOptions): void;
+  /** Reports an event of a saga, for `every-saga-ends`, `money-is-kept` and `never-oversold`. */
+  saga(event: SagaEvent): void;
   /** Records that one of the model's `sometimes` conditions was reached. */
   sometimes(condition: ConditionsOf<T>): void;
   /**
@@ -203,6 +213,11 @@ export interface Context<T extends ModelTypes> {
    * measure staleness; free if no expectation needs it.
    */
   version(key: Json, value: Json, rank: readonly number[]): void;
+  /**
+   * For brokers: records that the message with that id was discarded on purpose, for one subscription or for all.
+   * `why` completes "dropped it:", as in `its TTL expired`. Free if no expectation needs it.
+   */
+  dropped(id: number, why: string, subscription?: number): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */
   track(name: string, value: number | string): void;
 

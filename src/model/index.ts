@@ -12,10 +12,13 @@ export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from
 export type {
   Ask,
   CallResult,
+  ConnectionEvent,
+  Delivery,
   Doubt,
   Failure,
   Message,
   NodeId,
+  Ping,
   Received,
   Relayed,
   Reply,
@@ -71,6 +74,7 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
+export type { SagaEvent } from './saga.js';
 export type { Access, Buffered, Condition, MicroOp } from './transaction.js';
 export {
   completed,

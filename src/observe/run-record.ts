@@ -3,10 +3,13 @@
  *
  * Instants in ns.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { Flow } from './deliveries.js';
 import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
+import type { SagaRecord } from './saga-record.js';
 import type { StationAudit, StationMetrics } from './station.js';
 
 export interface RunRecord {
@@ -25,6 +28,7 @@ export interface RunRecord {
   readonly unrecorded: Metrics['clients'];
   readonly faults: readonly FaultRecord[];
   readonly series: readonly SeriesPoint[];
+  readonly sagas?: readonly SagaRecord[] | undefined;
   readonly counters: readonly { readonly node: string; readonly name: string; readonly value: number }[];
   /** Values of each group's measures; durations in ns. */
   readonly measures: readonly MeasureRecord[];
@@ -37,6 +41,8 @@ export interface RunRecord {
   readonly orders: readonly OrderRecord[];
   /** Contents of replicas, for groups with expectations about them. */
   readonly contents: readonly ContentsRecord[];
+  /** Histories of the messages of brokers, if an expectation or a chart needs them. */
+  readonly flows?: readonly Flow[] | undefined;
   /** Metrics of each group's resources. */
   readonly stations: readonly StationMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */

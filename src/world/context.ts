@@ -31,7 +31,9 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import type { SagaEvent } from '../model/saga.js';
 import { ABORTED } from '../observe/history.js';
+import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
@@ -88,6 +90,11 @@ export class NodeContext implements Context<any> {
       const member = this.members[i]!;
       if (member !== this.self) this.world.send(this.self, member, sent);
     }
+  }
+
+  connect(peer: NodeId): void {
+    this.world.connections ??= new Connections(this.world);
+    this.world.connections.connect(this.self, this.world.nodes[peer]!);
   }
 
   randomPeer(): NodeId {
@@ -316,12 +323,20 @@ export class NodeContext implements Context<any> {
     this.world.figures.note(this.node.group.name, measure, value, options);
   }
 
+  saga(event: SagaEvent): void {
+    this.world.figures.saga(event, this.node.group.name, this.world.kernel.now);
+  }
+
   sometimes(condition: string): void {
     this.world.conditions.reached(this.node.group.name, condition);
   }
 
   version(key: Json, value: Json, rank: readonly number[]): void {
     this.world.orders.get(this.node.group.name)?.note(key, value, rank);
+  }
+
+  dropped(id: number, why: string, subscription?: number): void {
+    this.world.deliveries?.dropped(this.node, id, why, subscription);
   }
 
   track(name: string, value: number | string): void {

@@ -19,6 +19,7 @@ import type { Process } from '../model/process.js';
 import type { SeriesPoint, ViolationRecord } from '../observe/run-record.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
+import type { Connections } from './connections.js';
 import { describeEvents } from './events.js';
 import { Figures } from './figures.js';
 import { addNodes, type GroupOptions } from './groups.js';
@@ -28,7 +29,7 @@ import { fails, start } from './lifecycle.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
-import type { Observer } from './observer.js';
+import type { DeliveryObserver, Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
 import type { Orders } from './orders.js';
 import { processPort } from './process-port.js';
@@ -51,12 +52,14 @@ export class World {
   readonly inboxes: Inboxes;
   readonly stations: Stations;
   readonly callers: Callers;
+  connections: Connections | undefined = undefined;
   readonly freeze: boolean;
   /** Operation of the current message; only with {@link WorldOptions.byOperation}. */
   operation: string | undefined = undefined;
   private readonly byOperation: boolean;
   readonly trace: Trace | undefined;
   readonly spans: Observer | undefined;
+  deliveries: DeliveryObserver | undefined = undefined;
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
@@ -213,7 +216,9 @@ export class World {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
     this.spans?.requests.sent(from, to, message);
+    this.deliveries?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
+    if (this.connections?.send(from, to, message) === true) return;
     const { kernel } = this;
     if (from !== to) this.network.send(from, to, message);
     // Messages to the node itself stay in its memory, and are lost in a crash.
