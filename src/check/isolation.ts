@@ -38,7 +38,10 @@ function judge(
 ): Judgement {
   const target = evidence.scenario.clients.find(({ name }) => name === client)?.target;
   return judgeSent(target, evidence, (sent) => {
-    const transactions = sent.map(transactionOf);
+    // Adya's repeatable read and the anomalies named `-item` ignore predicates.
+    const onItems =
+      options.levels?.[0] === 'repeatable-read' || options.anomalies?.[0]?.includes('-item') === true;
+    const transactions = sent.map((each, id) => transactionOf(each, id, onItems));
     const lists = transactions.some(({ steps }) => steps.some((step) => step[0] === 'append'));
     const odd = lists ? transactions.find(({ steps }) => steps.some(readsNoList)) : undefined;
     if (odd !== undefined) return malformed(sent[odd.id]!, 'a list or null as the value of a read');
@@ -53,7 +56,9 @@ function judge(
       return types.includes('empty-transaction-graph')
         ? judgedNothing('no transaction depends on another')
         : judgement('unknown', seen, judged, { reason });
-    const found = anomalies.filter((each) => types.includes(each.type) && counts(each));
+    const found = anomalies
+      .filter((each) => types.includes(each.type) && counts(each))
+      .map((each) => (onItems ? each : namedByPredicates(each, sent)));
     const [first] = found;
     if (first === undefined) return judgement('valid', seen, judged);
     const involved = first.transactions.map((id) => sent[id]!);
@@ -65,9 +70,18 @@ function judge(
   });
 }
 
+/** A cycle through a row that a scan missed is a phantom: G2, not G2-item. */
+function namedByPredicates(anomaly: Anomaly, sent: readonly Sent[]): Anomaly {
+  const isPhantom = anomaly.cycle?.some(
+    ({ kind, from, key }) =>
+      kind === 'rw' && stepsOf(sent[from]!.operation).some((step) => step[0] === 'scan' && step[1] === key),
+  );
+  return isPhantom ? { ...anomaly, type: anomaly.type.replace('-item', '') } : anomaly;
+}
+
 const readsNoList = (step: MicroOp): boolean => step[0] === 'r' && step[2] != null && !Array.isArray(step[2]);
 
-function transactionOf({ operation }: Sent, id: number): Transaction {
+function transactionOf({ operation }: Sent, id: number, onItems: boolean): Transaction {
   const { process, outcome, start, end } = operation;
   return {
     id,
@@ -76,7 +90,9 @@ function transactionOf({ operation }: Sent, id: number): Transaction {
     start,
     end,
     index: start,
-    steps: plainReads(stepsOf(operation)) as readonly MicroOp[],
+    steps: plainReads(
+      onItems ? stepsOf(operation).filter(([f]) => f !== 'scan') : stepsOf(operation),
+    ) as readonly MicroOp[],
   };
 }
 

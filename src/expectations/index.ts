@@ -33,6 +33,7 @@ import { ISOLATION_CLAIMS } from './isolation.js';
 import { figuresIn, judgeMeasured, type Measured } from './measured.js';
 import { METRICS, metricOf } from './metrics.js';
 import { type Known, readBound, resolveBound } from './read-bound.js';
+import { SCRIPT_CLAIMS } from './script.js';
 import { staleness } from './staleness.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
@@ -44,6 +45,7 @@ const BUILT_IN = [
   invariant,
   ...HISTORY_CLAIMS,
   ...ISOLATION_CLAIMS,
+  ...SCRIPT_CLAIMS,
   ...AMOUNT_CLAIMS,
   everySagaEnds,
   staleness,

@@ -26,6 +26,7 @@ import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
+import { ScriptedClients } from '../workload/script.js';
 import { keyspacesOf } from '../workload/transactions.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import type { Observer } from '../world/observer.js';
@@ -103,6 +104,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
             digest,
             watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world),
           );
+    if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
     // constant.
     const until = group.until >= scenario.duration ? Infinity : group.until;

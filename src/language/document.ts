@@ -39,6 +39,8 @@ export type Node =
       readonly offset: number;
       /** Whether `text` is in the file character by character from `offset` on, without escapes. */
       readonly exact: boolean;
+      /** For a literal block: the spaces before each further line, which `text` lacks. */
+      readonly indent?: number;
     };
 
 export interface Entry {
@@ -217,6 +219,11 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
     const { value, source, type } = node as { value: unknown; source?: string; type?: string };
     const quoted = type === 'QUOTE_DOUBLE' || type === 'QUOTE_SINGLE';
     const written = restore(source ?? '');
+    if (type === 'BLOCK_LITERAL' && /^\S/.test(written)) {
+      const line = text.indexOf('\n', at) + 1;
+      const indent = text.slice(line).search(/\S/);
+      return { kind: 'scalar', value: written, text: written, offset: line + indent, exact: true, indent };
+    }
     const offset = quoted ? at + 1 : at;
     const plain = typeof value === 'number' || typeof value === 'boolean' || value === null ? value : written;
     return { kind: 'scalar', value: plain, text: written, offset, exact: text.startsWith(written, offset) };

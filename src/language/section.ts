@@ -43,7 +43,15 @@ export function createParseContext(outside: Outside, found: PathProblem[]): Pars
     },
     report(at, path, problem) {
       const within = at.kind === 'scalar' && at.exact ? (problem.offset ?? 0) : 0;
-      reportAt(at.offset + within, path, problem);
+      const indents =
+        at.kind === 'scalar'
+          ? (at.indent ?? 0) *
+            at.text
+              .slice(0, within + 1)
+              .split(/\n+/)
+              .slice(1).length
+          : 0;
+      reportAt(at.offset + within + indents, path, problem);
     },
   };
 }

@@ -75,9 +75,9 @@ function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Tr
 
 /** The steps with `r` for `r-for-update`, because locks mean nothing to checkers. */
 export const plainReads = (steps: readonly (readonly Json[])[]): readonly (readonly Json[])[] =>
-  steps.some(locks) ? steps.map((step) => (locks(step) ? step.with(0, 'r') : step)) : steps;
+  steps.some(isSpecialRead) ? steps.map((step) => (isSpecialRead(step) ? step.with(0, 'r') : step)) : steps;
 
-const locks = (step: readonly Json[]): boolean => step[0] === 'r-for-update';
+const isSpecialRead = (step: readonly Json[]): boolean => step[0] === 'r-for-update' || step[0] === 'scan';
 
 /** Treats `[r, x]` as a read without an answer. */
 function withAnswers(steps: readonly MicroOp[]): readonly MicroOp[] {

@@ -31,6 +31,7 @@ import { OBJECT_NAMES } from '../observe/object-names.js';
 import { selector } from '../selectors/field.js';
 import { MOST_NODES } from '../selectors/selector.js';
 import { parseTransaction, TRANSACTIONS } from '../transactions/index.js';
+import { parseScript } from '../transactions/script.js';
 import { parseFaultCount } from './expression/fault-count.js';
 import { parseWarmUp } from './expression/warm-up.js';
 
@@ -124,6 +125,12 @@ const clientFields = (outside: Outside) => ({
   ),
   operations: z.unknown().optional(),
   transactions: z.unknown().optional(),
+  script: expression(
+    'lines of SQL after script: |',
+    [],
+    'SQL statements of several connections that run once, in this order, in place of arrivals and operations. One on each line, as in: begin; -- T1',
+    parseScript,
+  ).optional(),
   restarts: byDefault(
     wholeOrUnlimited(
       'How often an aborted transaction is started again, after the backoff and within the deadline.',

@@ -102,14 +102,18 @@ export function scenarioJsonSchema(
     ...section(fields.top, sections, ['nodes']),
     $defs: {
       nodeGroup: nodeGroup(fields, all),
-      clientGroup: section(fields.client, {
-        operations: operations(),
-        transactions: named(
-          'Transactions by name. Each name is an operation; without operations, all have the same share. The target receives them as txn.',
-          '#/$defs/transaction',
-          1,
-        ),
-      }),
+      clientGroup: {
+        ...section(fields.client, {
+          operations: operations(),
+          transactions: named(
+            'Transactions by name. Each name is an operation; without operations, all have the same share. The target receives them as txn.',
+            '#/$defs/transaction',
+            1,
+          ),
+        }),
+        required: ['target'],
+        anyOf: [{ required: ['arrivals'] }, { required: ['script'] }],
+      },
       policy: {
         ...section(fields.call),
         description:

@@ -22,6 +22,8 @@ import type { ParamSpec } from '../model/params.js';
 import { durationNotation, notation } from '../model/quantity-format.js';
 import { OTHER, printSteps } from '../steps/index.js';
 import { printTransaction } from '../transactions/index.js';
+import { printScript } from '../transactions/script.js';
+import { NOT_WITH_SCRIPT } from './read/script.js';
 import type { ClientGroup, NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
 /** The data to write as YAML; `undefined` is omitted. */
@@ -211,6 +213,10 @@ function clientTree(group: ClientGroup, runDuration: number): Tree {
     maxInFlight: unless(group.maxInFlight, 10_000),
     maxOperations: unless(amount(group.maxOperations), 'unlimited'),
     history: unless(group.history, true),
+    ...(group.script && {
+      ...Object.fromEntries(NOT_WITH_SCRIPT.map((key) => [key, undefined])),
+      script: printScript(group.script),
+    }),
   };
 }
 

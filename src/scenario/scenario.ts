@@ -15,6 +15,7 @@ import type { Policy } from '../model/policy.js';
 import type { Selector } from '../selectors/selector.js';
 import type { OperationSteps } from '../steps/index.js';
 import type { TransactionKinds } from '../transactions/index.js';
+import type { Line } from '../transactions/script.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {
@@ -124,6 +125,8 @@ export interface ClientGroup extends Policy {
   readonly transactions?: TransactionKinds;
   /** With transactions: how often an aborted one is started again; may be `Infinity`. */
   readonly restarts?: number;
+  /** Statements that run once, in place of arrivals and operations. */
+  readonly script?: readonly Line[];
   readonly keys: Keys;
   /** Object type of each key for the linearizability checker: `cas-register` (read, write, cas), `list-append`, … */
   readonly object: string;

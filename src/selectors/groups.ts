@@ -19,6 +19,8 @@ export interface Group {
   readonly object: string | undefined;
   /** For clients: whether a history is kept. */
   readonly history: boolean | undefined;
+  /** Defined for clients with a script. */
+  readonly script?: unknown;
   /** For clients with transactions: the kind of each, and the data that it writes. */
   readonly transactions?:
     | readonly { readonly name: string; readonly kind: string; readonly data: string | undefined }[]

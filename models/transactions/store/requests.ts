@@ -4,7 +4,6 @@ import {
   completed,
   holds,
   isCondition,
-  isWrite,
   type Json,
   type MicroOp,
   type Request,
@@ -15,6 +14,7 @@ import { LOST } from './branch.js';
 import { abort, pause, prepare, reply } from './coordinator.js';
 import { newNumber, newTimestamp, send, shardOfKey, witness } from './shards.js';
 import { NO_CONFLICTS } from './ssi.js';
+import { writes } from './statements.js';
 import type { Ctx, Leader, Sent, Transaction } from './types.js';
 
 export const OPERATIONS = {
@@ -116,7 +116,7 @@ function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: 
   const { id, step, participants, done } = transaction;
   if (step === 0 && leader.level.reads === 'snapshot')
     transaction.snapshot = newSnapshot(leader, transaction, ctx);
-  if (isWrite(asked)) transaction.readOnly = false;
+  if (writes(leader, asked)) transaction.readOnly = false;
   const op: Access = asked[0] === 'w+' ? ['w', asked[1], valueAfter(asked, null, done)] : asked;
   const shard = shardOfKey(op[1], leader.shards);
   let participant = participants.find((each) => each.shard === shard);

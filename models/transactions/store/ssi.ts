@@ -27,6 +27,12 @@ export function isPivot({ readAt, overwrittenAt }: Conflicts, ctx: Ctx): boolean
   return true;
 }
 
+/** Whether writing this key has made the branch a pivot already. */
+export const isDoomed = (leader: Leader, branch: Branch, key: Json, ctx: Ctx): boolean =>
+  (leader.marks.get(key)?.readAt ?? 0) > branch.snapshot &&
+  findConflicts(leader, branch, false, ctx) === undefined &&
+  isPivot(branch.conflicts, ctx);
+
 /** Sets the conflicts of an active branch, or returns why it cannot commit now. */
 export function findConflicts(
   leader: Leader,

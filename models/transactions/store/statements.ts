@@ -5,7 +5,7 @@ import { latest, versionAt } from './data.js';
 import { onSuspect } from './deadlocks.js';
 import { beginWait, blame, isInDoubt, tryLock, writerOf } from './locks.js';
 import { coordinatorOf, send, witness } from './shards.js';
-import { findConflicts, TOO_OLD } from './ssi.js';
+import { DEPENDENCIES, findConflicts, isDoomed, TOO_OLD } from './ssi.js';
 import type { Branch, Ctx, Leader, Sent, Wait } from './types.js';
 
 const CONCURRENT_UPDATE = 'concurrent update';
@@ -52,7 +52,13 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
     return;
   }
   const value = valueAfter(op, current, []);
-  if (isWrite(op)) branch.writes.set(key, value);
+  if (writes(leader, op)) {
+    branch.writes.set(key, value);
+    if (leader.level.isSsi && isDoomed(leader, branch, key, ctx)) {
+      refuse(leader, id, DEPENDENCIES, ctx);
+      return;
+    }
+  }
   const result = { kind: 'executed', id, step, branch: branch.number, value } as const;
   ctx.serve('cores', ctx.params.service(), { kind: 'worked', result });
 }
@@ -64,10 +70,13 @@ export function onWorked(leader: Leader, { result }: Sent<'worked'>, ctx: Ctx): 
   send(leader, coordinatorOf(leader, result.id), result, ctx);
 }
 
+/** Without early locks, a read for update writes the same value again, so that it conflicts at the commit. */
+export const writes = ({ level }: Leader, op: Access): boolean =>
+  isWrite(op) || (level.defersLocks && op[0] === 'r-for-update');
+
 function lockFor(leader: Leader, op: Access): Wait['wants'] {
   const { level, data } = leader;
-  if (op[0] === 'r-for-update') return 'exclusive';
-  if (isWrite(op)) return level.defersLocks ? 'outcome' : 'exclusive';
+  if (isWrite(op) || op[0] === 'r-for-update') return level.defersLocks ? 'outcome' : 'exclusive';
   if (level.reads !== 'locked') return 'outcome';
   const isGap =
     op[0] === 'scan' && latest(data, op[1]).value === null && writerOf(leader, op[1]) === undefined;

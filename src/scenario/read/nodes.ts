@@ -21,6 +21,7 @@ import type { ClientGroup, NodeGroup } from '../scenario.js';
 import { checkPolicy, fieldsFor, readCalls } from './calls.js';
 import { readObject } from './operations.js';
 import { readParams } from './params.js';
+import { checkScript, withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 
 /** Keys of clients in earlier versions, and what replaced them. */
@@ -83,7 +84,7 @@ export function sketchGroups(
   });
   const sketchedClients = clientEntries.map((entry) => {
     const path = join('clients', entry.key);
-    const fields = fieldsFor(entry.value, context.fields.client);
+    const fields = withScript(entry.value, fieldsFor(entry.value, context.fields.client));
     const section = readFields(context, entry.value, path, fields, entry.keyOffset, FORMER);
     const { operations, transactions } = readWorkload(context, section, path, groups);
     const names = operations?.map(({ f }) => f);
@@ -95,6 +96,7 @@ export function sketchGroups(
       target: section.values.target,
       object: section.values.object,
       history: section.values.history,
+      script: section.node('script'),
       transactions: summaryOf(transactions),
     });
     return { entry, section, path, operations, transactions };
@@ -232,6 +234,7 @@ export function readClients(
     checkPolicy(context, section, path, sketch.groups, values.target);
     const object =
       operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
+    checkScript(context, section, path, sketch.groups);
     checkTimes(context, section, path, duration);
     const complete = {
       name: entry.key,
@@ -255,7 +258,7 @@ function checkOperations(
 ): void {
   const known = target?.kind === 'nodes' ? target.operations : undefined;
   const section = node('operations') ?? node('target');
-  if (known === undefined || section === undefined) return;
+  if (known === undefined || section === undefined || node('script') !== undefined) return;
   for (const { f } of operations) {
     if (known.includes(sentAs(f, transactions))) continue;
     const entry = section.kind === 'map' ? section.entries.find(({ key }) => key === f) : undefined;
@@ -323,5 +326,6 @@ function asClientGroup(draft: ClientGroup): ClientGroup {
     ...withProgram(policyOf(draft)),
     ...{ priority, from, until, maxInFlight, maxOperations, history },
     ...(transactions && { transactions, restarts }),
+    ...(draft.script && { script: draft.script }),
   };
 }

@@ -34,7 +34,9 @@ export function readWorkload(
   groups: Groups,
 ): Workload {
   const [shares, named] = [node('operations'), node('transactions')];
-  const operations = readOperations(context, shares, join(path, 'operations'));
+  const operations = node('script')
+    ? [{ f: TXN, weight: 1 }]
+    : readOperations(context, shares, join(path, 'operations'));
   if (named === undefined || isNull(named)) {
     const hasTxn = operations?.some(({ f }) => f === TXN);
     if (operations && !hasTxn && values.restarts)

@@ -1,0 +1,69 @@
+/** Claims that compare what the statements of a script did with their comments. */
+import { type Judgement, judgedNothing, judgement } from '../check/judgement.js';
+import { ok } from '../language/expression.js';
+import { formatCount } from '../observe/format.js';
+import type { Operation } from '../observe/history.js';
+import { effectOf, expectedOf, LAST_LINE, SKIPPED, STATEMENT } from '../transactions/script.js';
+import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
+
+export interface ScriptClaim extends ClaimData {
+  readonly kind: 'as-scripted' | 'prevented';
+  readonly client: string;
+}
+
+const claim = (
+  name: ScriptClaim['kind'],
+  about: string,
+  judge: (statements: readonly Operation[]) => Judgement,
+): ClaimWord<ScriptClaim> => ({
+  ...{ name, about, example: `${name}(app)`, groups: 'clients', tells: 'operations', needs: [] },
+  read: (subject) =>
+    wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
+  groupOf: ({ client }) => client,
+  misuse: (_, { name: word, script }) =>
+    script === undefined ? { word, expected: 'clients with a script', hint: undefined } : undefined,
+  judge({ client }, { record }) {
+    const statements = record.clients
+      .find((each) => each.name === client)!
+      .operations.filter(({ f }) => f === STATEMENT);
+    return statements.at(-1)?.input === LAST_LINE.text
+      ? judge(statements.slice(1, -1))
+      : judgedNothing('the run ended before the script: raise duration');
+  },
+});
+
+function differs({ input, output }: Operation, countsBlocking: boolean): boolean {
+  const [expected, actual] = [expectedOf(String(input)), effectOf(String(output))];
+  if (countsBlocking && expected.blocks !== actual.blocks) return true;
+  return (
+    (output !== SKIPPED && expected.fails !== actual.fails) || (expected.rows ?? actual.rows) !== actual.rows
+  );
+}
+
+const told = ({ input, output }: Operation): string => `"${input}": ${output}`;
+
+export const SCRIPT_CLAIMS = [
+  claim(
+    'as-scripted',
+    'Each statement of the script blocks, fails and shows rows exactly as its comment says.',
+    (statements) => {
+      const different = statements.filter((each) => differs(each, true));
+      const seen = formatCount(statements.length, 'statement');
+      if (different.length === 0) return judgement('valid', seen, statements.length);
+      return judgement('invalid', `${different.length} of ${seen} differ`, statements.length, {
+        reason: different.map(told).join('; '),
+      });
+    },
+  ),
+  claim(
+    'prevented',
+    'The script describes an anomaly, and it does not happen: some statement fails or shows other rows than its comment says.',
+    (statements) => {
+      const first = statements.find((each) => differs(each, false));
+      if (first !== undefined) return judgement('valid', told(first), statements.length);
+      return judgement('invalid', 'it happens', statements.length, {
+        reason: 'every statement has the result in its comment',
+      });
+    },
+  ),
+];
