@@ -29,6 +29,7 @@ import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
 import { ledger, stock, task } from './transactions/participants.js';
 import { saga } from './transactions/saga.js';
+import { store } from './transactions/store.js';
 
 export {
   chain,
@@ -57,6 +58,7 @@ export {
   stamps,
   station,
   stock,
+  store,
   tablets,
   task,
   tenants,
@@ -85,6 +87,7 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  store,
   queue,
   station,
   source,
