@@ -1,4 +1,4 @@
-/** `increment` and `reserve`: add one to a counter, which may be split over several rows. */
+/** Transactions that add one to a counter. With n rows, those of key k are the keys k × n to k × n + n - 1. */
 import type { MicroOp } from '../model/transaction.js';
 import { type By, by, read, some, type TransactionWord, tooLong } from './word.js';
 
@@ -6,6 +6,11 @@ export interface Increment {
   readonly kind: 'increment';
   readonly rows: number;
   readonly by: By;
+}
+
+export interface IncrementAll {
+  readonly kind: 'increment-all';
+  readonly rows: number;
 }
 
 export interface Reserve extends Omit<Increment, 'kind'> {
@@ -22,6 +27,20 @@ export const increment: TransactionWord<Increment> = {
   draw(kind, source) {
     const row = source.key() * kind.rows + Math.floor(source.uniform() * kind.rows);
     return kind.by === 'add' ? [['add', row, 1]] : [read(row, kind.by === 'for-update'), ['w+', row, 1]];
+  },
+};
+
+export const incrementAll: TransactionWord<IncrementAll> = {
+  name: 'increment-all',
+  about:
+    'Adds one to each of the adjacent rows of a key. With as many rows as shards, it writes to every shard.',
+  example: 'increment-all(3)',
+  arguments: { rows: { is: 'count', positive: true } },
+  data: () => 'numbers',
+  misfit: ({ rows }) => tooLong(rows),
+  draw({ rows }, source) {
+    const first = source.key() * rows;
+    return Array.from({ length: rows }, (_, i) => ['add', first + i, 1]);
   },
 };
 

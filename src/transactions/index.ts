@@ -5,7 +5,14 @@ import { fail, ok, parseExpression } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
 import { printVariant, readVariant } from '../language/variants.js';
 import { type Audit, audit, type Transfer, transfer } from './bank.js';
-import { type Increment, increment, type Reserve, reserve } from './counters.js';
+import {
+  type Increment,
+  type IncrementAll,
+  increment,
+  incrementAll,
+  type Reserve,
+  reserve,
+} from './counters.js';
 import { type Exactly, exactly, printExactly, readExactly } from './exactly.js';
 import { listAppend, type Random, type ReadOnly, readOnly, registers } from './random.js';
 import { type ReadModifyWrite, readModifyWrite } from './read-modify-write.js';
@@ -19,6 +26,7 @@ export type TransactionKind =
   | Audit
   | Reserve
   | Increment
+  | IncrementAll
   | Exactly;
 
 /** By the name of the operation. */
@@ -33,6 +41,7 @@ export const TRANSACTIONS: readonly TransactionWord<TransactionKind>[] = [
   audit,
   reserve,
   increment,
+  incrementAll,
   exactly,
 ];
 

@@ -64,6 +64,12 @@ const SMALLER: Readonly<Record<string, Settings>> = {
   'replication/quorum-price.yaml': { duration: '20s', 'clients.app.until': '18s' },
   'replication/quorum-versions.yaml': { duration: '15s' },
   'services/scatter-gather.yaml': { duration: '10s', warmUp: '1s' },
+  'transactions/hot-row.yaml': { duration: '1s' },
+  'transactions/tickets.yaml': {
+    'clients.buyers.arrivals': 'poisson(30/s)',
+    'clients.buyers.keys': 'uniform(2)',
+    'clients.buyers.maxOperations': '1000',
+  },
   'traffic/unequal-servers.yaml': { duration: '30s' },
 };
 

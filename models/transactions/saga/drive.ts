@@ -1,11 +1,13 @@
 /** The coordinator's loop: it logs the state of a saga, and only then acts on it (Garcia-Molina and Salem, §4 and §5). */
-import type { Process } from '../../../src/model/index.js';
+import type { Process, Request } from '../../../src/model/index.js';
 import { pause, publish } from './events.js';
 import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga } from './flow.js';
 import { whenDurable } from './journal.js';
 import type { Ctx, Entry, State } from './types.js';
 
 const LOG = 'sagas';
+/** Sessions of clients are below this number. */
+const SESSIONS_FROM = 2 ** 52;
 
 export function save(state: State, ctx: Ctx, saga: Saga): void {
   const entry: Entry = { saga, beganAt: state.sagas.get(saga.id)?.beganAt ?? ctx.wallClock() };
@@ -28,17 +30,18 @@ export function recover(ctx: Ctx): State['sagas'] {
 export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx): Process {
   if (saga.version === 0) ctx.saga({ kind: 'began', saga: saga.id, groups: [...state.groups.keys()] });
   if (saga.action === 'end') return end(state, ctx, saga);
-  if (ctx.params.style === 'orchestrated') return save(state, ctx, next(saga, yield* perform(saga, ctx)));
+  if (ctx.params.style === 'orchestrated')
+    return save(state, ctx, next(saga, yield* perform(state, saga, ctx)));
   yield* publish(saga, ctx);
   // The last event may have come back before this acknowledgement.
   if (state.sagas.get(saga.id)!.saga.version === saga.version) save(state, ctx, { ...saga, action: 'none' });
 }
 
-function* perform(saga: Saga, ctx: Ctx): Process<Result> {
+function* perform(state: State, saga: Saga, ctx: Ctx): Process<Result> {
   const to = actorOf(saga);
   const giveUpAt = isUndoable(saga) ? ctx.monotonicClock() + ctx.params.patience : Infinity;
   for (;;) {
-    const result = yield* ctx.call(to, { f: saga.action, key: saga.key, value: saga });
+    const result = yield* ctx.relay(requestFor(state, saga, ctx), to);
     if (result.ok && !result.degraded)
       return result.value === 'held' || result.value === 'reserved' ? { kind: result.value } : DONE;
     if (!result.ok && result.status === 'no' && mayBeRefused(saga))
@@ -47,6 +50,22 @@ function* perform(saga: Saga, ctx: Ctx): Process<Result> {
     yield* pause(ctx);
   }
 }
+
+/**
+ * An action keeps its identity across retries and crashes, so stores behind a service recognise it. Traces show it
+ * below the client's request, but it does not inherit the deadline.
+ */
+const requestFor = ({ waiting }: State, saga: Saga, ctx: Ctx): Request => ({
+  kind: 'request',
+  from: ctx.self,
+  id: waiting.get(saga.id)?.at(-1)?.id ?? 0,
+  f: saga.action,
+  key: saga.key,
+  value: saga,
+  session: SESSIONS_FROM + (saga.dice % SESSIONS_FROM),
+  sequence: saga.version + 1,
+  dice: saga.dice,
+});
 
 function end(state: State, ctx: Ctx, saga: Saga): void {
   const { id, key, amount, failure } = saga;

@@ -12,6 +12,8 @@ export type Saga = {
   readonly id: string;
   readonly key: Json;
   readonly amount: number;
+  /** Of the request that began it. */
+  readonly dice: number;
   readonly coordinator: NodeId;
   readonly steps: readonly NodeId[];
   /** Index of the first step that cannot be undone; the number of steps if all can. */

@@ -30,17 +30,22 @@ export function order(state: State, request: Request, ctx: Ctx): void {
     return;
   }
   state.waiting.set(id, [...(state.waiting.get(id) ?? []), request]);
-  if (known === undefined) save(state, ctx, begin(state, ctx, { id, key, amount }));
+  if (known === undefined) save(state, ctx, begin(state, ctx, { id, key, amount, dice: request.dice }));
   else if (known.hasEnded) whenDurable(state.journal, ctx, { kind: 'answer', id });
 }
 
-function begin({ groups }: State, ctx: Ctx, { id, key, amount }: Pick<Saga, 'id' | 'key' | 'amount'>): Saga {
+function begin(
+  { groups }: State,
+  ctx: Ctx,
+  { id, key, amount, dice }: Pick<Saga, 'dice' | 'id' | 'key' | 'amount'>,
+): Saga {
   const steps = [...groups.values()].map((members) => memberFor(members, key));
   const pivot = steps.findIndex((node) => ctx.params.pivot.includes(node));
   return {
     id,
     key,
     amount,
+    dice,
     coordinator: ctx.self,
     steps,
     pivot: pivot < 0 ? steps.length : pivot,

@@ -1,0 +1,49 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# An order changes stock, payment and shipping; that is 15 ms of work. Two-phase commit holds its locks for all of it,
+# so orders of a popular item wait for each other. Then the node that takes orders crashes for 3 s.
+# Two-phase commit leaves participants in doubt: they keep their locks, and visitors who look at these items wait. A
+# saga leaves orders half done: visitors get an answer at once, but it counts stock that may still be given back.
+# Both finish their work when the node is back.
+#
+#     foretell sweep scenarios/transactions/checkout.yaml
+name: Checkout as a saga and as two-phase commit
+question: How do a saga and two-phase commit differ in latency, in availability, and in what a crash leaves behind?
+duration: 12s
+runs: 3
+nodes:
+  orders: { model: transactions/saga, params: { steps: [stock, payment, shipping], pivot: shipping } }
+  stock: { model: transactions/stock, params: &work { service: { do: 5ms, read: 3750us, other: 100us } } }
+  payment: { model: transactions/ledger, params: *work }
+  shipping: { model: transactions/task, params: *work }
+network: { latency: "lognormal(p50=1ms, p99=3ms)" }
+clients:
+  shoppers:
+    target: orders
+    arrivals: poisson(150/s)
+    operations: { checkout: 100% }
+    keys: zipf(50, 0.7)
+  visitors: { target: stock, arrivals: poisson(100/s), operations: { read: 100% }, keys: uniform(1) }
+faults:
+  - { at: 3s, for: 3s, crash: orders/1 }
+sweep:
+  outage:
+    none: { faults: [] }
+    orders crashes: {}
+  design:
+    orchestrated saga: {}
+    choreographed saga: { nodes.orders.params.style: choreographed }
+    two-phase commit:
+      # The four shards are orders, which coordinates, stock, payment and shipping.
+      nodes: { orders: { model: transactions/store, count: 4, params: { roundTrip: 3650us } } }
+      clients.shoppers.transactions: { checkout: increment-all(4) }
+      clients.shoppers.balance: by-key
+      clients.visitors.target: orders
+      clients.visitors.transactions: { read: exactly(r(1)) }
+      clients.visitors.balance: by-key
+      expect: [invariant(orders)]
+expect:
+  - every-saga-ends(orders)
+  - money-is-kept(payment)
+judge:
+  - availability(visitors) > 99%

@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Each like adds one to a counter, and holds the lock of its row until the commit is on disk. One row therefore takes
+# one like per lock time, however many cores there are. A counter that is split over several rows takes more; the price
+# is that a reader has to sum them.
+#
+#     foretell sweep scenarios/transactions/hot-row.yaml
+name: A hot row against split counters
+question: How many increments per second does one counter take, and how much does splitting it help?
+duration: 3s
+warmUp: 500ms
+runs: 3
+nodes:
+  db: { model: transactions/store, params: { isolation: read-committed, roundTrip: 2ms }, disk: { sync: 1ms } }
+clients:
+  fans: { count: 32, target: db, arrivals: closed(think=1ms), keys: uniform(1), transactions: { like: increment } }
+sweep:
+  counter:
+    one row: {}
+    4 rows: { clients.fans.transactions.like: increment(4) }
+    16 rows: { clients.fans.transactions.like: increment(16) }
+    64 rows: { clients.fans.transactions.like: increment(64) }
+expect:
+  - aborted(fans) <= 0%

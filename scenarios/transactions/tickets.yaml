@@ -1,0 +1,41 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# 100 blocks of 50 seats, and a purchase that takes 100 ms. A reservation takes a seat at once and then waits for the
+# payment alone. A lock makes all buyers of a block wait for each other, even when it is sold out. Optimistic buyers
+# work at the same time, and all but one start again. With none of these, sales overwrite each other.
+#
+#     foretell sweep scenarios/transactions/tickets.yaml
+name: 50,000 buyers for 5,000 tickets
+question: Should tickets be sold by reservation, under a lock, or with optimistic retries?
+duration: 35s
+nodes:
+  tickets: { model: transactions/store, params: { isolation: read-committed, roundTrip: 50ms, timeout: 30s } }
+clients:
+  buyers:
+    target: tickets
+    arrivals: poisson(1500/s)
+    maxOperations: 50000
+    keys: uniform(100)
+    transactions: { buy: "reserve(50, by=for-update)" }
+    timeout: 30s
+sweep:
+  design:
+    reservation:
+      nodes:
+        orders: { model: transactions/saga, params: { steps: [tickets, payment] } }
+        tickets: { model: transactions/stock, params: { available: 50, expiresAfter: 5s, service: exponential(100us) } }
+        payment: { model: transactions/ledger, params: { service: { do: 100ms, other: 1ms } } }
+      clients.buyers.target: orders
+      clients.buyers.transactions: null
+      clients.buyers.operations: { buy: 100% }
+    lock: {}
+    optimistic retry:
+      nodes.tickets.params.isolation: optimistic
+      clients.buyers.transactions.buy: reserve(50)
+      clients.buyers.restarts: unlimited
+      clients.buyers.backoff: full-jitter(50ms, 1s)
+    no protection: { clients.buyers.transactions.buy: reserve(50) }
+expect:
+  - availability(buyers) > 99%
+judge:
+  - never-oversold(tickets)
