@@ -1,0 +1,50 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Small and short, for hunts: messages expire, overflow, fail too often and are rejected.
+name: Dead letters, hunted
+question: Is every confirmed message either processed or parked, under all faults?
+duration: 3s
+nodes:
+  jobs:
+    model: messaging/queue
+    params:
+      consumers: workers
+      deadLetters: parked
+      prefetch: 2
+      ttl: 300ms
+      maxLength: 3
+      maxDeliveries: 2
+      retryDelay: 20ms
+      delay: { report: 50ms, other: 0s }
+      priorities: [mail, report]
+      visibilityTimeout: 150ms
+      checkEvery: 200ms
+      renewEvery: 100ms
+      maxStalls: 1
+      snapshotEvery: 30
+    disk: { sync: 'uniform(0.2ms, 8ms)' }
+  parked: { model: messaging/queue }
+  workers:
+    model: service
+    params:
+      operations:
+        - wait exponential(50ms)
+        - by chance: { 10%: [answer no], 20%: [fail] }
+network:
+  latency: lognormal(p50=1ms, p99=8ms)
+clients:
+  app:
+    target: jobs
+    arrivals: poisson(25/s)
+    operations: { mail: 50%, report: 50% }
+    timeout: 300ms
+expect:
+  - at-least-once(jobs)
+  - at-least-once(parked)
+hunt:
+  vary:
+    nodes.jobs.count: [1, 3]
+    nodes.jobs.params.overflow: [drop-head, drop-new, reject-publish, reject-publish-dlx, block]
+    nodes.jobs.params.onTimeout: [redeliver, disconnect, stall]
+    nodes.jobs.params.lengthOf: [ready, all]
+    nodes.jobs.params.ordering: [none, key]

@@ -1,0 +1,28 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Small and short, for hunts. Mirrors have no quorum, so they promise only this: any one node may crash, pause or be cut off.
+name: A mirrored queue, hunted
+question: Do mirrors with pause-minority keep every confirmed message through a fault?
+duration: 3s
+nodes:
+  orders:
+    model: messaging/queue
+    count: 3
+    params: { consumers: workers, replication: mirrors, nodeTimeout: 400ms, snapshotEvery: 30 }
+    disk: { sync: 'uniform(0.2ms, 8ms)' }
+  workers: { model: service, params: { operations: wait exponential(50ms) } }
+network:
+  latency: lognormal(p50=1ms, p99=8ms)
+clients:
+  shop:
+    count: 2
+    target: orders
+    arrivals: poisson(25/s)
+    operations: { publish: 100% }
+    timeout: 500ms
+expect:
+  - at-least-once(orders)
+hunt:
+  faults: 1
+  targets: [orders]
+  network: as-is
