@@ -5,6 +5,8 @@ import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { database } from './messaging/database.js';
+import { readModel } from './messaging/read-model.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -28,6 +30,7 @@ import { loadBalancer } from './traffic/load-balancer.js';
 
 export {
   chain,
+  database,
   dispatcher,
   exampleStation,
   forkJoin,
@@ -42,6 +45,7 @@ export {
   multiLeader,
   placement,
   raft,
+  readModel,
   secondaryIndex,
   service,
   shard,
@@ -72,6 +76,8 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  database,
+  readModel,
   station,
   source,
   dispatcher,

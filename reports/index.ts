@@ -3,6 +3,7 @@ import type { HuntResult } from '../src/observe/hunt.js';
 import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
+import { backlog } from './backlog.js';
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
 import { guarantees } from './guarantees.js';
@@ -34,6 +35,7 @@ export type { Chart, Spec } from './chart.js';
 export const charts: readonly Chart[] = [
   operations,
   spaceTime,
+  backlog,
   latencyOverTime,
   throughput,
   latencyPercentiles,

@@ -8,6 +8,7 @@ import { notableOutages, outagesOf } from '../observe/outages.js';
 import type { OutageRow, Result, RunDetail } from '../observe/result.js';
 import type { FaultRecord, RunRecord } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { backlogRows } from './detail/backlog.js';
 import { failureOf } from './detail/failure.js';
 import { leftBy } from './detail/lasting-effects.js';
 import { operationRows } from './detail/operations.js';
@@ -46,6 +47,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
     faults: record.faults.map(faultRow),
     operations: rows,
     sampled,
+    ...(record.flows && { backlog: backlogRows(scenario, record) }),
     outages: outageRows(scenario, record),
     ...seriesRows(record),
     window: options.window,

@@ -197,6 +197,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly leavesOut: string;
   /** Operations that clients and services may ask for, with descriptions; any if omitted. */
   readonly operations?: Readonly<Record<string, string>>;
+  /** Maximum number of nodes in a group; no limit if omitted. */
+  readonly countMax?: number;
   readonly params: P;
   /** Other defaults, in scenario notation, by the value of the parameter `like`: those of a real program. */
   readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;

@@ -258,6 +258,8 @@ export interface RunDetail {
   }[];
   /** Operations sorted by invocation; at most a few thousand (the failing ones and a sample). */
   readonly operations: readonly OperationRow[];
+  /** Only if messages were followed. */
+  readonly backlog?: readonly BacklogRow[];
   /** True if `operations` is not the whole history. */
   readonly sampled: boolean;
   /** Notable outages of the whole history, by client group and operation (`all` for all of them), sorted by time. */
@@ -344,4 +346,14 @@ export interface MessageRow {
   readonly received_s: number | null;
   /** `delivered`, or why not: `partition`, `loss`, `down`, `corrupt`. */
   readonly fate: string;
+}
+
+/** The unacknowledged messages of a subscription at one time, and the age of the oldest. */
+export interface BacklogRow {
+  /** `orders → billing`. */
+  readonly of: string;
+  readonly time_s: number;
+  readonly messages: number;
+  readonly lag_s: number;
+  readonly theory?: { readonly messages: number; readonly lag_s: number };
 }

@@ -173,6 +173,10 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     const { model: name, count } = section.values;
     if (params === undefined || offset === undefined || drift === undefined) return [];
     if (sync === undefined || onCrash === undefined || name === undefined || count === undefined) return [];
+    if (count > (model.countMax ?? Infinity)) {
+      const problem = { expected: `at most ${model.countMax} for ${model.name}`, received: String(count) };
+      context.report(section.node('count')!, join(path, 'count'), { ...problem, hint: 'use several groups' });
+    }
     const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
     return [{ name: entry.key, model: name, count, params, ...parts }];
   });

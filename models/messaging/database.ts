@@ -1,0 +1,70 @@
+/** A database on one node, with a transactional outbox and an inbox. See DELIVERY.md. */
+import type { Model } from '../../src/model/index.js';
+import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';
+import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
+import { apply, compact, recover } from './database/storage.js';
+import { type Database, params } from './database/types.js';
+
+export const database: Model<Database> = {
+  name: 'messaging/database',
+  about:
+    'A key-value database with a transactional outbox, published by a poller or by change data capture, and an inbox for idempotent consumers.',
+  source:
+    'Richardson, Microservices Patterns, 2018, §3.3.6 (duplicate messages) and §3.3.7 (transactional messaging)',
+  leavesOut:
+    'replicas, group commit, the load of polling, transactions that commit out of order, a relay that crashes without the database',
+  operations: OPERATIONS,
+  countMax: 1,
+  params,
+  checkParams: ({ outbox, to }) => [
+    outbox !== 'none' &&
+      to.length === 0 && { param: 'to', problem: 'the group that the outbox is published to' },
+  ],
+  sometimes: ({ outbox, inbox }) => [
+    outbox !== 'none' && 'a restart finds messages in the outbox',
+    inbox && 'the inbox recognises a message',
+  ],
+  broker: {
+    publishes: ['write', 'cas', 'append'],
+    subscriptions: ({ outbox, to }) => (outbox === 'none' ? [] : [to]),
+    held: ([node]) => node!.state?.outbox.map(({ id }) => id) ?? [],
+  },
+  init(_durable, ctx) {
+    const state = recover(ctx);
+    const { outbox, pollEvery, checkpointEvery } = ctx.params;
+    if (outbox === 'poll') ctx.setTimer({ kind: 'poll' }, pollEvery);
+    if (outbox === 'cdc') ctx.setTimer({ kind: 'checkpoint' }, checkpointEvery);
+    wakeCapture(state, ctx);
+    return state;
+  },
+  on: {
+    request(state, request, ctx) {
+      const operation = operationOf(request);
+      if (typeof operation === 'string') return ctx.fail(request, operation);
+      if (operation.f === 'read') return ctx.ok(request, lookUp(state.machine, operation.key), state.version);
+      const write = { position: state.applied + state.pending.length + 1, id: request.dice, operation };
+      state.pending.push({ write, request });
+      ctx.disk.append('log', write);
+      ctx.disk.sync({ kind: 'committed', upTo: write.position });
+    },
+    committed(state, { upTo }, ctx) {
+      while (state.applied < upTo) {
+        const { write, request } = state.pending.shift()!;
+        const outcome = apply(state, write, ctx);
+        answer(request, outcome, ctx, state.version);
+      }
+      compact(state, ctx);
+      wakeCapture(state, ctx);
+    },
+    *poll(state, _timer, ctx) {
+      yield* poll(state, ctx);
+    },
+    *capture(state, _timer, ctx) {
+      yield* capture(state, ctx);
+    },
+    checkpoint(state, timer, ctx) {
+      savePosition(state, ctx);
+      ctx.setTimer(timer, ctx.params.checkpointEvery);
+    },
+  },
+};

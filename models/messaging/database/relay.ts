@@ -1,0 +1,54 @@
+/** The relay: publishes the outbox, and saves its position afterwards. A crash in between publishes messages again. */
+import type { Json, Process } from '../../../src/model/index.js';
+import { keyInData } from '../../kit/key-value.js';
+import type { Ctx, Row, State } from './types.js';
+
+export function* poll(state: State, ctx: Ctx): Process {
+  yield* publishBatch(state, ctx);
+  savePosition(state, ctx);
+  ctx.setTimer({ kind: 'poll' }, ctx.params.pollEvery);
+}
+
+export function wakeCapture(state: State, ctx: Ctx): void {
+  if (ctx.params.outbox !== 'cdc' || state.capturing || state.outbox.length === 0) return;
+  state.capturing = true;
+  ctx.setTimer({ kind: 'capture' }, ctx.params.captureDelay);
+}
+
+export function* capture(state: State, ctx: Ctx): Process {
+  while (state.outbox.length > 0) yield* publishBatch(state, ctx);
+  state.capturing = false;
+}
+
+export function savePosition({ outbox, version, applied }: State, { disk }: Ctx): void {
+  const published = version - outbox.length;
+  if (published === (disk.read('published') ?? 0)) return;
+  disk.write('published', published);
+  disk.sync({ kind: 'committed', upTo: applied });
+}
+
+function* publishBatch(state: State, ctx: Ctx): Process {
+  const { to, batch, retryDelay } = ctx.params;
+  let rows = state.outbox.slice(0, batch);
+  const { length } = rows;
+  while (rows.length > 0) {
+    const wave = withDistinctKeys(rows);
+    const calls = wave.map(({ id, key, change }) => {
+      const delivery = { id, redelivered: change.version <= state.attempted };
+      return { to, ask: { f: 'publish', key, value: change, delivery } };
+    });
+    state.attempted = Math.max(state.attempted, wave.at(-1)!.change.version);
+    const results = yield* ctx.callAll(calls);
+    const unconfirmed = wave.filter((_, i) => !results[i]!.ok);
+    rows = [...unconfirmed, ...rows.slice(wave.length)];
+    if (unconfirmed.length > 0) yield* ctx.sleep(retryDelay);
+  }
+  state.outbox.splice(0, length);
+}
+
+/** The first rows, up to a repeated key: two messages of one key could overtake each other. */
+function withDistinctKeys(rows: readonly Row[]): readonly Row[] {
+  const keys = new Set<Json>();
+  const repeat = rows.findIndex(({ key }, i) => keys.add(keyInData(key)).size === i);
+  return repeat < 0 ? rows : rows.slice(0, repeat);
+}

@@ -1,0 +1,149 @@
+/**
+ * A read model (CQRS): a copy of a database that messages keep up to date, and that therefore lags. See DELIVERY.md.
+ *
+ * Messages may come twice and in any order, so each row keeps its version. A session's token is the highest version
+ * that it has written or read.
+ */
+import {
+  type Context,
+  choice,
+  delay,
+  duration,
+  type Json,
+  type Model,
+  nodes,
+  type Request,
+  share,
+} from '../../src/model/index.js';
+import type { Change } from './database/types.js';
+
+const params = {
+  of: nodes('The messaging/database that it copies. Writes are forwarded to it'),
+  apply: delay('1ms', 'The time to apply one message; they are applied one at a time'),
+  whenBehind: choice(
+    ['answer', 'wait', 'ask-database'],
+    'answer',
+    'What a read does if the copy lacks a version that its session has written or read',
+  ),
+  patience: duration('500ms', 'With wait: after this long the read asks the database'),
+};
+
+interface State {
+  /** All versions up to this one are applied. */
+  upTo: number;
+  /** Applied versions beyond a gap. */
+  readonly ahead: Set<number>;
+  /** Reads, with the version that each waits for. */
+  readonly waiting: Map<Request, number>;
+}
+
+type Step<Kind> = { readonly kind: Kind; readonly request: Request };
+
+interface ReadModel {
+  params: typeof params;
+  state: State;
+  messages: Request | Step<'apply'> | Step<'stored'> | Step<'impatient'>;
+  measures: 'behind' | 'forwarded';
+  resources: 'projector';
+  conditions: 'a read finds the copy behind' | 'an old message is ignored';
+}
+
+type Ctx = Context<ReadModel>;
+
+export const readModel: Model<ReadModel> = {
+  name: 'messaging/read-model',
+  about:
+    'A copy of a database that consumes its messages and answers reads (CQRS). Version tokens let users read their own writes.',
+  source:
+    'Richardson, Microservices Patterns, 2018, §7.2 and §7.3; Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994, §4',
+  leavesOut: 'replicas, joins of several databases, rebuilding the copy, the time that reads take',
+  countMax: 1,
+  params,
+  checkParams: ({ of }) => [of.length !== 1 && { param: 'of', problem: 'the one database that it copies' }],
+  measures: {
+    behind: share('reads that found the copy behind their session'),
+    forwarded: share('reads forwarded to the database'),
+  },
+  resources: () => ({ projector: { servers: 1, queueLimit: Infinity } }),
+  sometimes: ['a read finds the copy behind', 'an old message is ignored'],
+  init(_durable, { disk }) {
+    const state: State = { upTo: (disk.read('upTo') ?? 0) as number, ahead: new Set(), waiting: new Map() };
+    for (const version of disk.log('ahead')) advance(state, version as number);
+    return state;
+  },
+  on: {
+    request(state, request, ctx) {
+      if (request.delivery !== undefined)
+        ctx.serve('projector', ctx.params.apply(), { kind: 'apply', request });
+      else if (request.f === 'read') read(state, request, ctx);
+      else ctx.forward(request, ctx.params.of);
+    },
+    apply(state, { request }, ctx) {
+      store(state, request, ctx);
+      ctx.disk.sync({ kind: 'stored', request });
+      for (const [reader, needed] of state.waiting)
+        if (needed <= state.upTo) {
+          state.waiting.delete(reader);
+          answer(reader, needed, ctx);
+        }
+    },
+    stored: (_state, { request }, ctx) => ctx.ok(request, null),
+    impatient(state, { request }, ctx) {
+      if (state.waiting.delete(request)) askDatabase(request, ctx);
+    },
+  },
+};
+
+function read(state: State, request: Request, ctx: Ctx): void {
+  const { of, whenBehind, patience } = ctx.params;
+  const written = request.tokens?.[ctx.name(of[0]!).split('/')[0]!];
+  const needed = Math.max(Number(written ?? 0), Number(ctx.token(request) ?? 0));
+  const isBehind = needed > state.upTo;
+  ctx.measure('behind', isBehind);
+  if (isBehind) ctx.sometimes('a read finds the copy behind');
+  if (!isBehind || whenBehind === 'answer') answer(request, needed, ctx);
+  else if (whenBehind === 'ask-database') askDatabase(request, ctx);
+  else {
+    state.waiting.set(request, needed);
+    ctx.after(patience, { kind: 'impatient', request });
+  }
+}
+
+function answer(request: Request, needed: number, ctx: Ctx): void {
+  const { value, version } = rowOf(request, ctx);
+  ctx.measure('forwarded', false);
+  ctx.ok(request, value, Math.max(needed, version));
+}
+
+function askDatabase(request: Request, ctx: Ctx): void {
+  ctx.measure('forwarded', true);
+  ctx.forward(request, ctx.params.of);
+}
+
+/** Writes the row before the position, so that a crash never leaves the position ahead. */
+function store(state: State, request: Request, ctx: Ctx): void {
+  const { disk } = ctx;
+  const change = changeIn(request.value ?? null);
+  if (change.version >= rowOf(request, ctx).version) disk.write(rowName(request), change);
+  else ctx.sometimes('an old message is ignored');
+  advance(state, change.version);
+  disk.write('upTo', state.upTo);
+  if (state.ahead.size > 0) disk.append('ahead', change.version);
+  else disk.truncate('ahead', 0);
+}
+
+function advance(state: State, version: number): void {
+  if (version > state.upTo) state.ahead.add(version);
+  while (state.ahead.delete(state.upTo + 1)) state.upTo++;
+}
+
+/** A message that a service has published itself has no version, so the last one to arrive wins. */
+const changeIn = (value: Json): Change =>
+  typeof value === 'object' && value !== null && 'version' in value
+    ? (value as Change)
+    : { version: 0, value };
+
+const rowName = ({ key = null }: Request): string => `row ${JSON.stringify(key)}`;
+
+const rowOf = (request: Request, { disk }: Ctx): Change =>
+  (disk.read(rowName(request)) ?? { version: 0, value: null }) as Change;

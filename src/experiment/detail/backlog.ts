@@ -1,0 +1,48 @@
+/** Backlog and lag of each subscription over time, with the fluid model beside them where it applies. */
+import { countHolding } from '../../kernel/collect.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
+import { type Flow, waitsOf } from '../../observe/deliveries.js';
+import type { BacklogRow } from '../../observe/result.js';
+import type { RunRecord } from '../../observe/run-record.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { fluidOf } from '../theory/backlog.js';
+
+const SAMPLES = 300;
+/** A topic may have thousands of subscriptions. */
+const FLOWS_MAX = 20;
+
+export function backlogRows(
+  scenario: Scenario,
+  { flows = [], faults, endedAt }: RunRecord,
+): readonly BacklogRow[] {
+  const end = Math.min(endedAt, scenario.duration);
+  const times = Array.from({ length: SAMPLES + 1 }, (_, i) => Math.round((i * end) / SAMPLES));
+  const shown = flows
+    .filter(({ source, messages }) => source === undefined && messages.length > 0)
+    .slice(0, FLOWS_MAX);
+  const names = shown.map(({ broker, consumers }) => `${broker} → ${consumers.join(', ') || 'no consumer'}`);
+  return shown.flatMap((flow, i) => {
+    const nth = names.slice(0, i + 1).filter((name) => name === names[i]).length;
+    const theory = fluidOf(scenario, flow, faults);
+    return samplesOf(flow, times).map((sample, at) => ({
+      of: nth === 1 ? names[i]! : `${names[i]} (${nth})`,
+      ...sample,
+      ...(theory && { theory: theory(times[at]!) }),
+    }));
+  });
+}
+
+function samplesOf({ messages }: Flow, times: readonly Instant[]) {
+  const waits = waitsOf(messages).toSorted((a, b) => a.from - b.from);
+  const ends = Float64Array.from(waits, ({ to }) => to).sort();
+  let oldest = 0;
+  return times.map((at) => {
+    const begun = countHolding(waits.length, (i) => waits[i]!.from <= at);
+    while (oldest < begun && waits[oldest]!.to <= at) oldest++;
+    return {
+      time_s: at / SECOND,
+      messages: begun - countHolding(ends.length, (i) => ends[i]! <= at),
+      lag_s: oldest < begun ? (at - waits[oldest]!.from) / SECOND : 0,
+    };
+  });
+}
