@@ -6,6 +6,7 @@ import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
 import { database } from './messaging/database.js';
+import { queue } from './messaging/queue.js';
 import { readModel } from './messaging/read-model.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
@@ -44,6 +45,7 @@ export {
   loadBalancer,
   multiLeader,
   placement,
+  queue,
   raft,
   readModel,
   secondaryIndex,
@@ -78,6 +80,7 @@ export const builtinModels: readonly AnyModel[] = [
   limiterStore,
   database,
   readModel,
+  queue,
   station,
   source,
   dispatcher,

@@ -16,7 +16,10 @@ export const database: Model<Database> = {
   operations: OPERATIONS,
   countMax: 1,
   params,
-  checkParams: ({ outbox, to }) => [
+  checkParams: ({ outbox, to, ...times }) => [
+    ...(['pollEvery', 'checkpointEvery', 'retryDelay'] as const).map(
+      (param) => times[param] === 0 && { param, problem: 'more than 0s' },
+    ),
     outbox !== 'none' &&
       to.length === 0 && { param: 'to', problem: 'the group that the outbox is published to' },
   ],

@@ -19,13 +19,11 @@ export const params = {
     'Whether each write stores a message in the same transaction, and what publishes it: a poller, or change data capture',
   ),
   to: nodes('The broker or consumer that the messages of the outbox are published to'),
-  pollEvery: duration('100ms', 'With poll: the pause between two batches', { positive: true }),
+  pollEvery: duration('100ms', 'With poll: the pause between two batches'),
   batch: count(100, 'Maximum number of messages that the relay reads at once', { min: 1 }),
   captureDelay: duration('5ms', 'With cdc: the time until the relay notices new commits'),
-  checkpointEvery: duration('1s', 'With cdc: how often the relay saves its position', { positive: true }),
-  retryDelay: duration('100ms', 'The pause of the relay after a publish that was not confirmed', {
-    positive: true,
-  }),
+  checkpointEvery: duration('1s', 'With cdc: how often the relay saves its position'),
+  retryDelay: duration('100ms', 'The pause of the relay after a publish that was not confirmed'),
   inbox: flag(
     false,
     'Whether each write stores the id of its message in the same transaction, so that a repeat is answered no',

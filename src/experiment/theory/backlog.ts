@@ -18,9 +18,29 @@ interface Phase {
   readonly capacity: number;
 }
 
-/** With only these parameters at other values than their defaults, consumers alone limit a queue. */
-const isPlain = ({ model, params }: NodeGroup): boolean =>
-  model === 'messaging/queue' && typeof params.prefetch === 'number';
+/** With these settings, only the consumers and their prefetch limit a queue. */
+const PLAIN = {
+  ack: 'manual',
+  ordering: 'none',
+  fanOut: 'group',
+  pull: false,
+  maxLength: Infinity,
+  maxUnacked: Infinity,
+};
+
+function isPlain({ model, params }: NodeGroup): boolean {
+  const { dispatch, delay, prefetchByGroup } = params;
+  return (
+    model === 'messaging/queue' &&
+    Object.entries(PLAIN).every(([name, value]) => params[name] === value) &&
+    dispatch !== 'single-active' &&
+    Object.values(prefetchByGroup!).flat().length === 0 &&
+    typeof delay === 'object' &&
+    'delays' in delay &&
+    delay.delays.length === 0 &&
+    mean(delay.other) === 0
+  );
+}
 
 /**
  * Applies to a plain queue that clients publish to at steady rates, whose consumers only compute and wait, and whose
@@ -84,7 +104,8 @@ function capacityOf({ model, params }: NodeGroup, broker: NodeGroup, { network }
     return NaN;
   const busy = sumOf(steps, ({ time }) => mean(time));
   const computing = sumOf(steps, ({ kind, time }) => (kind === 'compute' ? mean(time) : 0));
-  const round = busy + 2 * mean(network.latency);
+  // The broker stores an acknowledgement before it sends the next message.
+  const round = busy + (broker.count > 1 ? 4 : 2) * mean(network.latency) + mean(broker.disk.sync);
   return Math.min(Number(cores) / computing, Number(threads) / busy, Number(broker.params.prefetch) / round);
 }
 
