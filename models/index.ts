@@ -5,7 +5,9 @@ import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { database } from './messaging/database.js';
 import { queue } from './messaging/queue.js';
+import { readModel } from './messaging/read-model.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -29,6 +31,7 @@ import { loadBalancer } from './traffic/load-balancer.js';
 
 export {
   chain,
+  database,
   dispatcher,
   exampleStation,
   forkJoin,
@@ -44,6 +47,7 @@ export {
   placement,
   queue,
   raft,
+  readModel,
   secondaryIndex,
   service,
   shard,
@@ -74,6 +78,8 @@ export const builtinModels: readonly AnyModel[] = [
   loadBalancer,
   gateway,
   limiterStore,
+  database,
+  readModel,
   queue,
   station,
   source,
