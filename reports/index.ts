@@ -6,6 +6,7 @@ import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe
 import { backlog } from './backlog.js';
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
+import { deliveries } from './deliveries.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -36,6 +37,7 @@ export const charts: readonly Chart[] = [
   operations,
   spaceTime,
   backlog,
+  deliveries,
   latencyOverTime,
   throughput,
   latencyPercentiles,

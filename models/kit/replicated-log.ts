@@ -14,6 +14,7 @@ import type {
   Request,
 } from '../../src/model/index.js';
 import { takeSnapshot } from './raft/apply.js';
+import { campaign } from './raft/election.js';
 import { handlers } from './raft/handlers.js';
 import { entryAt } from './raft/log.js';
 import { params } from './raft/params.js';
@@ -104,6 +105,11 @@ export class ReplicatedLog<Command, Saved = unknown> {
     return this.raft.log.entries.flatMap(({ index, command }) =>
       index > this.applied && command.kind === 'custom' ? [command.value as Command] : [],
     );
+  }
+
+  /** Starts an election that the others do not put off, as in a transfer of leadership. */
+  takeLead(): void {
+    if (this.raft.role === 'follower') campaign(this.raft, true, this.ctx);
   }
 
   receive(message: Received<LogMessage>): void {

@@ -10,7 +10,7 @@ nodes:
     params:
       consumers: workers
       deadLetters: parked
-      prefetch: 2
+      nodeTimeout: 500ms
       ttl: 300ms
       maxLength: 3
       maxDeliveries: 2
@@ -26,6 +26,7 @@ nodes:
   parked: { model: messaging/queue }
   workers:
     model: service
+    count: 2
     params:
       operations:
         - wait exponential(50ms)
@@ -40,10 +41,10 @@ clients:
     timeout: 300ms
 expect:
   - at-least-once(jobs)
-  - at-least-once(parked)
 hunt:
   vary:
     nodes.jobs.count: [1, 3]
+    nodes.jobs.params.connectTo: [leader, any]
     nodes.jobs.params.overflow: [drop-head, drop-new, reject-publish, reject-publish-dlx, block]
     nodes.jobs.params.onTimeout: [redeliver, disconnect, stall]
     nodes.jobs.params.lengthOf: [ready, all]

@@ -39,7 +39,6 @@ expect:
 hunt:
   vary:
     nodes.orders.count: [1, 3]
-    nodes.orders.params.connectTo: [leader, any]
     nodes.orders.params.dispatch: [round-robin, random, single-active]
     nodes.orders.params.requeue: [in-place, front, back]
     nodes.orders.params.lateAck: [accept, ignore]

@@ -4,9 +4,11 @@ import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';
 import { pasteable } from '../files/pasteable.js';
 import { type Content, pointTo, writeFile } from '../files/read-write.js';
+import { deliveryLog } from '../observe/delivery-log.js';
 import { writeEdnHistory } from '../observe/edn.js';
 import { writeJsonlHistory } from '../observe/jsonl.js';
 import { recordEvents } from '../observe/record-history.js';
+import { deliveriesCsv } from '../report/csv.js';
 import type { Report, ReportOptions } from '../report/index.js';
 import type { TerminalOptions } from '../report/terminal.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -25,6 +27,7 @@ const NAMED: readonly (readonly [string, string])[] = [
   ['judged', 'judged.csv'],
   ['history', 'history.jsonl'],
   ['edn', 'history.edn'],
+  ['deliveries', 'deliveries.csv'],
   ['otlp', 'spans.otlp.json'],
   ['perfetto', 'spans.perfetto.json'],
   ['minimal', 'minimal.yaml'],
@@ -114,7 +117,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
 
 /** Files of an experiment: the history of the run that its report shows, and the report if requested. */
 export async function contentsOf(
-  { clients, report: charts }: Scenario,
+  { clients, duration, report: charts }: Scenario,
   { report: data, record, traces }: Experiment,
   options: OutputOptions & Pick<ReportOptions, 'more'>,
 ): Promise<Contents> {
@@ -124,6 +127,8 @@ export async function contentsOf(
     contents.set('history.jsonl', writeJsonlHistory(events));
     contents.set('history.edn', writeEdnHistory(events));
   }
+  if (data.detail.deliveries !== undefined)
+    contents.set('deliveries.csv', deliveriesCsv(deliveryLog(record.flows!, duration)));
   if (traces !== undefined) {
     contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
     contents.set('spans.perfetto.json', traceEventsJson(traces));

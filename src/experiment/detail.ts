@@ -9,6 +9,7 @@ import type { OutageRow, Result, RunDetail } from '../observe/result.js';
 import type { FaultRecord, RunRecord } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { backlogRows } from './detail/backlog.js';
+import { deliveriesOf } from './detail/deliveries.js';
 import { failureOf } from './detail/failure.js';
 import { leftBy } from './detail/lasting-effects.js';
 import { operationRows } from './detail/operations.js';
@@ -48,6 +49,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
     operations: rows,
     sampled,
     ...(record.flows && { backlog: backlogRows(scenario, record) }),
+    ...deliveriesOf(scenario, record),
     outages: outageRows(scenario, record),
     ...seriesRows(record),
     window: options.window,

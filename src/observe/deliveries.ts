@@ -34,6 +34,8 @@ export interface Drop extends Moment {
 export interface MessageHistory {
   readonly key: Json | undefined;
   readonly value: Json | undefined;
+  /** Identifies the client's operation that caused it, across queues. */
+  readonly origin?: number;
   readonly publishes: readonly Transfer[];
   readonly deliveries: readonly Transfer[];
   /** When it became a dead letter that a queue holds or has confirmed. */

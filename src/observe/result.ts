@@ -4,6 +4,7 @@
  * `--json` prints the first part, which has a published schema; charts are drawn from the second. Plain JSON. Times in
  * charts are seconds of virtual time, latencies are milliseconds.
  */
+
 import type { Json } from '../kernel/json.js';
 import {
   count,
@@ -21,6 +22,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import type { DeliveryEvent, DeliveryOrder } from './delivery-log.js';
 import { sensitivity } from './sensitivity.js';
 import { system } from './system.js';
 import { yearly } from './yearly.js';
@@ -260,6 +262,12 @@ export interface RunDetail {
   readonly operations: readonly OperationRow[];
   /** Only if messages were followed. */
   readonly backlog?: readonly BacklogRow[];
+  /** Only with the chart `deliveries`: the orders, the first deliveries, and the number of all. */
+  readonly deliveries?: {
+    readonly orders: readonly DeliveryOrder[];
+    readonly first: readonly DeliveryEvent[];
+    readonly count: number;
+  };
   /** True if `operations` is not the whole history. */
   readonly sampled: boolean;
   /** Notable outages of the whole history, by client group and operation (`all` for all of them), sorted by time. */

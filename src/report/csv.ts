@@ -1,5 +1,6 @@
 /** Formats rows as CSV (RFC 4180, with LF line ends). */
 import { columnsOf } from '../observe/definition.js';
+import type { DeliveryEvent } from '../observe/delivery-log.js';
 import type { HuntResult } from '../observe/hunt.js';
 import { type Row, row } from '../observe/result.js';
 import {
@@ -24,6 +25,18 @@ const csvOf =
     );
 
 export const rowsCsv = csvOf<Row>(COLUMNS);
+export const deliveriesCsv = csvOf<DeliveryEvent>([
+  'time_s',
+  'queue',
+  'consumers',
+  'message',
+  'key',
+  'event',
+  'node',
+  'redelivered',
+  'outcome',
+  'answered_s',
+]);
 export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 
 /** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */

@@ -52,6 +52,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
+      ...deliveries(data),
       ...sensitivityBlocks(result.sensitivity),
       ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),
@@ -178,6 +179,15 @@ function judged({ result }: ReportData): Block[] {
       result.judged.map((row) => judgedRow(row, findingCell(row))),
     ),
     note('These checks do not affect the verdict.', 'pages'),
+  ]);
+}
+
+function deliveries({ detail }: ReportData): Block[] {
+  if (detail.deliveries === undefined) return [];
+  const rows = detail.deliveries.orders.map(({ queue, of, count, order }) => [queue, of, `${count}`, order]);
+  return titled('Order of deliveries', 'delivery-order', [
+    table(['Queue', 'Messages', right('Count'), 'In this order'], rows),
+    note(`Seed ${detail.seed}. Numbered in the order of publishing; *: flagged as redelivered.`),
   ]);
 }
 

@@ -10,6 +10,7 @@ import { propose } from './propose.js';
 import type { Ctx, State } from './types.js';
 
 export const COMMANDS = [
+  'take-lead',
   'purge-queue',
   'fetch-messages',
   'cancel-consumer',
@@ -25,6 +26,7 @@ export function administer(state: State, request: Request, ctx: Ctx): void {
 }
 
 function commandsOf({ consumers }: State, { f, value }: Request, ctx: Ctx): readonly Command[] {
+  if (f === 'take-lead') return [{ kind: 'tick' }];
   if (f === 'purge-queue') return [{ kind: 'purge' }];
   if (f === 'fetch-messages') {
     const usage = `${f} needs numbers by consumer of this queue, such as value: { workers/1: 10 }`;

@@ -113,6 +113,11 @@ export const params = {
     'operations by priority, the most urgent first; others come last. If none is named, the priority of the clients decides',
   ),
   delay: delays('0s', 'time before a message can be delivered, also by operation'),
+  delayEnds: choice(
+    ['on-time', 'on-fetch'],
+    'on-time',
+    'when a delayed message or retry gets its place; on-fetch: at the back, when a consumer next takes a message',
+  ),
   ttl: duration(
     'unlimited',
     'time after which a message expires; noticed at the head of the queue',

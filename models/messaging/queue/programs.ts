@@ -49,6 +49,7 @@ export const PROGRAMS = {
   },
   'bullmq@6': {
     requeue: 'back',
+    delayEnds: 'on-fetch',
     maxDeliveries: 1,
     renewEvery: '15s',
     onTimeout: 'stall',

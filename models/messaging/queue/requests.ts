@@ -8,7 +8,9 @@ import type { Ctx, Publish, State } from './types.js';
 
 export function onRequest(state: State, request: Publish, ctx: Ctx): void {
   if (state.role !== 'leader') {
-    if (!state.deaf.has(request.from)) ctx.redirect(request, state.leader);
+    // The administrator asks again until this node leads.
+    if (request.f === 'take-lead') state.log?.takeLead();
+    else if (!state.deaf.has(request.from)) ctx.redirect(request, state.leader);
   } else if (COMMANDS.includes(request.f)) administer(state, request, ctx);
   else state.waiting.push(request);
 }

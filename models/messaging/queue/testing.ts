@@ -19,7 +19,9 @@ export const measures = {
 
 export const sometimes = (p: SettingsOf<typeof params>) =>
   [
-    p.ack === 'manual' && 'a message is redelivered',
+    p.ack === 'manual' &&
+      [p.consumers, p.subscribers].some((groups) => (groups as { nodes: string[] }).nodes.length > 0) &&
+      'a message is redelivered',
     p.deduplicate > 0 && 'a repeated publish is recognised',
     'a node takes over stored messages',
   ] as const;

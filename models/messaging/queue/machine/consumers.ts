@@ -3,7 +3,8 @@ import type { NodeId } from '../../../../src/model/index.js';
 import type { Channel, Receipt, Verdict } from './commands.js';
 import { checkAt, dispatch, hold, updateTurn } from './dispatch.js';
 import { remove } from './heap.js';
-import { finish, kill } from './items.js';
+import { finish, kill, makeReady } from './items.js';
+import { dispatchWithinLimit } from './overflow.js';
 import { retry, takeBack } from './redelivery.js';
 import type { Consumer, Item, Queue } from './state.js';
 
@@ -50,7 +51,7 @@ export function leave(queue: Queue, nodes: readonly NodeId[]): void {
     if (queue.setup.params.onDisconnect === 'requeue')
       for (const item of heldBy(queue, consumer)) takeBack(queue, item);
   }
-  for (const { subscription } of leaving) dispatch(queue, queue.subscriptions[subscription]!);
+  for (const { subscription } of leaving) dispatchWithinLimit(queue, queue.subscriptions[subscription]!);
 }
 
 export function setCredit(queue: Queue, node: NodeId, credit: number): void {
@@ -84,7 +85,7 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
     consumer.answeredAt = queue.now;
     updateTurn(queue, consumer);
   }
-  dispatch(queue, subscription);
+  dispatchWithinLimit(queue, subscription);
 }
 
 export function renew(queue: Queue, { subscription, position, tag }: Receipt): void {
@@ -109,7 +110,7 @@ export function check(queue: Queue, consumer: Consumer): void {
     if (item.status !== 'held') continue;
     if (!item.suspect || item.deadline > now) item.suspect = true;
     else if (++item.stalls > maxStalls) kill(queue, item, 'stalled');
-    else takeBack(queue, item);
+    else makeReady(queue, item, 'first');
   }
 }
 

@@ -1,7 +1,7 @@
 /** Gives ready messages to consumers that have room, and expires those at the head. */
 import { type Instant, SECOND } from '../../../../src/model/index.js';
 import { insert, remove } from './heap.js';
-import { detach, finish, kill } from './items.js';
+import { detach, finish, kill, promoteDue } from './items.js';
 import { type Consumer, type Item, lengthOf, type Queue, type Subscription } from './state.js';
 
 /** A soft limit ends at this share of `maxLength`. */
@@ -65,6 +65,7 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
   const { ack, onTimeout, checkEvery } = queue.setup.params;
   const { letter, position, redelivered } = item;
   const { node, channel, unanswered } = consumer;
+  if (subscription.due.length > 0) promoteDue(queue, subscription);
   const tag = ++queue.counter;
   queue.effects.push({
     kind: 'deliver',

@@ -5,8 +5,19 @@ import { DEATHS, type Death, type Letter } from './commands.js';
 import { insert, remove } from './heap.js';
 import type { Item, Queue, Subscription } from './state.js';
 
-/** Ranks of messages that return to the front begin here. */
-const FRONT = -(2 ** 52);
+/** Beyond the ranks of ordinary messages. */
+const FAR = 2 ** 51;
+
+/**
+ * The rank for each place, from a rising number. `front`: behind others that went there. `first`: before all, whatever
+ * their priority. `last`: behind later messages too.
+ */
+const RANKS = {
+  first: (n: number) => -n,
+  front: (n: number) => n - FAR,
+  back: (n: number) => n,
+  last: (n: number) => n + FAR,
+};
 
 export function add(queue: Queue, subscription: Subscription, letter: Letter): void {
   const position = ++queue.counter;
@@ -61,13 +72,22 @@ export function delayUntil(queue: Queue, item: Item, due: Instant): void {
   insert(queue.timers, item, due, item.position);
 }
 
-export function makeReady(queue: Queue, item: Item, where: 'in-place' | 'front' | 'back'): void {
+export function makeReady(queue: Queue, item: Item, where: 'in-place' | keyof typeof RANKS): void {
   detach(queue, item);
   item.status = 'ready';
-  if (where !== 'in-place') item.rank = ++queue.counter + (where === 'front' ? FRONT : 0);
+  if (where !== 'in-place') item.rank = RANKS[where](++queue.counter);
   const subscription = queue.subscriptions[item.subscription]!;
   if (item.deliveries > 0) subscription.returned++;
-  insert(subscription.ready, item, item.letter.priority, item.rank);
+  if (where === 'last') subscription.due.push(item.position);
+  insert(subscription.ready, item, where === 'first' ? -1 : item.letter.priority, item.rank);
+}
+
+/** `delayEnds: on-fetch`: a consumer takes a message, and so moves those whose delay is over into the queue. */
+export function promoteDue(queue: Queue, { due, items }: Subscription): void {
+  for (const position of due.splice(0)) {
+    const item = items.get(position);
+    if (item?.status === 'ready') makeReady(queue, item, 'back');
+  }
 }
 
 /** Deletes an item that is not blocked, and releases the next one of its FIFO group. */

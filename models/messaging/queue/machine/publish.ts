@@ -3,8 +3,9 @@ import type { Json } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
 import type { Letter } from './commands.js';
 import { dispatch } from './dispatch.js';
-import { add, deadLetter, finish, kill } from './items.js';
-import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
+import { add, deadLetter, finish } from './items.js';
+import { dropHeads } from './overflow.js';
+import { lengthOf, type Queue, type Subscription } from './state.js';
 
 export function publish(queue: Queue, letter: Letter, body?: Letter): void {
   const { overflow, softLimit, deduplicate } = queue.setup.params;
@@ -54,15 +55,8 @@ function store(queue: Queue, subscription: Subscription, letter: Letter): void {
   }
   add(queue, subscription, letter);
   dispatch(queue, subscription);
-  while (overflow === 'drop-head' && lengthOf(queue, subscription) > maxLength) {
-    kill(queue, headOf(queue, subscription), 'overflowed');
-    dispatch(queue, subscription);
-  }
+  dropHeads(queue, subscription);
 }
-
-/** The next message; the oldest if all count for the length, or if all that wait are blocked. */
-const headOf = ({ setup }: Queue, { ready, items }: Subscription): Item =>
-  setup.params.lengthOf === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;
 
 /** Drops the ready messages, and those blocked behind them. */
 export function purge(queue: Queue, subscription: Subscription): void {

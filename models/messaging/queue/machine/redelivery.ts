@@ -27,6 +27,7 @@ export function retry(queue: Queue, item: Item): void {
 /** The timer of a held or delayed item is due. */
 export function wake(queue: Queue, item: Item): void {
   if (item.status === 'held') takeBack(queue, item);
+  else if (queue.setup.params.delayEnds === 'on-fetch') makeReady(queue, item, 'last');
   else if (item.deliveries > 0) requeue(queue, item);
   else makeReady(queue, item, 'back');
 }

@@ -9,8 +9,9 @@ export const save = ({ now, counter, dice, subscriptions, seen, dead }: Queue) =
   numbers: { now, counter, dice },
   seen: [...seen],
   dead: [...dead],
-  subscriptions: subscriptions.map(({ items, consumers, turn, ready, groups, ...numbers }) => ({
+  subscriptions: subscriptions.map(({ items, consumers, turn, ready, groups, due, ...numbers }) => ({
     numbers,
+    due: [...due],
     items: Array.from(items.values(), (item) => ({ ...item })),
     consumers: consumers.map((consumer) => ({ ...consumer, unanswered: [...consumer.unanswered] })),
     turn: turn.map(({ node }) => node),
@@ -25,7 +26,9 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
   }
   for (const [number, dead] of snapshot.dead) queue.dead.set(number, dead);
   for (const saved of snapshot.subscriptions) {
-    const subscription = Object.assign(queue.subscriptions[saved.numbers.index]!, saved.numbers);
+    const subscription = Object.assign(queue.subscriptions[saved.numbers.index]!, saved.numbers, {
+      due: [...saved.due],
+    });
     const { items, consumers, turn, ready, groups } = subscription;
     for (const { ...item } of saved.items) {
       items.set(item.position, item);

@@ -57,6 +57,8 @@ export interface Subscription extends Ranked {
   /** By position, in that order. */
   readonly items: Map<number, Item>;
   readonly ready: Item[];
+  /** Positions of delayed items that are due and have no place in the queue yet. */
+  readonly due: number[];
   /** For each FIFO group that has a message, those blocked behind it. */
   readonly groups: Map<Json, Fifo<Item>>;
   /** In the order of connecting. */
@@ -103,6 +105,7 @@ export const emptyQueue = (setup: Setup): Queue => ({
     index,
     items: new Map(),
     ready: [],
+    due: [],
     groups: new Map(),
     consumers: [],
     turn: [],

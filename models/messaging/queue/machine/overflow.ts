@@ -1,0 +1,31 @@
+/** `drop-head`, after a publish and after messages have come back. */
+import { dispatch } from './dispatch.js';
+import { deadLetter, finish } from './items.js';
+import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
+
+/**
+ * Dispatches, and keeps the subscription within `maxLength`. As measured on RabbitMQ 3.10: a classic queue drops before
+ * it serves idle consumers; a quorum queue (`softLimit`) afterwards, and passes its dead letters on in reverse order.
+ */
+export function dispatchWithinLimit(queue: Queue, subscription: Subscription): void {
+  if (queue.setup.params.softLimit) dispatch(queue, subscription);
+  dropHeads(queue, subscription);
+  dispatch(queue, subscription);
+}
+
+export function dropHeads(queue: Queue, subscription: Subscription): void {
+  const { overflow, maxLength, softLimit } = queue.setup.params;
+  if (overflow !== 'drop-head' || lengthOf(queue, subscription) <= maxLength) return;
+  const dropped: Item[] = [];
+  while (lengthOf(queue, subscription) > maxLength) {
+    dropped.push(headOf(queue, subscription));
+    finish(queue, dropped.at(-1)!);
+  }
+  if (softLimit) dropped.reverse();
+  for (const { letter } of dropped) deadLetter(queue, letter, subscription.index, 'overflowed');
+  dispatch(queue, subscription);
+}
+
+/** The next message; the oldest if all count for the length, or if all that wait are blocked. */
+const headOf = ({ setup }: Queue, { ready, items }: Subscription): Item =>
+  setup.params.lengthOf === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;

@@ -1,0 +1,114 @@
+/** What three nodes of RabbitMQ 3.10.8 and NATS 2.9.10 were measured to do when one is cut off and comes back. */
+import { describe, expect, test } from 'vitest';
+import { fateOf, firstOk } from '../../../../src/observe/deliveries.js';
+import { type Experiment, experiment } from './rig.js';
+
+const cut = (node: number, seconds: number) => [
+  { at: '5s', for: `${seconds}s`, partition: `isolate(q/${node})` },
+];
+const worker = { prefetch: 20, takes: 0.01 };
+const between = (low: number, high: number) => (value: number) => value >= low && value <= high;
+
+/** 10 messages a second, from a publisher at each node. */
+function cluster(given: Omit<Experiment, 'publish'>, seed?: string) {
+  const publish = [{ at: 1, count: 380, every: 0.1, clients: 3, balance: 'pinned', timeout: '500ms' }];
+  const { record, events } = experiment(
+    { count: 3, publish, consumers: { x: worker, y: worker, z: worker }, lasts: 60, ...given },
+    seed,
+  );
+  const { messages } = record.flows![0]!;
+  const confirms = events('confirmed')
+    .map(({ answered_s }) => answered_s!)
+    .sort((a, b) => a - b);
+  const gaps = confirms.slice(1).map((at, i) => at - confirms[i]!);
+  const outage = Math.max(...gaps);
+  return {
+    outage,
+    outageFrom: confirms[gaps.indexOf(outage)]!,
+    lost: messages.filter((each) => firstOk(each.publishes) && fateOf(each) === 'missing'),
+    unconfirmed: events('unconfirmed').map(({ time_s }) => time_s),
+    phantoms: messages.filter(({ publishes, held }) => held && !firstOk(publishes)).length,
+    repeated: messages.flatMap(({ deliveries }) => deliveries.slice(1)),
+    lastConfirmers: new Set(messages.slice(-9).map(({ publishes }) => firstOk(publishes)?.to)),
+  };
+}
+
+describe('mirrored classic queue', () => {
+  const split = (partitions: string, more = {}) =>
+    cluster({ like: 'rabbitmq', params: { partitions, nodeTimeout: '10s' }, faults: cut(1, 20), ...more });
+
+  test('ignore: both sides serve after the tick time, and stay split', () => {
+    const { outage, lost, lastConfirmers } = split('ignore');
+    expect([lost, lastConfirmers.size]).toEqual([[], 2]);
+    expect(outage).toSatisfy(between(10, 12.5));
+  });
+
+  test('pause-minority loses nothing; autoheal loses all that the smaller side confirmed', () => {
+    const paused = split('pause-minority', { consumers: {} });
+    expect([paused.lost, paused.lastConfirmers.size]).toEqual([[], 1]);
+    expect(paused.outage).toSatisfy(between(10, 12.5));
+    const { lost } = split('autoheal', { consumers: {} });
+    expect(lost.length).toBeGreaterThan(50);
+    expect(new Set(lost.map(({ publishes }) => firstOk(publishes)!.to))).toEqual(new Set(['q/1']));
+  });
+
+  test('a killed primary costs less than a second; an unnoticed partition its whole length', () => {
+    const killed = split('pause-minority', { faults: [{ at: '5s', for: '10s', crash: 'q/1' }] });
+    expect([killed.lost, killed.outage < 1]).toEqual([[], true]);
+    const unnoticed = cluster({ like: 'rabbitmq', faults: cut(1, 12) });
+    expect([unnoticed.lost, unnoticed.repeated]).toEqual([[], []]);
+    expect(unnoticed.outage).toSatisfy(between(12, 13.6));
+  });
+});
+
+describe('quorum queue', () => {
+  const on = (params: object, faults: object[] = cut(1, 20)) =>
+    cluster({ like: 'rabbitmq-quorum', params: { nodeTimeout: '10s', ...params }, faults });
+  const unflagged = ({ repeated }: ReturnType<typeof on>) =>
+    repeated.filter(({ redelivered }) => !redelivered).length;
+
+  test('a node that returns hands out old messages as new, up to the prefetch', () => {
+    const leaderCut = on({});
+    expect(leaderCut.lost).toEqual([]);
+    expect(leaderCut.outage).toSatisfy(between(5, 10));
+    expect(unflagged(leaderCut)).toSatisfy(between(1, 20));
+    expect(unflagged(on({}, [{ at: '5s', for: '20s', pause: 'q/2' }]))).toSatisfy(between(16, 20));
+  });
+
+  test('but not with pause-minority, or before the tick time is over', () => {
+    expect(unflagged(on({ partitions: 'pause-minority' }))).toBe(0);
+    expect(on({ nodeTimeout: '60s' }, cut(1, 12)).repeated).toEqual([]);
+  });
+
+  test('publishers at the node that was cut off stay unheard, if it noticed the partition', () => {
+    const isDeaf = (params: object) => on(params).unconfirmed.some((at) => at > 35);
+    expect([{}, { nodeTimeout: '60s' }, { defect: 'none' }].map(isDeaf)).toEqual([true, false, false]);
+  });
+});
+
+describe('NATS stream', () => {
+  const like = 'nats-jetstream';
+
+  test('the return of a follower is the outage', () => {
+    const { outage, outageFrom } = cluster({ like, faults: cut(2, 12) });
+    expect(outageFrom).toBeGreaterThan(17);
+    expect(outage).toSatisfy(between(4, 12));
+    expect(cluster({ like, params: { preVote: true }, faults: cut(2, 12) }).outage).toBeLessThan(0.3);
+  });
+
+  test('a leader that was cut off has unconfirmed messages in the place of confirmed ones when it leads again', () => {
+    const faults = [...cut(1, 12), { at: '50s', ask: 'q/1', f: 'take-lead' }];
+    const { lost, phantoms } = cluster({ like, faults, consumers: {} });
+    expect(lost.length).toBeGreaterThan(0);
+    expect(phantoms).toBe(lost.length);
+    expect(cluster({ like, faults, consumers: {}, params: { defect: 'none' } }).lost).toEqual([]);
+  });
+
+  test('the first copy comes after the second, flagged as new', () => {
+    const { repeated, lost } = cluster({ like, params: { visibilityTimeout: '5s' }, faults: cut(2, 12) });
+    expect(lost).toEqual([]);
+    expect(new Set(repeated.filter(({ redelivered }) => !redelivered).map(({ to }) => to))).toEqual(
+      new Set(['y/1']),
+    );
+  });
+});
