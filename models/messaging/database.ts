@@ -2,7 +2,7 @@
 import type { Model } from '../../src/model/index.js';
 import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';
 import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
-import { apply, compact, recover } from './database/storage.js';
+import { apply, commit, compact, recover, sync, synced } from './database/storage.js';
 import { type Database, params } from './database/types.js';
 
 export const database: Model<Database> = {
@@ -12,7 +12,7 @@ export const database: Model<Database> = {
   source:
     'Richardson, Microservices Patterns, 2018, §3.3.6 (duplicate messages) and §3.3.7 (transactional messaging)',
   leavesOut:
-    'replicas, group commit, the load of polling, transactions that commit out of order, a relay that crashes without the database',
+    'replicas, the load of polling, transactions that commit out of order, a relay that crashes without the database',
   operations: OPERATIONS,
   countMax: 1,
   params,
@@ -48,7 +48,7 @@ export const database: Model<Database> = {
       const write = { position: state.applied + state.pending.length + 1, id: request.dice, operation };
       state.pending.push({ write, request });
       ctx.disk.append('log', write);
-      ctx.disk.sync({ kind: 'committed', upTo: write.position });
+      commit(state, ctx);
     },
     committed(state, { upTo }, ctx) {
       while (state.applied < upTo) {
@@ -57,8 +57,10 @@ export const database: Model<Database> = {
         answer(request, outcome, ctx, state.version);
       }
       compact(state, ctx);
+      synced(state, ctx);
       wakeCapture(state, ctx);
     },
+    resync: (state, _timer, ctx) => sync(state, ctx),
     *poll(state, _timer, ctx) {
       yield* poll(state, ctx);
     },

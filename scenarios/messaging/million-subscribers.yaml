@@ -20,7 +20,7 @@ network: { latency: 1ms }
 clients:
   author: { target: posts, arrivals: constant(1/s), maxOperations: 1, operations: { publish: 100% } }
 faults:
-  - { at: 5s, for: 1s, crash: splitter }
+  - { at: 6s, for: 1s, crash: splitter }
 expect:
   - at-least-once(senders) from posts
   - no-duplicates(senders)

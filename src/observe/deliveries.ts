@@ -41,8 +41,8 @@ export interface MessageHistory {
   readonly dropped: Drop | undefined;
   /** Whether a broker still held it at the end, or a request for it was in progress. */
   readonly held: boolean;
-  /** With a source: set for a write that no broker confirmed as a message. */
-  readonly unpublished?: true;
+  /** With a source: the attempts to publish a write, if no broker confirmed one. */
+  readonly unpublished?: readonly Transfer[];
 }
 
 /** The messages of one subscription. */

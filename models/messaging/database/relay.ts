@@ -1,6 +1,7 @@
 /** The relay: publishes the outbox, and saves its position afterwards. A crash in between publishes messages again. */
 import type { Json, Process } from '../../../src/model/index.js';
 import { keyInData } from '../../kit/key-value.js';
+import { commit } from './storage.js';
 import type { Ctx, Row, State } from './types.js';
 
 export function* poll(state: State, ctx: Ctx): Process {
@@ -20,11 +21,11 @@ export function* capture(state: State, ctx: Ctx): Process {
   state.capturing = false;
 }
 
-export function savePosition({ outbox, version, applied }: State, { disk }: Ctx): void {
-  const published = version - outbox.length;
-  if (published === (disk.read('published') ?? 0)) return;
-  disk.write('published', published);
-  disk.sync({ kind: 'committed', upTo: applied });
+export function savePosition(state: State, ctx: Ctx): void {
+  const published = state.version - state.outbox.length;
+  if (published === (ctx.disk.read('published') ?? 0)) return;
+  ctx.disk.write('published', published);
+  commit(state, ctx);
 }
 
 function* publishBatch(state: State, ctx: Ctx): Process {

@@ -65,6 +65,8 @@ export interface State {
   /** Messages up to this version may have been published before. */
   attempted: number;
   capturing: boolean;
+  /** `again`: more was written during the sync. */
+  syncing: 'no' | 'yes' | 'again';
 }
 
 export interface Database {
@@ -73,6 +75,7 @@ export interface Database {
   messages:
     | Request
     | { readonly kind: 'committed'; readonly upTo: number }
+    | { readonly kind: 'resync' }
     | { readonly kind: 'poll' }
     | { readonly kind: 'capture' }
     | { readonly kind: 'checkpoint' };

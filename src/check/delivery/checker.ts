@@ -16,6 +16,8 @@ export interface Violation {
   /** The offending message first. */
   readonly messages: readonly MessageHistory[];
   readonly moment: Moment;
+  /** For a loss, whose time is unknown: where to look for the fault. */
+  readonly suspects?: Parameters<Setting['fault']> | undefined;
   explain(): string;
 }
 
@@ -40,11 +42,11 @@ export const nameOf = ({ key, value }: MessageHistory): string =>
   `${value == null ? 'a message' : `message ${showJson(value)}`}${key == null ? '' : ` of key ${showJson(key)}`}`;
 
 export const faultSentence = (fault: string | undefined): string =>
-  fault === undefined ? '' : ` The fault at that time: ${fault}.`;
+  fault === undefined ? '' : ` The likely cause: ${fault}.`;
 
 /** What became of a delivery, after the consumer's name. */
 export function outcomeOf({ receipts, status, answered, error }: Transfer, { when }: Setting): string {
-  if (receipts === 0) return 'never got it';
+  if (receipts === 0) return error === undefined ? 'never got it' : `never got it (${error})`;
   if (answered === undefined) return 'got it and never answered';
   if (status === 'ok') return `acknowledged it ${when(answered)}`;
   return `${status === 'no' ? 'rejected it' : 'failed'} ${when(answered)}${error ? ` (${error})` : ''}`;

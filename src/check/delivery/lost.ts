@@ -35,22 +35,25 @@ export const atLeastOnce: DeliveryChecker = {
 function loss(message: MessageHistory, setting: Setting): Violation {
   const { publishes, deliveries, dropped, unpublished } = message;
   const { from: producer, to: broker, answered } = firstOk(publishes)!;
-  const last = deliveries.at(-1);
+  const last = deliveries.at(-1) ?? unpublished?.at(-1);
   const moment = dropped ?? last?.sent ?? answered!;
-  const blame = (...nodes: string[]) => faultSentence(setting.fault(moment, undefined, nodes));
+  const nodes = last === undefined ? [unpublished ? producer : broker] : [last.to, last.from];
+  // A broker may lose a message long after a consumer has returned it; a producer loses it when it gives up.
+  const suspects: Violation['suspects'] = dropped
+    ? undefined
+    : [moment, unpublished && last?.answered, nodes];
   const cause = () => {
-    if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}.`;
-    if (last !== undefined)
-      return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. The broker no longer holds it.${blame(last.to, last.from)}`;
-    if (unpublished) return `no broker confirmed a message for this write.${blame(producer)}`;
-    return `it was never delivered, and the broker no longer holds it.${blame(broker)}`;
+    if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
+    if (last === undefined)
+      return unpublished
+        ? 'it was never published'
+        : 'it was never delivered, and the broker no longer holds it';
+    return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker holds it`;
   };
-  return {
-    messages: [message],
-    moment,
-    explain: () =>
-      `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(answered!)}, but ${cause()}`,
-  };
+  const explain = () =>
+    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(answered!)}, but ${cause()}.` +
+    faultSentence(suspects && setting.fault(...suspects));
+  return { messages: [message], moment, suspects, explain };
 }
 
 function stranger(message: MessageHistory, { when }: Setting): Violation {

@@ -42,7 +42,9 @@ export function judgeDelivery(
     const summary = summaryOf(checker, findings);
     if (summary === undefined) continue;
     const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
-    return judgement('invalid', summary.observed, judged, { reason, at: summary.first.moment.at });
+    const { moment, suspects } = summary.first;
+    const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
+    return judgement('invalid', summary.observed, judged, { reason, at });
   }
   const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, judged)) : undefined;
   if (open !== undefined) return open;
@@ -122,16 +124,22 @@ export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
   when: ({ at }) => `at ${formatInstant(at)}`,
   earliest: ({ answered }) => answered!.position,
   fault(from, to, nodes) {
-    const during = faults
-      .filter((each) => each.touched > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
-      .sort((a, b) => a.from - b.from);
-    const hits = (fault: FaultRecord) => nodes.find((node) => fault.nodes.includes(node));
-    // A fault of other nodes counts only if it had begun; a crash explains more than other faults.
-    const suspects = during.filter((each) => hits(each) !== undefined || each.from <= from.at);
-    const fault = greatest(
-      suspects,
-      (each) => Number(each.kind === 'crash') + Number(hits(each) !== undefined),
+    const fault = culprit(faults, from, to, nodes);
+    const hit = nodes.find((node) => fault?.nodes.includes(node));
+    return (
+      fault &&
+      (hit === undefined || fault.text.includes(hit) ? fault.text : `${fault.text}, which hit ${hit}`)
     );
-    return fault && `${fault.text}${hits(fault) === undefined ? '' : `, which hit ${hits(fault)}`}`;
   },
 });
+
+/** The earliest fault in that time, preferring those that hit the nodes, and among them crashes. */
+function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
+  const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
+  const during = faults
+    .filter((each) => each.touched > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
+    // A fault of other nodes counts only if it had begun.
+    .filter((each) => hits(each) || each.from <= from.at)
+    .sort((a, b) => a.from - b.from);
+  return greatest(during, (each) => (hits(each) ? 1 + Number(each.kind === 'crash') : 0));
+}

@@ -88,7 +88,7 @@ function fromSource(
         ...message,
         ...{ key, value, publishes },
         ...(firstOk(message.publishes) === undefined && {
-          unpublished: true,
+          unpublished: message.publishes,
           held: message.held || underWay.has(origin),
         }),
       }),

@@ -1,0 +1,72 @@
+about: "Outbox, inbox and read model: every write is delivered in order and takes effect once, and users read their own writes."
+mutants:
+  - name: the relay skips a message that was not confirmed
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/relay.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "[...unconfirmed, ...rows.slice(wave.length)]"
+    replace: "rows.slice(wave.length)"
+    foundBy: [at-least-once(billing) within 1.5s, in-order(billing)]
+  - name: the relay saves its position before the confirmation
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/relay.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "state.version - state.outbox.length"
+    replace: "state.version"
+    foundBy: [at-least-once(billing) within 1.5s, in-order(billing)]
+  - name: the relay publishes two messages of one key at once
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/relay.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "repeat < 0 ? rows : rows.slice(0, repeat)"
+    replace: "rows"
+    foundBy: [in-order(billing)]
+  - name: change data capture never wakes again
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/relay.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "state.capturing = false;"
+    replace: ""
+    foundBy: [at-least-once(billing) within 1.5s]
+  - name: a restarted relay publishes old messages as new
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/storage.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "attempted: state.version"
+    replace: "attempted: 0"
+    foundBy: [duplicates-flagged(billing)]
+  - name: a snapshot without the outbox
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/storage.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "outbox: [...saved.outbox]"
+    replace: "outbox: []"
+    foundBy: [at-least-once(billing) within 1.5s, in-order(billing)]
+  - name: the inbox is empty after a restart
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/storage.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "{ ...state, outbox,"
+    replace: "{ ...state, inbox: new Set(), outbox,"
+    foundBy: [no-duplicates(billing)]
+  - name: the inbox remembers only the last message
+    source: 'Richardson, Microservices Patterns, 2018, §3.3'
+    file: models/messaging/database/storage.ts
+    scenario: scenarios/messaging/outbox-hunt.yaml
+    find: "inbox.size > ctx.params.inboxSize"
+    replace: "inbox.size > 1"
+    foundBy: [no-duplicates(billing)]
+  - name: an old message overwrites a newer row
+    source: 'Terry et al., Session Guarantees, PDIS 1994, §4'
+    file: models/messaging/read-model.ts
+    scenario: scenarios/messaging/read-model-hunt.yaml
+    find: "change.version >= rowOf(request, ctx).version"
+    replace: "true"
+    foundBy: [read-your-writes(users), monotonic-reads(users)]
+  - name: the position of a read model jumps over gaps
+    source: 'Terry et al., Session Guarantees, PDIS 1994, §4'
+    file: models/messaging/read-model.ts
+    scenario: scenarios/messaging/read-model-hunt.yaml
+    find: "state.ahead.add(version)"
+    replace: "state.upTo = version"
+    foundBy: [read-your-writes(users), monotonic-reads(users)]
