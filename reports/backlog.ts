@@ -54,8 +54,7 @@ function spec(data: ReportData): Spec {
   const worst = rows.filter((row) => row.of === of);
   const theory = worst.flatMap((row) => (row.theory === undefined ? [] : { ...row, ...row.theory }));
   const subtitle = [
-    rows.some((row) => row.theory !== undefined) &&
-      'Dashed: the fluid model, publishes minus the capacity of the consumers.',
+    rows.some((row) => row.theory !== undefined) && 'Dashed: the fluid model.',
     theory.length > 0 && `Its backlog ${courseOf(theory)}.`,
     notDrawn(names.length - drawn.length, 'more subscription'),
   ];

@@ -121,6 +121,20 @@ describe('the page on property tests', () => {
   });
 });
 
+describe('the page on delivery', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  afterAll(project.remove);
+  const ran = runAll('models/messaging/DELIVERY.md', project);
+
+  test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
+    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+  });
+
+  test('the broker of one’s own loses messages in its crash', () => {
+    expect(ran.at(-1)!.output.replace(/\s+/g, ' ')).toMatch(/messages lost.*likely cause: crash orders/);
+  });
+});
+
 describe('the page on histories', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);

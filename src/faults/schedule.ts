@@ -110,6 +110,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
   const notReached = startedAt === undefined && world.stopped !== undefined && end < patienceEnds(fault);
   const from = notReached ? fault.at : Math.min(startedAt ?? fault.at, end);
   const to = active === undefined ? from : (endedAt ?? end);
+  const syncedAt = active?.syncedAt?.() ?? 0;
   const settledAt = active?.settledAt?.() ?? 0;
   const doneAt = active?.doneAt?.();
   return {
@@ -117,6 +118,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     kind: kindOf(fault.action),
     from,
     to,
+    ...(syncedAt > to && { syncedAt }),
     ...(settledAt > to && { settledAt }),
     ...(doneAt !== undefined && { doneAt }),
     nodes: (active?.nodes ?? []).map((id) => world.nodes[id]!.name),

@@ -61,6 +61,8 @@ export interface FaultRecord {
   readonly to: Instant;
   /** When the last message that it delayed arrived; default its end. */
   readonly settledAt?: Instant;
+  /** When the last sync that it slowed completed, if after its end. */
+  readonly syncedAt?: Instant;
   /** Names of the nodes that it hit. */
   readonly nodes: readonly string[];
   readonly touched: number;

@@ -44,7 +44,8 @@ export class NodeDisk {
   private readonly pending = new Fifo<() => void>();
   /** Number of the first pending write. */
   private firstPending = 0;
-  private busyUntil: Instant = -Infinity;
+  /** When the last sync so far completes. */
+  busyUntil: Instant = -Infinity;
   private lastDone: Instant = -Infinity;
 
   constructor(private readonly syncTime: Draw) {}

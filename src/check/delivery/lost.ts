@@ -37,7 +37,9 @@ function loss(message: MessageHistory, setting: Setting): Violation {
   const { from: producer, to: broker, answered } = firstOk(publishes)!;
   const last = deliveries.at(-1) ?? unpublished?.at(-1);
   const moment = dropped ?? last?.sent ?? answered!;
-  const nodes = last === undefined ? [unpublished ? producer : broker] : [last.to, last.from];
+  const isReturned = !unpublished && last?.answered !== undefined;
+  const nodes =
+    last === undefined ? [unpublished ? producer : broker] : isReturned ? [last.from] : [last.to, last.from];
   // A broker may lose a message long after a consumer has returned it; a producer loses it when it gives up.
   const suspects: Violation['suspects'] = dropped
     ? undefined

@@ -78,7 +78,10 @@ export const noFlow = ({ group }: DeliveryQuestion): Judgement =>
 
 /** When the last fault ended; the end of the run if one lasts. */
 export const calmSince = ({ faults }: DeliveryRecord): Instant =>
-  faults.reduce((last, fault) => (fault.notReached ? last : Math.max(last, overAt(fault))), 0);
+  faults.reduce(
+    (last, fault) => (fault.notReached ? last : Math.max(last, overAt(fault), fault.syncedAt ?? 0)),
+    0,
+  );
 
 const countOf = (flows: readonly Flow[], fate: Fate): number =>
   sumOf(

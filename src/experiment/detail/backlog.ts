@@ -16,7 +16,10 @@ export function backlogRows(
   { flows = [], faults, endedAt }: RunRecord,
 ): readonly BacklogRow[] {
   const end = Math.min(endedAt, scenario.duration);
-  const times = Array.from({ length: SAMPLES + 1 }, (_, i) => Math.round((i * end) / SAMPLES));
+  const even = Array.from({ length: SAMPLES + 1 }, (_, i) => Math.round((i * end) / SAMPLES));
+  // A backlog peaks when a fault ends.
+  const ends = faults.slice(0, SAMPLES).map(({ to }) => Math.min(to, end));
+  const times = [...new Set([...even, ...ends])].sort((a, b) => a - b);
   const shown = flows
     .filter(({ source, messages }) => source === undefined && messages.length > 0)
     .slice(0, FLOWS_MAX);

@@ -1,6 +1,7 @@
 /** Labelled histories of Jepsen's and Maelstrom's checkers, read in place; skipped where the folder is absent. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { DELIVERY_CHECKERS } from '../../../src/check/delivery.js';
 import { checkTallyHistory, type TallyHistoryOptions } from '../../../src/check/tallies/from-text.js';
 import { mapWithVerdict } from '../../../src/check/tallies.js';
 import { readEdnHistory, writeEdnHistory } from '../../../src/observe/edn.js';
@@ -35,9 +36,12 @@ describe.skipIf(!existsSync(CASES))(
   () => {
     const cases = readCases();
 
-    it('has cases for every checker but two', () => {
+    it('has cases for all of their checkers but two', () => {
       const names = new Set(cases.map(({ checker }) => checker.split(' ')[0]));
-      expect(TALLY_NAMES.filter((name) => !names.has(name))).toEqual(['comments', 'bank']);
+      expect(TALLY_NAMES.filter((name) => !names.has(name) && !(name in DELIVERY_CHECKERS))).toEqual([
+        'comments',
+        'bank',
+      ]);
     });
 
     it.each(cases)('$id', ({ checker, history, expect: expected }) => {

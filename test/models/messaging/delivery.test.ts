@@ -1,0 +1,184 @@
+/** Claims about deliveries in simulated runs, each with a case that violates it, and the chart's figures. */
+import { describe, expect, test } from 'vitest';
+import { backlogRows } from '../../../src/experiment/detail/backlog.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { simulate } from '../../../src/experiment/simulate.js';
+import { effort } from '../../support/effort.js';
+import { hunted } from '../../support/hunted.js';
+import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
+
+const FILE = 'messaging/backlog.yaml';
+const QUEUE = 'nodes.orders.params';
+const STEPS = 'nodes.billing.params.operations';
+/** 40 messages a second, for consumers that manage 50. */
+const SMALL = {
+  duration: '8s',
+  faults: '[]',
+  'clients.shop.arrivals': 'constant(40/s)',
+  'clients.shop.keys': 'uniform(2)',
+  [STEPS]: '[ compute 80ms ]',
+};
+const OUTAGE = { faults: '[ { at: 1s, for: 1s, crash: billing } ]' };
+const FOR_GOOD = { faults: '[ { at: 1s, crash: billing } ]' };
+const EXPIRING = { ...OUTAGE, [`${QUEUE}.ttl`]: '500ms' };
+const AUTO = { [`${QUEUE}.ack`]: 'auto' };
+const UNEVEN = { [STEPS]: '[ compute exponential(40ms) ]' };
+const RETRYING = { 'network.loss': '5%', 'clients.shop.attempts': '3', 'clients.shop.timeout': '50ms' };
+const WINDOW = { ...RETRYING, [`${QUEUE}.deduplicate`]: '1min' };
+
+/** `verdict: reason` of one claim. */
+function told(file: string, claim: string, settings: Settings): string {
+  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([claim]), judge: '[]' });
+  const { verdict, reason, observed } = runOne(scenario, models, '1').summary.judgements[0]!;
+  return `${verdict}: ${reason ?? observed}`;
+}
+
+test.each<[string, RegExp, Settings]>([
+  ['at-least-once(orders)', /^valid: \d+ messages, 28\d more still held/, FOR_GOOD],
+  ['at-least-once(orders)', /^valid/, AUTO],
+  ['at-least-once(orders)', /^invalid.* lost.*never answered.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
+  ['at-least-once(orders)', /^invalid.*orders\/1 dropped it/, EXPIRING],
+  ['at-least-once(orders) unless dropped', /^valid.*more dropped/, EXPIRING],
+  ['at-least-once(orders)', /^valid.*rejected/, { [STEPS]: '[ answer no ]' }],
+  [
+    'at-least-once(orders)',
+    /^unknown.*orders\/1 is down/,
+    { faults: '[ { at: 1s, crash: billing }, { at: 2s, crash: orders } ]' },
+  ],
+  ['at-least-once(orders)', /^invalid: judged nothing/, { faults: '[ { at: 0s, crash: billing } ]' }],
+  ['at-least-once(billing) within 2s', /^valid/, OUTAGE],
+  ['at-least-once(billing) within 500ms', /^invalid.* late/, OUTAGE],
+  ['at-least-once(billing) within 2s', /^unknown: the run ends/, FOR_GOOD],
+  ['at-most-once(orders)', /^valid/, { ...AUTO, ...OUTAGE }],
+  ['at-most-once(orders)', /^invalid.*crash billing at 1s/, OUTAGE],
+  ['no-duplicates(billing)', /^valid/, OUTAGE],
+  ['no-duplicates(billing)', /^invalid.*a timeout/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
+  ['no-duplicates(billing)', /^invalid.*shop\/1 had published it again/, RETRYING],
+  ['no-duplicates(billing)', /^valid/, WINDOW],
+  ['no-duplicates(billing)', /^invalid/, { ...WINDOW, 'clients.shop.idempotencyKeys': 'false' }],
+  ['duplicates-flagged(orders)', /^valid/, { ...OUTAGE, ...RETRYING }],
+  ['duplicates-flagged(orders)', /^invalid: judged nothing/, {}],
+  ['in-order(orders)', /^invalid.*in progress at once/, UNEVEN],
+  ['in-order(orders)', /^valid/, { ...UNEVEN, ...OUTAGE, [`${QUEUE}.ordering`]: 'key' }],
+  ['lag(billing) < 100ms', /^valid: longest lag 8\d\.\d ms/, {}],
+  ['lag(billing) < 1s', /^invalid: longest lag 1\.\d+ s.*crash billing/, OUTAGE],
+  ['lag(billing) < 5s', /^invalid.*still waited at the end/, FOR_GOOD],
+  ['lag(billing) < 100ms outside faults', /^valid/, FOR_GOOD],
+  ['lag(billing) < 200ms within 5s', /^valid/, OUTAGE],
+  ['lag(billing) < 200ms within 2s', /^invalid/, OUTAGE],
+  ['lag(billing) < 200ms within 7s', /^unknown/, OUTAGE],
+])('%s is %s with %j', (claim, expected, settings) => {
+  expect(told(FILE, claim, { ...SMALL, ...settings })).toMatch(expected);
+});
+
+test.each<[string, Settings, string]>([
+  [FILE, { expect: '[ at-least-once(orders) from biling ]' }, 'did you mean billing'],
+  [FILE, { expect: '[ at-least-once(orders) unles dropped ]' }, 'did you mean unless'],
+  [FILE, { expect: '[ lag(billing) > 5s ]' }, '< or <='],
+  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group has the model of a broker'],
+  ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'use call db'],
+  ['messaging/outbox.yaml', { 'nodes.db.count': '3' }, 'at most 1'],
+])('%s with %j is refused: %s', (file, settings, problem) => {
+  expect(JSON.stringify(load(file, settings))).toContain(problem);
+});
+
+test('messages are followed only on demand, and that does not change the run', () => {
+  const run = (report: string) =>
+    simulate(scenarioOf(FILE, { ...SMALL, ...OUTAGE, expect: '[]', report }), models, { seed: '1' }).record;
+  const [plain, followed] = [run('[ throughput ]'), run('[ backlog ]')];
+  expect([plain.flows, followed.flows?.length]).toEqual([undefined, 1]);
+  expect(followed.digest).toBe(plain.digest);
+});
+
+describe('the fluid model', () => {
+  const rowsOf = (settings: Settings) => {
+    const faults = '[ { at: 1s, for: 5s, crash: billing } ]';
+    const scenario = scenarioOf(FILE, { ...SMALL, duration: '40s', faults, ...settings });
+    return backlogRows(scenario, simulate(scenario, models, { seed: '1' }).record);
+  };
+
+  test.each(['1', '2'])(
+    'differs from a run without randomness only by the messages in progress: prefetch %s',
+    (prefetch) => {
+      const rows = rowsOf({ [`${QUEUE}.prefetch`]: prefetch });
+      expect(Math.max(...rows.map(({ theory }) => theory!.messages))).toBeCloseTo(200);
+      // Four are in service, and four had to begin again after the crash; eight are published in 0.2 s.
+      for (const { messages, lag_s, theory } of rows) {
+        expect(Math.abs(messages - theory!.messages)).toBeLessThanOrEqual(8);
+        expect(Math.abs(lag_s - theory!.lag_s)).toBeLessThanOrEqual(0.2);
+      }
+    },
+  );
+
+  test.each<Settings>([{ [`${QUEUE}.ordering`]: 'key' }, { [`${QUEUE}.ttl`]: '1s' }, { faults: '[]' }])(
+    'is not drawn with %j',
+    (settings) => {
+      expect(rowsOf({ ...settings, duration: '8s' })[0]!.theory).toBeUndefined();
+    },
+  );
+});
+
+const FEW = { 'clients.buyers.arrivals': 'constant(50/s)' };
+const DUAL = { ...FEW, duration: '3s', 'nodes.shop.count': '1' };
+const STORED = 'at-least-once(billing) from db';
+const behind = (way: string) => ({ duration: '5s', 'nodes.view.params.whenBehind': way });
+
+test.each<[string, string, RegExp, Settings]>([
+  ['dual-writes', STORED, /^valid/, { ...DUAL, faults: '[]' }],
+  [
+    'dual-writes',
+    STORED,
+    /^invalid.*never published.*crash shop/,
+    { ...DUAL, faults: '[ { at: 1s, for: 1s, crash: shop } ]' },
+  ],
+  [
+    'dual-writes',
+    STORED,
+    /^invalid.*crash orders/,
+    {
+      ...DUAL,
+      faults: '[ { at: 1s, for: 1s, crash: orders } ]',
+      'nodes.db.model': 'consensus/raft',
+      'nodes.db.count': '3',
+    },
+  ],
+  [
+    'outbox',
+    STORED,
+    /^valid.* \d{3} more still held/,
+    { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.batch': '2' },
+  ],
+  [
+    'outbox',
+    'no-duplicates(billing)',
+    /^invalid.*ledger\.write.*crash db/,
+    { ...FEW, 'nodes.ledger.params.inbox': 'false' },
+  ],
+  ['read-model', 'read-your-writes(users)', /^invalid/, behind('answer')],
+  ['read-model', 'read-your-writes(users)', /^valid/, behind('wait')],
+  ['read-model', 'read-your-writes(users)', /^valid/, behind('ask-database')],
+  ['million-subscribers', 'lag(senders) < 19s from posts', /^invalid: longest lag 2[01]\./, {}],
+  [
+    'million-subscribers',
+    'no-duplicates(senders)',
+    /^invalid: (99\d|1,00\d) of 2,000.*crash splitter/,
+    { 'nodes.batches.params.deduplicate': '0s' },
+  ],
+])('%s: %s is %s with %j', (name, claim, expected, settings) => {
+  expect(told(`messaging/${name}.yaml`, claim, settings)).toMatch(expected);
+});
+
+test('a sync that outlasts its fault is no reason to call a message stuck', () => {
+  const faults = '[ { at: 100ms, for: 1s, disk: ledger, sync: 2.7s } ]';
+  expect(
+    told('messaging/outbox-hunt.yaml', 'at-least-once(billing) within 1.5s', { faults, duration: '6s' }),
+  ).toMatch(/^valid/);
+});
+
+test.each([
+  ['outbox', 5],
+  ['read-model', 3],
+])('hunts of the %s judge all %d claims and find nothing', (name, claims) => {
+  const { failures, unknown, judged } = hunted(`messaging/${name}-hunt.yaml`, {}, effort(20, 10_000));
+  expect({ failures, unknown, claims: judged.size }).toEqual({ failures: {}, unknown: [], claims });
+});
