@@ -6,7 +6,9 @@ import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { database } from './messaging/database.js';
 import { queue } from './messaging/queue.js';
+import { readModel } from './messaging/read-model.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -33,6 +35,7 @@ import { store } from './transactions/store.js';
 
 export {
   chain,
+  database,
   dispatcher,
   exampleStation,
   forkJoin,
@@ -49,6 +52,7 @@ export {
   placement,
   queue,
   raft,
+  readModel,
   saga,
   secondaryIndex,
   service,
@@ -88,6 +92,8 @@ export const builtinModels: readonly AnyModel[] = [
   gateway,
   limiterStore,
   store,
+  database,
+  readModel,
   queue,
   station,
   source,
