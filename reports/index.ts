@@ -3,6 +3,7 @@ import type { HuntResult } from '../src/observe/hunt.js';
 import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
+import { aborts } from './aborts.js';
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
 import { guarantees } from './guarantees.js';
@@ -48,6 +49,7 @@ export const sweepCharts: readonly Chart<SweepResult>[] = [
   guarantees,
   tVisibility,
   moves,
+  aborts,
   throughputByVariant,
   latencyAgainstLoad,
   latencyByVariant,

@@ -3,7 +3,8 @@ import { type Judgement, judgedNothing, judgement } from '../check/judgement.js'
 import { ok } from '../language/expression.js';
 import { formatCount } from '../observe/format.js';
 import type { Operation } from '../observe/history.js';
-import { effectOf, expectedOf, LAST_LINE, SKIPPED, STATEMENT } from '../transactions/script.js';
+import { STATEMENT } from '../observe/transaction.js';
+import { effectOf, expectedOf, LAST_LINE, SKIPPED } from '../transactions/script.js';
 import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
 
 export interface ScriptClaim extends ClaimData {

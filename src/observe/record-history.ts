@@ -9,7 +9,7 @@ import { writeEdnHistory } from './edn.js';
 import type { HistoryEvent, Operation } from './history.js';
 import { writeJsonlHistory } from './jsonl.js';
 import type { RunRecord } from './run-record.js';
-import { plainReads } from './transaction.js';
+import { plainReads, STATEMENT } from './transaction.js';
 
 /** All events of the run, numbered from 0. */
 export function recordEvents(record: Pick<RunRecord, 'clients'>): readonly HistoryEvent[] {
@@ -36,6 +36,18 @@ interface Placed {
 
 function eventsOf(client: string, op: Operation): Placed[] {
   const { process, key, input } = op;
+  if (op.f === STATEMENT) {
+    // Checkers skip it, as they skip the nemesis.
+    const event: HistoryEvent = {
+      index: 0,
+      process: 'script',
+      f: 'statement',
+      type: 'info',
+      value: [input, op.output],
+      time: op.invokedAt,
+    };
+    return [{ event, position: op.start }];
+  }
   const isTransaction = key === undefined && isSteps(input);
   const f = isTransaction ? 'txn' : op.f;
   const keyed = (value: Json): Json =>

@@ -4,6 +4,9 @@ import { outcomeOf } from './pair.js';
 import { type Pair, type PairedEvents, pairEvents } from './pair-events.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 
+/** The operation for a line of a script: its text is the input, its effect the output. No file can use this name. */
+export const STATEMENT = '(statement)';
+
 /** How transactions write: by appending to lists, or by setting registers. */
 export type WriteFunction = 'append' | 'w';
 

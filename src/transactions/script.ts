@@ -22,8 +22,6 @@ export interface Effect {
   readonly rows: string | undefined;
 }
 
-/** The operation under which histories show each line, with its effect in the notation of comments. */
-export const STATEMENT = 'statement';
 /** The effect of statements between an error and the end of its transaction. */
 export const SKIPPED = 'skipped';
 /** Runs after every script, and shows the checkers the order of all writes. */

@@ -2,7 +2,7 @@
  * Clients that run a script, as a person with several terminals would: the next line starts when the previous one has
  * ended or is blocked. Lines of a blocked connection wait for it.
  *
- * The history has each line as a `statement`, and each transaction as a `txn`.
+ * The history has each line as a `STATEMENT`, and each transaction as a `txn`.
  */
 import { policyOf } from '../calls/defaults.js';
 import type { Edge } from '../calls/edge.js';
@@ -14,10 +14,11 @@ import type { Ask } from '../model/message.js';
 import { type Access, TXN } from '../model/transaction.js';
 import type { Told } from '../observe/history.js';
 import type { ClientRecord } from '../observe/run-record.js';
+import { STATEMENT } from '../observe/transaction.js';
 import type { ClientGroup } from '../scenario/scenario.js';
 import { DUPLICATE, isDependency, runQuery, type Step } from '../transactions/script/query.js';
 import type { Statement } from '../transactions/script/sql.js';
-import { idsOf, LAST_LINE, type Line, SKIPPED, STATEMENT } from '../transactions/script.js';
+import { idsOf, LAST_LINE, type Line, SKIPPED } from '../transactions/script.js';
 import type { World } from '../world/world.js';
 import type { Clients } from './clients.js';
 import type { Recorder } from './recorder.js';
@@ -180,7 +181,7 @@ export class ScriptedClients implements Clients {
       const { status, error } = yield { f: statement.verb, value: { id } };
       return statement.verb === 'rollback'
         ? this.end(open, 'no', undefined)
-        : this.end(open, status === 'unknown' ? 'info' : status, error);
+        : this.end(open, status === 'ok' ? 'ok' : status === 'unknown' ? 'info' : 'fail', error);
     }
     if (open.hasEnded) return SKIPPED;
     const query = runQuery(statement, number, this.ids, this.steps.get(open.recorded)!);

@@ -84,11 +84,11 @@ export function levelOf({ isolation, conflicts }: Settings): Level {
 }
 
 export const measures = {
-  distributed: share('commits that need two-phase commit'),
-  waited: duration('waits for another transaction'),
   doubt: duration('time of a participant in doubt'),
   blocked: duration('waits for a participant in doubt'),
   victims: count('transactions that one participant in doubt blocks or aborts'),
+  waited: duration('waits for another transaction'),
+  distributed: share('commits that need two-phase commit'),
 } as const;
 
 export function sometimes(settings: Settings) {

@@ -1,8 +1,8 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Observed transaction vanishes (OTV)
-question: Can a transaction see one write of another, and then miss its second write?
+name: Intermediate read (G1b)
+question: Can a transaction read a value that its writer replaces before the commit?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: read-uncommitted } }
@@ -15,15 +15,14 @@ clients:
       update test set value = 11 where id = 1; -- T1
       begin; -- T2
       select * from test where id = 1; -- T2. Shows 1 => 11
-      select * from test where id = 2; -- T2. Shows 2 => 20
-      update test set value = 21 where id = 2; -- T1
+      update test set value = 12 where id = 1; -- T1
       commit; -- T1
       commit; -- T2
 expect:
   - read-uncommitted(app)
 judge:
   - prevented(app)
-  - never-shows(app.G-single)
+  - never-shows(app.G1b)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
 report: [guarantees]

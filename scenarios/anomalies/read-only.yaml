@@ -1,8 +1,8 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Write skew (G2-item)
-question: Can each of two transactions change the row that the other has read?
+name: The read-only anomaly (Fekete, O’Neil and O’Neil 2004)
+question: Can a transaction that only reads see a state that no serial order has?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: snapshot-isolation } }
@@ -14,11 +14,13 @@ clients:
       begin; -- T1
       select * from test where id = 2; -- T1. Shows 2 => 20
       begin; -- T2
-      select * from test where id = 1; -- T2. Shows 1 => 10
-      update test set value = 11 where id = 1; -- T1
       update test set value = 21 where id = 2; -- T2
-      commit; -- T1
       commit; -- T2
+      begin; -- T3
+      select * from test; -- T3. Shows 1 => 10, 2 => 21
+      commit; -- T3
+      update test set value = 11 where id = 1; -- T1
+      commit; -- T1
 expect:
   - read-uncommitted(app)
 judge:

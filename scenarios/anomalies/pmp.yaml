@@ -1,27 +1,28 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Aborted read (G1a)
-question: Can a transaction read a write that is rolled back?
+name: Predicate-many-preceders (PMP)
+question: Can the same query find a new row within one transaction?
 duration: 5s
 nodes:
-  db: { model: transactions/store, params: { isolation: read-uncommitted } }
+  db: { model: transactions/store, params: { isolation: repeatable-read } }
 clients:
   app:
     target: db
     script: |
       insert into test values (1, 10), (2, 20);
       begin; -- T1
-      update test set value = 11 where id = 1; -- T1
+      select * from test where value > 25; -- T1. Shows nothing
       begin; -- T2
-      select * from test where id = 1; -- T2. Shows 1 => 11
-      rollback; -- T1
+      insert into test values (3, 30); -- T2
       commit; -- T2
+      select * from test where value > 25; -- T1. Shows 3 => 30
+      commit; -- T1
 expect:
   - read-uncommitted(app)
 judge:
   - prevented(app)
-  - never-shows(app.G1a)
+  - never-shows(app.G-single)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
 report: [guarantees]

@@ -1,28 +1,29 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Intermediate read (G1b)
-question: Can a transaction read a value that its writer replaces before the commit?
+name: Write skew on a predicate (G2)
+question: Can two transactions both find no such row, and both insert one?
 duration: 5s
 nodes:
-  db: { model: transactions/store, params: { isolation: read-uncommitted } }
+  db: { model: transactions/store, params: { isolation: snapshot-isolation } }
 clients:
   app:
     target: db
     script: |
       insert into test values (1, 10), (2, 20);
       begin; -- T1
-      update test set value = 11 where id = 1; -- T1
+      select * from test where value > 25; -- T1. Shows nothing
       begin; -- T2
-      select * from test where id = 1; -- T2. Shows 1 => 11
-      update test set value = 12 where id = 1; -- T1
+      select * from test where value > 25; -- T2. Shows nothing
+      insert into test values (3, 30); -- T1
+      insert into test values (4, 40); -- T2
       commit; -- T1
       commit; -- T2
 expect:
   - read-uncommitted(app)
 judge:
   - prevented(app)
-  - never-shows(app.G1b)
+  - never-shows(app.G2)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
 report: [guarantees]

@@ -1,8 +1,8 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Circular information flow (G1c)
-question: Can each of two transactions read a write of the other?
+name: Aborted read (G1a)
+question: Can a transaction read a write that is rolled back?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: read-uncommitted } }
@@ -14,16 +14,14 @@ clients:
       begin; -- T1
       update test set value = 11 where id = 1; -- T1
       begin; -- T2
-      update test set value = 22 where id = 2; -- T2
-      select * from test where id = 2; -- T1. Shows 2 => 22
       select * from test where id = 1; -- T2. Shows 1 => 11
-      commit; -- T1
+      rollback; -- T1
       commit; -- T2
 expect:
   - read-uncommitted(app)
 judge:
   - prevented(app)
-  - never-shows(app.G1c)
+  - never-shows(app.G1a)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
 report: [guarantees]

@@ -1,29 +1,29 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Lost update (P4)
-question: Can two transactions read a row, and both overwrite what they read?
+name: Observed transaction vanishes (OTV)
+question: Can a transaction see one write of another, and then miss its second write?
 duration: 5s
 nodes:
-  db: { model: transactions/store, params: { isolation: read-committed } }
+  db: { model: transactions/store, params: { isolation: read-uncommitted } }
 clients:
   app:
     target: db
     script: |
       insert into test values (1, 10), (2, 20);
       begin; -- T1
-      select * from test where id = 1; -- T1. Shows 1 => 10
-      begin; -- T2
-      select * from test where id = 1; -- T2. Shows 1 => 10
       update test set value = 11 where id = 1; -- T1
-      update test set value = 11 where id = 1; -- T2. BLOCKS
+      begin; -- T2
+      select * from test where id = 1; -- T2. Shows 1 => 11
+      select * from test where id = 2; -- T2. Shows 2 => 20
+      update test set value = 21 where id = 2; -- T1
       commit; -- T1
       commit; -- T2
 expect:
   - read-uncommitted(app)
 judge:
   - prevented(app)
-  - never-shows(app.lost-update)
+  - never-shows(app.G-single)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
 report: [guarantees]

@@ -1,8 +1,8 @@
-# yaml-language-server: $schema=../../foretell.schema.json
+# yaml-language-server: $schema=../foretell.schema.json
 #
 # The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
-name: Read skew (G-single)
-question: Can a transaction see one row before a transfer, and the other after it?
+name: Lost update (P4)
+question: Can two transactions read a row, and both overwrite what they read?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: read-committed } }
@@ -14,16 +14,16 @@ clients:
       begin; -- T1
       select * from test where id = 1; -- T1. Shows 1 => 10
       begin; -- T2
-      update test set value = value + 5 where id = 1; -- T2
-      update test set value = value - 5 where id = 2; -- T2
-      commit; -- T2
-      select * from test where id = 2; -- T1. Shows 2 => 15
+      select * from test where id = 1; -- T2. Shows 1 => 10
+      update test set value = 11 where id = 1; -- T1
+      update test set value = 11 where id = 1; -- T2. BLOCKS
       commit; -- T1
+      commit; -- T2
 expect:
   - read-uncommitted(app)
 judge:
   - prevented(app)
-  - never-shows(app.G-single-item)
+  - never-shows(app.lost-update)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
 report: [guarantees]

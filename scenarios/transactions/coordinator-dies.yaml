@@ -1,0 +1,39 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# Orders write key 0 on the first shard, which coordinates, and key 1 on the second. Neighbours need only key 1, and
+# strangers only key 3, both on the second shard. The coordinator dies for three seconds.
+#
+# Before the prepare, the second shard gives up after its timeout. After it, the shard is in doubt, and blocks the
+# neighbours until the coordinator is back. With replicas, they wait for an election. Strangers notice nothing.
+#
+#     foretell sweep scenarios/transactions/coordinator-dies.yaml
+name: A coordinator dies between prepare and commit
+question: For how long are participants in doubt, and whom do they block?
+duration: 7s
+warmUp: 1s
+runs: 3
+nodes:
+  db:
+    model: transactions/store
+    count: 2
+    params: { timeout: 500ms, service: 1ms }
+    disk: { sync: 2ms }
+clients:
+  neighbours: { target: db, balance: by-key, arrivals: poisson(50/s), transactions: { look: exactly(r(1)) } }
+  strangers: { target: db, balance: by-key, arrivals: poisson(50/s), transactions: { edit: 'exactly(r-for-update(3), w(3))' } }
+  orders: { target: db, balance: by-key, arrivals: poisson(20/s), transactions: { order: 'exactly(w(0), w(1))' }, attempts: 3 }
+faults:
+  - { at: 2s, for: 3s, crash: deciding(db) }
+expect:
+  - invariant(db.atomic-commit)
+  - strict-serializable(orders)
+  - availability(strangers) > 99%
+  - max(db.doubt) < 3.5s
+sweep:
+  dies:
+    before the prepare: { faults: [{ at: 2s, for: 3s, crash: executing(db) }] }
+    during the votes: { faults: [{ at: 2s, for: 3s, crash: preparing(db) }] }
+    while it logs the commit: {}
+    before it tells the commit: { faults: [{ at: 2s, for: 3s, crash: committing(db) }] }
+    with three replicas: { nodes.db.count: 6, nodes.db.params.replicas: 3 }
+report: [throughput, measures, throughput-by-variant]
