@@ -127,6 +127,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       },
       broadcast: absent,
       degraded: absent,
+      abort: absent,
+      saga: absent,
       answer: absent,
       forward: absent,
       token: absent,

@@ -1,0 +1,144 @@
+/** Sagas: their course, their claims with negative controls, and what their scenarios say. */
+import { describe, expect, test } from 'vitest';
+import { judged, parsed } from '../../support/judged.js';
+import { MS, S } from '../../support/scenario.js';
+import { pointOf, type Settings, textOf } from '../../support/small-scenario.js';
+
+const SHOP = `
+duration: 9s
+nodes:
+  orders: { model: transactions/saga, params: { steps: [stock, ledger, ship] } }
+  stock: { model: transactions/stock, params: { available: 1 } }
+  ledger: { model: transactions/ledger, params: { service: { do: 100ms, other: 1ms } } }
+  ship: { model: transactions/task }
+clients:
+  app: { target: orders, arrivals: closed(think=0s), maxOperations: 1, operations: { buy: 100% }, keys: uniform(1), timeout: 8s }
+expect: [every-saga-ends(orders), money-is-kept(ledger)]`;
+
+function shop(settings: Settings) {
+  const run = judged(SHOP, settings);
+  const { effects } = run.record.sagas![0]!;
+  const course = effects.map(({ group, net }) => `${net > 0 ? '+' : '-'}${group}`).join(' ');
+  return { ...run, course, order: run.record.clients[0]!.operations[0]! };
+}
+
+const VALID = ['valid', 'valid'];
+
+describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
+  const run = (settings: Settings) => shop({ 'nodes.orders.params.style': style, ...settings });
+  const refusal = { 'nodes.ship.params.refuses': '100%' };
+  const compensated = { course: '+stock +ledger -ship -ledger -stock', verdicts: VALID };
+
+  // Garcia-Molina and Salem, §1
+  test('steps run in order, and compensations in reverse', () => {
+    expect(run({})).toMatchObject({
+      course: '+stock +ledger +ship',
+      verdicts: VALID,
+      order: { outcome: 'ok' },
+    });
+    expect(run(refusal)).toMatchObject({ ...compensated, order: { no: true } });
+  });
+
+  test.each(['orders', 'stock', 'ledger'])('a crash of %s changes nothing but the time', (group) => {
+    expect(run({ ...refusal, faults: `[{ at: 50ms, for: 500ms, crash: ${group} }]` })).toMatchObject(
+      compensated,
+    );
+  });
+
+  // Richardson, §4.3
+  test('a step after the pivot is repeated, and a saga that cannot finish is reported', () => {
+    const pivot = { 'nodes.orders.params.pivot': 'ledger' };
+    expect(run({ ...pivot, 'nodes.ship.params.refuses': '80%' }).course).toBe('+stock +ledger +ship');
+    expect(run({ ...pivot, ...refusal }).judgements[0]!.reason).toContain('had not ended');
+  });
+
+  test('an expired reservation is refunded, or else oversells', () => {
+    const expiry = { 'nodes.stock.params.expiresAfter': '50ms', 'nodes.orders.params.pivot': 'ship' };
+    expect(run(expiry)).toMatchObject({ course: '+stock -stock +ledger -ledger', verdicts: VALID });
+    const { judgements } = run({
+      ...expiry,
+      'nodes.stock.params.lateConfirm': 'accept',
+      'clients.app.maxOperations': '2',
+      expect: '[every-saga-ends(orders), never-oversold(stock)]',
+    });
+    expect(judgements[0]!.reason).toContain('completed without an effect at stock');
+    expect(judgements[1]!.reason).toContain('a stock of 1, but 2 were sold');
+  });
+
+  test('a client that asks again joins its saga', () => {
+    const { record, order } = run({
+      'nodes.orders.count': '3',
+      'clients.app.timeout': '30ms',
+      'clients.app.attempts': '9',
+    });
+    expect([record.sagas!.length, order.outcome]).toEqual([1, 'ok']);
+  });
+
+  test('a fault that never ends leaves the claim undecided', () => {
+    expect(run({ faults: '[{ at: 50ms, crash: orders }]' }).verdicts[0]).toBe('unknown');
+  });
+});
+
+test('the orchestrator gives up on a silent step, unless it cannot be undone', () => {
+  const faults = '[{ at: 50ms, for: 3s, crash: ship }]';
+  expect(shop({ faults })).toMatchObject({ verdicts: VALID, order: { error: 'gave up on ship/1' } });
+  expect(shop({ faults, 'nodes.orders.params.pivot': 'ship' }).order.outcome).toBe('ok');
+});
+
+test('a store behind a service executes a step once, although the orchestrator crashes', () => {
+  const text = SHOP.replace(
+    /ship: .*/,
+    'ship: { model: service, params: { operations: { do: [call db.append, wait 1s], undo: [wait 1ms] } } }\n  db: { model: replication/chain, count: 3 }',
+  ).replace(
+    'clients:',
+    'clients:\n  reader: { target: db, arrivals: constant(2/s), from: 8s, operations: { read: 100% }, keys: uniform(1) }',
+  );
+  const appended = (keys: boolean) =>
+    judged(text, {
+      faults: '[{ at: 500ms, for: 1s, crash: orders }]',
+      'nodes.orders.calls': `{ ship: { timeout: 2s, idempotencyKeys: ${keys} } }`,
+    }).record.clients[0]!.operations[0]!.output;
+  expect(appended(true)).toHaveLength(1);
+  expect(appended(false)).toHaveLength(2);
+});
+
+test.each([
+  ['nodes.orders.params.pivot', 'orders', 'one of the steps'],
+  ['nodes.orders.params.steps', '[stock, stock]', 'each node group once'],
+  ['expect', '[every-saga-ends(stock)]', 'nodes that begin sagas'],
+  ['expect', '[never-oversold(ledger)]', 'or a transactions/stock'],
+])('%s=%s is refused', (path, value, message) => {
+  expect(JSON.stringify(parsed(SHOP, { [path]: value }))).toContain(message);
+});
+
+test.each([
+  ['idempotency-keys', { 'nodes.ledger.params.keysKept': '500ms' }, 'money-is-kept(ledger)', 'invalid'],
+  ['idempotency-keys', { 'nodes.orders.params.otherAmount': 'replay' }, 'money-is-kept(ledger)', 'invalid'],
+  ['idempotency-keys', {}, 'money-is-kept(ledger)', 'valid'],
+  ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'valid'],
+  ['saga-in-between', { 'nodes.stock.params.compensation': 'restore' }, 'never-oversold(stock)', 'invalid'],
+  [
+    'saga-in-between',
+    { 'nodes.stock.params.compensation': 'restore', 'nodes.stock.params.semanticLock': 'true' },
+    'never-oversold(stock)',
+    'valid',
+  ],
+  ...['reservation', 'lock', 'optimistic retry'].map(
+    (design) => ['tickets', { design }, 'never-oversold(tickets)', 'valid'] as const,
+  ),
+  ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'invalid'],
+] as const)('%s with %j: %s is %s', (file, settings, claim, verdict) => {
+  expect(pointOf(`transactions/${file}.yaml`, settings, { runs: 1, expect: [claim] }).verdict).toBe(verdict);
+});
+
+test('a hot row takes one increment per lock time, and 16 rows several times as many', () => {
+  const rate = (counter: string) =>
+    judged(textOf('transactions/hot-row.yaml'), {
+      counter,
+      duration: '1s',
+      expect: '[throughput(fans) > 0/s]',
+    }).judgements[0]!.value!;
+  const oneRow = S / (3.1 * MS);
+  expect(rate('one row') / oneRow).toBeCloseTo(1, 1);
+  expect(rate('16 rows')).toBeGreaterThan(6 * oneRow);
+});
