@@ -4,7 +4,11 @@ import { drive, recover, save } from './saga/drive.js';
 import { passOn, sagaIn } from './saga/events.js';
 import { emptyJournal, synced, whenDurable } from './saga/journal.js';
 import { answer, groupOf, order } from './saga/orders.js';
-import { CONDITIONS, type Coordinator, params } from './saga/types.js';
+import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.js';
+
+/** Whether its first step has been acknowledged, and its outcome is open. */
+const isUndecided = ({ saga: { version, action, hasEnded } }: Entry): boolean =>
+  !hasEnded && (version > 0 || action === 'none');
 
 export const saga: Model<Coordinator> = {
   name: 'transactions/saga',
@@ -25,6 +29,10 @@ export const saga: Model<Coordinator> = {
   measures: {
     compensated: share('sagas that were compensated'),
     duration: duration('duration of a saga'),
+  },
+  selectors: {
+    deciding: (nodes) =>
+      nodes.filter(({ state }) => [...(state?.sagas.values() ?? [])].some(isUndecided)).map(({ id }) => id),
   },
   sometimes: CONDITIONS,
   sagaRole: 'coordinator',

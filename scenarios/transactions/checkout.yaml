@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # An order changes stock, payment and shipping; that is 15 ms of work. Two-phase commit holds its locks for all of it,
-# so orders of a popular item wait for each other. Then the node that takes orders crashes for 3 s.
-# Two-phase commit leaves participants in doubt: they keep their locks, and visitors who look at these items wait. A
+# so orders of the same item wait for each other. Then the node that takes orders crashes for 3 s.
+# Two-phase commit leaves participants in doubt: they keep their locks, and visitors who look at the item wait. A
 # saga leaves orders half done: visitors get an answer at once, but it counts stock that may still be given back.
 # Both finish their work when the node is back.
 #
 #     foretell sweep scenarios/transactions/checkout.yaml
 name: Checkout as a saga and as two-phase commit
 question: How do a saga and two-phase commit differ in latency, in availability, and in what a crash leaves behind?
-duration: 12s
+duration: 30s
 runs: 3
 nodes:
   orders: { model: transactions/saga, params: { steps: [stock, payment, shipping], pivot: shipping } }
@@ -20,16 +20,13 @@ network: { latency: "lognormal(p50=1ms, p99=3ms)" }
 clients:
   shoppers:
     target: orders
-    arrivals: poisson(150/s)
+    arrivals: poisson(25/s)
     operations: { checkout: 100% }
-    keys: zipf(50, 0.7)
-  visitors: { target: stock, arrivals: poisson(100/s), operations: { read: 100% }, keys: uniform(1) }
+    keys: uniform(1)
+  visitors: { target: stock, arrivals: poisson(20/s), operations: { read: 100% }, keys: uniform(1) }
 faults:
-  - { at: 3s, for: 3s, crash: orders/1 }
+  - { at: 3s, for: 3s, crash: deciding(orders) }
 sweep:
-  outage:
-    none: { faults: [] }
-    orders crashes: {}
   design:
     orchestrated saga: {}
     choreographed saga: { nodes.orders.params.style: choreographed }
@@ -42,6 +39,9 @@ sweep:
       clients.visitors.transactions: { read: exactly(r(1)) }
       clients.visitors.balance: by-key
       expect: [invariant(orders)]
+  outage:
+    none: { faults: [] }
+    orders crashes: {}
 expect:
   - every-saga-ends(orders)
   - money-is-kept(payment)

@@ -126,6 +126,8 @@ test.each([
   ...['reservation', 'lock', 'optimistic retry'].map(
     (design) => ['tickets', { design }, 'never-oversold(tickets)', 'valid'] as const,
   ),
+  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.doubt) > 3s', 'valid'],
+  ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'valid'],
   ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'invalid'],
 ] as const)('%s with %j: %s is %s', (file, settings, claim, verdict) => {
   expect(pointOf(`transactions/${file}.yaml`, settings, { runs: 1, expect: [claim] }).verdict).toBe(verdict);
