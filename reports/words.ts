@@ -1,8 +1,10 @@
 /** Formats numbers, seeds and operations for charts and pages. */
+
 import type { Json } from '../src/kernel/json.js';
 import { formatDuration } from '../src/observe/format.js';
 import type { OperationRow } from '../src/observe/result.js';
 import type { Provenance } from '../src/observe/sweep.js';
+import { isSteps } from '../src/observe/transaction.js';
 
 /** `20 runs`; `p99.9`. */
 export { formatCount as counted, formatQuantile as quantileName } from '../src/observe/format.js';
@@ -116,6 +118,11 @@ export function value(json: Json): string {
 
 /** `write 3 := 471`, `read 3 → 471`, `cas 3 [1,2] → fail`. */
 export function operationText(row: OperationRow): string {
+  const steps = row.output ?? row.input;
+  if (row.key === null && isSteps(steps)) {
+    const text = short(steps.map(([f, ...rest]) => `${f}(${rest.map(value).join(', ')})`).join(' '), 80);
+    return row.outcome === 'ok' ? text : `${text} → ${row.no === true ? 'no' : row.outcome}`;
+  }
   const key = row.key === null ? '' : ` ${value(row.key)}`;
   const input = row.input === null ? '' : ` ${row.key === null ? '' : ':= '}${value(row.input)}`;
   const same = JSON.stringify(row.output) === JSON.stringify(row.input);

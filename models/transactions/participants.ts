@@ -12,7 +12,7 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'
   source:
     'Richardson, Microservices Patterns, 2018, §3.3.7 (outbox) and §4.3 (semantic locks, commutative updates)',
   leavesOut:
-    'replication (several nodes divide the keys), deposits and restocking, a queue for semantic locks',
+    'replication (several nodes divide the keys), deposits and restocking, a queue for semantic locks, row locks during a local transaction',
   operations: { read: 'how much has been taken from the key, also by sagas that have not ended' },
   params,
   measures: {

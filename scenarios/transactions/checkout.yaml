@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # An order changes stock, payment and shipping; that is 15 ms of work. Two-phase commit holds its locks for all of it,
-# so orders of the same item wait for each other. Then the node that takes orders crashes for 3 s.
+# so orders wait for each other, since all want one item. Then the node that takes orders crashes for 3 s.
 # Two-phase commit leaves participants in doubt: they keep their locks, and visitors who look at the item wait. A
 # saga leaves orders half done: visitors get an answer at once, but it counts stock that may still be given back.
 # Both finish their work when the node is back.

@@ -22,3 +22,4 @@ sweep:
     64 rows: { clients.fans.transactions.like: increment(64) }
 expect:
   - aborted(fans) <= 0%
+report: [throughput-by-variant]

@@ -76,6 +76,10 @@ function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Tr
   };
 }
 
+/** Whether a value has the shape of a transaction. */
+export const isSteps = (value: Json): value is readonly (readonly Json[])[] =>
+  Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
+
 /** The steps with `r` for `r-for-update`, because locks mean nothing to checkers. */
 export const plainReads = (steps: readonly (readonly Json[])[]): readonly (readonly Json[])[] =>
   steps.some(isSpecialRead) ? steps.map((step) => (isSpecialRead(step) ? step.with(0, 'r') : step)) : steps;
