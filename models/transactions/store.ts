@@ -19,10 +19,10 @@ import { onDeadlock, onProbe, onSuspect } from './store/deadlocks.js';
 import { monitor } from './store/monitor.js';
 import { measures, params, sometimes } from './store/params.js';
 import { onDecision, onPrepare, onUndecided, watchBranch } from './store/participant.js';
-import { OPERATIONS, onExecuted, onProceed, onRequest } from './store/requests.js';
+import { OPERATIONS, onExecuted, onProceed, onRequest, onWorked } from './store/requests.js';
 import { shardOfKey, shardOfNode, shardsOf } from './store/shards.js';
 import { start } from './store/start.js';
-import { execute, onExecute, onWorked } from './store/statements.js';
+import { execute, onExecute } from './store/statements.js';
 import type { Ctx, Leader, Sent, State, Store, Transaction } from './store/types.js';
 
 /** How often a leader tells all nodes where to redirect its clients. */
@@ -54,7 +54,7 @@ export const store: Model<Store> = {
   ],
   measures,
   sometimes,
-  rules: ['atomic-commit'],
+  rules: ['atomic-commit', 'timestamps-ascend'],
   resources: ({ cores }) => ({ cores: { servers: cores, queueLimit: Infinity } }),
   init: (restarts, ctx) => start(Number(restarts ?? 0), ctx),
   before(state) {

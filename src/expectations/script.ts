@@ -33,12 +33,12 @@ const claim = (
   },
 });
 
-function differs({ input, output }: Operation, countsBlocking: boolean): boolean {
+/** Unless `isExact`, a statement may block, and may show more rows than the comment lists. */
+function differs({ input, output }: Operation, isExact: boolean): boolean {
   const [expected, actual] = [expectedOf(String(input)), effectOf(String(output))];
-  if (countsBlocking && expected.blocks !== actual.blocks) return true;
-  return (
-    (output !== SKIPPED && expected.fails !== actual.fails) || (expected.rows ?? actual.rows) !== actual.rows
-  );
+  if (output !== SKIPPED && expected.fails !== actual.fails) return true;
+  if (isExact) return expected.blocks !== actual.blocks || (expected.rows ?? actual.rows) !== actual.rows;
+  return expected.rows?.split(', ').some((row) => !actual.rows?.split(', ').includes(row)) ?? false;
 }
 
 const told = ({ input, output }: Operation): string => `"${input}": ${output}`;
@@ -58,7 +58,7 @@ export const SCRIPT_CLAIMS = [
   ),
   claim(
     'prevented',
-    'The script describes an anomaly, and it does not happen: some statement fails or shows other rows than its comment says.',
+    'The script describes an anomaly, and it does not happen: some statement fails or does not show what its comment lists.',
     (statements) => {
       const first = statements.find((each) => differs(each, false));
       if (first !== undefined) return judgement('valid', told(first), statements.length);

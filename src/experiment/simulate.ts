@@ -354,7 +354,7 @@ function buildWorld(
         from: scenario.warmUp,
         until: scenario.duration,
       }),
-      conditions: conditionsOf(model, group.params),
+      conditions: conditionsOf(model, group.params, group.count),
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,

@@ -212,12 +212,12 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly resources?: (params: ParamsOf<P>) => Readonly<Record<ResourcesOf<T>, Resource>>;
   /**
    * Conditions that tests should reach at least once, in words: `a snapshot is installed`. Recorded by `ctx.sometimes`;
-   * a hunt reports those that it never reached. A function if parameters make some impossible, with `false` in their
-   * place.
+   * a hunt reports those that it never reached. A function if parameters or the number of nodes make some impossible,
+   * with `false` in their place.
    */
   readonly sometimes?:
     | readonly ConditionsOf<T>[]
-    | ((params: SettingsOf<P>) => readonly (ConditionsOf<T> | false)[]);
+    | ((params: SettingsOf<P>, nodes: number) => readonly (ConditionsOf<T> | false)[]);
   /** Invariants of the group, checked by its `monitor`: names for `expect: - invariant(db.NAME)`. */
   readonly rules?: readonly RulesOf<T>[];
   /** Its part in sagas, which it reports with `ctx.saga`. */
@@ -291,5 +291,6 @@ export const defineModel = <
 export const conditionsOf = (
   { sometimes = [] }: AnyModel,
   params: Readonly<Record<string, unknown>>,
+  nodes = Infinity,
 ): readonly string[] =>
-  (typeof sometimes === 'function' ? sometimes(params) : sometimes).filter((each) => each !== false);
+  (typeof sometimes === 'function' ? sometimes(params, nodes) : sometimes).filter((each) => each !== false);

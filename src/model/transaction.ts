@@ -51,7 +51,7 @@ export function valueAfter(op: Access, current: Json | undefined, done: readonly
     case 'w':
       return op[2];
     case 'append':
-      return [...((current ?? []) as readonly Json[]), op[2]];
+      return ((current ?? []) as readonly Json[]).concat([op[2]]);
     case 'add':
       return ((current ?? 0) as number) + (op[2] as number);
     case 'w+':

@@ -12,8 +12,8 @@ export function open(leader: Leader, id: number, snapshot: number, ctx: Ctx): Br
     phase: 'active',
     at: Infinity,
     conflicts: NO_CONFLICTS,
-    reads: new Map(),
-    writes: new Map(),
+    reads: undefined,
+    writes: [],
     locks: [],
     statement: undefined,
     result: undefined,
@@ -45,7 +45,7 @@ export const LOST = 'a shard has lost the transaction';
 export function continued(leader: Leader, id: number, number: number, ctx: Ctx): Branch | undefined {
   const branch = leader.branches.get(id);
   if (branch?.number === number) return branch;
-  ctx.sometimes('a participant has lost its locks');
+  if (leader.shards.length > 1) ctx.sometimes('a participant has lost its locks');
   refuse(leader, id, LOST, ctx);
   return undefined;
 }

@@ -8,7 +8,7 @@ import type { Json, Received, Request } from '../../../src/model/index.js';
 import { close, LOST } from './branch.js';
 import { type Answer, type LogRecord, remember } from './data.js';
 import { newTimestamp, resend, send, shardOfNode, termOf, witness } from './shards.js';
-import { DEPENDENCIES, isPivot, joined, markReads } from './ssi.js';
+import { DEPENDENCIES, isPivot, joined, markReads, readKeys } from './ssi.js';
 import { validate } from './statements.js';
 import type { Ctx, Leader, Sent, Transaction } from './types.js';
 
@@ -19,7 +19,7 @@ export function prepare(leader: Leader, transaction: Transaction, ctx: Ctx): voi
   transaction.phase = 'preparing';
   for (const participant of participants) {
     if (participant.shard === leader.shard) continue;
-    participant.unanswered = { kind: 'prepare', id, branch: participant.branch!, readOnly };
+    participant.unanswered = { kind: 'prepare', id, branch: participant.branch!, readOnly, from: ctx.self };
     send(leader, participant.shard, participant.unanswered, ctx);
   }
   decide(leader, transaction, ctx);
@@ -60,10 +60,17 @@ function decide(leader: Leader, transaction: Transaction, ctx: Ctx): void {
     own.phase = 'committing';
     own.at = commit.at;
     own.conflicts = transaction.conflicts;
-    if (leader.level.isSsi) markReads(leader, own.reads.keys(), readOnly ? snapshot : commit.at);
+    if (leader.level.isSsi) markReads(leader, readKeys(own), readOnly ? snapshot : commit.at);
   }
   const answer = answerOf(transaction, 'ok', resultOf(transaction));
-  const record: LogRecord = { kind: 'commit', id, commit, writes: [...(own?.writes ?? [])], others, answer };
+  const record: LogRecord = {
+    kind: 'commit',
+    id,
+    commit,
+    writes: own?.writes ?? [],
+    others: others.map(({ shard, finished }) => ({ shard, finished })),
+    answer,
+  };
   if (!readOnly || others.length > 0 || logsReads(leader)) leader.log.propose(record);
   else {
     remember(leader.data, answer);
@@ -105,10 +112,11 @@ export function decided(leader: Leader, record: Extract<LogRecord, { answer: Ans
   const { id } = record;
   const transaction = leader.transactions.get(id)!;
   close(leader, id, ctx);
-  if (record.kind === 'commit') ctx.measure('distributed', record.others.length > 0);
+  if (record.kind === 'commit' && leader.shards.length > 1)
+    ctx.measure('distributed', record.others.length > 0);
   if (record.kind === 'commit' && record.others.length > 0) {
     transaction.phase = 'committing';
-    ctx.serve('cores', ctx.params.service(), { kind: 'announce', id, commit: record.commit });
+    ctx.serve('cores', ctx.params.service(), { kind: 'announce', id, commit: record.commit, from: ctx.self });
     return;
   }
   reply(leader, transaction.request, record.answer, ctx);
@@ -119,7 +127,7 @@ export function onAnnounce(leader: Leader, { id, commit }: Sent<'announce'>, ctx
   const transaction = leader.transactions.get(id);
   if (transaction === undefined) return;
   for (const { shard } of transaction.participants)
-    if (shard !== leader.shard) send(leader, shard, { kind: 'decision', id, commit }, ctx);
+    if (shard !== leader.shard) send(leader, shard, { kind: 'decision', id, commit, from: ctx.self }, ctx);
   reply(leader, transaction.request, answerOf(transaction, 'ok', resultOf(transaction)), ctx);
   forget(leader, transaction);
 }
@@ -129,9 +137,10 @@ export function onInquire(leader: Leader, { id, from }: Received<Sent<'inquire'>
   if (leader.transactions.has(id)) ctx.send(from, { kind: 'undecided', id });
   else {
     const commit = leader.data.commits[shardOfNode(from, leader.shards)]!.get(id);
-    ctx.sometimes(
-      commit === undefined ? 'an abort is presumed' : 'a participant asks and learns of a commit',
-    );
+    if (leader.shards.length > 1)
+      ctx.sometimes(
+        commit === undefined ? 'an abort is presumed' : 'a participant asks and learns of a commit',
+      );
     ctx.send(from, { kind: 'decision', id, commit });
   }
 }

@@ -10,6 +10,9 @@ export interface Commit {
 
 export interface Version extends Commit {
   readonly value: Json;
+  /** Counts the versions of the key. */
+  readonly number: number;
+  older: Version | undefined;
 }
 
 /** The answer to a session's latest request. */
@@ -22,14 +25,14 @@ export interface Answer {
   readonly value: Json;
 }
 
-type Writes = readonly (readonly [key: Json, value: Json])[];
+export type Writes = readonly { readonly key: Json; readonly value: Json }[];
 
 export interface Prepared {
   readonly kind: 'prepare';
   readonly id: number;
   readonly at: number;
   readonly writes: Writes;
-  readonly locks: readonly (readonly [key: Json, isExclusive: boolean])[];
+  readonly locks: readonly { readonly key: Json; readonly isExclusive: boolean }[];
   /** Keys with a read mark; see `ssi.ts`. */
   readonly marked: readonly Json[];
 }
@@ -50,8 +53,9 @@ export type LogRecord =
   | { readonly kind: 'abort'; readonly id: number; readonly answer: Answer };
 
 export interface Data {
-  /** The versions of each key, oldest first. */
-  readonly rows: Map<Json, Version[]>;
+  /** The latest version of each key. */
+  readonly rows: Map<Json, Version>;
+  readonly keepsVersions: boolean;
   readonly prepared: Map<number, Prepared>;
   /** By participant's shard: the commits that it may still ask for. */
   readonly commits: readonly Map<number, Commit>[];
@@ -60,12 +64,12 @@ export interface Data {
   clock: number;
 }
 
-/** A key keeps at least this many versions. A transaction that needs an older one aborts. */
+/** For snapshots, a key keeps at least this many versions. A transaction that needs an older one aborts. */
 const VERSIONS_KEPT = 1000;
-const ABSENT: Version = { at: 0, overwrittenAt: Infinity, value: null };
-const NEVER_WRITTEN = [ABSENT];
+const ABSENT: Version = { at: 0, overwrittenAt: Infinity, value: null, number: 0, older: undefined };
 
-export const emptyData = (shards: number): Data => ({
+export const emptyData = (shards: number, keepsVersions: boolean): Data => ({
+  keepsVersions,
   rows: new Map(),
   prepared: new Map(),
   commits: Array.from({ length: shards }, () => new Map()),
@@ -74,22 +78,31 @@ export const emptyData = (shards: number): Data => ({
 });
 
 /** A copy with only the latest version of each key. */
-export const copyOf = ({ rows, prepared, commits, answers, clock }: Data): Data => ({
-  rows: new Map(Array.from(rows, ([key, versions]) => [key, versions.slice(-1)])),
+export const copyOf = ({ keepsVersions, rows, prepared, commits, answers, clock }: Data): Data => ({
+  keepsVersions,
+  rows: new Map(
+    keepsVersions ? Array.from(rows, ([key, version]) => [key, { ...version, older: undefined }]) : rows,
+  ),
   prepared: new Map(prepared),
   commits: commits.map((each) => new Map(each)),
   answers: new Map(answers),
   clock,
 });
 
-export const latest = ({ rows }: Data, key: Json): Version => rows.get(key)?.at(-1) ?? ABSENT;
+export const latest = ({ rows }: Data, key: Json): Version => rows.get(key) ?? ABSENT;
 
-/** The version that a snapshot sees, or with `offset` 1 the next one; `undefined` if there is none. */
-export function versionAt({ rows }: Data, key: Json, snapshot: number, offset = 0): Version | undefined {
-  const versions = rows.get(key) ?? NEVER_WRITTEN;
-  let i = versions.length - 1;
-  while (i >= 0 && versions[i]!.at > snapshot) i--;
-  return versions[i + offset];
+/** The version that a snapshot sees; `undefined` if it is gone. */
+export function versionAt(data: Data, key: Json, snapshot: number): Version | undefined {
+  let version: Version | undefined = latest(data, key);
+  while (version !== undefined && version.at > snapshot) version = version.older;
+  return version;
+}
+
+/** The oldest version that the snapshot does not see, if any. */
+export function versionAfter(data: Data, key: Json, snapshot: number): Version | undefined {
+  let version = latest(data, key);
+  while (version.older !== undefined && version.older.at > snapshot) version = version.older;
+  return version.at > snapshot ? version : undefined;
 }
 
 export function apply(data: Data, record: LogRecord): void {
@@ -110,12 +123,18 @@ export function apply(data: Data, record: LogRecord): void {
 
 function install(data: Data, writes: Writes, { at, overwrittenAt }: Commit): void {
   data.clock = Math.max(data.clock, at);
-  for (const [key, value] of writes) {
-    const version = { at, overwrittenAt, value };
-    const versions = data.rows.get(key);
-    if (versions === undefined) data.rows.set(key, [ABSENT, version]);
-    else if (versions.push(version) > 2 * VERSIONS_KEPT) versions.splice(0, VERSIONS_KEPT);
+  for (const { key, value } of writes) {
+    const older = data.keepsVersions ? latest(data, key) : undefined;
+    const version = { at, overwrittenAt, value, number: (older?.number ?? 0) + 1, older };
+    data.rows.set(key, version);
+    if (version.number % VERSIONS_KEPT === 0) prune(version);
   }
+}
+
+function prune(newest: Version): void {
+  let last = newest;
+  while (last.older !== undefined && newest.number - last.number < VERSIONS_KEPT) last = last.older;
+  if (last.older !== undefined) last.older = undefined; // else it may be shared
 }
 
 /** Keeps the answer for repeated requests. Beyond the maximum, the least recently used session is dropped. */

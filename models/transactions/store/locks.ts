@@ -4,10 +4,15 @@ import type { Branch, Ctx, Leader, Lock, Wait } from './types.js';
 
 export const isInDoubt = ({ phase }: Branch): boolean => phase !== 'active' && phase !== 'committing';
 
+export const written = ({ writes }: Branch, key: Json): Json | undefined =>
+  writes.find((write) => write.key === key)?.value;
+
 /** The branch that has locked and written the key. */
 export function writerOf({ locks }: Leader, key: Json): Branch | undefined {
   const lock = locks.get(key);
-  return lock?.isExclusive === true && lock.holders[0]!.writes.has(key) ? lock.holders[0] : undefined;
+  return lock?.isExclusive === true && written(lock.holders[0]!, key) !== undefined
+    ? lock.holders[0]
+    : undefined;
 }
 
 /** Takes the lock if that needs no wait. */
@@ -75,7 +80,8 @@ export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
   }
   while (branch.locks.length > 0) {
     const lock = branch.locks.pop()!;
-    lock.holders.splice(lock.holders.indexOf(branch), 1);
+    if (lock.holders.length === 1) lock.holders.pop();
+    else lock.holders.splice(lock.holders.indexOf(branch), 1);
     lock.isExclusive = false;
     while (lock.readers.length > 0) wake(leader, lock.readers.shift()!, ctx);
     admit(leader, lock, ctx);

@@ -6,6 +6,7 @@ import type { State, Store } from './types.js';
 interface Seen {
   /** Index of the last record that any replica has applied. */
   index: number;
+  timestamp: number;
   readonly inDoubt: Map<number, { readonly since: Instant; isCommitted: boolean }>;
   leader: State['leader'];
 }
@@ -13,7 +14,9 @@ interface Seen {
 type Found = Violation<Store['rules']> | undefined;
 
 export function monitor(group: Watched<Store>): Monitor<Store> {
-  const shards = group.members.map((): Seen => ({ index: 0, inDoubt: new Map(), leader: undefined }));
+  const shards = group.members.map(
+    (): Seen => ({ index: 0, timestamp: 0, inDoubt: new Map(), leader: undefined }),
+  );
   let now = 0;
 
   function see(at: number, record: LogRecord): Found {
@@ -42,6 +45,18 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     );
   }
 
+  /** Snapshots rely on it, whatever happens to clocks and leaders. */
+  function checkOrder(seen: Seen, record: LogRecord): Found {
+    if (record.kind !== 'prepare' && record.kind !== 'commit') return undefined;
+    const before = seen.timestamp;
+    seen.timestamp = record.kind === 'prepare' ? record.at : record.commit.at;
+    return group.check(
+      'timestamps-ascend',
+      seen.timestamp > before,
+      () => `the timestamp ${seen.timestamp} follows ${before} in the log.`,
+    );
+  }
+
   return {
     after(_node, { shard, applied, leader }, instant) {
       now = instant;
@@ -51,7 +66,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
       for (const { record, index } of applied) {
         if (index <= seen.index) continue;
         seen.index = index;
-        found = see(shard, record) ?? found;
+        found = see(shard, record) ?? checkOrder(seen, record) ?? found;
       }
       return found;
     },

@@ -86,21 +86,22 @@ export function levelOf({ isolation, conflicts }: Settings): Level {
 export const measures = {
   doubt: duration('time of a participant in doubt'),
   blocked: duration('waits for a participant in doubt'),
-  victims: count('transactions that one participant in doubt blocks or aborts'),
+  victims: count('transactions that meet the locks of a participant in doubt'),
   waited: duration('waits for another transaction'),
   distributed: share('commits that need two-phase commit'),
 } as const;
 
-export function sometimes(settings: Settings) {
+export function sometimes(settings: Settings, nodes: number) {
+  const isSharded = nodes >= 2 * settings.replicas;
   const { defersLocks, firstWins, isSsi, reads } = levelOf(settings);
   return [
     'a repeated request gets its first answer',
-    'a participant recovers in doubt',
-    'a participant asks and learns of a commit',
-    'an abort is presumed',
-    'a participant has lost its locks',
+    isSharded && 'a participant recovers in doubt',
+    isSharded && 'a participant asks and learns of a commit',
+    isSharded && 'an abort is presumed',
+    isSharded && 'a participant has lost its locks',
     !defersLocks && 'a deadlock is found within a shard',
-    !defersLocks && 'a deadlock is found across shards',
+    !defersLocks && isSharded && 'a deadlock is found across shards',
     firstWins && 'the second writer aborts',
     reads === 'validated' && 'a read is out of date at the commit',
     isSsi && 'a pivot aborts',

@@ -3,7 +3,7 @@ import { close, continued, open, refuse } from './branch.js';
 import type { Commit, Prepared } from './data.js';
 import { blockWaiters, tryLock } from './locks.js';
 import { coordinatorOf, newTimestamp, resend, send, witness } from './shards.js';
-import { markReads } from './ssi.js';
+import { markReads, readKeys } from './ssi.js';
 import { validate } from './statements.js';
 import type { Branch, Ctx, Leader, Sent } from './types.js';
 
@@ -19,11 +19,11 @@ export function onPrepare(leader: Leader, { id, branch: number, readOnly }: Sent
   branch.phase = 'preparing';
   branch.at = newTimestamp(leader, ctx);
   blockWaiters(branch);
-  const reads = leader.level.isSsi ? [...branch.reads.keys()] : [];
+  const reads = leader.level.isSsi ? [...readKeys(branch)] : [];
   markReads(leader, reads, branch.snapshot, readOnly ? 0 : 1);
-  const locks = branch.locks.map(({ key, isExclusive }) => [key, isExclusive] as const);
+  const locks = branch.locks.map(({ key, isExclusive }) => ({ key, isExclusive }));
   const marked = readOnly ? [] : reads;
-  leader.log.propose({ kind: 'prepare', id, at: branch.at, writes: [...branch.writes], locks, marked });
+  leader.log.propose({ kind: 'prepare', id, at: branch.at, writes: branch.writes, locks, marked });
 }
 
 /** The prepare record is durable. */
@@ -39,7 +39,7 @@ function vote(leader: Leader, { id, at, conflicts }: Branch, ctx: Ctx): void {
   send(
     leader,
     shard,
-    { kind: 'prepared', id, at, conflicts, finished: leader.finished[shard]!.splice(0) },
+    { kind: 'prepared', id, at, conflicts, finished: leader.finished[shard]!.splice(0), from: ctx.self },
     ctx,
   );
 }
@@ -76,8 +76,8 @@ export function recover(leader: Leader, { id, at, writes, locks, marked }: Prepa
   const branch = open(leader, id, at, ctx);
   branch.phase = 'prepared';
   branch.at = at;
-  for (const [key, value] of writes) branch.writes.set(key, value);
-  for (const [key, isExclusive] of locks) tryLock(leader, branch, key, isExclusive);
+  branch.writes = writes;
+  for (const { key, isExclusive } of locks) tryLock(leader, branch, key, isExclusive);
   markReads(leader, marked, 0, 1);
 }
 

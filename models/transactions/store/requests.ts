@@ -9,12 +9,12 @@ import {
   type Request,
   valueAfter,
 } from '../../../src/model/index.js';
-import { REUSED } from '../../kit/key-value.js';
+import { keyInData, REUSED } from '../../kit/key-value.js';
 import { LOST } from './branch.js';
 import { abort, pause, prepare, reply } from './coordinator.js';
-import { newNumber, newTimestamp, send, shardOfKey, witness } from './shards.js';
+import { coordinatorOf, newNumber, newTimestamp, send, shardOfKey, witness } from './shards.js';
 import { NO_CONFLICTS } from './ssi.js';
-import { writes } from './statements.js';
+import { onExecute, writes } from './statements.js';
 import type { Ctx, Leader, Sent, Transaction } from './types.js';
 
 export const OPERATIONS = {
@@ -45,7 +45,7 @@ export function onRequest(leader: Leader, request: Request, ctx: Ctx): void {
   }
   const transaction = open ?? begin(leader, request);
   transaction.request = request;
-  transaction.ops = ops as readonly Json[] as readonly MicroOp[];
+  transaction.ops = ops as readonly MicroOp[];
   transaction.done = [];
   transaction.phase = 'executing';
   leader.bySession.set(session, transaction);
@@ -56,7 +56,7 @@ export function onRequest(leader: Leader, request: Request, ctx: Ctx): void {
 
 function opsOf({ f, key = null, value = null }: Request): Json | undefined {
   if (f === 'txn') return value;
-  if (f === 'read' || f === 'write') return [[f === 'read' ? 'r' : 'w', key, value]];
+  if (f === 'read' || f === 'write') return [[f === 'read' ? 'r' : 'w', keyInData(key), value]];
   if (f === 'execute') return (value as { ops?: Json } | null)?.ops;
   return Object.hasOwn(OPERATIONS, f) ? [] : undefined;
 }
@@ -131,8 +131,10 @@ function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: 
     branch: participant.branch,
     snapshot: transaction.snapshot,
     op,
+    from: ctx.self,
   };
-  send(leader, shard, participant.unanswered, ctx);
+  if (shard === leader.shard) onExecute(leader, participant.unanswered, ctx);
+  else send(leader, shard, participant.unanswered, ctx);
 }
 
 /** A single shard knows all commits. Its snapshots leave out those that are not durable yet, so readers never wait. */
@@ -140,6 +142,16 @@ function newSnapshot(leader: Leader, { request }: Transaction, ctx: Ctx): number
   if (leader.shards.length === 1) return leader.data.clock;
   witness(leader, Number(ctx.token(request) ?? 0));
   return newTimestamp(leader, ctx);
+}
+
+/** A shard has carried out an operation, and tells the coordinator. */
+export function onWorked(leader: Leader, { result }: Sent<'worked'>, ctx: Ctx): void {
+  const branch = leader.branches.get(result.id);
+  if (branch?.number !== result.branch) return;
+  branch.result = result;
+  const shard = coordinatorOf(leader, result.id);
+  if (shard === leader.shard) onExecuted(leader, result, ctx);
+  else send(leader, shard, result, ctx);
 }
 
 export function onExecuted(leader: Leader, { id, step, branch, value }: Sent<'executed'>, ctx: Ctx): void {

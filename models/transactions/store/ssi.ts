@@ -7,14 +7,16 @@
  * enough for an abort.
  */
 import type { Json } from '../../../src/model/index.js';
-import { type Commit, versionAt } from './data.js';
-import { isInDoubt, writerOf } from './locks.js';
+import { type Commit, latest, versionAfter } from './data.js';
+import { isInDoubt, writerOf, written } from './locks.js';
 import type { Branch, Conflicts, Ctx, Leader } from './types.js';
 
 export const NO_CONFLICTS: Conflicts = { readAt: 0, overwrittenAt: Infinity };
 export const DEPENDENCIES = 'read-write dependencies among transactions';
 export const TOO_OLD = 'snapshot too old';
 const IN_DOUBT = 'read-write conflict with a prepared transaction';
+
+export const readKeys = ({ reads }: Branch): Iterable<Json> => reads?.keys() ?? [];
 
 export const joined = (a: Conflicts, b: Conflicts): Conflicts => ({
   readAt: Math.max(a.readAt, b.readAt),
@@ -27,11 +29,14 @@ export function isPivot({ readAt, overwrittenAt }: Conflicts, ctx: Ctx): boolean
   return true;
 }
 
-/** Whether writing this key has made the branch a pivot already. */
-export const isDoomed = (leader: Leader, branch: Branch, key: Json, ctx: Ctx): boolean =>
-  (leader.marks.get(key)?.readAt ?? 0) > branch.snapshot &&
-  findConflicts(leader, branch, false, ctx) === undefined &&
-  isPivot(branch.conflicts, ctx);
+/** Whether a writer has just met a conflict at this key that will prevent its commit. */
+export function isDoomed(leader: Leader, branch: Branch, key: Json, ctx: Ctx): boolean {
+  if (branch.writes.length === 0) return false;
+  const conflictAt =
+    written(branch, key) !== undefined ? (leader.marks.get(key)?.readAt ?? 0) : latest(leader.data, key).at;
+  if (conflictAt <= branch.snapshot) return false;
+  return findConflicts(leader, branch, false, ctx) === DEPENDENCIES || isPivot(branch.conflicts, ctx);
+}
 
 /** Sets the conflicts of an active branch, or returns why it cannot commit now. */
 export function findConflicts(
@@ -41,7 +46,7 @@ export function findConflicts(
   ctx: Ctx,
 ): string | undefined {
   let { readAt, overwrittenAt } = NO_CONFLICTS;
-  for (const key of branch.reads.keys()) {
+  for (const key of readKeys(branch)) {
     const next = overwriter(leader, key, branch.snapshot);
     if (next === undefined) continue;
     if (typeof next === 'string') return next;
@@ -51,7 +56,7 @@ export function findConflicts(
     }
     overwrittenAt = Math.min(overwrittenAt, next.at);
   }
-  for (const key of branch.writes.keys()) {
+  for (const { key } of branch.writes) {
     const mark = leader.marks.get(key);
     if (mark === undefined) continue;
     if (mark.inDoubt > 0) return IN_DOUBT;
@@ -63,13 +68,11 @@ export function findConflicts(
 
 /** The first commit of the key after the snapshot, if any, or why that is unknown. */
 function overwriter(leader: Leader, key: Json, snapshot: number): Commit | string | undefined {
-  const next = versionAt(leader.data, key, snapshot, 1);
-  if (next !== undefined) return versionAt(leader.data, key, snapshot) === undefined ? TOO_OLD : next;
+  const next = versionAfter(leader.data, key, snapshot);
+  if (next !== undefined) return next.older === undefined ? TOO_OLD : next;
   const writer = writerOf(leader, key);
   if (writer === undefined || writer.phase === 'active') return undefined;
-  if (!isInDoubt(writer)) return { at: writer.at, overwrittenAt: writer.conflicts.overwrittenAt };
-  writer.victims++;
-  return IN_DOUBT;
+  return isInDoubt(writer) ? IN_DOUBT : { at: writer.at, overwrittenAt: writer.conflicts.overwrittenAt };
 }
 
 /** Notes a reader's timestamp on these keys, and changes their number of readers in doubt. */

@@ -42,7 +42,7 @@ export function start(restarts: number, ctx: Ctx): State {
     shards,
     leaders: [],
     log,
-    data: emptyData(shards.length),
+    data: emptyData(shards.length, levelOf(ctx.params).reads === 'snapshot'),
     leader: undefined,
     applied: [],
   };

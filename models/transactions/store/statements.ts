@@ -3,7 +3,7 @@ import { type Access, isWrite, type Json, valueAfter } from '../../../src/model/
 import { continued, open, refuse } from './branch.js';
 import { latest, versionAt } from './data.js';
 import { onSuspect } from './deadlocks.js';
-import { beginWait, blame, isInDoubt, tryLock, writerOf } from './locks.js';
+import { beginWait, blame, isInDoubt, tryLock, writerOf, written } from './locks.js';
 import { coordinatorOf, send, witness } from './shards.js';
 import { DEPENDENCIES, findConflicts, isDoomed, TOO_OLD } from './ssi.js';
 import type { Branch, Ctx, Leader, Sent, Wait } from './types.js';
@@ -52,22 +52,13 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
     return;
   }
   const value = valueAfter(op, current, []);
-  if (writes(leader, op)) {
-    branch.writes.set(key, value);
-    if (leader.level.isSsi && isDoomed(leader, branch, key, ctx)) {
-      refuse(leader, id, DEPENDENCIES, ctx);
-      return;
-    }
+  if (writes(leader, op)) write(branch, key, value);
+  if (leader.level.isSsi && isDoomed(leader, branch, key, ctx)) {
+    refuse(leader, id, DEPENDENCIES, ctx);
+    return;
   }
-  const result = { kind: 'executed', id, step, branch: branch.number, value } as const;
-  ctx.serve('cores', ctx.params.service(), { kind: 'worked', result });
-}
-
-export function onWorked(leader: Leader, { result }: Sent<'worked'>, ctx: Ctx): void {
-  const branch = leader.branches.get(result.id);
-  if (branch?.number !== result.branch) return;
-  branch.result = result;
-  send(leader, coordinatorOf(leader, result.id), result, ctx);
+  const result = { kind: 'executed', id, step, branch: branch.number, value, from: ctx.self } as const;
+  ctx.serve('cores', ctx.params.service(), { kind: 'worked', result, from: ctx.self });
 }
 
 /** Without early locks, a read for update writes the same value again, so that it conflicts at the commit. */
@@ -93,14 +84,21 @@ function needsOutcome(leader: Leader, { snapshot }: Branch, key: Json): boolean 
 /** The value that the branch sees; `undefined` if that version is gone. */
 function read(leader: Leader, branch: Branch, key: Json, isForUpdate: boolean): Json | undefined {
   const { level, data } = leader;
-  const written = (level.reads === 'dirty' ? writerOf(leader, key) : branch)?.writes.get(key);
-  if (written !== undefined) return written;
+  const writer = level.reads === 'dirty' ? writerOf(leader, key) : branch;
+  const uncommitted = writer && written(writer, key);
+  if (uncommitted !== undefined) return uncommitted;
   const version =
     level.reads === 'snapshot' && !isForUpdate
       ? versionAt(data, key, branch.snapshot)
-      : (branch.reads.get(key) ?? latest(data, key));
-  if (version !== undefined && (level.isSsi || level.reads === 'validated')) branch.reads.set(key, version);
+      : (branch.reads?.get(key) ?? latest(data, key));
+  if (version !== undefined && (level.isSsi || level.reads === 'validated'))
+    branch.reads = (branch.reads ?? new Map()).set(key, version);
   return version?.value;
+}
+
+function write(branch: Branch, key: Json, value: Json): void {
+  const at = branch.writes.findIndex((each) => each.key === key);
+  branch.writes = branch.writes.toSpliced(at < 0 ? branch.writes.length : at, 1, { key, value });
 }
 
 function isSecondWriter({ level, data }: Leader, { snapshot }: Branch, key: Json, ctx: Ctx): boolean {
@@ -113,10 +111,11 @@ function isSecondWriter({ level, data }: Leader, { snapshot }: Branch, key: Json
 export function validate(leader: Leader, branch: Branch, readOnly: boolean, ctx: Ctx): string | undefined {
   const { level, data } = leader;
   if (level.defersLocks)
-    for (const key of branch.writes.keys())
+    for (const { key } of branch.writes)
       if (isSecondWriter(leader, branch, key, ctx) || !lockNow(leader, branch, key, true))
         return CONCURRENT_UPDATE;
   if (level.isSsi) return findConflicts(leader, branch, readOnly, ctx);
+  if (branch.reads === undefined) return undefined;
   // Kung and Robinson 1981. The lock keeps the read valid until all other shards have validated.
   for (const [key, version] of branch.reads) {
     if (latest(data, key) === version && lockNow(leader, branch, key, false)) continue;

@@ -10,7 +10,7 @@ import type {
   Request,
 } from '../../../src/model/index.js';
 import type { LogMessage } from '../../kit/replicated-log.js';
-import type { Commit, Data, LogRecord, Version } from './data.js';
+import type { Commit, Data, LogRecord, Version, Writes } from './data.js';
 import type { Log } from './local-log.js';
 import type { Level, measures, params, sometimes } from './params.js';
 
@@ -37,9 +37,10 @@ type Protocol =
   | { kind: 'advertise' }
   | { kind: 'tick' };
 
+/** Frequent messages are created with `from`, which is faster than letting `ctx.send` add it. */
 export type Sent<Kind extends Protocol['kind'] = Protocol['kind']> = Readonly<
   Extract<Protocol, { kind: Kind }>
->;
+> & { readonly from?: NodeId };
 
 /** A search for a deadlock, started by transaction `id`, which waits at `shard`. */
 export interface Probe {
@@ -94,8 +95,10 @@ export interface Branch {
   /** The earliest timestamp that it can commit with; `Infinity` while it is active. */
   at: number;
   conflicts: Conflicts;
-  readonly reads: Map<Json, Version>;
-  readonly writes: Map<Json, Json>;
+  /** Only at levels that check reads at the commit. */
+  reads: Map<Json, Version> | undefined;
+  /** The last write of each key. */
+  writes: Writes;
   readonly locks: Lock[];
   statement: Sent<'execute'> | undefined;
   result: Sent<'executed'> | undefined;
@@ -167,6 +170,6 @@ export interface Store {
   measures: keyof typeof measures;
   resources: 'cores';
   conditions: Exclude<ReturnType<typeof sometimes>[number], false>;
-  rules: 'atomic-commit';
+  rules: 'atomic-commit' | 'timestamps-ascend';
 }
 export type Ctx = Context<Store>;

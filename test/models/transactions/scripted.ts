@@ -23,7 +23,7 @@ export function failuresOf(scenario: Scenario): Readonly<Record<string, string>>
   const { failures, claims, unknown } = runCase(scenario, models, {});
   if (unknown !== undefined || claims.some(({ claim, judged }) => judged === 0 && claim !== 'invariant(db)'))
     throw new Error(unknown ?? JSON.stringify(claims));
-  return Object.fromEntries(failures.map(({ signature, reason }) => [signature, reason]));
+  return Object.fromEntries(failures.map(({ signature, explanation }) => [signature, explanation]));
 }
 
 /** The statements that differ from their comments; empty if none does. */

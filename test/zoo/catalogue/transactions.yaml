@@ -81,8 +81,8 @@ mutants:
     source: 'Berenson et al. 1995'
     file: models/transactions/store/statements.ts
     scenario: scenarios/transactions/hunt-read-committed.yaml
-    find: "(level.reads === 'dirty' ? writerOf"
-    replace: "(level.reads === 'committed' ? writerOf"
+    find: "level.reads === 'dirty' ? writerOf"
+    replace: "level.reads === 'committed' ? writerOf"
     foundBy: [strong-read-committed(app), monotonic-atomic-view(app)]
   - name: the snapshot is taken after the first read
     source: 'Berenson et al. 1995'
