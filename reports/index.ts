@@ -3,9 +3,14 @@ import type { HuntResult } from '../src/observe/hunt.js';
 import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
+<<<<<<< HEAD
+import { backlog } from './backlog.js';
+=======
 import { aborts } from './aborts.js';
+>>>>>>> store
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
+import { deliveries } from './deliveries.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -35,6 +40,8 @@ export type { Chart, Spec } from './chart.js';
 export const charts: readonly Chart[] = [
   operations,
   spaceTime,
+  backlog,
+  deliveries,
   latencyOverTime,
   throughput,
   latencyPercentiles,

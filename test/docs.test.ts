@@ -97,6 +97,18 @@ describe('the model tutorial', () => {
   });
 });
 
+test.each([
+  ['WORKLOADS', /\(write\s+skew\)|G2-item/],
+  ['SAGAS', /ledger\s+charged/],
+])('the guide %s prints what it shows, and ends with a violation', (guide, violation) => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const ran = runAll(`models/transactions/${guide}.md`, project);
+  project.remove();
+  for (const { printed, output } of ran)
+    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+  expect(ran.at(-1)!.output).toMatch(violation);
+});
+
 describe('the page on property tests', () => {
   const project = projectOutside();
   afterAll(project.remove);
@@ -118,6 +130,20 @@ describe('the page on property tests', () => {
     const replayed = project.run(command);
     expect(replayed.output).toMatch(/^INVALID/m);
     expect(replayed.output).toMatch(/the same run as was written down/);
+  });
+});
+
+describe('the page on delivery', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  afterAll(project.remove);
+  const ran = runAll('models/messaging/DELIVERY.md', project);
+
+  test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
+    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+  });
+
+  test('the broker of one’s own loses messages in its crash', () => {
+    expect(ran.at(-1)!.output.replace(/\s+/g, ' ')).toMatch(/messages lost.*likely cause: crash orders/);
   });
 });
 

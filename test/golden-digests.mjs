@@ -22,7 +22,9 @@ const SCENARIOS = [
   ['scenarios/consensus/raft-leader-partition.yaml', 2, { 'clients.app.arrivals': 'poisson(50/s)' }],
   ['scenarios/consensus/raft-chaos.yaml', 1],
   ['scenarios/examples/frontend.yaml', 1],
+  ['scenarios/transactions/saga-hunt.yaml', 1],
   ['scenarios/examples/distributions.yaml', 1, { duration: '10s' }],
+  ['scenarios/messaging/outbox-hunt.yaml', 1],
   ['scenarios/queueing/call-centre.yaml', 2],
   ['scenarios/queueing/tail-at-scale.yaml', 1, { duration: '4s', 'clients.users.until': '2s' }],
 ];

@@ -66,6 +66,7 @@ const SAMPLE = [
   'R + W = N, as a write is acknowledged one replica early',
   'members change without a joint configuration',
   'of two writes at the same time the one that comes later stays',
+  'the inbox remembers only the last message',
   'GCRA charges refused requests',
   "a slot's log is confirmed by a holder before it is durable",
   "a slot's owner that starts again asks for no new view",
@@ -73,7 +74,11 @@ const SAMPLE = [
   'any node answers reads',
   'an entry of an earlier term is committed by counting',
   'a snapshot without the sessions',
+<<<<<<< HEAD
+  'a confirmed reservation still expires',
+=======
   'a participant votes before its prepare is synced',
+>>>>>>> store
 ];
 const SEEDS = 20;
 /** Of each hunt. Over all hunts a checker is noticed that accuses one run in thirty for nothing. */

@@ -88,8 +88,9 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
   );
-  // Some time is left over, because delayed messages arrive after their fault has ended.
-  for (const each of expect) if (each.kind === 'every-saga-ends') all.push(1.2 * each.within);
+  // Delayed messages arrive after their fault has ended, hence the margin. A run that is too short keeps its faults.
+  for (const each of expect)
+    if (each.kind === 'every-saga-ends' && duration >= 1.4 * each.within) all.push(1.2 * each.within);
   for (const each of expect) if (each.kind === 'at-least-once' && each.within) all.push(CALM * each.within);
   if (progress !== undefined) all.push(CALM * progress);
   return all.length === 0 ? undefined : Math.max(...all);
