@@ -3,11 +3,8 @@ import type { HuntResult } from '../src/observe/hunt.js';
 import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
-<<<<<<< HEAD
-import { backlog } from './backlog.js';
-=======
 import { aborts } from './aborts.js';
->>>>>>> store
+import { backlog } from './backlog.js';
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
 import { deliveries } from './deliveries.js';

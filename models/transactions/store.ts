@@ -94,11 +94,7 @@ export const store: Model<Store> = {
     leading({ shards, leaders }, { from }) {
       leaders[shardOfNode(from, shards)] = from;
     },
-    tick: leading((leader, _tick, ctx) => {
-      leader.isTicking = false;
-      for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
-      for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
-    }),
+    tick: leading(onTick),
   },
   selectors: {
     leader: first(() => true),
@@ -127,6 +123,20 @@ function after(state: State, ctx: Ctx): void {
   if (leader.isTicking || leader.transactions.size + leader.branches.size === 0) return;
   leader.isTicking = true;
   ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.resendAfter, ctx.params.timeout));
+}
+
+function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {
+  leader.isTicking = false;
+  for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
+  for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
+  // V8 links a map's discarded tables to their successors. Once one is in the old generation, every later entry
+  // survives until a full collection. Copies break the chain (`bench/store.ts`).
+  leader.transactions = new Map(leader.transactions);
+  leader.bySession = new Map(leader.bySession);
+  leader.branches = new Map(leader.branches);
+  leader.locks = new Map(leader.locks);
+  leader.data.prepared = new Map(leader.data.prepared);
+  leader.data.commits = leader.data.commits.map((each) => new Map(each));
 }
 
 /** Only leaders send and handle the messages of transactions. */

@@ -74,11 +74,8 @@ const SAMPLE = [
   'any node answers reads',
   'an entry of an earlier term is committed by counting',
   'a snapshot without the sessions',
-<<<<<<< HEAD
   'a confirmed reservation still expires',
-=======
   'a participant votes before its prepare is synced',
->>>>>>> store
 ];
 const SEEDS = 20;
 /** Of each hunt. Over all hunts a checker is noticed that accuses one run in thirty for nothing. */

@@ -56,9 +56,9 @@ export interface Data {
   /** The latest version of each key. */
   readonly rows: Map<Json, Version>;
   readonly keepsVersions: boolean;
-  readonly prepared: Map<number, Prepared>;
+  prepared: Map<number, Prepared>;
   /** By participant's shard: the commits that it may still ask for. */
-  readonly commits: readonly Map<number, Commit>[];
+  commits: readonly Map<number, Commit>[];
   readonly answers: Map<number, Answer>;
   /** The latest timestamp in the log. */
   clock: number;
@@ -140,7 +140,7 @@ function prune(newest: Version): void {
 /** Keeps the answer for repeated requests. Beyond the maximum, the least recently used session is dropped. */
 export function remember({ answers }: Data, answer: Answer): void {
   if (answer.sequence < (answers.get(answer.session)?.sequence ?? 0)) return;
-  answers.delete(answer.session);
+  if (answers.size > SESSIONS_MAX / 2) answers.delete(answer.session); // until then the order is not worth its cost
   answers.set(answer.session, answer);
   if (answers.size > SESSIONS_MAX) answers.delete(answers.keys().next().value!);
 }

@@ -45,7 +45,7 @@ export function onRequest(leader: Leader, request: Request, ctx: Ctx): void {
   }
   const transaction = open ?? begin(leader, request);
   transaction.request = request;
-  transaction.ops = ops as readonly MicroOp[];
+  transaction.ops = ops as readonly Json[] as readonly MicroOp[];
   transaction.done = [];
   transaction.phase = 'executing';
   leader.bySession.set(session, transaction);

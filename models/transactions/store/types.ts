@@ -139,10 +139,10 @@ export interface Leader {
   /** Earlier snapshots are refused: the versions and read marks that they need may be lost. */
   readonly snapshotMin: number;
   numbers: number;
-  readonly transactions: Map<number, Transaction>;
-  readonly bySession: Map<number, Transaction>;
-  readonly branches: Map<number, Branch>;
-  readonly locks: Map<Json, Lock>;
+  transactions: Map<number, Transaction>;
+  bySession: Map<number, Transaction>;
+  branches: Map<number, Branch>;
+  locks: Map<Json, Lock>;
   /** Branches whose wait is over. */
   readonly ready: Fifo<Branch>;
   /** By key: the latest timestamp of a reader, and the number of readers in doubt. */
