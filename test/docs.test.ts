@@ -98,6 +98,7 @@ describe('the model tutorial', () => {
 });
 
 test.each([
+  ['README', /lost-update in/],
   ['WORKLOADS', /\(write\s+skew\)|G2-item/],
   ['SAGAS', /ledger\s+charged/],
 ])('the guide %s prints what it shows, and ends with a violation', (guide, violation) => {

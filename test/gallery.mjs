@@ -27,6 +27,7 @@ const PICTURES = [
   ['run', 'consensus/raft-election-time', [], { measures: 'election-time' }],
   ['run', 'consensus/raft-split-votes', [], { measures: 'split-votes' }],
   ['sweep', 'replication/guarantees', [], { guarantees: 'guarantees' }],
+  ['sweep', 'transactions/cost-of-serializable', [], { aborts: 'cost-of-serializable' }],
   ['sweep', 'replication/quorum-price', [], { 't-visibility': 'quorum-price' }],
   ['run', 'examples/station', [], { 'latency-distribution': 'station-distribution' }],
   ['sweep', 'queueing/hockey-stick', [], { 'latency-against-load': 'hockey-stick' }],

@@ -22,6 +22,7 @@ const SCENARIOS = [
   ['scenarios/consensus/raft-leader-partition.yaml', 2, { 'clients.app.arrivals': 'poisson(50/s)' }],
   ['scenarios/consensus/raft-chaos.yaml', 1],
   ['scenarios/examples/frontend.yaml', 1],
+  ['scenarios/transactions/hunt-serializable-snapshot.yaml', 1],
   ['scenarios/transactions/saga-hunt.yaml', 1],
   ['scenarios/examples/distributions.yaml', 1, { duration: '10s' }],
   ['scenarios/messaging/outbox-hunt.yaml', 1],

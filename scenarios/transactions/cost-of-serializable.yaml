@@ -6,8 +6,8 @@
 #     foretell sweep scenarios/transactions/cost-of-serializable.yaml
 name: What serializable costs
 question: What does serializability cost in p99 and aborts, against snapshot isolation?
-duration: 10s
-warmUp: 1s
+duration: 4s
+warmUp: 0.5s
 runs: 5
 nodes:
   db:
@@ -29,5 +29,5 @@ expect:
   - availability(app) > 99%
 sweep:
   nodes.db.params.isolation: [snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
-  clients.app.arrivals: [poisson(200/s), poisson(400/s), poisson(800/s), poisson(1200/s), poisson(1600/s)]
+  clients.app.arrivals: [poisson(400/s), poisson(800/s), poisson(1200/s), poisson(1600/s)]
 report: [aborts]

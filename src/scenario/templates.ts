@@ -139,6 +139,42 @@ expect:
   - availability(app) > 90%
 `,
   },
+  transactions: {
+    title: 'Transactions on three shards',
+    text: (
+      name,
+    ) => `# Each transaction reads two rows and writes one. Snapshot isolation lets two of them miss each other's write.
+# Try isolation: serializable-snapshot, two-phase-locking or optimistic, and compare the aborts.
+name: ${name}
+question: Is snapshot isolation enough for these transactions?
+duration: 10s
+runs: 3
+
+nodes:
+  db:
+    model: transactions/store
+    count: 3
+    params:
+      isolation: snapshot-isolation
+      roundTrip: 1ms
+    disk: { sync: 1ms }
+
+network: { latency: 0.5ms }
+
+clients:
+  app:
+    target: db
+    balance: by-key
+    arrivals: poisson(100/s)
+    keys: zipf(20, 0.99)
+    transactions: { update: read-modify-write }
+    restarts: 10
+    backoff: full-jitter(5ms)
+
+expect:
+  - serializable(app)
+`,
+  },
   'retry-storm': {
     title: 'A retry storm',
     text: (name) => `# Retries keep the service overloaded after the fault. Try budget: share(10%).

@@ -1,0 +1,55 @@
+/** Scripts: errors, printing, claims, and the history. */
+import { expect, test } from 'vitest';
+import { recordEvents } from '../../../src/observe/record-history.js';
+import { pairTransactions } from '../../../src/observe/transaction.js';
+import { printScenario } from '../../../src/scenario/print.js';
+import { judged, parsed } from '../../support/judged.js';
+import { models } from '../../support/small-scenario.js';
+import { differences, scripted } from './scripted.js';
+
+const START = 'insert into t values (1, 10), (2, 20);\n\n';
+
+test.each([
+  ['selct * from t;', 7, /did you mean select/],
+  ['select id from t;', 7, /such as select \*/],
+  ['select * from t where name = 1;', 23, /one condition/],
+  ['begin; set transaction isolation level serializable; -- T1', 7, /parameter isolation/],
+  ['commit; -- T1', 7, /begin before commit/],
+  ['begin; -- T1', 7, /commit or rollback of T1/],
+  ['delete from t; -- shows 1 => 10', 7, /comment of a select/],
+])('%s is refused at its position', (line, column, message) => {
+  const result = parsed(scripted(START + line));
+  expect(result).toMatchObject({ problems: [{ line: 9, column }] });
+  expect(JSON.stringify(result)).toMatch(message);
+});
+
+test.each([
+  [{ 'clients.app.arrivals': 'poisson(1/s)' }, /either script or arrivals/],
+  [{ 'nodes.db.model': 'consensus/raft' }, /begin, execute/],
+  [{ 'clients.other': '{ target: db, arrivals: poisson(1/s) }' }, /without other clients/],
+])('%j does not go with a script', (settings, message) => {
+  expect(JSON.stringify(parsed(scripted(START), settings))).toMatch(message);
+});
+
+test('a printed script reads the same, and its history has the effects beside the transactions', () => {
+  const { scenario, record } = judged(scripted(`${START}select * from t where id in (2, 3);`));
+  expect(judged(printScenario(scenario, models)).scenario).toEqual(scenario);
+  const events = recordEvents(record);
+  expect(JSON.stringify(events)).toContain('(2, 3);","shows 2 => 20"');
+  expect(pairTransactions(events, 'append')).toMatchObject({ problems: [], transactions: { length: 4 } });
+});
+
+test.each(['shows 1 => 10', 'shows nothing', 'BLOCKS', 'ERROR'])(
+  'as-scripted notices a wrong "%s"',
+  (comment) => {
+    expect(differences(`${START}select * from t; -- ${comment}`, '')).toMatch(/shows 1 => 10, 2 => 20$/);
+  },
+);
+
+test('nothing counts as prevented because of further rows, or because the run is too short', () => {
+  const text = (rows: string) =>
+    scripted(`${START}select * from t; -- shows ${rows}`).replace('as-scripted', 'prevented');
+  expect(judged(text('1 => 11')).verdicts).toEqual(['valid']);
+  expect(judged(text('1 => 10')).verdicts).toEqual(['invalid']);
+  expect(judged(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['invalid']);
+});

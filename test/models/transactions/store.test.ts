@@ -1,0 +1,124 @@
+/** The transactional store: conflicts, deadlocks, two-phase commit, and what each level keeps under faults. */
+import { expect, test } from 'vitest';
+import { effort } from '../../support/effort.js';
+import { hunted } from '../../support/hunted.js';
+import { judged } from '../../support/judged.js';
+import { textOf } from '../../support/small-scenario.js';
+import { differences } from './scripted.js';
+
+const START = 'insert into t values (1, 10), (2, 20), (3, 30);\nbegin; -- T1\nbegin; -- T2';
+
+test.each([
+  ['first-updater-wins', 'BLOCKS, ERROR', '', 11],
+  ['first-committer-wins', '', 'ERROR', 12],
+  ['ignored', 'BLOCKS', '', 13],
+])('two writers of a row with conflicts: %s', (conflicts, update, first, value) => {
+  const script = `${START}
+    update t set value = value + 1 where id = 1; -- T1
+    update t set value = value + 2 where id = 1; -- T2 ${update}
+    commit; -- T2
+    commit; -- T1 ${first}
+    select * from t where id = 1; -- shows 1 => ${value}`;
+  expect(differences(script, `isolation: snapshot-isolation, conflicts: ${conflicts}`)).toBe('');
+});
+
+test.each([1, 3])('a deadlock of three on %i shards aborts only the one that closes it', (shards) => {
+  const script = `${START}
+    begin; -- T3
+    delete from t where id = 1; -- T1
+    delete from t where id = 2; -- T2
+    delete from t where id = 3; -- T3
+    select * from t where id = 2; -- T1 BLOCKS, shows nothing
+    select * from t where id = 3; -- T2 BLOCKS, shows 3 => 30
+    select * from t where id = 1; -- T3 ERROR
+    rollback; -- T3
+    commit; -- T2
+    commit; -- T1
+    insert into t values (3, 0); -- ERROR`;
+  expect(differences(script, '', shards)).toBe('');
+  expect(differences(script, 'deadlockTimeout: 1s', shards)).toContain('BLOCKS, ERROR: aborted: deadlock');
+});
+
+/** The longest times, in seconds. */
+function dying(fault: string, settings = {}) {
+  const { record, verdicts } = judged(textOf('transactions/coordinator-dies.yaml'), {
+    faults: `[{ at: 2s, ${fault} }]`,
+    ...settings,
+  });
+  expect(record.faults[0]!.nodes).toHaveLength(1);
+  const most = (name: string) => Math.max(...record.measures.find(({ key }) => key === name)!.values);
+  return { doubt: most('doubt') / 1e9, waited: most('waited') / 1e9, victims: most('victims'), verdicts };
+}
+
+test.each(['preparing', 'deciding', 'committing'])(
+  'a coordinator that dies %s blocks until it is back',
+  (phase) => {
+    const { doubt, victims, verdicts } = dying(`for: 3s, crash: ${phase}(db)`);
+    expect(doubt).toBeGreaterThan(2.99);
+    expect(doubt).toBeLessThan(3.25); // two intervals of inquiries
+    expect(victims).toBeGreaterThan(100); // 50 neighbours a second
+    expect(new Set(verdicts)).toEqual(new Set(['valid']));
+  },
+);
+
+test('doubt is short before the prepare or with replicas, and counts to the end if the coordinator stays away', () => {
+  const early = dying('for: 3s, crash: executing(db)');
+  expect(early.doubt).toBeLessThan(0.05);
+  expect(early.waited).toBeGreaterThan(0.3);
+  expect(
+    dying('crash: deciding(db)', { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }).doubt,
+  ).toBeLessThan(1);
+  expect(dying('crash: deciding(db)').doubt).toBeGreaterThan(4);
+});
+
+test.each([
+  ['read-committed', 'read-write', '2.5s', 'invalid'],
+  ['read-committed', 'for-update', '2.5s', 'valid'],
+  ['read-committed', 'for-update', '0s', 'invalid'],
+  ['snapshot-isolation', 'read-write', '0s', 'valid'],
+  ['optimistic', 'add', '0s', 'valid'],
+])('a bank at %s by %s, audited from %s: %s', (level, by, from, verdict) => {
+  const { verdicts } = judged(textOf('transactions/bank.yaml'), {
+    ...{ duration: '3s', 'clients.app.until': '2s', 'clients.auditor.from': from },
+    ...{ 'nodes.db.params.isolation': level, 'clients.app.transactions.pay': `transfer(by=${by})` },
+    ...{ expect: '[money-is-kept(db)]', judge: '[]' },
+  });
+  expect(verdicts).toEqual([verdict]);
+});
+
+test('plain reads and writes are linearizable across a failover', () => {
+  const { verdicts } = judged(`duration: 3s
+nodes: { db: { model: transactions/store, count: 6, params: { replicas: 3 } } }
+clients: { app: { target: db, arrivals: poisson(100/s), attempts: 10, backoff: constant(100ms) } }
+faults: [{ at: 1s, crash: leader(db) }]
+expect: [linearizable(app), availability(app) > 99%]`);
+  expect(verdicts).toEqual(['valid', 'valid']);
+});
+
+test('a snapshot aborts if thousands of versions have followed it', () => {
+  const { record } = judged(`duration: 3s
+nodes: { db: { model: transactions/store, params: { isolation: snapshot-isolation, roundTrip: 2.5s, service: 1us }, disk: { sync: 1us } } }
+clients:
+  slow: { target: db, arrivals: 'trace([10ms])', transactions: { look: 'exactly(r(0), r(0))' }, timeout: 9s }
+  fast: { target: db, arrivals: constant(900/s), keys: uniform(1), operations: { write: 100% } }`);
+  expect(record.clients[0]!.operations[0]!.error).toMatch(/snapshot too old/);
+});
+
+// Only a phantom tells repeatable-read from serializable: see anomalies.test.ts.
+test.each([
+  ['read-uncommitted', ['read-committed']],
+  ['read-committed', ['cursor-stability', 'read-atomic', 'repeatable-read', 'snapshot-isolation']],
+  ['repeatable-read', []],
+  ['snapshot-isolation', ['repeatable-read', 'serializable', 'strong-snapshot-isolation']],
+  ['serializable-snapshot', ['strict-serializable']],
+  ['two-phase-locking', []],
+  ['optimistic', []],
+])('hunted, %s keeps its promise and breaks %j', (level, stronger) => {
+  const file = `transactions/hunt-${level}.yaml`;
+  for (const settings of [{}, { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }]) {
+    const { failures, unknown } = hunted(file, settings, effort(4, 5000));
+    expect({ failures, unknown }).toEqual({ failures: {}, unknown: [] });
+  }
+  for (const until of stronger.map((each) => `${each}(app)`))
+    expect(Object.keys(hunted(file, { expect: `[${until}]` }, 300, { until }).failures)).toEqual([until]);
+});
