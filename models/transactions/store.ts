@@ -19,10 +19,10 @@ import { onDeadlock, onProbe, onSuspect } from './store/deadlocks.js';
 import { monitor } from './store/monitor.js';
 import { measures, params, sometimes } from './store/params.js';
 import { onDecision, onPrepare, onUndecided, watchBranch } from './store/participant.js';
-import { OPERATIONS, onExecuted, onProceed, onRequest } from './store/requests.js';
+import { OPERATIONS, onExecuted, onProceed, onRequest, onWorked } from './store/requests.js';
 import { shardOfKey, shardOfNode, shardsOf } from './store/shards.js';
 import { start } from './store/start.js';
-import { execute, onExecute, onWorked } from './store/statements.js';
+import { execute, onExecute } from './store/statements.js';
 import type { Ctx, Leader, Sent, State, Store, Transaction } from './store/types.js';
 
 /** How often a leader tells all nodes where to redirect its clients. */
@@ -54,7 +54,7 @@ export const store: Model<Store> = {
   ],
   measures,
   sometimes,
-  rules: ['atomic-commit'],
+  rules: ['atomic-commit', 'timestamps-ascend'],
   resources: ({ cores }) => ({ cores: { servers: cores, queueLimit: Infinity } }),
   init: (restarts, ctx) => start(Number(restarts ?? 0), ctx),
   before(state) {
@@ -94,11 +94,7 @@ export const store: Model<Store> = {
     leading({ shards, leaders }, { from }) {
       leaders[shardOfNode(from, shards)] = from;
     },
-    tick: leading((leader, _tick, ctx) => {
-      leader.isTicking = false;
-      for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
-      for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
-    }),
+    tick: leading(onTick),
   },
   selectors: {
     leader: first(() => true),
@@ -127,6 +123,20 @@ function after(state: State, ctx: Ctx): void {
   if (leader.isTicking || leader.transactions.size + leader.branches.size === 0) return;
   leader.isTicking = true;
   ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.resendAfter, ctx.params.timeout));
+}
+
+function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {
+  leader.isTicking = false;
+  for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
+  for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
+  // V8 links a map's discarded tables to their successors. Once one is in the old generation, every later entry
+  // survives until a full collection. Copies break the chain (`bench/store.ts`).
+  leader.transactions = new Map(leader.transactions);
+  leader.bySession = new Map(leader.bySession);
+  leader.branches = new Map(leader.branches);
+  leader.locks = new Map(leader.locks);
+  leader.data.prepared = new Map(leader.data.prepared);
+  leader.data.commits = leader.data.commits.map((each) => new Map(each));
 }
 
 /** Only leaders send and handle the messages of transactions. */
