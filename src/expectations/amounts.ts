@@ -3,7 +3,7 @@ import { judgeMoney, judgeStock } from '../check/amounts.js';
 import { judgePayments, judgeSales } from '../check/sagas.js';
 import { ok } from '../language/expression.js';
 import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
-import { transactionsAt, withoutHistory } from './client-claims.js';
+import { transactionsAt, unseenWrites } from './client-claims.js';
 
 export interface AmountClaim extends ClaimData {
   readonly kind: 'money-is-kept' | 'never-oversold';
@@ -33,7 +33,7 @@ const claim = (
     const other = sent.find(({ kind, data }) => data !== undefined && kind !== writer);
     if (other !== undefined)
       return { word, expected: `nodes that only ${writer} writes to`, hint: `${other.name} writes too` };
-    if (sent.some(({ kind }) => kind === needed)) return withoutHistory({ ...group, target: word }, groups);
+    if (sent.some(({ kind }) => kind === needed)) return unseenWrites({ ...group, target: word }, groups);
     const expected = `the target of clients with ${needed} among their transactions, or a transactions/${role}`;
     return { word, expected, hint: undefined };
   },

@@ -44,3 +44,19 @@ export function untellingObject(claim: string, { name, operations, object }: Gro
 /** The transactions of all clients with this target. */
 export const transactionsAt = (target: string | undefined, groups: Groups) =>
   [...groups.values()].flatMap((each) => (each.target === target && each.transactions) || []);
+
+/** Requires that all writes to the target are in recorded transactions, because checkers must see them. */
+export function unseenWrites(group: Group, groups: Groups): Misuse | undefined {
+  for (const { name, target, operations = [], transactions = [] } of groups.values()) {
+    const write = operations.find(
+      (f) => ['write', 'cas', 'append'].includes(f) && !transactions.some((each) => each.name === f),
+    );
+    if (target === group.target && write !== undefined)
+      return {
+        word: group.name,
+        expected: `only transactions to write to ${target}`,
+        hint: `${name} does ${write}; define it under transactions, as in exactly(w(x))`,
+      };
+  }
+  return withoutHistory(group, groups);
+}

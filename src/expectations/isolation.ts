@@ -8,7 +8,7 @@ import { fail, ok } from '../language/expression.js';
 import { didYouMean } from '../language/suggest.js';
 import type { Group, Groups } from '../selectors/groups.js';
 import { type ClaimData, type ClaimWord, type Misuse, wholeGroup } from './claim.js';
-import { transactionsAt, withoutHistory } from './client-claims.js';
+import { transactionsAt, unseenWrites } from './client-claims.js';
 
 export interface LevelClaim extends ClaimData {
   readonly kind: IsolationLevel | 'strict-serializable';
@@ -99,7 +99,7 @@ function misuse(_: unknown, group: Group, groups: Groups): Misuse | undefined {
   if (operations !== undefined && transactions === undefined)
     return { word: name, expected, hint: 'add transactions: { txn: list-append }' };
   const numeric = transactionsAt(target, groups).find(({ data }) => data === 'numbers');
-  if (numeric === undefined) return withoutHistory(group, groups);
+  if (numeric === undefined) return unseenWrites(group, groups);
   return {
     word: name,
     expected,

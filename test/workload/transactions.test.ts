@@ -172,3 +172,10 @@ test.each([
 ])('%s %s is refused: %s', (transactions, claim, message) => {
   expect(JSON.stringify(parsed(store('optimistic', transactions, claim)))).toContain(message);
 });
+
+test('isolation is not judged beside writes that are no transactions', () => {
+  const read = parsed(store('optimistic', 't: registers', 'serializable(app)'), {
+    'clients.app.operations': '{ t: 50%, write: 50% }',
+  });
+  expect(JSON.stringify(read)).toContain('app does write');
+});
