@@ -16,7 +16,11 @@ nodes:
   ledger: { model: transactions/ledger, params: { refuses: 15% }, calls: *calls }
   shipping: { model: transactions/task, params: { refuses: 30% }, calls: *calls }
   mail: { model: transactions/task, params: { refuses: 10% }, calls: *calls }
-network: { latency: exponential(2ms) }
+network:
+  latency: exponential(2ms)
+  links:
+    # Some charges are so late that their compensation overtakes them.
+    - { from: orders, to: ledger, both: false, latency: "mixture(95% 2ms, 5% 100ms)" }
 clients:
   shoppers:
     target: orders
@@ -33,6 +37,7 @@ expect:
 hunt:
   vary:
     nodes.orders.params.style: [orchestrated, choreographed]
+    nodes.orders.params.patience: [40ms, 100ms]
     nodes.orders.count: [1, 2]
     nodes.stock.count: [1, 2]
     nodes.stock.params.semanticLock: [false, true]

@@ -22,7 +22,8 @@ export function judgeEnds(
   const own = sagas.filter(({ coordinator }) => coordinator === group);
   if (own.length === 0) return judgedNothing(`${group} began no saga`);
   const reporting = new Set(sagas.flatMap(({ effects }) => effects.map((each) => each.group)));
-  const healedAt = Math.max(0, ...faults.filter(({ nodes }) => nodes.length > 0).map(overAt));
+  const struck = faults.filter(({ nodes }) => nodes.length > 0);
+  const healedAt = Math.max(0, ...struck.flatMap((fault) => [overAt(fault), fault.syncedAt ?? 0]));
   const dueAt = ({ beganAt }: SagaRecord) => Math.max(beganAt, healedAt) + within;
   const late = `had not ended ${formatDuration(within)} after ${healedAt > 0 ? 'its start and the last fault' : 'its start'}`;
   const judged = judgeEach(own, (saga) =>

@@ -27,7 +27,10 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
     (scenario) =>
       runCase(calmed(scenario), models).failures.every((failure) => failure.signature !== signature),
   ];
-  const held = isSystem(first) ? controls.filter((control) => control(first)) : [];
+  const held =
+    isSystem(first) || first.expect.some(({ kind }) => kind === 'every-saga-ends')
+      ? controls.filter((control) => control(first))
+      : [];
   return (candidate) => held.every((control) => control(candidate));
 }
 
@@ -37,7 +40,9 @@ const THINK: Duration = 20 * MILLISECOND;
 /** The scenario with one sequential client per group, and a network without loss. */
 const calmed = (scenario: Scenario): Scenario => ({
   ...scenario,
-  duration: DURATION,
+  duration:
+    DURATION +
+    Math.max(0, ...scenario.expect.map((each) => (each.kind === 'every-saga-ends' ? each.within : 0))),
   faults: [],
   network: {
     ...scenario.network,

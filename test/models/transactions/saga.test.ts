@@ -74,6 +74,10 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
     expect([record.sagas!.length, order.outcome]).toEqual([1, 'ok']);
   });
 
+  test('a slow sync that outlasts its fault is no violation', () => {
+    expect(run({ faults: '[{ at: 50ms, for: 100ms, disk: ledger, sync: 6s }]' }).verdicts).toEqual(VALID);
+  });
+
   test('a fault that never ends leaves the claim undecided', () => {
     expect(run({ faults: '[{ at: 50ms, crash: orders }]' }).verdicts[0]).toBe('unknown');
   });

@@ -15,7 +15,6 @@ mutants:
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), money-is-kept(ledger)]
   - name: "a step that arrives after its compensation takes effect"
-    seeds: 10000
     source: 'Apache Seata, TCC mode: empty rollback and suspension'
     file: models/transactions/participants/actions.ts
     find: "return { result: DONE, change: { step: fresh } };"
