@@ -26,9 +26,13 @@ test.each([
 test.each([
   [{ 'clients.app.arrivals': 'poisson(1/s)' }, /either script or arrivals/],
   [{ 'nodes.db.model': 'consensus/raft' }, /begin, execute/],
-  [{ 'clients.other': '{ target: db, arrivals: poisson(1/s) }' }, /without other clients/],
 ])('%j does not go with a script', (settings, message) => {
   expect(JSON.stringify(parsed(scripted(START), settings))).toMatch(message);
+});
+
+test('a script shares its store with no other clients', () => {
+  const text = scripted(START).replace('  app:', '  other: { target: db, arrivals: poisson(1/s) }\n  app:');
+  expect(JSON.stringify(parsed(text))).toMatch(/without other clients/);
 });
 
 test('a printed script reads the same, and its history has the effects beside the transactions', () => {
