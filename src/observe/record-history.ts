@@ -9,7 +9,7 @@ import { writeEdnHistory } from './edn.js';
 import type { HistoryEvent, Operation } from './history.js';
 import { writeJsonlHistory } from './jsonl.js';
 import type { RunRecord } from './run-record.js';
-import { plainReads, STATEMENT } from './transaction.js';
+import { isSteps, plainReads, STATEMENT } from './transaction.js';
 
 /** All events of the run, numbered from 0. */
 export function recordEvents(record: Pick<RunRecord, 'clients'>): readonly HistoryEvent[] {
@@ -77,9 +77,6 @@ function eventsOf(client: string, op: Operation): Placed[] {
   };
   return [invoke, { event: complete, position: op.end }];
 }
-
-const isSteps = (value: Json): value is readonly (readonly Json[])[] =>
-  Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
 
 /** Reads complete with the value read, writes with the value written, as in Jepsen. */
 const completedValue = ({ f, input, output }: Operation): Json =>

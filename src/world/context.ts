@@ -33,6 +33,7 @@ import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
 import type { SagaEvent } from '../model/saga.js';
 import { ABORTED } from '../observe/history.js';
+import { reportVersion } from '../observe/version-order.js';
 import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
@@ -332,7 +333,8 @@ export class NodeContext implements Context<any> {
   }
 
   version(key: Json, value: Json, rank: readonly number[]): void {
-    this.world.orders.get(this.node.group.name)?.note(key, value, rank);
+    const order = this.world.orders.get(this.node.group.name);
+    if (order !== undefined) reportVersion(order, key, value, rank);
   }
 
   dropped(id: number, why: string, subscription?: number): void {

@@ -3,6 +3,7 @@
  *
  * Also converts the trace of the window to rows.
  */
+
 import type { Judgement } from '../../check/judgement.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
@@ -10,6 +11,7 @@ import { formatDuration } from '../../observe/format.js';
 import type { Operation } from '../../observe/history.js';
 import type { RunDetail } from '../../observe/result.js';
 import type { RunRecord } from '../../observe/run-record.js';
+import { isSteps } from '../../observe/transaction.js';
 import type { Trace, TracedMessage } from '../../world/trace.js';
 import { operationOf } from './context.js';
 import { chooseLifelines } from './lifelines.js';
@@ -176,7 +178,7 @@ function operationMarks(
   until: Instant,
 ): readonly { readonly node: NodeId; readonly at: Instant; readonly text: string }[] {
   const { f, input, output, outcome, process, invokedAt, completedAt } = operation;
-  const what = `${f}${input === null ? '' : ` ${JSON.stringify(input)}`}`;
+  const what = `${f}${input === null || isSteps(input) ? '' : ` ${JSON.stringify(input)}`}`;
   const result = output === null ? '' : ` ${JSON.stringify(output)}`;
   const begin = { node, at: invokedAt, text: `invoke ${what} (process ${process})` };
   if (completedAt === undefined || completedAt > until) return [begin];
