@@ -35,8 +35,10 @@ export const aborts: Chart<SweepResult> = {
   title: 'Tail latency and aborts',
   question: 'What does each way to isolate transactions cost?',
   howToRead: () => HOW_TO_READ,
-  needs: 'enough transactions for a p99 at several points',
-  applies: (result) => drawnVariants(result).flatMap(({ points }) => points).length > 1,
+  needs: 'aborts, and enough transactions for a p99 at several points',
+  applies: (result) =>
+    result.points.some((point) => (abortsAt(point)?.value ?? 0) > 0) &&
+    drawnVariants(result).flatMap(({ points }) => points).length > 1,
   finding,
   spec,
 };
