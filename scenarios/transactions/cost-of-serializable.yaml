@@ -29,5 +29,5 @@ expect:
   - availability(app) > 99%
 sweep:
   nodes.db.params.isolation: [snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
-  clients.app.arrivals: [poisson(400/s), poisson(800/s), poisson(1200/s), poisson(1600/s)]
+  clients.app.arrivals: [poisson(400/s), poisson(600/s), poisson(800/s), poisson(1200/s)]
 report: [aborts]

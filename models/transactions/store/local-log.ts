@@ -14,7 +14,7 @@ interface Checkpoint {
 }
 
 /** A sync that takes longer is started again, because on a full disk it never completes. */
-const SYNC_RETRY = SECOND;
+const SYNC_RETRY = 10 * SECOND;
 
 export class LocalLog implements Log {
   readonly leader = undefined;
