@@ -89,7 +89,7 @@ export class Digest {
     else if (Array.isArray(value)) {
       this.word(6);
       this.word(value.length);
-      for (const item of value) this.json(item);
+      for (let i = 0; i < value.length; i++) this.json(value[i]);
     } else this.object(value as { readonly [key: string]: Json });
   }
 

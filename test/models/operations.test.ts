@@ -12,6 +12,9 @@ const OBJECTS: Readonly<Record<string, readonly string[]>> = {
   'replication/multi-leader': ['register', 'counter', 'set', 'list-append'],
 };
 
+/** Plain clients cannot send these; see `transactions/`. */
+const OF_TRANSACTIONS = ['txn', 'begin', 'execute', 'commit', 'rollback'];
+
 /** Whether anybody is answered who asks a store for this operation alone. */
 function does(model: string, f: string, object?: string): boolean {
   const params = object === undefined ? '' : `params: { object: ${object} }`;
@@ -47,5 +50,5 @@ test.each(stores)('%s', (name) => {
     'contains',
   ];
   const done = [...known, 'order'].filter((f) => objects.some((object) => does(name, f, object)));
-  expect(new Set(done)).toEqual(new Set(all));
+  expect(new Set(done)).toEqual(new Set(all.filter((f) => !OF_TRANSACTIONS.includes(f))));
 });

@@ -41,7 +41,29 @@ function overTime(sweep = variability()): typeof sweep {
   return { ...sweep, points: sweep.points.map((point) => ({ ...point, throughputOverTime })) };
 }
 
+/** The same times as those of transactions, of which none abort at the first point and more at each later one. */
+function withAborts(sweep: SweepResult): SweepResult {
+  const points = sweep.points.map((point, i) => {
+    const p99 = point.rows.find(({ quantile }) => quantile === 0.99)!;
+    const { quantile: _, ...row } = p99;
+    const aborted: Row = {
+      ...row,
+      metric: 'aborted',
+      unit: 'ratio',
+      value: i / 100,
+      ciLow: null,
+      ciHigh: null,
+    };
+    return {
+      ...point,
+      rows: [...point.rows.filter((each) => each !== p99), { ...p99, metric: 'latency' }, aborted],
+    };
+  });
+  return { ...sweep, points };
+}
+
 const PINNED = new Map([
+  ['aborts', () => withAborts(small())],
   ['throughput-by-variant', () => overTime(variability({ count: 2 }))],
   ['guarantees', () => guaranteesSweep()],
   ['heat-map', () => grid([80, 120], [1, 2])],
@@ -70,6 +92,8 @@ keepsContract({
     ['variants alone', variability()],
     ['many variants alone, one run', variability({ runs: 1, count: 60 })],
     ['outcomes over time', overTime()],
+    ['aborts over the load', withAborts(pooling())],
+    ['aborts of variants alone', withAborts(variability())],
     ['quorums', quorums()],
     [
       'quorums of seven, one run, no theory, no costs',
