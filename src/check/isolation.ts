@@ -13,6 +13,7 @@ import {
   stepsOf,
   type TransactionEvidence,
 } from './transactions/of-run.js';
+import { withSettledReads } from './transactions/settled.js';
 import type { Anomaly, TransactionOptions } from './transactions.js';
 
 /** Maximum number of transactions that an explanation lists. */
@@ -45,8 +46,11 @@ function judge(
     const lists = transactions.some(({ steps }) => steps.some((step) => step[0] === 'append'));
     const odd = lists ? transactions.find(({ steps }) => steps.some(readsNoList)) : undefined;
     if (odd !== undefined) return malformed(sent[odd.id]!, 'a list or null as the value of a read');
+    const mayBeDirty =
+      options.levels?.[0]?.endsWith('read-uncommitted') ?? options.anomalies?.[0]?.startsWith('G0');
+    const trusted = lists && mayBeDirty ? withSettledReads(transactions) : transactions;
     const model = lists ? 'list-append' : 'rw-register';
-    const { verdict, reason, types, anomalies, judged } = checkByLevels(transactions, {
+    const { verdict, reason, types, anomalies, judged } = checkByLevels(trusted, {
       ...options,
       model,
       initial: null,

@@ -77,6 +77,13 @@ mutants:
     find: "else remember(data, record.answer);"
     replace: "else if (record.kind === 'abort') remember(data, record.answer);"
     foundBy: [strict-serializable(app)]
+  - name: read uncommitted writes at once and without locks
+    source: 'Berenson et al. 1995'
+    file: models/transactions/store/statements.ts
+    scenario: scenarios/transactions/hunt-read-uncommitted.yaml
+    find: "if (writes(leader, op)) write(branch, key, value);"
+    replace: "if (writes(leader, op)) leader.data.rows.set(key, { ...latest(leader.data, key), value }); leader.locks.delete(key);"
+    foundBy: [strong-read-uncommitted(app)]
   - name: read committed sees uncommitted writes
     source: 'Berenson et al. 1995'
     file: models/transactions/store/statements.ts

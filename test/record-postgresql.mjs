@@ -2,7 +2,7 @@
  * Runs random interleavings of three transactions on a real PostgreSQL, and prints them as scripts with their effects.
  * Needs psql, and PGHOST etc. of a scratch database with a superuser; uses the table `foretell_test`.
  *
- *     node test/models/transactions/record-postgresql.mjs 40 > test/models/transactions/postgresql.txt
+ *     node test/record-postgresql.mjs 40 > test/models/transactions/postgresql.txt
  */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

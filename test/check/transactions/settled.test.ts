@@ -1,0 +1,31 @@
+/** Write cycles where reads may be dirty. */
+import { expect, test } from 'vitest';
+import { withSettledReads } from '../../../src/check/transactions/settled.js';
+import { checkTransactions } from '../../../src/check/transactions.js';
+import type { MicroOp, Transaction } from '../../../src/observe/transaction.js';
+
+const at = (id: number, outcome: 'ok' | 'info', ...steps: MicroOp[]): Transaction => ({
+  id,
+  process: id,
+  outcome,
+  start: 2 * id,
+  end: outcome === 'ok' ? 2 * id + 1 : Infinity,
+  index: id,
+  steps,
+});
+
+/** Two transactions write two keys, and each is seen first on one of them. */
+const crossed = (outcome: 'ok' | 'info') => [
+  at(0, outcome, ['append', 'x', 1], ['append', 'y', 1]),
+  at(1, outcome, ['append', 'x', 2], ['append', 'y', 2]),
+  at(2, 'ok', ['r', 'x', [1]], ['r', 'y', [2]]),
+];
+
+const found = (transactions: readonly Transaction[]) =>
+  checkTransactions(transactions, { model: 'list-append', levels: ['read-uncommitted'] }).types;
+
+test('a cycle counts if its writers committed, but not if they may have rolled back', () => {
+  expect(found(withSettledReads(crossed('ok')))).toContain('G0');
+  expect(found(crossed('info'))).toContain('G0');
+  expect(found(withSettledReads(crossed('info')))).not.toContain('G0');
+});
