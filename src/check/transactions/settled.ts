@@ -13,7 +13,8 @@ export function withSettledReads(transactions: readonly Transaction[]): readonly
   const settled = (step: MicroOp, start: number): MicroOp => {
     const [f, key, list] = step;
     if (f !== 'r' || !Array.isArray(list)) return step;
-    const last = list.findLastIndex((value) => {
+    const last = list.findLastIndex((value, at) => {
+      if (list.indexOf(value) < at) return false; // a second execution, which may yet roll back
       const write = index.keyOf(key).writes.get(identityOf(value));
       return write === undefined || (write.outcome === 'ok' && transactions[write.transaction]!.end < start);
     });

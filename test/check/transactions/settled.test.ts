@@ -29,3 +29,10 @@ test('a cycle counts if its writers committed, but not if they may have rolled b
   expect(found(crossed('info'))).toContain('G0');
   expect(found(withSettledReads(crossed('info')))).not.toContain('G0');
 });
+
+test('a duplicate counts once a committed append follows it', () => {
+  const read = (list: number[]) =>
+    found(withSettledReads([...crossed('ok').slice(0, 2), at(2, 'ok', ['r', 'x', list])]));
+  expect(read([1, 2, 1])).toEqual([]);
+  expect(read([1, 1, 2])).toEqual(['duplicate-elements']);
+});
