@@ -39,7 +39,7 @@ expect:
 hunt:
   vary:
     nodes.orders.count: [1, 3]
-    nodes.orders.params.dispatch: [round-robin, random, single-active]
+    nodes.orders.params.dispatch: [round-robin, rotation, random, single-active]
     nodes.orders.params.requeue: [in-place, front, back]
     nodes.orders.params.lateAck: [accept, ignore]
     nodes.orders.params.onDisconnect: [requeue, wait]

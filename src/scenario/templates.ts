@@ -139,6 +139,39 @@ expect:
   - availability(app) > 90%
 `,
   },
+  'work-queue': {
+    title: 'A work queue',
+    text: (name) => `# A worker dies with messages in its hands. Try ack: auto, or like: bullmq.
+name: ${name}
+question: Is every order billed when a worker dies, and how late?
+duration: 20s
+runs: 3
+
+nodes:
+  orders:
+    model: messaging/queue
+    params: { consumers: billing, prefetch: 5, ack: manual }
+  billing:
+    model: service
+    count: 3
+    params: { threads: 1, operations: [wait exponential(50ms)] }
+
+network: { latency: 1ms }
+
+clients:
+  shop:
+    target: orders
+    arrivals: poisson(50/s)
+    operations: { publish: 100% }
+
+faults:
+  - { at: 5s, for: 5s, crash: billing/1 }
+
+expect:
+  - at-least-once(orders)
+  - lag(billing) < 5s
+`,
+  },
   'retry-storm': {
     title: 'A retry storm',
     text: (name) => `# Retries keep the service overloaded after the fault. Try budget: share(10%).

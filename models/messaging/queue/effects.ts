@@ -38,7 +38,7 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
     const { kind } = effect;
     if (kind === 'deliver' || kind === 'channel') continue;
     ctx.count(kind);
-    if (kind === 'acked') ctx.measure('done', entry.at - effect.letter.publishedAt);
+    if (kind === 'acked') measureAge('done', effect.letter, ctx);
     else if (kind === 'published') ctx.measure('length', longest(state));
     else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
     else if (kind === 'deduplicated') ctx.sometimes('a repeated publish is recognised');
@@ -47,6 +47,13 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
   if (entry.request === undefined) return;
   if (isRefused) ctx.fail(entry.request, FULL);
   else ctx.ok(entry.request, null);
+}
+
+/** By the clocks of the broker's nodes, which may differ. */
+function measureAge(measure: 'wait' | 'done', { f, publishedAt }: Letter, ctx: Ctx): void {
+  const { measured } = ctx.params;
+  if (measured.length === 0 || measured.includes(f))
+    ctx.measure(measure, Math.max(0, ctx.wallClock() - publishedAt));
 }
 
 function longest({ queue }: State): number {
@@ -63,7 +70,7 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
   ctx.count('delivered');
   ctx.measure('redelivered', redelivered);
   if (redelivered) ctx.sometimes('a message is redelivered');
-  else ctx.measure('wait', state.queue.now - letter.publishedAt);
+  else measureAge('wait', letter, ctx);
   if (ack === 'auto') return;
   state.unanswered.set(tag, delivery);
   if (renewEvery < Infinity) ctx.after(renewEvery, { kind: 'renew', id });

@@ -28,9 +28,9 @@ export const params = {
   subscribers: nodes('groups that each get a copy of their own, for which their nodes compete'),
   fanOut: choice(['group', 'node'], 'group', 'whether each group of subscribers gets a copy, or each node'),
   dispatch: choice(
-    ['round-robin', 'random', 'single-active'],
+    ['round-robin', 'rotation', 'random', 'single-active'],
     'round-robin',
-    'which consumer with room gets a message; single-active: only the one that has been connected longest',
+    'which consumer with room gets a message; rotation: a full one keeps its place until its turn; single-active: only the one that has been connected longest',
   ),
   prefetch: count(1, 'deliveries that each consumer may have unanswered', fromOne),
   prefetchByGroup: counts(
@@ -43,6 +43,7 @@ export const params = {
     fromOne,
   ),
   pull: flag(false, 'whether consumers get only what the command fetch-messages asks for'),
+  measured: names('operations that count for the measures wait and done; all if none is named'),
 
   ack: choice(
     ['manual', 'auto'],

@@ -16,7 +16,7 @@ const RABBITMQ = {
 } satisfies Defaults;
 
 export const PROGRAMS = {
-  'rabbitmq@3.10': { ...RABBITMQ, replication: 'mirrors', deliverEarly: true },
+  'rabbitmq@3.10': { ...RABBITMQ, dispatch: 'rotation', replication: 'mirrors', deliverEarly: true },
   'rabbitmq-quorum@3.10': {
     ...RABBITMQ,
     unlimitedPrefetch: 2000,

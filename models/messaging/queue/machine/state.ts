@@ -63,7 +63,7 @@ export interface Subscription extends Ranked {
   readonly groups: Map<Json, Fifo<Item>>;
   /** In the order of connecting. */
   readonly consumers: Consumer[];
-  /** Consumers with room, the next one first. */
+  /** Consumers that wait for a message, the next one first. */
   readonly turn: Consumer[];
   blocked: number;
   /** Number of items that were delivered at least once, and of those that are ready again. */

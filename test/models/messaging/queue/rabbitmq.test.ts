@@ -9,11 +9,11 @@ describe.each([CLASSIC, QUORUM])('%s', (like) => {
   const on = (given: Experiment) => experiment({ like, ...given });
 
   test('the messages of a dead consumer return to the front of what is still ready', () => {
-    const after = (y: object) =>
+    const takenBy = (y: object) =>
       on({ publish: burst(100), consumers: { x: { ...hold, prefetch: 10, until: 1 }, y } }).order('y');
-    expect(after({ from: 2 })).toBe('1*..10* 11..100');
-    expect(after({ from: 0.5 })).toBe('11..100 1*..10*');
-    expect(after({ from: 0.59, prefetch: 10, takes: 0.02 })).toBe('11..40 1*..10* 41..100');
+    expect(takenBy({ from: 2 })).toBe('1*..10* 11..100');
+    expect(takenBy({ from: 0.5 })).toBe('11..100 1*..10*');
+    expect(takenBy({ from: 0.59, prefetch: 10, takes: 0.02 })).toBe('11..40 1*..10* 41..100');
   });
 
   test('the first subscriber gets all stored messages; new ones go round', () => {

@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# One message kills each worker that touches it. Without a limit it returns to the front for ever, and the workers
+# spend their time restarting. A limit ends that. With a prefetch of 10, messages that wait behind the poison are
+# counted as failed too, and without dead letters they are lost with it.
+#
+#     foretell sweep scenarios/messaging/poison-message.yaml
+name: One poison message
+question: What does one message that kills its consumer do to all the others?
+duration: 30s
+nodes:
+  orders:
+    model: messaging/queue
+    params: { like: rabbitmq-quorum, consumers: billing, prefetch: 1, maxDeliveries: 3, deadLetters: parked }
+  parked: { model: messaging/queue }
+  billing:
+    model: service
+    count: 2
+    params:
+      threads: 1
+      operations: { poison: [compute 400ms, crash for 2s], other: [compute exponential(20ms)] }
+network: { latency: 0.5ms }
+clients:
+  shop: { target: orders, arrivals: poisson(40/s), operations: { order: 100% } }
+  bug: { target: orders, arrivals: 'trace([5s])', operations: { poison: 100% } }
+expect:
+  - at-least-once(orders)
+  - lag(billing) < 8s
+report: [backlog, deliveries]
+sweep:
+  design:
+    3 deliveries, then parked: {}
+    no limit: { nodes.orders.params.maxDeliveries: unlimited }
+    prefetch 10, no dead letters: { nodes.orders.params.prefetch: 10, nodes.orders.params.deadLetters: [] }

@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# What a consumer has prefetched is its own. With 50, the slow one keeps half of the 100 messages while the fast one is
+# idle. RabbitMQ 3.10.8 took 2.6 s for this, 0.5 s with a prefetch of 10, and 0.05 to 0.24 s with 1.
+#
+#     foretell sweep scenarios/messaging/prefetch.yaml
+#     foretell run scenarios/messaging/prefetch.yaml --set nodes.jobs.params.prefetch=50
+name: A slow consumer and its prefetch
+question: How long do 100 messages take if one of two consumers is slow?
+duration: 3s
+nodes:
+  jobs:
+    model: messaging/queue
+    params: { like: rabbitmq, consumers: [slow, fast], prefetch: 1 }
+  slow: { model: service, params: { threads: 1, operations: [compute 50ms] } }
+  fast: { model: service, params: { threads: 1, operations: [compute 0.1ms] } }
+network: { latency: 0.5ms }
+clients:
+  app: { target: jobs, arrivals: 'constant(10/s, batch=100)', maxOperations: 100, operations: { publish: 100% } }
+expect:
+  - lag(jobs) < 1s
+report: [deliveries, backlog]
+sweep:
+  nodes.jobs.params.prefetch: [1, 10, 50]
