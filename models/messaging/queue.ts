@@ -26,7 +26,8 @@ import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
 import { announce } from './queue/role.js';
 import { subscriptionsOf } from './queue/subscriptions.js';
-import { assumes, held, measures, sometimes } from './queue/testing.js';
+import { measures, monitor } from './queue/measures.js';
+import { assumes, held, sometimes } from './queue/testing.js';
 import type { Broker, State } from './queue/types.js';
 
 export const queue: Model<Broker> = {
@@ -42,6 +43,7 @@ export const queue: Model<Broker> = {
   like: PROGRAMS,
   checkParams,
   measures,
+  monitor,
   sometimes,
   assumes,
   broker: { commands: COMMANDS, subscriptions: subscriptionsOf, held },

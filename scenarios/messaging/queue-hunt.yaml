@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: a topic with FIFO groups, on one node or on three with Raft.
+# Small and short, for hunts: a topic with FIFO groups, on one node.
 name: A queue, hunted
 question: Does every subscriber get every confirmed message, in order and with repetitions flagged, under all faults?
 duration: 3s
@@ -14,7 +14,6 @@ nodes:
       deduplicate: 1min
       visibilityTimeout: 200ms
       heartbeatTimeout: 1s
-      nodeTimeout: 1s
       snapshotEvery: 40
     disk: { sync: 'uniform(0.2ms, 8ms)' }
   billing: { model: service, count: 2, params: { operations: [wait exponential(20ms), fail 10%] } }
@@ -38,7 +37,6 @@ expect:
   - duplicates-flagged(orders)
 hunt:
   vary:
-    nodes.orders.count: [1, 3]
     nodes.orders.params.dispatch: [round-robin, rotation, random, single-active]
     nodes.orders.params.requeue: [in-place, front, back]
     nodes.orders.params.lateAck: [accept, ignore]

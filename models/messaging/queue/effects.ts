@@ -1,7 +1,7 @@
 /** Applies entries to this node's replica, and carries out their effects: deliveries, confirms, dead letters. */
 import type { NodeId } from '../../../src/model/index.js';
 import type { Deliver, Effect, Letter } from './machine/commands.js';
-import { lengthOf } from './machine/state.js';
+import { measureAge, measureLength } from './measures.js';
 import { apply } from './machine.js';
 import type { Ctx, Entry, Publish, State } from './types.js';
 
@@ -38,8 +38,8 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
     const { kind } = effect;
     if (kind === 'deliver' || kind === 'channel') continue;
     ctx.count(kind);
-    if (kind === 'acked') measureAge('done', effect.letter, ctx);
-    else if (kind === 'published') ctx.measure('length', longest(state));
+    if (kind === 'acked') measureAge(ctx, 'done', state.queue, effect.letter, entry.at);
+    else if (kind === 'published') measureLength(ctx, state.queue);
     else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
     else if (kind === 'deduplicated') ctx.sometimes('a repeated publish is recognised');
     else if (kind === 'refused') isRefused = true;
@@ -47,19 +47,6 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
   if (entry.request === undefined) return;
   if (isRefused) ctx.fail(entry.request, FULL);
   else ctx.ok(entry.request, null);
-}
-
-/** By the clocks of the broker's nodes, which may differ. */
-function measureAge(measure: 'wait' | 'done', { f, publishedAt }: Letter, ctx: Ctx): void {
-  const { measured } = ctx.params;
-  if (measured.length === 0 || measured.includes(f))
-    ctx.measure(measure, Math.max(0, ctx.wallClock() - publishedAt));
-}
-
-function longest({ queue }: State): number {
-  let length = 0;
-  for (const subscription of queue.subscriptions) length = Math.max(length, lengthOf(queue, subscription));
-  return length;
 }
 
 function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
@@ -70,7 +57,7 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
   ctx.count('delivered');
   ctx.measure('redelivered', redelivered);
   if (redelivered) ctx.sometimes('a message is redelivered');
-  else measureAge('wait', letter, ctx);
+  if (delivery.isFirst) measureAge(ctx, 'wait', state.queue, letter, ctx.wallClock());
   if (ack === 'auto') return;
   state.unanswered.set(tag, delivery);
   if (renewEvery < Infinity) ctx.after(renewEvery, { kind: 'renew', id });

@@ -1,21 +1,7 @@
-/** What a queue measures, what it assumes, and what hunts should reach. */
-import {
-  type Assumptions,
-  count,
-  duration,
-  type NodeView,
-  type SettingsOf,
-  share,
-} from '../../../src/model/index.js';
+/** What a queue assumes, what hunts should reach, and what it holds at the end. */
+import type { Assumptions, NodeView, SettingsOf } from '../../../src/model/index.js';
 import type { params } from './params.js';
 import type { State } from './types.js';
-
-export const measures = {
-  wait: duration('time from publishing to the first delivery'),
-  done: duration('time from publishing to the acknowledgement'),
-  length: count('length of the longest subscription after a publish'),
-  redelivered: share('deliveries flagged as redelivered'),
-};
 
 export const sometimes = (p: SettingsOf<typeof params>) =>
   [

@@ -14,7 +14,7 @@ import type { Command, Deliver, Effect, Letter } from './machine/commands.js';
 import type { Snapshot } from './machine/snapshot.js';
 import type { Queue } from './machine/state.js';
 import type { params } from './params.js';
-import type { Condition, measures } from './testing.js';
+import type { Condition } from './testing.js';
 
 /** A command in the log. */
 export interface Entry {
@@ -139,7 +139,7 @@ export interface Broker {
   state: State;
   messages: QueueMessage;
   sends: Ping;
-  measures: keyof typeof measures;
+  measures: 'done' | 'wait' | 'length' | 'redelivered';
   conditions: Condition;
 }
 

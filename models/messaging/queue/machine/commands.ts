@@ -51,6 +51,8 @@ export interface Deliver extends Receipt {
   readonly channel: Channel;
   readonly letter: Letter;
   readonly redelivered: boolean;
+  /** As far as the queue remembers; after `recover` even a first delivery is flagged. */
+  readonly isFirst: boolean;
 }
 
 /** Why a message becomes a dead letter. */

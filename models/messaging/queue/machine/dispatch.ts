@@ -80,6 +80,7 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
     channel,
     letter,
     redelivered,
+    isFirst: item.deliveries === 0,
   });
   if (ack === 'auto') finish(queue, item);
   else {
