@@ -55,9 +55,7 @@ export const disk = hitsNodes<DiskFault>({
     });
     /** Nodes that wait for a sync that never completes; they wait until they restart. */
     let waiting: ReturnType<typeof remember> = [];
-    let syncedAt = 0;
     return {
-      syncedAt: () => syncedAt,
       nodes: ids(nodes),
       unit: corrupt > 0 ? 'records lost' : 'syncs slowed or refused',
       touched: () => sum(effects.map(({ syncs, records }) => (corrupt > 0 ? records : syncs))),
@@ -66,7 +64,6 @@ export const disk = hitsNodes<DiskFault>({
       end: () => {
         waiting = remember(nodes.filter((__, i) => full && effects[i]!.syncs > 0));
         nodes.forEach((node, i) => {
-          syncedAt = Math.max(syncedAt, node.disk.busyUntil);
           node.disk.troubles.splice(node.disk.troubles.indexOf(effects[i]!), 1);
         });
       },

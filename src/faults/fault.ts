@@ -33,8 +33,6 @@ export interface Active {
   touched(): number;
   /** When the last message that it delayed arrives, which may be after its end. */
   settledAt?(): Instant;
-  /** When the last sync that it slowed completes. */
-  syncedAt?(): Instant;
   /** For a request: when it was carried out, or `undefined`. */
   doneAt?(): Instant | undefined;
   end(): void;

@@ -22,6 +22,7 @@ interface Planned {
   /** When its duration was over, or its effect ended early. */
   endedAt: Instant | undefined;
   left: Leftovers | undefined;
+  syncedAt: Instant;
 }
 
 /** While no node matches, retry at this interval, or at a shorter one for short faults… */
@@ -79,7 +80,15 @@ function planned(world: World, faults: readonly Fault[]): Planned[] {
       const alike = faults.slice(0, i).filter((other) => other.at === fault.at && nameOf(other) === name);
       return world.stream(`faults/${name}/${alike.length}`);
     });
-    return { fault, draw, active: undefined, startedAt: undefined, endedAt: undefined, left: undefined };
+    return {
+      fault,
+      draw,
+      active: undefined,
+      startedAt: undefined,
+      endedAt: undefined,
+      left: undefined,
+      syncedAt: 0,
+    };
   });
 }
 
@@ -102,15 +111,16 @@ function starts(world: World, fault: Planned, admin: Administrator): boolean {
 function ends(world: World, fault: Planned): void {
   fault.endedAt = world.kernel.now;
   fault.left = fault.active?.left?.();
+  for (const id of fault.active?.nodes ?? [])
+    fault.syncedAt = Math.max(fault.syncedAt, world.nodes[id]!.disk.busyUntil);
   world.conditions.faultEnds(kindOf(fault.fault.action));
 }
 
 function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
-  const { fault, active, startedAt, endedAt, left } = planned;
+  const { fault, active, startedAt, endedAt, left, syncedAt } = planned;
   const notReached = startedAt === undefined && world.stopped !== undefined && end < patienceEnds(fault);
   const from = notReached ? fault.at : Math.min(startedAt ?? fault.at, end);
   const to = active === undefined ? from : (endedAt ?? end);
-  const syncedAt = active?.syncedAt?.() ?? 0;
   const settledAt = active?.settledAt?.() ?? 0;
   const doneAt = active?.doneAt?.();
   return {

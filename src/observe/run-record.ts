@@ -61,7 +61,7 @@ export interface FaultRecord {
   readonly to: Instant;
   /** When the last message that it delayed arrived; default its end. */
   readonly settledAt?: Instant;
-  /** When the last sync that it slowed completed, if after its end. */
+  /** When the syncs that its nodes had in progress at its end were due; slow ones outlast the fault. */
   readonly syncedAt?: Instant;
   /** Names of the nodes that it hit. */
   readonly nodes: readonly string[];

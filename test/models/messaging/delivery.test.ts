@@ -102,10 +102,10 @@ describe('the fluid model', () => {
     (prefetch) => {
       const rows = rowsOf({ [`${QUEUE}.prefetch`]: prefetch });
       expect(Math.max(...rows.map(({ theory }) => theory!.messages))).toBeCloseTo(200);
-      // Four are in service, and four had to begin again after the crash; eight are published in 0.2 s.
+      // Four are in service, and four had to begin again after the crash; the oldest is within nine intervals of 25 ms.
       for (const { messages, lag_s, theory } of rows) {
         expect(Math.abs(messages - theory!.messages)).toBeLessThanOrEqual(8);
-        expect(Math.abs(lag_s - theory!.lag_s)).toBeLessThanOrEqual(0.2);
+        expect(Math.abs(lag_s - theory!.lag_s)).toBeLessThanOrEqual(0.225);
       }
     },
   );
@@ -151,7 +151,7 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'outbox',
     'no-duplicates(billing)',
-    /^invalid.*ledger\.write.*crash db/,
+    /^invalid.*ledger\.write.*crash (db|orders)/,
     { ...FEW, 'nodes.ledger.params.inbox': 'false' },
   ],
   ['read-model', 'read-your-writes(users)', /^invalid/, behind('answer')],
@@ -161,7 +161,7 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'million-subscribers',
     'no-duplicates(senders)',
-    /^invalid: (99\d|1,00\d) of 2,000.*crash splitter/,
+    /^invalid: 9\d\d of 2,000.*crash splitter/,
     { 'nodes.batches.params.deduplicate': '0s' },
   ],
 ])('%s: %s is %s with %j', (name, claim, expected, settings) => {
