@@ -4,6 +4,7 @@
  *
  *     npm run build && node dist/bench/memory.js          up to 10 million operations
  *     npm run build && node dist/bench/memory.js 100      up to 100 million: takes a while
+ *     npm run build && node dist/bench/memory.js 3 1      3 million messages through a broker with one node instead
  */
 import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
@@ -11,7 +12,7 @@ import { runInNewContext } from 'node:vm';
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/simulate.js';
 import { parseScenario } from '../src/scenario/parse.js';
-import { THROUGH_SERVICE } from './beside/scenarios.js';
+import { broker, THROUGH_SERVICE } from './beside/scenarios.js';
 
 const MILLION = 1e6;
 const MIB = 2 ** 20;
@@ -24,16 +25,17 @@ function report(millions: number, seconds: number): void {
   collect();
   const { heapUsed, rss } = process.memoryUsage();
   const cells = [millions, heapUsed / MIB, rss / MIB, (millions * 1000) / seconds];
-  console.log(cells.map((cell) => cell.toFixed(0).padStart(14)).join(''));
+  console.log(cells.map((cell) => cell.toFixed(cell < 1 ? 1 : 0).padStart(14)).join(''));
 }
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const parsed = parseScenario(THROUGH_SERVICE, { file: 'memory.yaml', models, readFile: () => undefined });
+const text = process.argv[3] === undefined ? THROUGH_SERVICE : broker(Number(process.argv[3]));
+const parsed = parseScenario(text, { file: 'memory.yaml', models, readFile: () => undefined });
 if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
 const { scenario } = parsed;
 
 const most = Number(process.argv[2] ?? 10) * MILLION;
-const marks = [1, 3, 10, 30, 100].map((millions) => millions * MILLION).filter((mark) => mark <= most);
+const marks = [0.1, 0.3, 1, 3, 10, 30, 100].map((millions) => millions * MILLION).filter((mark) => mark <= most);
 const endless = {
   ...scenario,
   duration: 1e15,

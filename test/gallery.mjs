@@ -23,6 +23,7 @@ const PICTURES = [
     [],
     { 'latency-over-time': 'leader-partition-latency', leadership: 'leader-partition-leadership' },
   ],
+  ['run', 'messaging/prefetch', ['--set', 'nodes.jobs.params.prefetch=10'], { deliveries: 'deliveries' }],
   ['run', 'messaging/backlog', [], { backlog: 'backlog' }],
   ['run', 'consensus/raft-election-time', [], { measures: 'election-time' }],
   ['run', 'consensus/raft-split-votes', [], { measures: 'split-votes' }],

@@ -24,6 +24,7 @@ const SCENARIOS = [
   ['scenarios/examples/frontend.yaml', 1],
   ['scenarios/examples/distributions.yaml', 1, { duration: '10s' }],
   ['scenarios/messaging/outbox-hunt.yaml', 1],
+  ['scenarios/messaging/quorum-hunt.yaml', 1],
   ['scenarios/queueing/call-centre.yaml', 2],
   ['scenarios/queueing/tail-at-scale.yaml', 1, { duration: '4s', 'clients.users.until': '2s' }],
 ];

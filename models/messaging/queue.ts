@@ -17,6 +17,7 @@ import {
   watchConsumers,
 } from './queue/channels.js';
 import { onStored } from './queue/journal.js';
+import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { onResend, onTick, proceed, start } from './queue/node.js';
 import { checkParams, params } from './queue/params.js';
@@ -26,7 +27,6 @@ import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
 import { announce } from './queue/role.js';
 import { subscriptionsOf } from './queue/subscriptions.js';
-import { measures, monitor } from './queue/measures.js';
 import { assumes, held, sometimes } from './queue/testing.js';
 import type { Broker, State } from './queue/types.js';
 

@@ -264,7 +264,7 @@ program
   .command('new')
   .description('write a scenario file to start from')
   .argument('<file>', 'the file to write, such as my-design.yaml')
-  .option('--template <name>', 'a whole system: service, balancer, store or retry-storm')
+  .option('--template <name>', 'a whole system: service, balancer, store, work-queue or retry-storm')
   .option('--model <name>', 'one model under test (default: consensus/raft)')
   .action(lazily(async () => (await import('./commands/new.js')).create));
 

@@ -49,6 +49,7 @@ test.each([
   ['service', 'valid', 'nodes.api.params.threads=2', 'invalid'],
   ['balancer', 'invalid', 'nodes.lb.params.attempts=2', 'valid'],
   ['store', 'valid', 'nodes.db.params.reads=stale', 'invalid'],
+  ['work-queue', 'valid', 'nodes.orders.params.ack=auto', 'invalid'],
   ['retry-storm', 'invalid', 'clients.users.budget=share(10%)', 'valid'],
 ])('the template %s is %s, and with %s %s', (name, before, setting, after) => {
   foretell('new', name, '--template', name);

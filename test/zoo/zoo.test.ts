@@ -67,6 +67,7 @@ const SAMPLE = [
   'members change without a joint configuration',
   'of two writes at the same time the one that comes later stays',
   'the inbox remembers only the last message',
+  'a redelivery is not flagged',
   'GCRA charges refused requests',
   "a slot's log is confirmed by a holder before it is durable",
   "a slot's owner that starts again asks for no new view",

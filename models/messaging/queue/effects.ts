@@ -1,8 +1,8 @@
 /** Applies entries to this node's replica, and carries out their effects: deliveries, confirms, dead letters. */
 import type { NodeId } from '../../../src/model/index.js';
 import type { Deliver, Effect, Letter } from './machine/commands.js';
-import { measureAge, measureLength } from './measures.js';
 import { apply } from './machine.js';
+import { measureAge, measureLength } from './measures.js';
 import type { Ctx, Entry, Publish, State } from './types.js';
 
 export const FULL = 'the queue is full';

@@ -1,5 +1,12 @@
 /** What a queue measures. Times follow the clocks of its nodes. */
-import { count, duration, type Instant, type Monitor, share, type Watched } from '../../../src/model/index.js';
+import {
+  count,
+  duration,
+  type Instant,
+  type Monitor,
+  share,
+  type Watched,
+} from '../../../src/model/index.js';
 import type { Letter } from './machine/commands.js';
 import { lengthOf, type Queue } from './machine/state.js';
 import type { Broker } from './types.js';
@@ -13,9 +20,16 @@ export const measures = {
 
 type Recorder = Pick<Watched<Broker>, 'measure'>;
 
-export function measureAge(to: Recorder, name: 'done' | 'wait', queue: Queue, letter: Letter, now: Instant): void {
+export function measureAge(
+  to: Recorder,
+  name: 'done' | 'wait',
+  queue: Queue,
+  letter: Letter,
+  now: Instant,
+): void {
   const { measured } = queue.setup.params;
-  if (measured.length === 0 || measured.includes(letter.f)) to.measure(name, Math.max(0, now - letter.publishedAt));
+  if (measured.length === 0 || measured.includes(letter.f))
+    to.measure(name, Math.max(0, now - letter.publishedAt));
 }
 
 export function measureLength(to: Recorder, queue: Queue): void {

@@ -14,8 +14,10 @@ export function watchPeers(state: State, ctx: Ctx): void {
 }
 
 export function onStatus(state: State, status: Of<'status'>, ctx: Ctx): void {
+  const isNew = state.peers.get(status.from)!.status?.epoch !== status.epoch;
   state.peers.set(status.from, { incarnation: 0, silent: 0, status });
   review(state, ctx);
+  if (isNew && state.log === undefined) announce(state, ctx);
 }
 
 export function peerCrashed(state: State, peer: NodeId, ctx: Ctx): void {

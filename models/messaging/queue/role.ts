@@ -13,8 +13,9 @@ export function newEpoch(state: State, ctx: Ctx): void {
   announce(state, ctx);
 }
 
-export function announce({ epoch, leader, term, journal }: State, ctx: Ctx): void {
-  ctx.broadcast({ kind: 'status', epoch, leader, term, index: journal.index, mirrors: journal.mirrors.size });
+export function announce({ epoch, leader, term, journal, peers }: State, ctx: Ctx): void {
+  const heard = [...peers.values()].flatMap(({ status }) => status?.epoch ?? []);
+  ctx.broadcast({ kind: 'status', epoch, leader, term, index: journal.index, mirrors: journal.mirrors.size, heard });
 }
 
 export function reviewChannels({ consumers, changed }: State): void {

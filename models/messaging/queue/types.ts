@@ -36,6 +36,8 @@ export type Status = {
   readonly term: number;
   readonly index: number;
   readonly mirrors: number;
+  /** The epochs that it has heard from its peers. A status without the receiver's may be from before a partition ended. */
+  readonly heard: readonly number[];
 };
 
 /** A connection to a consumer or to another node of the broker. */

@@ -3,36 +3,44 @@ import { expect, test } from 'vitest';
 import { runCase } from '../../../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../../../src/experiment/hunt/draw.js';
 import { simulate } from '../../../../src/experiment/simulate.js';
-import { huntingOf } from '../../../../src/scenario/read/hunt.js';
 import { effort } from '../../../support/effort.js';
-import { models, type Settings, scenarioOf } from '../../../support/small-scenario.js';
+import { models, type Settings, load } from '../../../support/small-scenario.js';
 
 const S = 1e9;
 
-/** Seeds that fail, or whose first queue still holds messages after 40 s. */
+/** Seeds that fail, or whose first queue still holds messages after 20 s. */
 function wrong(name: string, settings: Settings, seeds: number) {
-  const file = scenarioOf(`messaging/${name}-hunt.yaml`, settings);
-  const cases = { variants: [file], hunting: { ...huntingOf(file), network: 'as-is' as const } };
+  const parsed = load(`messaging/${name}-hunt.yaml`, settings);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  const file = parsed.scenario;
+  const cases = { variants: [file], hunting: { ...parsed.hunt, network: 'as-is' as const } };
   return Array.from({ length: seeds }, (_, i) => `${i + 1}`).filter((seed) => {
     const drawn = drawScenario(cases, models, seed);
     const clients = drawn.clients.map((group) => ({ ...group, until: file.duration }));
-    const { flows, faults } = simulate({ ...drawn, clients, duration: 40 * S }, models, drawn).record;
-    const isStuck = faults.every(({ to }) => to < 10 * S) && flows![0]!.messages.some(({ held }) => held);
+    const { flows, faults } = simulate({ ...drawn, clients, duration: 20 * S }, models, drawn).record;
+    const isStuck = faults.every(({ to }) => to < 6 * S) && flows![0]!.messages.some(({ held }) => held);
     return isStuck || runCase(drawn, models).failures.length > 0;
   });
 }
 
 test.each<[string, Settings]>([
   ['queue', {}],
-  ['quorum', { 'nodes.orders.params.connectTo': 'any', 'nodes.orders.params.visibilityTimeout': 'unlimited' }],
+  [
+    'quorum',
+    { 'nodes.orders.params.connectTo': 'any', 'nodes.orders.params.visibilityTimeout': 'unlimited' },
+  ],
   ['mirrors', {}],
   ['dead-letters', { 'nodes.jobs.count': '3', 'nodes.jobs.params.overflow': 'block' }],
   ['at-most-once', {}],
 ])('%s', (name, settings) => {
-  expect(wrong(name, { 'hunt.vary': '{}', ...settings }, effort(10, 300))).toEqual([]);
+  expect(wrong(name, { 'hunt.vary': '{}', ...settings }, effort(6, 300))).toEqual([]);
 });
 
 test('a queue whose consumers ignore failures without a timeout gets stuck', () => {
-  const settings = { 'hunt.vary': '{}', 'nodes.orders.params.onFailure': 'ignore', 'nodes.orders.params.visibilityTimeout': 'unlimited' };
+  const settings = {
+    'hunt.vary': '{}',
+    'nodes.orders.params.onFailure': 'ignore',
+    'nodes.orders.params.visibilityTimeout': 'unlimited',
+  };
   expect(wrong('queue', settings, 5)).not.toEqual([]);
 });

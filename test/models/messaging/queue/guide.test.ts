@@ -1,0 +1,32 @@
+/** The examples of the guide run, and the scenarios show what their comments say. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { foretellIn } from '../../../support/foretell.js';
+import { pointOf } from '../../../support/small-scenario.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-queue-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('the examples are valid, and the second one prints and writes its order', () => {
+  const guide = readFileSync(new URL('../../../../models/messaging/README.md', import.meta.url), 'utf8');
+  const ran = [...guide.matchAll(/```yaml\n([^`]*)/g)].map(([, text]) => {
+    writeFileSync(join(folder, 'example.yaml'), text!);
+    return foretellIn(folder)('run', 'example.yaml', '--jobs', '1', '--no-report');
+  });
+  expect(ran.map(({ code }) => code)).toEqual([0, 0]);
+  expect(ran[1]!.out).toMatch(/to y\/1 +100 +11\.\.100 1\*\.\.10\*/);
+  const rows = readFileSync(join(folder, 'out/example/latest/deliveries.csv'), 'utf8');
+  expect(rows.match(/,delivered,y\/1,true,ok,/g)).toHaveLength(10);
+});
+
+test.each([
+  ['poison-message', 'nodes.orders.params.maxDeliveries', 'unlimited', 'max(orders.done) < 20s'],
+  ['prefetch', 'nodes.jobs.params.prefetch', '50', 'lag(jobs) < 2.4s'],
+  ['killed-workers', 'nodes.jobs.params.ack', 'auto', 'at-least-once(jobs)'],
+  ['killed-workers', 'nodes.jobs.params.like', 'bullmq', 'lag(jobs) < 30s'],
+  ['daily-import', 'nodes.jobs.params.prefetch', '200', 'max(jobs.done) < 5s'],
+])('%s with %s=%s breaks %s', (name, path, value, claim) => {
+  expect(pointOf(`messaging/${name}.yaml`, { [path]: value }, { runs: 1, expect: [claim] }).verdict).toBe('invalid');
+});
