@@ -35,7 +35,9 @@ if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
 const { scenario } = parsed;
 
 const most = Number(process.argv[2] ?? 10) * MILLION;
-const marks = [0.1, 0.3, 1, 3, 10, 30, 100].map((millions) => millions * MILLION).filter((mark) => mark <= most);
+const marks = [0.1, 0.3, 1, 3, 10, 30, 100]
+  .map((millions) => millions * MILLION)
+  .filter((mark) => mark <= most);
 const endless = {
   ...scenario,
   duration: 1e15,

@@ -29,7 +29,12 @@ export function reviewPrimary(state: State, ctx: Ctx): void {
     if (winner !== undefined && ctx.params.partitions !== 'ignore') follow(state, winner.node, ctx);
   } else if (!primaries.some(({ node }) => node === leader)) {
     follow(state, primaries[0]?.node, ctx);
-    if (live.every(({ node, status }) => status?.heard.includes(state.epoch) && status.leader === undefined && !outranks(node, status)))
+    if (
+      live.every(
+        ({ node, status }) =>
+          status?.heard.includes(state.epoch) && status.leader === undefined && !outranks(node, status),
+      )
+    )
       promote(state, ctx);
   }
 }

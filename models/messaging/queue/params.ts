@@ -212,6 +212,11 @@ export function checkParams(p: Params) {
       'fanOut',
       'group, because there are no subscribers',
     ),
+    rule(
+      p.renewEvery < Infinity && p.renewEvery >= p.visibilityTimeout,
+      'renewEvery',
+      'less than visibilityTimeout, or unlimited for consumers that never renew',
+    ),
     rule(p.deadLetters.length > 1, 'deadLetters', 'one node group'),
     rule(
       p.retryFactor > 1 && p.retryDelay === 0,

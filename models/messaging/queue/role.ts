@@ -15,7 +15,15 @@ export function newEpoch(state: State, ctx: Ctx): void {
 
 export function announce({ epoch, leader, term, journal, peers }: State, ctx: Ctx): void {
   const heard = [...peers.values()].flatMap(({ status }) => status?.epoch ?? []);
-  ctx.broadcast({ kind: 'status', epoch, leader, term, index: journal.index, mirrors: journal.mirrors.size, heard });
+  ctx.broadcast({
+    kind: 'status',
+    epoch,
+    leader,
+    term,
+    index: journal.index,
+    mirrors: journal.mirrors.size,
+    heard,
+  });
 }
 
 export function reviewChannels({ consumers, changed }: State): void {

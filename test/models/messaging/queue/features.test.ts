@@ -121,6 +121,7 @@ test('a dead letter waits for its queue, or is lost as in RabbitMQ', () => {
 test.each([
   [{ prefetchByGroup: [1, 2] }, 'one number for each group'],
   [{ onDisconnect: 'wait', visibilityTimeout: 'unlimited' }, 'no timeout would return'],
+  [{ like: 'bullmq', visibilityTimeout: '1s' }, 'less than visibilityTimeout'],
   [{ like: 'rabbitmq', replication: 'raft' }, 'rabbitmq-quorum@3.10'],
   [{ subscribers: 'x', prefetchByGroup: [] }, 'each named once'],
 ])('%j is refused', (params, problem) => {

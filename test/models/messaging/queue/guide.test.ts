@@ -15,8 +15,8 @@ test('the examples are valid, and the second one prints and writes its order', (
     writeFileSync(join(folder, 'example.yaml'), text!);
     return foretellIn(folder)('run', 'example.yaml', '--jobs', '1', '--no-report');
   });
-  expect(ran.map(({ code }) => code)).toEqual([0, 0]);
-  expect(ran[1]!.out).toMatch(/to y\/1 +100 +11\.\.100 1\*\.\.10\*/);
+  expect(ran.map(({ status }) => status)).toEqual([0, 0]);
+  expect(ran[1]!.stdout).toMatch(/to y\/1 +100 +11\.\.100 1\*\.\.10\*/);
   const rows = readFileSync(join(folder, 'out/example/latest/deliveries.csv'), 'utf8');
   expect(rows.match(/,delivered,y\/1,true,ok,/g)).toHaveLength(10);
 });
@@ -28,5 +28,7 @@ test.each([
   ['killed-workers', 'nodes.jobs.params.like', 'bullmq', 'lag(jobs) < 30s'],
   ['daily-import', 'nodes.jobs.params.prefetch', '200', 'max(jobs.done) < 5s'],
 ])('%s with %s=%s breaks %s', (name, path, value, claim) => {
-  expect(pointOf(`messaging/${name}.yaml`, { [path]: value }, { runs: 1, expect: [claim] }).verdict).toBe('invalid');
+  expect(pointOf(`messaging/${name}.yaml`, { [path]: value }, { runs: 1, expect: [claim] }).verdict).toBe(
+    'invalid',
+  );
 });

@@ -4,7 +4,7 @@ import { runCase } from '../../../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../../../src/experiment/hunt/draw.js';
 import { simulate } from '../../../../src/experiment/simulate.js';
 import { effort } from '../../../support/effort.js';
-import { models, type Settings, load } from '../../../support/small-scenario.js';
+import { load, models, type Settings } from '../../../support/small-scenario.js';
 
 const S = 1e9;
 
@@ -13,7 +13,7 @@ function wrong(name: string, settings: Settings, seeds: number) {
   const parsed = load(`messaging/${name}-hunt.yaml`, settings);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const file = parsed.scenario;
-  const cases = { variants: [file], hunting: { ...parsed.hunt, network: 'as-is' as const } };
+  const cases = { variants: [file], hunting: { ...parsed.hunt, network: false } };
   return Array.from({ length: seeds }, (_, i) => `${i + 1}`).filter((seed) => {
     const drawn = drawScenario(cases, models, seed);
     const clients = drawn.clients.map((group) => ({ ...group, until: file.duration }));
