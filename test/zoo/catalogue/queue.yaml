@@ -35,13 +35,13 @@ mutants:
     find: "if (ack === 'auto')"
     replace: "if (ack)"
     foundBy: [at-least-once(orders), in-order(orders)]
-  - name: a snapshot leaves out unacknowledged messages
+  - name: a snapshot leaves out messages that wait in a FIFO group
     source: models/messaging/README.md
     file: models/messaging/queue/machine/snapshot.ts
-    scenario: scenarios/messaging/mirrors-hunt.yaml
+    scenario: scenarios/messaging/queue-hunt.yaml
     find: "(item) => ({ ...item }))"
-    replace: "(item) => ({ ...item })).filter(({ status }) => status !== 'held')"
-    foundBy: [at-least-once(orders)]
+    replace: "(item) => ({ ...item })).filter(({ status }) => status !== 'blocked')"
+    foundBy: [at-least-once(orders), in-order(orders)]
   - name: a dead letter loses the original before its target has it
     source: models/messaging/README.md
     file: models/messaging/queue/dead-letters.ts
