@@ -11,6 +11,7 @@ import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
 import type { SagaRecord } from './saga-record.js';
 import type { StationAudit, StationMetrics } from './station.js';
+import type { OrderRecord } from './version-order.js';
 
 export interface RunRecord {
   readonly seed: string;
@@ -120,17 +121,6 @@ export interface ConditionRecord {
   readonly times: number;
   /** Kinds of faults that were active at any of these times. */
   readonly during: readonly string[];
-}
-
-/** The order in which writes to a group's keys took effect, as reported by its nodes. */
-export interface OrderRecord {
-  readonly group: string;
-  readonly keys: readonly {
-    readonly key: Json;
-    readonly values: readonly Json[];
-    /** Values that took effect more than once. */
-    readonly twice: readonly Json[];
-  }[];
 }
 
 /** Contents of a group's members over time. */
