@@ -1,4 +1,5 @@
 /** The built-in models, by family. */
+
 import type { AnyModel } from '../src/model/index.js';
 import { stamps } from './clocks/stamps.js';
 import { raft } from './consensus/raft.js';
@@ -28,6 +29,9 @@ import { service } from './services/service.js';
 import { gateway } from './traffic/gateway.js';
 import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
+import { ledger, stock, task } from './transactions/participants.js';
+import { saga } from './transactions/saga.js';
+import { store } from './transactions/store.js';
 
 export {
   chain,
@@ -41,6 +45,7 @@ export {
   hotKeys,
   leaderFollower,
   leaderless,
+  ledger,
   limiterStore,
   loadBalancer,
   multiLeader,
@@ -48,6 +53,7 @@ export {
   queue,
   raft,
   readModel,
+  saga,
   secondaryIndex,
   service,
   shard,
@@ -55,7 +61,10 @@ export {
   source,
   stamps,
   station,
+  stock,
+  store,
   tablets,
+  task,
   tenants,
   threadPool,
 };
@@ -74,12 +83,17 @@ export const builtinModels: readonly AnyModel[] = [
   tablets,
   tenants,
   secondaryIndex,
+  saga,
+  ledger,
+  stock,
+  task,
   service,
   loadBalancer,
   gateway,
   limiterStore,
   database,
   readModel,
+  store,
   queue,
   station,
   source,

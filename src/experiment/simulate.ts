@@ -26,6 +26,8 @@ import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
+import { ScriptedClients } from '../workload/script.js';
+import { keyspacesOf } from '../workload/transactions.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import type { Observer } from '../world/observer.js';
 import { createOrders } from '../world/orders.js';
@@ -86,6 +88,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const world: World = buildWorld(scenario, models, options, { trace, watch, steps });
   const positions = { next: 0 };
   let sessions = 0;
+  const keyspaces = keyspacesOf(scenario.clients);
   const live = emptyMetrics(scenario);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const clients = scenario.clients.map((group) => {
@@ -101,10 +104,11 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
             digest,
             watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world),
           );
+    if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
     // constant.
     const until = group.until >= scenario.duration ? Infinity : group.until;
-    return addClients(world, { ...group, until }, recorder, () => sessions++);
+    return addClients(world, { ...group, until }, recorder, () => sessions++, keyspaces.get(group.target));
   });
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   warmUpUntil(world, scenario.warmUp);
@@ -133,6 +137,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       series: world.series,
       counters,
       measures: world.figures.records(),
+      sagas: world.figures.sagas && [...world.figures.sagas.values()],
       violations: [...world.violations, ...audited(world, audits)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),
