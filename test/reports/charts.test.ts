@@ -2,8 +2,9 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { chartNames, charts, chooseCharts } from '../../reports/index.js';
+import { charts as allCharts, chartNames, chooseCharts } from '../../reports/index.js';
 import type { ReportData } from '../../src/observe/result.js';
+import { charts } from '../report/fixture-charts.js';
 import { severalClients, smallRun } from '../report/fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from '../report/fixtures.js';
 import { deepFreeze, texts, vegaLite } from './contract.js';
@@ -87,7 +88,7 @@ test('every chart over time shades the faults and names them', () => {
 test('nothing applies to a run in which nothing happened', () => {
   const choice = chooseCharts(emptyRun(), undefined);
   expect(choice.drawn).toEqual([]);
-  expect(choice.empty).toHaveLength(charts.length);
+  expect(choice.empty).toHaveLength(allCharts.length);
 });
 
 test('a failure brings its charts along and puts them first', () => {

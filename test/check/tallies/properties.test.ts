@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkTally, type TallyOptions } from '../../../src/check/tallies.js';
 import type { Json, Operation } from '../../../src/observe/history.js';
-import type { TallyName } from '../../../src/observe/tally-names.js';
+import type { TallyName as AnyName, DeliveryName } from '../../../src/observe/tally-names.js';
 import { effort } from '../../support/effort.js';
 import {
   type AtomicObject,
@@ -16,6 +16,9 @@ import {
 } from '../atomic.js';
 import { atomicCounter, atomicSequence, atomicSet } from '../atomic-objects.js';
 import { BANK, DEFINITIONS, elementsOf, fateOf } from './definitions.js';
+
+/** `delivery.test.ts` has the properties of the delivery checkers. */
+type TallyName = Exclude<AnyName, DeliveryName>;
 
 interface Drawn {
   readonly f: string;

@@ -163,6 +163,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       measure: () => {},
       sometimes: () => {},
       version: () => {},
+      connect: () => {},
+      dropped: () => {},
       track: () => {},
       sleep: absent,
       call: absent,
