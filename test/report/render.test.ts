@@ -1,8 +1,9 @@
 /** Rendering: the same bytes every time, texts that are measured, and complaints that stop it. */
 import { beforeAll, expect, test } from 'vitest';
-import { charts, type Spec } from '../../reports/index.js';
+import type { Spec } from '../../reports/index.js';
 import { png } from '../../src/report/png.js';
 import { createRenderer, type Renderer } from '../../src/report/render.js';
+import { charts } from './fixture-charts.js';
 import { degenerateRun, severalClients, smallRun } from './fixture-edges.js';
 
 let renderer: Renderer;
