@@ -97,6 +97,19 @@ describe('the model tutorial', () => {
   });
 });
 
+test.each([
+  ['README', /lost-update in/],
+  ['WORKLOADS', /\(write\s+skew\)|G2-item/],
+  ['SAGAS', /ledger\s+charged/],
+])('the guide %s prints what it shows, and ends with a violation', (guide, violation) => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const ran = runAll(`models/transactions/${guide}.md`, project);
+  project.remove();
+  for (const { printed, output } of ran)
+    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+  expect(ran.at(-1)!.output).toMatch(violation);
+});
+
 describe('the page on property tests', () => {
   const project = projectOutside();
   afterAll(project.remove);

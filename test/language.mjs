@@ -43,6 +43,7 @@ const PARTS = {
   partition: ['Partitions', 'a partition'],
   expectation: ['Expectations', 'expectations'],
   step: ['Steps of a service', 'steps'],
+  transaction: ['Transactions', 'a transaction'],
   like: ['Client libraries', 'a library'],
   retry: ['Retry rules', 'a retry rule'],
   backoff: ['Backoff', 'a backoff'],
@@ -57,7 +58,7 @@ const PARTS = {
   fallback: ['Fallbacks', 'a fallback'],
 };
 const EXPRESSIONS = [
-  ...['distribution', 'arrivals', 'keys', 'selector', 'partition', 'expectation', 'step'],
+  ...['distribution', 'arrivals', 'keys', 'transaction', 'selector', 'partition', 'expectation', 'step'],
   ...['like', 'retry', 'backoff', 'pushback', 'budget', 'pace', 'hedge', 'breaker'],
   ...['limit', 'balance', 'eject', 'fallback'],
 ];

@@ -3,7 +3,8 @@ import { type Judgement, judgedNothing, judgement } from '../check/judgement.js'
 import { ok } from '../language/expression.js';
 import { formatCount } from '../observe/format.js';
 import type { Operation } from '../observe/history.js';
-import { effectOf, expectedOf, LAST_LINE, SKIPPED, STATEMENT } from '../transactions/script.js';
+import { STATEMENT } from '../observe/transaction.js';
+import { effectOf, expectedOf, LAST_LINE, SKIPPED } from '../transactions/script.js';
 import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
 
 export interface ScriptClaim extends ClaimData {
@@ -32,12 +33,12 @@ const claim = (
   },
 });
 
-function differs({ input, output }: Operation, countsBlocking: boolean): boolean {
+/** Unless `isExact`, a statement may block, and may show more rows than the comment lists. */
+function differs({ input, output }: Operation, isExact: boolean): boolean {
   const [expected, actual] = [expectedOf(String(input)), effectOf(String(output))];
-  if (countsBlocking && expected.blocks !== actual.blocks) return true;
-  return (
-    (output !== SKIPPED && expected.fails !== actual.fails) || (expected.rows ?? actual.rows) !== actual.rows
-  );
+  if (output !== SKIPPED && expected.fails !== actual.fails) return true;
+  if (isExact) return expected.blocks !== actual.blocks || (expected.rows ?? actual.rows) !== actual.rows;
+  return expected.rows?.split(', ').some((row) => !actual.rows?.split(', ').includes(row)) ?? false;
 }
 
 const told = ({ input, output }: Operation): string => `"${input}": ${output}`;
@@ -57,7 +58,7 @@ export const SCRIPT_CLAIMS = [
   ),
   claim(
     'prevented',
-    'The script describes an anomaly, and it does not happen: some statement fails or shows other rows than its comment says.',
+    'The script describes an anomaly, and it does not happen: some statement fails or does not show what its comment lists.',
     (statements) => {
       const first = statements.find((each) => differs(each, false));
       if (first !== undefined) return judgement('valid', told(first), statements.length);
