@@ -64,10 +64,13 @@ export function takeSnapshot({ journal, queue, term }: State, ctx: Ctx): void {
 /** Carries out the effects of safe entries, and starts a sync if one is needed. */
 export function flushJournal(state: State, ctx: Ctx): void {
   const { journal } = state;
-  const { confirm, deliverEarly } = ctx.params;
+  const { confirm, deliverEarly, partitions } = ctx.params;
   let safe = confirm === 'memory' ? journal.index : journal.durable;
   if (confirm === 'mirrors' && journal.mirrors.size > 0)
     for (const { durable } of journal.mirrors.values()) safe = Math.min(safe, durable);
+  // Peers may be alive and follow another primary.
+  const isAlone = partitions === 'pause-minority' && 1 + journal.mirrors.size <= ctx.members.length / 2;
+  if (confirm === 'mirrors' && isAlone) safe = -1;
   while (journal.unsafe.length > 0 && journal.unsafe.first!.index <= safe) {
     const { entry, effects } = journal.unsafe.shift()!;
     perform(state, entry, effects, ctx);

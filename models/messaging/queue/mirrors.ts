@@ -16,14 +16,19 @@ export function reviewPrimary(state: State, ctx: Ctx): void {
   const live = [...state.peers]
     .filter(([, link]) => isAlive(link))
     .map(([node, { status }]) => ({ node, status }));
-  const primaries = live.filter(({ node, status }) => status?.leader === node);
+  // With pause-minority a later term was begun by a majority, so a primary of an earlier one lacks confirmed messages.
+  const termMin =
+    ctx.params.partitions === 'pause-minority'
+      ? Math.max(term, ...live.map(({ status }) => status?.term ?? 0))
+      : 0;
+  const primaries = live.filter(({ node, status }) => status?.leader === node && status.term >= termMin);
   const outranks = (node: NodeId, other: Status) =>
     (other.mirrors - journal.mirrors.size ||
       other.term - term ||
       other.index - journal.index ||
       ctx.self - node) > 0;
   if (state.inMinority) follow(state, undefined, ctx);
-  else if (leader === ctx.self) {
+  else if (leader === ctx.self && term >= termMin) {
     updateMirrors(state, ctx);
     const winner = primaries.find(({ node, status }) => outranks(node, status!));
     if (winner !== undefined && ctx.params.partitions !== 'ignore') follow(state, winner.node, ctx);

@@ -14,12 +14,12 @@ mutants:
     find: "safe = Math.min(safe, durable)"
     replace: "safe = Math.max(safe, durable)"
     foundBy: [at-least-once(orders)]
-  - name: a primary in a minority goes on
+  - name: a mirror acknowledges a publish without storing it
     source: models/messaging/README.md
     file: models/messaging/queue/mirrors.ts
     scenario: scenarios/messaging/mirrors-hunt.yaml
-    find: "if (state.inMinority)"
-    replace: "if (state.inMinority && leader !== ctx.self)"
+    find: "append(state, entry, ctx)"
+    replace: "append(state, { ...entry, command: { kind: 'tick' } }, ctx)"
     foundBy: [at-least-once(orders)]
   - name: a leader confirms a publish before it is committed
     source: models/messaging/README.md
