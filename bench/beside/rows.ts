@@ -3,8 +3,10 @@ import { pathToFileURL } from 'node:url';
 import { type Atom, generate, registerAtom } from '../histories.js';
 import { usedMs } from '../measure.js';
 import {
+  broker,
   CUSTOMERS,
   HUNT,
+  LEADER_FOLLOWER,
   MM1,
   RAFT,
   RAFT_SECONDS,
@@ -75,6 +77,8 @@ export const ROWS: Readonly<Record<string, Row>> = {
     rounds: 12,
     prepare: (build) => simulating(build, RAFT, RAFT_SECONDS),
   },
+  broker: brokerRow(1),
+  'raft-broker': brokerRow(3),
   hunt: {
     unit: 'seed',
     target: 1 / 3,
@@ -123,6 +127,20 @@ export const ROWS: Readonly<Record<string, Row>> = {
     prepare: (build) => simulating(build, THROUGH_SERVICE, REQUESTS),
   },
 };
+
+/** A build without the queue runs its leader/follower store instead. */
+function brokerRow(count: number): Row {
+  return {
+    unit: 'event',
+    target: 1,
+    rounds: 4,
+    prepare(build) {
+      const hasQueue = build.builtinModels.some(({ name }) => name === 'messaging/queue');
+      const { models, parsed } = read(build, hasQueue ? broker(count) : LEADER_FOLLOWER);
+      return (seed) => build.simulate(parsed.scenario, models, { seed }).record.events;
+    },
+  };
+}
 
 function read({ builtinModels, parseScenario }: Build, text: string) {
   const models = new Map(builtinModels.map((model) => [model.name, model]));

@@ -57,6 +57,23 @@ nodes:
   server: { model: queueing/station, params: { service: exponential(1ms), answer: false } }
 `;
 
+/** Writes of clients to the group `db`, among these nodes. */
+const written = (nodes: string): string => `
+duration: 30s
+nodes: { ${nodes} }
+network: { latency: 'lognormal(p50=1ms, p99=5ms)' }
+clients:
+  app: { count: 10, target: db, arrivals: poisson(1000/s), operations: { write: 100% }, history: false }
+`;
+
+export const LEADER_FOLLOWER = written('db: { model: replication/leader-follower, count: 3 }');
+
+/** The same clients publish to a queue on so many nodes. Its consumers are services. */
+export const broker = (count: number): string =>
+  written(
+    `db: { model: messaging/queue, count: ${count}, params: { consumers: workers, prefetch: 10 } }, workers: { model: service, count: 4 }`,
+  );
+
 export const RAFT_SECONDS = 60;
 
 export const RAFT = `

@@ -165,6 +165,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       measure: () => {},
       sometimes: () => {},
       version: () => {},
+      connect: () => {},
+      dropped: () => {},
       track: () => {},
       sleep: absent,
       call: absent,

@@ -39,9 +39,10 @@ function nextItem({ setup }: Queue, { ready, unacked, returned }: Subscription):
 }
 
 function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | undefined {
+  while (turn.length > 0 && !hasRoom(turn[0]!)) turn.shift()!.inTurn = false;
   if (turn.length === 0) return undefined;
   const { dispatch } = queue.setup.params;
-  if (dispatch === 'round-robin') return turn.shift();
+  if (dispatch === 'round-robin' || dispatch === 'rotation') return turn.shift();
   if (dispatch === 'random') {
     // The linear congruential generator of Numerical Recipes, so that all replicas draw alike.
     queue.dice = (Math.imul(queue.dice, 1664525) + 1013904223) >>> 0;
@@ -51,13 +52,16 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
   return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;
 }
 
-/** A consumer that has got room waits behind the others; one without leaves the line. */
+const hasRoom = ({ credit, unanswered, prefetch }: Consumer): boolean =>
+  credit > 0 && unanswered.size < prefetch;
+
+/** A consumer that has got room waits behind the others. A full one leaves the line: with `rotation` only at its turn. */
 export function updateTurn(queue: Queue, consumer: Consumer): void {
   const { turn } = queue.subscriptions[consumer.subscription]!;
-  const hasRoom = consumer.credit > 0 && consumer.unanswered.size < consumer.prefetch;
-  if (hasRoom === consumer.inTurn) return;
-  consumer.inTurn = hasRoom;
-  if (hasRoom) turn.push(consumer);
+  const waits = queue.setup.params.dispatch === 'rotation' ? consumer.credit > 0 : hasRoom(consumer);
+  if (waits === consumer.inTurn) return;
+  consumer.inTurn = waits;
+  if (waits) turn.push(consumer);
   else turn.splice(turn.indexOf(consumer), 1);
 }
 
@@ -76,6 +80,7 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
     channel,
     letter,
     redelivered,
+    isFirst: item.deliveries === 0,
   });
   if (ack === 'auto') finish(queue, item);
   else {

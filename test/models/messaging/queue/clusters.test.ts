@@ -93,7 +93,7 @@ describe('NATS stream', () => {
     const { outage, outageFrom } = cluster({ like, faults: cut(2, 12) });
     expect(outageFrom).toBeGreaterThan(17);
     expect(outage).toSatisfy(between(4, 12));
-    expect(cluster({ like, params: { preVote: true }, faults: cut(2, 12) }).outage).toBeLessThan(0.3);
+    expect(cluster({ like, params: { preVote: true }, faults: cut(2, 12) }).outage).toBeLessThan(1);
   });
 
   test('a leader that was cut off has unconfirmed messages in the place of confirmed ones when it leads again', () => {

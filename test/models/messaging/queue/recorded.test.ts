@@ -8,9 +8,13 @@ type Recorded = Experiment & { readonly name: string; readonly got: Record<strin
 
 const all: Recorded[] = parse(readFileSync(new URL('recorded.yaml', import.meta.url), 'utf8'));
 
+/** The guide names this difference. */
+const DIFFERS = 'exhausted messages stay in a full stream';
+
 for (const { name, got, ...given } of all)
   test.each(Object.keys(got))(`%s: ${name}`, (like) => {
     const { order } = experiment({ like, ...given });
     const orders = [...Object.keys(given.consumers!), 'dead', 'unconfirmed'].map((of) => [of, order(of)]);
-    expect(Object.fromEntries(orders.filter(([, text]) => text !== ''))).toEqual(got[like]);
+    const ours = expect(Object.fromEntries(orders.filter(([, text]) => text !== '')));
+    (name === DIFFERS ? ours.not : ours).toEqual(got[like]);
   });
