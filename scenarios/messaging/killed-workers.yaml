@@ -36,3 +36,4 @@ sweep:
     RabbitMQ, automatic ack: { nodes.jobs.params.ack: auto }
     NATS JetStream: { nodes.jobs.params.like: nats-jetstream }
     BullMQ: { nodes.jobs.params.like: bullmq }
+    NATS JetStream, ack wait 5 s: { nodes.jobs.params.like: nats-jetstream, nodes.jobs.params.visibilityTimeout: 5s }

@@ -32,3 +32,4 @@ sweep:
     3 deliveries, then parked: {}
     no limit: { nodes.orders.params.maxDeliveries: unlimited }
     prefetch 10, no dead letters: { nodes.orders.params.prefetch: 10, nodes.orders.params.deadLetters: [] }
+    1 delivery, then parked: { nodes.orders.params.maxDeliveries: 1 }

@@ -21,4 +21,7 @@ expect:
   - lag(jobs) < 1s
 report: [deliveries, backlog]
 sweep:
-  nodes.jobs.params.prefetch: [1, 10, 50]
+  prefetch:
+    one: {}
+    fifty: { nodes.jobs.params.prefetch: 50 }
+    ten: { nodes.jobs.params.prefetch: 10 }
