@@ -1,4 +1,5 @@
 /** The built-in models, by family. */
+
 import type { AnyModel } from '../src/model/index.js';
 import { cache } from './caching/cache.js';
 import { httpOrigin } from './caching/http-origin.js';
@@ -9,6 +10,9 @@ import { raft } from './consensus/raft.js';
 import { frontend } from './examples/frontend.js';
 import { gossip } from './examples/gossip.js';
 import { station as exampleStation } from './examples/station.js';
+import { database } from './messaging/database.js';
+import { queue } from './messaging/queue.js';
+import { readModel } from './messaging/read-model.js';
 import { hotKeys } from './partitioning/hot-keys.js';
 import { placement } from './partitioning/placement.js';
 import { secondaryIndex } from './partitioning/secondary-index.js';
@@ -29,11 +33,15 @@ import { service } from './services/service.js';
 import { gateway } from './traffic/gateway.js';
 import { limiterStore } from './traffic/limiter-store.js';
 import { loadBalancer } from './traffic/load-balancer.js';
+import { ledger, stock, task } from './transactions/participants.js';
+import { saga } from './transactions/saga.js';
+import { store } from './transactions/store.js';
 
 export {
   cache,
   cachingService,
   chain,
+  database,
   dispatcher,
   exampleStation,
   forkJoin,
@@ -45,11 +53,15 @@ export {
   httpProxy,
   leaderFollower,
   leaderless,
+  ledger,
   limiterStore,
   loadBalancer,
   multiLeader,
   placement,
+  queue,
   raft,
+  readModel,
+  saga,
   secondaryIndex,
   service,
   shard,
@@ -57,7 +69,10 @@ export {
   source,
   stamps,
   station,
+  stock,
+  store,
   tablets,
+  task,
   tenants,
   threadPool,
 };
@@ -76,6 +91,10 @@ export const builtinModels: readonly AnyModel[] = [
   tablets,
   tenants,
   secondaryIndex,
+  saga,
+  ledger,
+  stock,
+  task,
   service,
   cache,
   cachingService,
@@ -84,6 +103,10 @@ export const builtinModels: readonly AnyModel[] = [
   limiterStore,
   httpProxy,
   httpOrigin,
+  store,
+  database,
+  readModel,
+  queue,
   station,
   source,
   dispatcher,

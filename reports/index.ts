@@ -3,9 +3,12 @@ import type { HuntResult } from '../src/observe/hunt.js';
 import type { LimitResult } from '../src/observe/limit.js';
 import type { ReportData } from '../src/observe/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../src/observe/sweep.js';
+import { aborts } from './aborts.js';
+import { backlog } from './backlog.js';
 import { cacheByVariant, cacheOverTime } from './cache-over-time.js';
 import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
+import { deliveries } from './deliveries.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { hitRatio } from './hit-ratio.js';
@@ -38,6 +41,8 @@ export const charts: readonly Chart[] = [
   operations,
   spaceTime,
   cacheOverTime,
+  backlog,
+  deliveries,
   latencyOverTime,
   throughput,
   latencyPercentiles,
@@ -55,6 +60,7 @@ export const sweepCharts: readonly Chart<SweepResult>[] = [
   stampedes,
   hitRatio,
   cacheByVariant,
+  aborts,
   throughputByVariant,
   latencyAgainstLoad,
   latencyByVariant,

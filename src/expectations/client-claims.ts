@@ -40,3 +40,23 @@ export function untellingObject(claim: string, { name, operations, object }: Gro
     hint: object === undefined ? `${name} does ${stranger}` : `${name} has object: ${object}`,
   };
 }
+
+/** The transactions of all clients with this target. */
+export const transactionsAt = (target: string | undefined, groups: Groups) =>
+  [...groups.values()].flatMap((each) => (each.target === target && each.transactions) || []);
+
+/** Requires that all writes to the target are in recorded transactions, because checkers must see them. */
+export function unseenWrites(group: Group, groups: Groups): Misuse | undefined {
+  for (const { name, target, operations = [], transactions = [] } of groups.values()) {
+    const write = operations.find(
+      (f) => ['write', 'cas', 'append'].includes(f) && !transactions.some((each) => each.name === f),
+    );
+    if (target === group.target && write !== undefined)
+      return {
+        word: group.name,
+        expected: `only transactions to write to ${target}`,
+        hint: `${name} does ${write}; define it under transactions, as in exactly(w(x))`,
+      };
+  }
+  return withoutHistory(group, groups);
+}

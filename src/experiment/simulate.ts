@@ -27,6 +27,8 @@ import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
+import { ScriptedClients } from '../workload/script.js';
+import { keyspacesOf } from '../workload/transactions.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import type { Observer } from '../world/observer.js';
 import type { WatchFor } from '../world/resource/watch.js';
@@ -35,6 +37,7 @@ import { createTrace, type Trace } from '../world/trace.js';
 import { World } from '../world/world.js';
 import { groupsNamed } from './hunt/asks.js';
 import { seedAt } from './seeds.js';
+import { followDeliveries } from './simulate/deliveries.js';
 import { compileParams } from './simulate/params.js';
 import { awaitAnswers, claimsOf, createLooking } from './simulate/run-to-end.js';
 import { momentsOf } from './theory/moments.js';
@@ -86,6 +89,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const world: World = buildWorld(scenario, models, options, { trace, watch, steps });
   const positions = { next: 0 };
   let sessions = 0;
+  const keyspaces = keyspacesOf(scenario.clients);
   const live = emptyMetrics(scenario);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
   const clients = scenario.clients.map((group) => {
@@ -101,14 +105,16 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
             digest,
             watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world),
           );
+    if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
     // constant.
     const until = group.until >= scenario.duration ? Infinity : group.until;
-    return addClients(world, { ...group, until }, recorder, () => sessions++);
+    return addClients(world, { ...group, until }, recorder, () => sessions++, keyspaces.get(group.target));
   });
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   warmUpUntil(world, scenario.warmUp);
   askForOrders(scenario, world);
+  const deliveries = followDeliveries(scenario, world);
   const { kernel } = world;
   const looking = createLooking(scenario, world);
   looking.runTo(scenario.duration);
@@ -132,11 +138,13 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       series: world.series,
       counters,
       measures: world.figures.records(),
+      sagas: world.figures.sagas && [...world.figures.sagas.values()],
       violations: [...world.violations, ...audited(world, audits)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),
       orders: [...world.orders.values()],
       contents,
+      flows: deliveries?.record(faults.records(kernel.now)),
       stations:
         metrics.length === 0
           ? []
@@ -348,7 +356,7 @@ function buildWorld(
         from: scenario.warmUp,
         until: scenario.duration,
       }),
-      conditions: conditionsOf(model, group.params),
+      conditions: conditionsOf(model, group.params, group.count),
       calls: group.calls,
       clock: group.clock,
       disk: group.disk,

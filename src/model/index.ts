@@ -14,10 +14,13 @@ export { HEADERS, headersOf } from './http.js';
 export type {
   Ask,
   CallResult,
+  ConnectionEvent,
+  Delivery,
   Doubt,
   Failure,
   Message,
   NodeId,
+  Ping,
   Received,
   Relayed,
   Reply,
@@ -77,3 +80,15 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
+export type { SagaEvent } from './saga.js';
+export type { Access, Buffered, Condition, MicroOp } from './transaction.js';
+export {
+  completed,
+  holds,
+  isCondition,
+  isWrite,
+  keysOf,
+  microOpsOf,
+  runBuffered,
+  valueAfter,
+} from './transaction.js';

@@ -25,6 +25,16 @@ export interface Ask {
   readonly f: string;
   readonly key?: Json | undefined;
   readonly value?: Json | undefined;
+  /** Set by a broker that passes a message to a consumer or to another broker. */
+  readonly delivery?: Delivery | undefined;
+}
+
+/** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
+export interface Delivery {
+  /** The `dice` of the request that published the message. It becomes the `dice` of this request. */
+  readonly id: number;
+  /** The broker's warning that a consumer may have seen the message before. */
+  readonly redelivered: boolean;
 }
 
 /**
@@ -122,6 +132,15 @@ export const REFUSED = 'connection refused';
 
 /** The `no` of a cache that has cached the answer null. Steps take it as null, but not as missing. */
 export const CACHED_NULL = 'the cached answer is null';
+
+/** A heartbeat on a connection. Any node that runs answers with `pong` and the same `id`; its model is not involved. */
+export type Ping = { readonly kind: 'ping'; readonly id: number };
+
+/** What a node receives from a peer after `ctx.connect`. `incarnation`: how often the peer has crashed. */
+export type ConnectionEvent =
+  | { readonly kind: 'connected'; readonly incarnation: number }
+  | { readonly kind: 'disconnected'; readonly incarnation: number }
+  | { readonly kind: 'pong'; readonly id: number };
 
 /** Operations without side effects. */
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];

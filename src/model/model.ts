@@ -4,13 +4,16 @@
  * This is what authors of models write. All effects go through `ctx`.
  * A crash drops the state; `init` receives what was written to disk.
  */
+
 import type { Json } from '../kernel/json.js';
+import type { Broker } from './broker.js';
 import type { Context } from './context.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { MeasureSpec, ParamsOf, ParamsSpec, SettingsOf } from './params.js';
 import type { Process } from './process.js';
+import type { SagaRole } from './saga.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement has type void
@@ -209,6 +212,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly leavesOut: string;
   /** Operations that clients and services may ask for, with descriptions; any if omitted. */
   readonly operations?: Readonly<Record<string, string>>;
+  /** Maximum number of nodes in a group; no limit if omitted. */
+  readonly countMax?: number;
   readonly params: P;
   /** Other defaults, in scenario notation, by the value of the parameter `like`: those of a real program. */
   readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
@@ -223,14 +228,16 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly resources?: (params: ParamsOf<P>) => Readonly<Record<ResourcesOf<T>, Resource>>;
   /**
    * Conditions that tests should reach at least once, in words: `a snapshot is installed`. Recorded by `ctx.sometimes`;
-   * a hunt reports those that it never reached. A function if parameters make some impossible, with `false` in their
-   * place.
+   * a hunt reports those that it never reached. A function if parameters or the number of nodes make some impossible,
+   * with `false` in their place.
    */
   readonly sometimes?:
     | readonly ConditionsOf<T>[]
-    | ((params: SettingsOf<P>) => readonly (ConditionsOf<T> | false)[]);
+    | ((params: SettingsOf<P>, nodes: number) => readonly (ConditionsOf<T> | false)[]);
   /** Invariants of the group, checked by its `monitor`: names for `expect: - invariant(db.NAME)`. */
   readonly rules?: readonly RulesOf<T>[];
+  /** Its part in sagas, which it reports with `ctx.saga`. */
+  readonly sagaRole?: SagaRole;
   /** Describes the model to queueing theory. */
   readonly queue?: Queue<P>;
   readonly quorums?: Quorums<P, MeasuresOf<T>>;
@@ -259,6 +266,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly contents?: (state: T['state']) => unknown;
   /** The nodes that currently hold a copy, if not all do: spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
+  /** Makes the model a broker, whose deliveries can be judged. */
+  readonly broker?: Broker<ParamsOf<P>, T['state']>;
   /** Creates the monitor of a group, for each run. */
   readonly monitor?: (group: Watched<T>) => Monitor<T>;
 }
@@ -298,5 +307,6 @@ export const defineModel = <
 export const conditionsOf = (
   { sometimes = [] }: AnyModel,
   params: Readonly<Record<string, unknown>>,
+  nodes = Infinity,
 ): readonly string[] =>
-  (typeof sometimes === 'function' ? sometimes(params) : sometimes).filter((each) => each !== false);
+  (typeof sometimes === 'function' ? sometimes(params, nodes) : sometimes).filter((each) => each !== false);

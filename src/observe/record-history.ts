@@ -1,13 +1,15 @@
 /**
  * Converts a run's operations to a history in Jepsen's form, in real-time order.
  *
- * Operations on a key have values `[key, value]`, like Jepsen's independent keys.
+ * Operations on a key have values `[key, value]`, like Jepsen's independent keys. Transactions are `txn`, as in Elle.
  */
+
 import type { Json } from '../kernel/json.js';
 import { writeEdnHistory } from './edn.js';
 import type { HistoryEvent, Operation } from './history.js';
 import { writeJsonlHistory } from './jsonl.js';
 import type { RunRecord } from './run-record.js';
+import { isSteps, plainReads, STATEMENT } from './transaction.js';
 
 /** All events of the run, numbered from 0. */
 export function recordEvents(record: Pick<RunRecord, 'clients'>): readonly HistoryEvent[] {
@@ -33,8 +35,23 @@ interface Placed {
 }
 
 function eventsOf(client: string, op: Operation): Placed[] {
-  const keyed = (value: Json): Json => (op.key === undefined ? value : [op.key, value]);
-  const { process, f } = op;
+  const { process, key, input } = op;
+  if (op.f === STATEMENT) {
+    // Checkers skip it, as they skip the nemesis.
+    const event: HistoryEvent = {
+      index: 0,
+      process: 'script',
+      f: 'statement',
+      type: 'info',
+      value: [input, op.output],
+      time: op.invokedAt,
+    };
+    return [{ event, position: op.start }];
+  }
+  const isTransaction = key === undefined && isSteps(input);
+  const f = isTransaction ? 'txn' : op.f;
+  const keyed = (value: Json): Json =>
+    key !== undefined ? [key, value] : isSteps(value) ? plainReads(value) : value;
   const invoke: Placed = {
     event: {
       index: 0,
@@ -53,7 +70,7 @@ function eventsOf(client: string, op: Operation): Placed[] {
     process,
     f,
     type: op.outcome,
-    value: keyed(op.outcome === 'ok' ? completedValue(op) : op.input),
+    value: keyed(op.outcome !== 'ok' ? input : isTransaction ? op.output : completedValue(op)),
     time: op.completedAt,
     ...(op.error !== undefined && { error: op.error }),
     extra: { client, ...(op.node !== undefined && { node: op.node }) },

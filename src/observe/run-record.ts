@@ -6,8 +6,10 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { Flow } from './deliveries.js';
 import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
+import type { SagaRecord } from './saga-record.js';
 import type { StationAudit, StationMetrics } from './station.js';
 import type { OrderRecord } from './version-order.js';
 
@@ -27,6 +29,7 @@ export interface RunRecord {
   readonly unrecorded: Metrics['clients'];
   readonly faults: readonly FaultRecord[];
   readonly series: readonly SeriesPoint[];
+  readonly sagas?: readonly SagaRecord[] | undefined;
   readonly counters: readonly { readonly node: string; readonly name: string; readonly value: number }[];
   /** Values of each group's measures; durations in ns. */
   readonly measures: readonly MeasureRecord[];
@@ -39,6 +42,8 @@ export interface RunRecord {
   readonly orders: readonly OrderRecord[];
   /** Contents of replicas, for groups with expectations about them. */
   readonly contents: readonly ContentsRecord[];
+  /** Histories of the messages of brokers, if an expectation or a chart needs them. */
+  readonly flows?: readonly Flow[] | undefined;
   /** Metrics of each group's resources. */
   readonly stations: readonly StationMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */
@@ -60,6 +65,8 @@ export interface FaultRecord {
   readonly to: Instant;
   /** When the last message that it delayed arrived; default its end. */
   readonly settledAt?: Instant;
+  /** When the syncs that its nodes had in progress at its end were due; slow ones outlast the fault. */
+  readonly syncedAt?: Instant;
   /** Names of the nodes that it hit. */
   readonly nodes: readonly string[];
   readonly touched: number;

@@ -4,6 +4,9 @@ import { outcomeOf } from './pair.js';
 import { type Pair, type PairedEvents, pairEvents } from './pair-events.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 
+/** The operation for a line of a script: its text is the input, its effect the output. No file can use this name. */
+export const STATEMENT = '(statement)';
+
 /** How transactions write: by appending to lists, or by setting registers. */
 export type WriteFunction = 'append' | 'w';
 
@@ -72,6 +75,16 @@ function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Tr
     ...(typeof rank === 'number' ? { rank } : {}),
   };
 }
+
+/** Whether a value has the shape of a transaction. */
+export const isSteps = (value: Json): value is readonly (readonly Json[])[] =>
+  Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
+
+/** The steps with `r` for `r-for-update`, because locks mean nothing to checkers. */
+export const plainReads = (steps: readonly (readonly Json[])[]): readonly (readonly Json[])[] =>
+  steps.some(isSpecialRead) ? steps.map((step) => (isSpecialRead(step) ? step.with(0, 'r') : step)) : steps;
+
+const isSpecialRead = (step: readonly Json[]): boolean => step[0] === 'r-for-update' || step[0] === 'scan';
 
 /** Treats `[r, x]` as a read without an answer. */
 function withAnswers(steps: readonly MicroOp[]): readonly MicroOp[] {

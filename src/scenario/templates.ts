@@ -139,6 +139,75 @@ expect:
   - availability(app) > 90%
 `,
   },
+  'work-queue': {
+    title: 'A work queue',
+    text: (name) => `# A worker dies with messages in its hands. Try ack: auto, or like: bullmq.
+name: ${name}
+question: Is every order billed when a worker dies, and how late?
+duration: 20s
+runs: 3
+
+nodes:
+  orders:
+    model: messaging/queue
+    params: { consumers: billing, prefetch: 5, ack: manual }
+  billing:
+    model: service
+    count: 3
+    params: { threads: 1, operations: [wait exponential(50ms)] }
+
+network: { latency: 1ms }
+
+clients:
+  shop:
+    target: orders
+    arrivals: poisson(50/s)
+    operations: { publish: 100% }
+
+faults:
+  - { at: 5s, for: 5s, crash: billing/1 }
+
+expect:
+  - at-least-once(orders)
+  - lag(billing) < 5s
+`,
+  },
+  transactions: {
+    title: 'Transactions on three shards',
+    text: (
+      name,
+    ) => `# Each transaction reads two rows and writes one. Snapshot isolation lets two of them miss each other's write.
+# Try isolation: serializable-snapshot, two-phase-locking or optimistic, and compare the aborts.
+name: ${name}
+question: Is snapshot isolation enough for these transactions?
+duration: 10s
+runs: 3
+
+nodes:
+  db:
+    model: transactions/store
+    count: 3
+    params:
+      isolation: snapshot-isolation
+      roundTrip: 1ms
+    disk: { sync: 1ms }
+
+network: { latency: 0.5ms }
+
+clients:
+  app:
+    target: db
+    balance: by-key
+    arrivals: poisson(100/s)
+    keys: zipf(20, 0.99)
+    transactions: { update: read-modify-write }
+    restarts: 10
+    backoff: full-jitter(5ms)
+
+expect:
+  - serializable(app)
+`,
+  },
   'retry-storm': {
     title: 'A retry storm',
     text: (name) => `# Retries keep the service overloaded after the fault. Try budget: share(10%).

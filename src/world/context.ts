@@ -32,7 +32,10 @@ import type {
 } from '../model/message.js';
 import type { Callee, Policy } from '../model/policy.js';
 import type { Call, Process } from '../model/process.js';
+import type { SagaEvent } from '../model/saga.js';
+import { ABORTED } from '../observe/history.js';
 import { reportVersion } from '../observe/version-order.js';
+import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
 import type { Station } from './resource/station.js';
@@ -91,6 +94,11 @@ export class NodeContext implements Context<any> {
     }
   }
 
+  connect(peer: NodeId): void {
+    this.world.connections ??= new Connections(this.world);
+    this.world.connections.connect(this.self, this.world.nodes[peer]!);
+  }
+
   randomPeer(): NodeId {
     const others = this.members.length - 1;
     if (others <= 0) return this.self;
@@ -109,6 +117,10 @@ export class NodeContext implements Context<any> {
 
   no(request: Request, why: string): void {
     this.reply(request, 'no', null, why);
+  }
+
+  abort(request: Request, why: string): void {
+    this.no(request, ABORTED + why);
   }
 
   fail(request: Request, error: string, failure?: Failure): void {
@@ -324,6 +336,10 @@ export class NodeContext implements Context<any> {
     this.world.figures.note(this.node.group.name, measure, value, options);
   }
 
+  saga(event: SagaEvent): void {
+    this.world.figures.saga(event, this.node.group.name, this.world.kernel.now);
+  }
+
   sometimes(condition: string): void {
     this.world.conditions.reached(this.node.group.name, condition);
   }
@@ -339,6 +355,10 @@ export class NodeContext implements Context<any> {
     if (order === undefined) return;
     order.hits ??= [];
     order.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
+  }
+
+  dropped(id: number, why: string, subscription?: number): void {
+    this.world.deliveries?.dropped(this.node, id, why, subscription);
   }
 
   track(name: string, value: number | string): void {

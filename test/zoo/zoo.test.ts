@@ -67,6 +67,8 @@ const SAMPLE = [
   'R + W = N, as a write is acknowledged one replica early',
   'members change without a joint configuration',
   'of two writes at the same time the one that comes later stays',
+  'the inbox remembers only the last message',
+  'a redelivery is not flagged',
   'GCRA charges refused requests',
   'jitter lengthens the time to live',
   'a proxy ignores the age that a response already has',
@@ -76,6 +78,8 @@ const SAMPLE = [
   'any node answers reads',
   'an entry of an earlier term is committed by counting',
   'a snapshot without the sessions',
+  'a confirmed reservation still expires',
+  'a participant votes before its prepare is synced',
 ];
 const SEEDS = 20;
 /** Of each hunt. Over all hunts a checker is noticed that accuses one run in thirty for nothing. */

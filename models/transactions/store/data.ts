@@ -1,0 +1,146 @@
+/** The durable state of a shard: a state machine over the records of its log. */
+import type { Json } from '../../../src/model/index.js';
+import { SESSIONS_MAX } from '../../kit/key-value.js';
+
+export interface Commit {
+  readonly at: number;
+  /** As in the transaction's `Conflicts`. */
+  readonly overwrittenAt: number;
+}
+
+export interface Version extends Commit {
+  readonly value: Json;
+  /** Counts the versions of the key. */
+  readonly number: number;
+  older: Version | undefined;
+}
+
+/** The answer to a session's latest request. */
+export interface Answer {
+  readonly session: number;
+  readonly sequence: number;
+  readonly asked: Json;
+  readonly status: 'ok' | 'no' | 'abort' | 'fail';
+  /** The result, or the reason. */
+  readonly value: Json;
+}
+
+export type Writes = readonly { readonly key: Json; readonly value: Json }[];
+
+export interface Prepared {
+  readonly kind: 'prepare';
+  readonly id: number;
+  readonly at: number;
+  readonly writes: Writes;
+  readonly locks: readonly { readonly key: Json; readonly isExclusive: boolean }[];
+  /** Keys with a read mark; see `ssi.ts`. */
+  readonly marked: readonly Json[];
+}
+
+export type LogRecord =
+  | Prepared
+  | { readonly kind: 'resolve'; readonly id: number; readonly commit: Commit | undefined }
+  /** The coordinator's decision, with the writes at its own shard. */
+  | {
+      readonly kind: 'commit';
+      readonly id: number;
+      readonly commit: Commit;
+      readonly writes: Writes;
+      readonly others: readonly { readonly shard: number; readonly finished: readonly number[] }[];
+      readonly answer: Answer;
+    }
+  /** Logged so that a late copy of the request cannot commit after the client heard of the abort. */
+  | { readonly kind: 'abort'; readonly id: number; readonly answer: Answer };
+
+export interface Data {
+  /** The latest version of each key. */
+  readonly rows: Map<Json, Version>;
+  readonly keepsVersions: boolean;
+  prepared: Map<number, Prepared>;
+  /** By participant's shard: the commits that it may still ask for. */
+  commits: readonly Map<number, Commit>[];
+  readonly answers: Map<number, Answer>;
+  /** The latest timestamp in the log. */
+  clock: number;
+}
+
+/** For snapshots, a key keeps at least this many versions. A transaction that needs an older one aborts. */
+const VERSIONS_KEPT = 1000;
+const ABSENT: Version = { at: 0, overwrittenAt: Infinity, value: null, number: 0, older: undefined };
+
+export const emptyData = (shards: number, keepsVersions: boolean): Data => ({
+  keepsVersions,
+  rows: new Map(),
+  prepared: new Map(),
+  commits: Array.from({ length: shards }, () => new Map()),
+  answers: new Map(),
+  clock: 0,
+});
+
+/** A copy with only the latest version of each key. */
+export const copyOf = ({ keepsVersions, rows, prepared, commits, answers, clock }: Data): Data => ({
+  keepsVersions,
+  rows: new Map(
+    keepsVersions ? Array.from(rows, ([key, version]) => [key, { ...version, older: undefined }]) : rows,
+  ),
+  prepared: new Map(prepared),
+  commits: commits.map((each) => new Map(each)),
+  answers: new Map(answers),
+  clock,
+});
+
+export const latest = ({ rows }: Data, key: Json): Version => rows.get(key) ?? ABSENT;
+
+/** The version that a snapshot sees; `undefined` if it is gone. */
+export function versionAt(data: Data, key: Json, snapshot: number): Version | undefined {
+  let version: Version | undefined = latest(data, key);
+  while (version !== undefined && version.at > snapshot) version = version.older;
+  return version;
+}
+
+/** The oldest version that the snapshot does not see, if any. */
+export function versionAfter(data: Data, key: Json, snapshot: number): Version | undefined {
+  let version = latest(data, key);
+  while (version.older !== undefined && version.older.at > snapshot) version = version.older;
+  return version.at > snapshot ? version : undefined;
+}
+
+export function apply(data: Data, record: LogRecord): void {
+  if (record.kind === 'prepare') {
+    data.prepared.set(record.id, record);
+    data.clock = Math.max(data.clock, record.at);
+  } else if (record.kind === 'resolve') {
+    if (record.commit !== undefined) install(data, data.prepared.get(record.id)!.writes, record.commit);
+    data.prepared.delete(record.id);
+  } else remember(data, record.answer);
+  if (record.kind !== 'commit') return;
+  install(data, record.writes, record.commit);
+  for (const { shard, finished } of record.others) {
+    data.commits[shard]!.set(record.id, record.commit);
+    for (const id of finished) data.commits[shard]!.delete(id);
+  }
+}
+
+function install(data: Data, writes: Writes, { at, overwrittenAt }: Commit): void {
+  data.clock = Math.max(data.clock, at);
+  for (const { key, value } of writes) {
+    const older = data.keepsVersions ? latest(data, key) : undefined;
+    const version = { at, overwrittenAt, value, number: (older?.number ?? 0) + 1, older };
+    data.rows.set(key, version);
+    if (version.number % VERSIONS_KEPT === 0) prune(version);
+  }
+}
+
+function prune(newest: Version): void {
+  let last = newest;
+  while (last.older !== undefined && newest.number - last.number < VERSIONS_KEPT) last = last.older;
+  if (last.older !== undefined) last.older = undefined; // else it may be shared
+}
+
+/** Keeps the answer for repeated requests. Beyond the maximum, the least recently used session is dropped. */
+export function remember({ answers }: Data, answer: Answer): void {
+  if (answer.sequence < (answers.get(answer.session)?.sequence ?? 0)) return;
+  if (answers.size > SESSIONS_MAX / 2) answers.delete(answer.session); // until then the order is not worth its cost
+  answers.set(answer.session, answer);
+  if (answers.size > SESSIONS_MAX) answers.delete(answers.keys().next().value!);
+}

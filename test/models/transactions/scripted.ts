@@ -1,0 +1,18 @@
+/** Runs scripts on the transactional store. */
+import { judged } from '../../support/judged.js';
+
+/** The script starts in line 7, column 7. */
+export const scripted = (script: string, params = '', count = 1): string => `duration: 20s
+nodes: { db: { model: transactions/store, count: ${count}, params: { ${params} } } }
+clients:
+  app:
+    target: db
+    script: |
+${script.trim().replace(/^ *(?=.)/gm, '      ')}
+expect: [as-scripted(app)]`;
+
+/** The statements that differ from their comments; empty if none does. */
+export function differences(script: string, params: string, count = 1): string {
+  const { verdict, reason } = judged(scripted(script, params, count)).judgements[0]!;
+  return verdict === 'valid' ? '' : `${verdict}: ${reason}`;
+}
