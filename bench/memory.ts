@@ -4,7 +4,7 @@
  *
  *     npm run build && node dist/bench/memory.js          up to 10 million operations
  *     npm run build && node dist/bench/memory.js 100      up to 100 million: takes a while
- *     npm run build && node dist/bench/memory.js 3 1      3 million messages through a broker with one node, without measures
+ *     npm run build && node dist/bench/memory.js 3 1      3 million messages through a broker with one node
  */
 import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
@@ -29,7 +29,7 @@ function report(millions: number, seconds: number): void {
 }
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const text = process.argv[3] === undefined ? THROUGH_SERVICE : broker(Number(process.argv[3]), false);
+const text = process.argv[3] === undefined ? THROUGH_SERVICE : broker(Number(process.argv[3]));
 const parsed = parseScenario(text, { file: 'memory.yaml', models, readFile: () => undefined });
 if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
 const { scenario } = parsed;

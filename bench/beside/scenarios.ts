@@ -69,9 +69,9 @@ clients:
 export const LEADER_FOLLOWER = written('db: { model: replication/leader-follower, count: 3 }');
 
 /** The same clients publish to a queue on so many nodes. Its consumers are services. */
-export const broker = (count: number, measures = true): string =>
+export const broker = (count: number): string =>
   written(
-    `db: { model: messaging/queue, count: ${count}, params: { consumers: workers, prefetch: 10, measures: ${measures} } }, workers: { model: service, count: 4 }`,
+    `db: { model: messaging/queue, count: ${count}, params: { consumers: workers, prefetch: 10 } }, workers: { model: service, count: 4 }`,
   );
 
 export const RAFT_SECONDS = 60;

@@ -3,6 +3,7 @@
  *
  * Judged from the values of one run, or of all runs together.
  */
+
 import { type Judgement, judgedNothing, judgement } from '../check/judgement.js';
 import {
   formatBeside,
@@ -13,7 +14,8 @@ import {
   formatRatio,
 } from '../observe/format.js';
 import type { MeasureRecord } from '../observe/run-record.js';
-import { type Interval, mean } from '../stats/interval.js';
+import { orderStatistic, pooled, type Sample, sampleMean, sizeOf, sorted } from '../observe/sample.js';
+import type { Interval } from '../stats/interval.js';
 import type { Compared } from './holds.js';
 import { holds } from './holds.js';
 import type { FigureMetric } from './metrics.js';
@@ -33,21 +35,18 @@ export interface Measured extends Compared {
 const BEYOND_MIN = 5;
 const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
 
-/** Values of the measure in one run. */
-export const figuresIn = (
-  { group, measure }: Measured,
-  measures: readonly MeasureRecord[],
-): readonly number[] =>
-  measures.filter((each) => each.group === group && each.key === measure).flatMap(({ values }) => values);
+/** Values of the measure. */
+export const figuresIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
+  pooled(measures.filter((each) => each.group === group && each.key === measure));
 
 /** @param intervalOf the figure's confidence interval, for display only */
 export function judgeMeasured(
   expectation: Measured,
-  figures: readonly number[],
+  figures: Sample,
   intervalOf: (value: number) => Interval | undefined = () => undefined,
 ): Judgement {
   const { group, measure, metric, unit, bound } = expectation;
-  const count = figures.length;
+  const count = sizeOf(figures);
   if (count === 0) return judgedNothing(`${group}.${measure} was never measured`);
   if (metric.kind === 'quantile' && count * Math.min(metric.quantile, 1 - metric.quantile) < BEYOND_MIN) {
     const reason = `too few figures (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
@@ -55,7 +54,9 @@ export function judgeMeasured(
   }
   const value = figureOf(metric, figures);
   const format = FORMATS[unit];
-  const others = figures.every((each) => each >= 0) ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
+  const isNotNegative =
+    figures.values.every((each) => each >= 0) && !figures.bins?.some(({ max }) => max < 0);
+  const others = isNotNegative ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
   const figure = formatBeside(value, bound, format);
   const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
   const observed = `${figure}${spread} (${formatCount(count, 'figure')})`;
@@ -64,9 +65,7 @@ export function judgeMeasured(
     : judgement('invalid', observed, count, { value, reason: `observed ${observed}` });
 }
 
-function figureOf(metric: Measured['metric'], figures: readonly number[]): number {
-  if (metric.kind === 'mean') return mean(figures);
-  const ascending = figures.toSorted((a, b) => a - b);
-  const share = metric.kind === 'max' ? 1 : metric.quantile;
-  return ascending[Math.max(0, Math.ceil(share * ascending.length) - 1)]!;
+function figureOf(metric: Measured['metric'], figures: Sample): number {
+  if (metric.kind === 'mean') return sampleMean(figures);
+  return orderStatistic(sorted(figures), metric.kind === 'max' ? 1 : metric.quantile);
 }

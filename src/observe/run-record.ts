@@ -10,6 +10,7 @@ import type { Flow } from './deliveries.js';
 import type { Operation } from './history.js';
 import type { Metrics } from './metrics.js';
 import type { SagaRecord } from './saga-record.js';
+import type { Sample } from './sample.js';
 import type { StationAudit, StationMetrics } from './station.js';
 import type { OrderRecord } from './version-order.js';
 
@@ -99,14 +100,13 @@ export interface SeriesPoint {
   readonly value: number | string;
 }
 
-export interface MeasureRecord {
+export interface MeasureRecord extends Sample {
   readonly group: string;
   /** Key in the model's `measures`, used by expectations and charts. */
   readonly key: string;
   /** Description. */
   readonly name: string;
   readonly unit: 'duration' | 'share' | 'count';
-  readonly values: readonly number[];
   /** For a measure `overTime`: the number and the sum of its values in each time window, the warm-up included. */
   readonly windows?: readonly { count: number; sum: number }[];
   /** The mean according to a closed form. */

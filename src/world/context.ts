@@ -5,7 +5,6 @@
  */
 
 import { drawFrom } from '../calls/identity.js';
-import { objectList } from '../kernel/collect.js';
 import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
@@ -38,18 +37,11 @@ import { reportVersion } from '../observe/version-order.js';
 import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
 import { deepCopy, deepFreeze, type Node } from './node.js';
+import { NodeTimers } from './node-timers.js';
 import type { Station } from './resource/station.js';
 import { signed, signedIn } from './signed.js';
 import { track } from './track.js';
 import type { World } from './world.js';
-
-interface NamedTimer {
-  readonly kind: string;
-  readonly timer: number;
-  message: Message;
-  /** Number of times the timer was set or cancelled, to detect a firing that became obsolete during a pause. */
-  epoch: number;
-}
 
 // biome-ignore lint/suspicious/noExplicitAny: see `params`
 export class NodeContext implements Context<any> {
@@ -58,7 +50,7 @@ export class NodeContext implements Context<any> {
   readonly disk: Disk<Message>;
   // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's parameters
   params: any = undefined;
-  private readonly timers = objectList<NamedTimer>();
+  readonly timers: NodeTimers;
   private uniform: Stream | undefined = undefined;
   private lastStation: Station | undefined = undefined;
   private node!: Node;
@@ -70,6 +62,7 @@ export class NodeContext implements Context<any> {
   ) {
     this.self = id;
     this.members = members;
+    this.timers = new NodeTimers(world, id);
     this.disk = new ContextDisk(world, id);
   }
 
@@ -212,49 +205,11 @@ export class NodeContext implements Context<any> {
   }
 
   setTimer(message: Message, after: Duration): void {
-    const timer = this.timerOf(message.kind) ?? this.addTimer(message);
-    timer.message = message;
-    timer.epoch++;
-    this.world.armTimer(this.self, timer.timer, after);
+    this.timers.set(message, after);
   }
 
   cancelTimer(kind: string): void {
-    const timer = this.timerOf(kind);
-    if (timer === undefined) return;
-    timer.epoch++;
-    this.world.kernel.cancelTimer(timer.timer);
-  }
-
-  private timerOf(kind: string): NamedTimer | undefined {
-    const { timers } = this;
-    for (let i = 0; i < timers.length; i++) if (timers[i]!.kind === kind) return timers[i];
-    return undefined;
-  }
-
-  private addTimer(message: Message): NamedTimer {
-    const timer = {
-      kind: message.kind,
-      timer: this.world.addTimer(this.self, this.timers.length),
-      message,
-      epoch: 0,
-    };
-    this.timers.push(timer);
-    return timer;
-  }
-
-  /** For the world: the message of the timer that fires. */
-  timerMessage(index: number): Message {
-    return signed(this.timers[index]!.message, this.self);
-  }
-
-  /** For the world: changes when the timer is set or cancelled. */
-  timerEpoch(index: number): number {
-    return this.timers[index]!.epoch;
-  }
-
-  /** For the world: cancels all timers after a crash. */
-  cancelAllTimers(): void {
-    for (const { timer } of this.timers) this.world.kernel.cancelTimer(timer);
+    this.timers.cancel(kind);
   }
 
   after(delay: Duration, message: Message): void {

@@ -27,7 +27,7 @@ export function describeEvents(kernel: Kernel, event: Events, nodes: readonly No
     tell: (id, _incarnation, kind) => `${kind} of ${name(id)} to itself`,
   });
   kernel.describe(event.timer, {
-    carries: (id, index) => nodes[id]!.ctx.timerMessage(index),
+    carries: (id, index) => nodes[id]!.ctx.timers.message(index),
     tell: (id, _index, kind) => `timer ${kind} of ${name(id)}`,
   });
   kernel.describe(event.synced, {

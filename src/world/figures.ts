@@ -6,11 +6,13 @@ import type { MeasureSpec, MeasuresSpec } from '../model/params.js';
 import type { SagaEvent } from '../model/saga.js';
 import type { MeasureRecord } from '../observe/run-record.js';
 import type { SagaRecord } from '../observe/saga-record.js';
+import { addToBins, type Bin, EXACT_MAX } from '../observe/sample.js';
 import { type Windowed, windowCount } from '../observe/windows.js';
 import { noteSaga } from './sagas.js';
 
 interface Measure extends MeasureRecord {
   readonly values: number[];
+  bins?: readonly Bin[];
   theory?: number;
 }
 
@@ -26,6 +28,7 @@ export class Figures {
   /** By group and name; for points of a curve also by the time since the event. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
+  private readonly bins = new Map<Measure, Map<number, Bin>>();
   sagas: Map<string, SagaRecord> | undefined = undefined;
 
   saga(event: SagaEvent, group: string, at: Instant): void {
@@ -63,13 +66,18 @@ export class Figures {
       if (clock.now < warmUp) return;
     }
     if (options === undefined) {
-      declared.values.push(figure);
+      this.add(declared, figure);
       return;
     }
     const { after, theory } = options;
     const measure = after === undefined ? declared : this.pointOf(declared, after);
-    measure.values.push(figure);
+    this.add(measure, figure);
     if (theory !== undefined) measure.theory = theory;
+  }
+
+  private add(measure: Measure, value: number): void {
+    if (measure.values.length === EXACT_MAX) addToBins(this.bins.get(measure)!, value);
+    else if (measure.values.push(value) === EXACT_MAX) this.bins.set(measure, new Map());
   }
 
   private pointOf(measure: Measure, after: number): Measure {
@@ -82,6 +90,7 @@ export class Figures {
 
   /** In the order of the models' declarations. */
   records(): readonly MeasureRecord[] {
+    for (const [measure, bins] of this.bins) measure.bins = [...bins.values()];
     const records: MeasureRecord[] = [];
     for (const measures of this.groups.values()) {
       for (const measure of measures.values()) {

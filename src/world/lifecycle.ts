@@ -39,7 +39,7 @@ export function crash(world: World, node: Node, keep: number): number {
   );
   setMode(node, 'down');
   node.incarnation++;
-  node.ctx.cancelAllTimers();
+  node.ctx.timers.cancelAll();
   node.processes = undefined;
   world.connections?.crashed(node);
   world.callers.crash(node);

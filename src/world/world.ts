@@ -318,14 +318,14 @@ export class World {
 
   private timerFired(node: Node, index: number): void {
     const { ctx } = node;
-    const message = ctx.timerMessage(index);
+    const message = ctx.timers.message(index);
     if (node.plain === true) {
       this.handle(node, node.id, message);
       return;
     }
-    const epoch = ctx.timerEpoch(index);
+    const epoch = ctx.timers.epoch(index);
     this.admit(node, () => {
-      if (ctx.timerEpoch(index) === epoch) this.handle(node, node.id, message);
+      if (ctx.timers.epoch(index) === epoch) this.handle(node, node.id, message);
     });
   }
 

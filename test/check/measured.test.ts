@@ -10,6 +10,12 @@ import { emptyMetrics } from '../../src/observe/metrics.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import { MS, S, scenario } from '../support/scenario.js';
 
+const judgeValues = (
+  bound: Measured,
+  values: readonly number[],
+  interval?: Parameters<typeof judgeMeasured>[2],
+) => judgeMeasured(bound, { values }, interval);
+
 const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
 const text = (expectation: string) => `name: measured
@@ -78,30 +84,30 @@ describe('verdicts', () => {
 
   test('the largest decides, and the bound itself', () => {
     const seconds = [1 * S, 3 * S, 2 * S];
-    expect(judgeMeasured(rto('< 4s'), seconds)).toMatchObject({ verdict: 'valid', judged: 3, value: 3 * S });
-    expect(judgeMeasured(rto('< 3s'), seconds)).toMatchObject({ verdict: 'invalid' });
-    expect(judgeMeasured(rto('<= 3s'), seconds).verdict).toBe('valid');
-    expect(judgeMeasured(rto('> 3s'), seconds).observed).toBe('3.00 s (3 figures)');
+    expect(judgeValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'valid', judged: 3, value: 3 * S });
+    expect(judgeValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'invalid' });
+    expect(judgeValues(rto('<= 3s'), seconds).verdict).toBe('valid');
+    expect(judgeValues(rto('> 3s'), seconds).observed).toBe('3.00 s (3 figures)');
   });
 
   test('shares are means of zeros and ones, counts are plain numbers', () => {
     const stale = read('mean(db.stale) < 1%');
-    expect(judgeMeasured(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'invalid', value: 0.25 });
-    expect(judgeMeasured(stale, [0, 0, 0, 0]).verdict).toBe('valid');
-    expect(judgeMeasured(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
+    expect(judgeValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'invalid', value: 0.25 });
+    expect(judgeValues(stale, [0, 0, 0, 0]).verdict).toBe('valid');
+    expect(judgeValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
   });
 
   test('what was never measured is no success, and few figures have no p99', () => {
-    expect(judgeMeasured(rto('< 4s'), [])).toMatchObject({ verdict: 'invalid', judged: 0 });
+    expect(judgeValues(rto('< 4s'), [])).toMatchObject({ verdict: 'invalid', judged: 0 });
     const p99 = read('p99(leader.rto) < 4s');
     expect(
-      judgeMeasured(
+      judgeValues(
         p99,
         Array.from({ length: 499 }, () => 1),
       ).verdict,
     ).toBe('unknown');
     expect(
-      judgeMeasured(
+      judgeValues(
         p99,
         Array.from({ length: 500 }, () => 1),
       ).verdict,
@@ -117,7 +123,7 @@ describe('verdicts', () => {
       ]);
       const heard = runs.map((values, i) => ({
         seed: String(i),
-        judgement: judgeMeasured(expectation, values),
+        judgement: judgeValues(expectation, values),
       }));
       const all = {
         merged: emptyMetrics(scenario({})),
@@ -147,7 +153,6 @@ test.each([
   [0.5, 0.4, 0.6, ' ± 10.0 %'],
 ])('the interval of the share %f stays within 0 and 100 percent', (value, low, high, printed) => {
   expect(
-    judgeMeasured({ ...read('max(leader.rto) < 5s'), unit: 'ratio' }, [value], () => ({ low, high }))
-      .observed,
+    judgeValues({ ...read('max(leader.rto) < 5s'), unit: 'ratio' }, [value], () => ({ low, high })).observed,
   ).toContain(printed);
 });

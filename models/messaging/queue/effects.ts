@@ -55,7 +55,7 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
   const id = state.epoch + tag;
   ctx.send(consumer, requestOf(letter, id, redelivered, undefined, ctx.self));
   ctx.count('delivered');
-  if (ctx.params.measures) ctx.measure('redelivered', redelivered);
+  ctx.measure('redelivered', redelivered);
   if (redelivered) ctx.sometimes('a message is redelivered');
   if (delivery.isFirst) measureAge(ctx, 'wait', state.queue, letter, ctx.wallClock());
   if (ack === 'auto') return;

@@ -27,14 +27,12 @@ export function measureAge(
   letter: Letter,
   now: Instant,
 ): void {
-  if (!queue.setup.params.measures) return;
   const { measured } = queue.setup.params;
   if (measured.length === 0 || measured.includes(letter.f))
     to.measure(name, Math.max(0, now - letter.publishedAt));
 }
 
 export function measureLength(to: Recorder, queue: Queue): void {
-  if (!queue.setup.params.measures) return;
   let length = 0;
   for (const subscription of queue.subscriptions) length = Math.max(length, lengthOf(queue, subscription));
   to.measure('length', length);

@@ -43,7 +43,6 @@ export const params = {
     fromOne,
   ),
   pull: flag(false, 'whether consumers get only what the command fetch-messages asks for'),
-  measures: flag(true, 'whether measures are recorded; they take about 40 bytes for each message of the run'),
   measured: names('operations that count for the measures wait and done; all if none is named'),
 
   ack: choice(

@@ -3,8 +3,18 @@
  *
  * Values of all runs are pooled before a quantile is taken; the interval comes from the differences between runs.
  */
+
 import type { MeasureRow, Row } from '../../observe/result.js';
 import type { MeasureRecord } from '../../observe/run-record.js';
+import {
+  divided,
+  orderStatistic,
+  pooled,
+  type Sample,
+  sampleMean,
+  sizeOf,
+  sorted,
+} from '../../observe/sample.js';
 import { mean, sectionedInterval } from '../../stats/interval.js';
 import { afterName } from '../theory/row-key.js';
 
@@ -21,15 +31,12 @@ const NS_PER_MS = 1e6;
 /** Rows by measure: its mean (quantile `null`), and quantiles unless it is a share. */
 export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
   return series(runs).flatMap(({ of, key, measure, unit, perRun, theory, after }) => {
-    const pooled = sorted(perRun.flat());
-    if (pooled.length === 0) return [];
-    const some = perRun.filter((values) => values.length > 0);
-    const row = (
-      quantile: number | null,
-      take: (values: readonly number[]) => number,
-      each = some,
-    ): MeasureRow => {
-      const value = take(pooled);
+    const all = sorted(pooled(perRun));
+    const size = sizeOf(all);
+    if (size === 0) return [];
+    const some = perRun.filter(({ values }) => values.length > 0);
+    const row = (quantile: number | null, take: (sample: Sample) => number, each = some): MeasureRow => {
+      const value = take(all);
       const interval = some.length === runs.length ? sectionedInterval(value, each.map(take)) : undefined;
       return {
         of,
@@ -40,13 +47,12 @@ export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
         value,
         ciLow: interval ? Math.max(0, interval.low) : null,
         ciHigh: interval ? Math.min(unit === 'ratio' ? 1 : Infinity, interval.high) : null,
-        figures: pooled.length,
+        figures: size,
         ...after,
       };
     };
-    const quantiles =
-      unit === 'ratio' ? [] : CURVE.filter((q) => pooled.length * Math.min(q, 1 - q) >= BEYOND);
-    const whole = { ...row(null, mean), ...(theory === undefined ? {} : { theory }) };
+    const quantiles = unit === 'ratio' ? [] : CURVE.filter((q) => size * Math.min(q, 1 - q) >= BEYOND);
+    const whole = { ...row(null, sampleMean), ...(theory === undefined ? {} : { theory }) };
     const ascending = quantiles.length === 0 ? [] : some.map(sorted);
     return [whole, ...quantiles.map((q) => row(q, (values) => orderStatistic(values, q), ascending))];
   });
@@ -78,7 +84,7 @@ interface Series {
   readonly measure: string;
   readonly unit: MeasureRow['unit'];
   /** Values by run, in `unit`; empty for a run without the measure. */
-  readonly perRun: readonly (readonly number[])[];
+  readonly perRun: readonly Sample[];
   /** Mean of the runs' theoretical values, if every run has one. */
   readonly theory: number | undefined;
   readonly after: Pick<MeasureRow, 'after_ms'>;
@@ -94,8 +100,8 @@ function series(runs: readonly Measured[]): readonly Series[] {
     measure: after === undefined ? name : afterName(name, after),
     unit: unit === 'duration' ? 'ms' : unit === 'share' ? 'ratio' : 'count',
     perRun: known.map((measured) => {
-      const values = measured.get(id)?.values ?? [];
-      return unit === 'duration' ? values.map((ns) => ns / NS_PER_MS) : values;
+      const sample = measured.get(id) ?? { values: [] };
+      return unit === 'duration' ? divided(sample, NS_PER_MS) : sample;
     }),
     after: after === undefined ? {} : { after_ms: after / NS_PER_MS },
     theory: theoryOf(
@@ -111,9 +117,3 @@ function theoryOf(perRun: readonly (number | undefined)[], scale: number): numbe
   const known = perRun.filter((theory) => theory !== undefined);
   return known.length < perRun.length ? undefined : mean(known) / scale;
 }
-
-const sorted = (values: readonly number[]): readonly number[] => values.toSorted((a, b) => a - b);
-
-/** The smallest value that is at least as large as a share `q` of the values. */
-const orderStatistic = (ascending: readonly number[], q: number): number =>
-  ascending[Math.max(0, Math.ceil(q * ascending.length) - 1)]!;

@@ -61,7 +61,7 @@ function poolMeasured(bound: Measured, heard: readonly Heard[], { measures }: Al
     if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
     return sectionedInterval(estimate, values);
   };
-  const figures = measures.flatMap((each) => figuresIn(bound, each));
+  const figures = figuresIn(bound, measures.flat());
   return poolFigure(bound.text, judgeMeasured(bound, figures, around), heard);
 }
 
