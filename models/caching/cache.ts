@@ -58,8 +58,8 @@ export const cache: Model<Server> = {
     'snapshots on disk; changes of members: the keys of a node that is down go to their replicas only; sizes that ' +
     'differ by key; the bound of the partitioner bounded, which is a plain ring here',
   params,
-  checkParams: (p) => [
-    ...checkPatterns(p),
+  checkParams: (p, groupsOf) => [
+    ...checkPatterns(p, groupsOf),
     rule(p.partitioner === 'none' && p.replicas > 1, 'replicas', '1, or a partitioner'),
     rule(p.warmFor > 0 && p.replicas === 1, 'warmFor', '0s, or at least 2 replicas'),
     rule(

@@ -19,9 +19,9 @@ export const cachingService: Model<CachingService> = {
   ...common,
   leavesOut: 'the time of a lookup; garbage collection; sizes that differ by key',
   params,
-  checkParams: (p) => [
+  checkParams: (p, groupsOf) => [
     ...checkService(p),
-    ...checkPatterns(p),
+    ...checkPatterns(p, groupsOf),
     rule(p.store.length !== 1, 'store', 'the one node group whose answers are cached'),
   ],
   resources: serviceResources,

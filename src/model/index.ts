@@ -90,5 +90,6 @@ export {
   keysOf,
   microOpsOf,
   runBuffered,
+  TXN,
   valueAfter,
 } from './transaction.js';

@@ -153,6 +153,8 @@ export interface NamedGroup {
   /** `undefined` if the file's count is wrong. */
   readonly count: number | undefined;
   readonly isOwn: boolean;
+  /** Whether it is a broker that takes any request, even a read, for a message. */
+  readonly isQueue: boolean;
 }
 
 /** Mishaps of nodes and messages that some protocols do not tolerate. */

@@ -25,10 +25,10 @@ export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
   else if (f === 'fill') {
     fill(state, request, ctx);
     ctx.ok(request, null);
-  } else if (isSet(request) || f === 'delete') {
+  } else if (isSet(request, ctx) || f === 'delete') {
     state.locks.delete(name);
-    const change = isSet(request) ? { name, value } : { name };
-    ctx.answer(request, yield* invalidate(state, key, change, isSet(request), ctx));
+    const change = isSet(request, ctx) ? { name, value } : { name };
+    ctx.answer(request, yield* invalidate(state, key, change, isSet(request, ctx), ctx));
   } else ctx.fail(request, `a cache without a store has read, fill, write and invalidate, but no ${f}`);
 }
 

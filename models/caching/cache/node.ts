@@ -48,12 +48,11 @@ export const common: Pick<Model<Caching>, 'source' | 'measures' | 'sometimes' | 
         return undefined;
       },
       crashed(node) {
-        const buffer = buffers.get(node);
-        if (buffer !== undefined)
-          group.measure(
-            'lost',
-            [...buffer.values()].reduce((sum, { writes }) => sum + writes, 0),
-          );
+        const unflushed = [...(buffers.get(node)?.values() ?? [])];
+        group.measure(
+          'lost',
+          unflushed.reduce((sum, { writes }) => sum + writes, 0),
+        );
       },
     };
   },

@@ -5,6 +5,7 @@ import {
   delay,
   duration,
   flag,
+  type NamedGroup,
   names,
   nodes,
   overTime,
@@ -20,6 +21,9 @@ export const patternParams = {
   ),
   reads: names(
     'Operations whose answers are cached, by key; all others are writes. If none is named: read, r, get, peek and request',
+  ),
+  sets: names(
+    'Operations that replace the value of their key, besides write, put and set. Only these are written behind',
   ),
   ...cacheParams,
   negativeTtl: duration(
@@ -78,12 +82,28 @@ export const rule = <const P extends string>(broken: boolean, param: P, problem:
   broken && { param, problem };
 
 /** Finds settings that contradict each other or would have no effect. */
-export function checkPatterns(p: Params) {
+export function checkPatterns(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
+  const isQueue = (param: string) => groupsOf(param).some((group) => group.isQueue);
   const isAside = p.store.length === 0;
   const isVersioned = p.invalidation === 'versioned-keys';
   const hasDeletes = !isVersioned && p.invalidation !== 'ttl';
   return [
     ...checkCacheParams(p),
+    rule(
+      groupsOf('store').some(({ isOwn }) => isOwn),
+      'store',
+      'another node group than the cache itself',
+    ),
+    rule(
+      isQueue('store') && p.writes !== 'around',
+      'writes',
+      'around, because the store is a queue and has no values to cache',
+    ),
+    rule(
+      isVersioned && isQueue(p.versions.length > 0 ? 'versions' : 'store'),
+      'versions',
+      'a key-value store; a queue would take each version for a message',
+    ),
     rule(isAside && p.writes !== 'around', 'writes', 'around, or a store beside it'),
     rule(isAside && p.refreshAhead > 0, 'refreshAhead', '0s, or a store to fetch from'),
     rule(isAside && p.stampede === 'single-flight', 'stampede', 'lock, or a store to fetch from'),

@@ -91,6 +91,7 @@ export const isRead = ({ f }: Ask, { params: { reads } }: Ctx): boolean =>
   reads.length > 0 ? reads.includes(f) : READS.includes(f) || f === 'request';
 
 /** Whether the operation sets its key to its value, unlike `cas` or `append`. */
-export const isSet = ({ f }: Ask): boolean => f === 'write' || f === 'put' || f === 'set';
+export const isSet = ({ f }: Ask, { params: { sets } }: Ctx): boolean =>
+  f === 'write' || f === 'put' || f === 'set' || sets.includes(f);
 
 export const ok = (value: Json = null): CallResult => ({ ok: true, value, degraded: false });

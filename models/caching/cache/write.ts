@@ -3,9 +3,13 @@ import {
   type Ask,
   type CallResult,
   doubt,
+  isWrite,
   type Json,
+  keysOf,
+  microOpsOf,
   type Process,
   type Request,
+  TXN,
 } from '../../../src/model/index.js';
 import { applyChange } from './entries.js';
 import { fetch } from './read.js';
@@ -19,17 +23,30 @@ const UNCONFIRMED: CallResult = {
   error: doubt('the invalidation was not confirmed'),
 };
 
+const UNFLUSHED: CallResult = { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
+
 export function* write(state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> {
+  if (ask.f === TXN && Array.isArray(ask.value)) return yield* transact(state, ask, ctx);
   const name = nameOf(ask.key);
   const earlier = state.unflushed?.get(name);
-  if (state.unflushed === undefined || !isSet(ask)) {
+  if (state.unflushed === undefined || !isSet(ask, ctx)) {
     if (earlier === undefined) return yield* writeToStore(state, ask, ctx);
-    return { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
+    return UNFLUSHED;
   }
   state.unflushed.set(name, { ask, writes: (earlier?.writes ?? 0) + 1 });
   if (earlier === undefined) ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
   ctx.cached(request, ask.value ?? null, 0, null);
   return ok();
+}
+
+/** A transaction goes around the cache, and then invalidates each key that it writes. */
+function* transact(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
+  if (keysOf(ask).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
+  let outcome = yield* ctx.call(ctx.params.store, ask);
+  if (ctx.params.invalidation === 'ttl' || !(outcome.ok || outcome.status === 'unknown')) return outcome;
+  for (const key of keysOf({ ...ask, value: microOpsOf(ask).filter(isWrite) }))
+    if (!(yield* invalidate(state, key, { name: nameOf(key) }, false, ctx)).ok) outcome = UNCONFIRMED;
+  return outcome;
 }
 
 /** Sends the last write of a key to the store. A key has one flush at a time. */
@@ -50,7 +67,7 @@ function* writeToStore(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
   if (!result.ok && result.status !== 'unknown') return result;
   const caches = writes !== 'around' && result.ok && !result.degraded;
   // Answers to concurrent writes may arrive in another order than the store's. Only a read tells which was last.
-  const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(ask));
+  const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(ask, ctx));
   const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
   if (invalidation !== 'ttl') {
     const done = yield* invalidate(state, key, change, writes !== 'around', ctx);

@@ -71,7 +71,11 @@ export function readParams(
     else settings[name] = setting;
   }
   if (!sound) return undefined;
-  const problems = settingProblems(model, settings, own, [...groups.values()]);
+  const named = [...groups.values()].map((group) => {
+    const broker = group.model?.broker;
+    return { ...group, isQueue: broker !== undefined && broker.publishes === undefined };
+  });
+  const problems = settingProblems(model, settings, own, named);
   reportProblems(context, problems, given, path, at);
   return problems.length === 0 ? settings : undefined;
 }
@@ -97,14 +101,14 @@ export function settingProblems(
   model: AnyModel,
   settings: Settings,
   own: string,
-  groups: readonly Pick<Group, 'name' | 'count'>[],
+  groups: readonly (Pick<Group, 'name' | 'count'> & { readonly isQueue?: boolean })[],
 ): readonly ParamProblem[] {
   const groupsOf = (param: string) => {
     const setting = settings[param];
     const names = typeof setting === 'object' && 'nodes' in setting ? setting.nodes : [];
     return groups
       .filter(({ name }) => names.includes(name))
-      .map(({ name, count }) => ({ name, count, isOwn: name === own }));
+      .map(({ name, count, isQueue = false }) => ({ name, count, isOwn: name === own, isQueue }));
   };
   return (model.checkParams?.(visible(settings), groupsOf) ?? []).filter((found) => found !== false);
 }

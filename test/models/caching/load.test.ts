@@ -94,6 +94,12 @@ test('a node restarts cold, unless it warms up from a replica; a replica serves 
 
 test.each([
   [{ place: 'aside', params: { writes: 'behind' } }, 'around, or a store beside it'],
+  [{ params: { store: 'cache' } }, 'than the cache itself'],
+  [{ db: { model: 'messaging/queue' }, params: { writes: 'behind' } }, 'the store is a queue'],
+  [
+    { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
+    'each version for a message',
+  ],
   [{ params: { eventLoss: '1%' } }, 'or invalidation: event'],
   [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],
   [{ params: { replicas: 2, warmFor: '1s', leases: true } }, '0s with leases'],

@@ -15,6 +15,7 @@ export interface Parts {
   readonly writes?: readonly number[];
   readonly reads?: readonly number[];
   readonly reader?: object;
+  readonly writer?: object;
   readonly faults?: readonly object[];
 }
 
@@ -35,6 +36,7 @@ export function parsed({
   writes,
   reads,
   reader,
+  writer,
   faults = [],
 }: Parts) {
   const own = { server: { store: 'db' }, program: { store: 'db', operations: ['call db'] }, aside: {} }[
@@ -61,7 +63,7 @@ export function parsed({
     network: { latency: '1ms' },
     clients: {
       reader: { ...clients('read', reads ?? [0]), ...reader },
-      ...(writes && { writer: clients('write', writes) }),
+      ...(writes && { writer: { ...clients('write', writes), ...writer } }),
     },
     faults,
     judge: ['staleness(reader) <= 0 versions'],
@@ -88,6 +90,7 @@ export function run(parts: Parts) {
     values: reads!.map(({ outcome, output }) => (outcome === 'ok' ? output : outcome)),
     writes: writes?.map(({ outcome }) => outcome),
     total,
+    lost: record.measures.find(({ key }) => key === 'lost')?.values,
     arrivalsAt: (group: string) =>
       record.audits
         .filter(({ node, resource }) => node.startsWith(group) && resource === 'threads')
