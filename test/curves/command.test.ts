@@ -27,6 +27,7 @@ const FILES = {
   'broken.csv': 'time,key,size\n0,a,10\n1,b,30\n2,a,10\n3,c,many\n4,a,10\n',
   'ops.csv':
     'time,key,size,op,ttl\n0,a,9,set,5\n1,a,9,get,\n6,a,9,get,\n7,a,0,delete,\n8,a,9,get,\n9,a,9,get,\n',
+  'untimed.csv': '7,100\n3,100\n9,100\n3,100\n',
   'empty.csv': 'time,key\n',
   'clients.yaml': `
 duration: 2s
@@ -58,6 +59,12 @@ test.each([
 
 test('zstd, a warm-up and a limit', () => {
   expect(misses('ab.zst --policy lru --sizes 1,2 --warm-up 1 --requests 50')).toEqual([49, 1]);
+});
+
+test('a warning tells if keys may have been taken for times', () => {
+  const notes = (args: string) => cache(`${args} --policy lru --sizes 2`).notes.join();
+  expect(notes('untimed.csv')).toContain('backwards at 2 requests');
+  expect(notes('untimed.csv --columns key=1,size=2') + notes('day.csv.gz')).not.toContain('backwards');
 });
 
 test('every request is a read, unless operations are carried out', () => {

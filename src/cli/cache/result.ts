@@ -63,6 +63,8 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: 
   const timed = settings.ttl !== undefined || policies.some((policy) => needsOf(policy) === 'time');
   const refusing = rows.filter(({ refused }) => refused > 0);
   return [
+    pass.backwards > 0 &&
+      `The time goes backwards at ${formatCount(pass.backwards, 'request')}; the order of the file counts. If that column is no time, name the columns, as in --columns key=1,size=2.`,
     refusing.length > 0 &&
       `Some entries found no room in the cache, or in the part of it for new entries: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
     refusing.some((row) => row.sample < 1) &&

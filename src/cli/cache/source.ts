@@ -84,6 +84,8 @@ export class Pass implements Iterable<Requests> {
   requests = 0;
   /** Requests of size 0, which are left out as in libCacheSim. */
   empty = 0;
+  /** Requests with an earlier time than the one before. */
+  backwards = 0;
   /** The time of the last request. */
   elapsed = 0;
   /** Whether times are whole seconds, judged by the end of each batch. */
@@ -142,10 +144,12 @@ export class Pass implements Iterable<Requests> {
         continue;
       }
       if (kept < i) for (const column of [keys, sizes, operations, ttls]) column[kept] = column[i]!;
-      this.elapsed = Math.round(
+      const elapsed = Math.round(
         rate === undefined ? (times[i]! - this.start) * scale : (this.requests * 1e9) / rate,
       );
-      times[kept++] = this.elapsed;
+      if (elapsed < this.elapsed) this.backwards++;
+      this.elapsed = elapsed;
+      times[kept++] = elapsed;
       this.requests++;
     }
     this.inSeconds &&= this.elapsed % 1e9 === 0;
