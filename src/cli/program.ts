@@ -80,7 +80,7 @@ runs('compare')
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches('size', 1)
+searches('size', precisionOption(' (default: 1%; whole numbers exactly)'))
   .description('find the smallest or the largest value that meets a goal')
   .argument('<file>', 'scenario file')
   .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
@@ -92,7 +92,7 @@ searches('size', 1)
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
-searches('limit', 3)
+searches('limit', precisionOption().default(0.03, '3%'))
   .description('find the load that a design holds, what gives first, and what an overload does')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
@@ -290,8 +290,12 @@ function lazily<A extends unknown[]>(load: () => Promise<(...args: A) => unknown
   };
 }
 
+function precisionOption(remark = ''): Option {
+  return share('--precision <share>', `relative precision of the value found${remark}`, 0, 1);
+}
+
 /** A command that searches for a value, with the common options. */
-function searches(name: string, precisionPercent: number): Command {
+function searches(name: string, precision: Option): Command {
   return runs(name)
     .addOption(
       new Option(
@@ -300,12 +304,7 @@ function searches(name: string, precisionPercent: number): Command {
       ).choices(['smallest', 'largest']),
     )
     .addOption(share('--confidence <share>', 'one-sided confidence of verdicts', 0.5, 1).default(0.95, '95%'))
-    .addOption(
-      share('--precision <share>', 'relative precision of the value found', 0, 1).default(
-        precisionPercent / 100,
-        `${precisionPercent}%`,
-      ),
-    )
+    .addOption(precision)
     .option('--set <path=value>', 'change another value; several times', several('--set'))
     .option(
       '--surviving <fault>',

@@ -29,7 +29,10 @@ export async function needsOf(
   const axis = near(axisOf({ path: `nodes.${group}.count`, ...range, before: '', after: '' }), estimate, 1.1);
   const fixed = [...sizing.fixed, ...load.settingsAt(highest.load)];
   if (!accepts(source, [...fixed, ...axis.settingsAt(range.to)])) return undefined;
-  const sized = await runSizing({ ...sizing, fixed, axis, asked: { ...asked, goal: 'smallest' } }, runner);
+  const sized = await runSizing(
+    { ...sizing, fixed, axis, asked: { ...asked, goal: 'smallest', precision: 0 } },
+    runner,
+  );
   if (sized === undefined || sized.interrupted) return undefined;
   return {
     ...highest,

@@ -17,19 +17,19 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
   const about = { figure: parameter.label, unit: parameter.unit ?? 'count', base: answerOf(base) };
   if (chosen === undefined || answer === null)
     return { ...about, guesses: [], notes: ['No number was varied, because the search has no answer'] };
-  const precision = Math.max(PRECISION_MIN, sizing.asked.precision);
+  const coarse = Math.max(PRECISION_MIN, sizing.asked.precision ?? 0);
+  const precision = axis.range.whole ? (sizing.asked.precision ?? 0) : coarse;
   const search = {
     source,
-    axis: near(axis, chosen.number, 1 + 0.9 * precision),
+    axis: near(axis, chosen.number, 1 + 0.9 * coarse),
     asked: { ...sizing.asked, goal, precision },
   };
   const guesses = await guessesIn({ source, settings: [...fixed, ...axis.settingsAt(chosen.number)] });
-  const { whole } = axis.range;
   return rankGuesses(
     {
       ...about,
       guesses: guesses.filter(({ path }) => path !== parameter.path),
-      notes: whole ? [] : [`These searches have a precision of ${percent(precision)}`],
+      notes: precision === 0 ? [] : [`These searches have a precision of ${percent(precision)}`],
       async answer(settings) {
         const sized = await runSizing({ ...search, fixed: [...fixed, ...settings] }, runner).catch(
           ifMistake(undefined),
@@ -44,7 +44,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
           distance(now.bounds[0]!.value, before.bounds[0]!.value),
           distance(now.load, before.load),
         ];
-        return { ...found, shown: moved > (whole ? 0 : precision * answer.number), effect };
+        return { ...found, shown: moved > precision * answer.number, effect };
       },
     },
     runner,

@@ -30,7 +30,8 @@ export interface SizingAsked {
   readonly surviving?: readonly string[];
   readonly goal?: Goal;
   readonly confidence: number;
-  readonly precision: number;
+  /** If omitted, whole numbers are exact and other values within 1 %. */
+  readonly precision?: number;
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly runs?: number;
@@ -69,7 +70,7 @@ export async function runSizing(
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
-  const { confidence, precision, slo, surviving } = asked;
+  const { confidence, precision = axis.range.whole ? 0 : 0.01, slo, surviving } = asked;
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
   const seeds = seedsOf(asked.seed ?? seed, Math.max(2, asked.runs ?? RUNS_MAX));
@@ -211,7 +212,8 @@ function rerunOf(
     ...slo.map((text) => `--slo ${quoted(text)}`),
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
     ...(goal === undefined ? [] : [`--goal ${goal}`]),
-    `--confidence ${percent(confidence)} --precision ${percent(precision)}`,
+    `--confidence ${percent(confidence)}`,
+    ...(precision === undefined ? [] : [`--precision ${percent(precision)}`]),
   ];
   return `${words.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
 }

@@ -2,7 +2,7 @@
  * Searches a range for the smallest or largest value that meets the bounds.
  *
  * Tries both ends first (or doubles from the lower end if the upper one is only a limit), then bisects until the answer
- * and the next cheaper value are neighbours: consecutive whole numbers, or quantities within the precision. Undecided
+ * and the next cheaper value are neighbours: consecutive whole numbers, or values within the precision. Undecided
  * values count as not meeting the bounds. Finally tries one value well below and one well above the answer, to detect a
  * response that is not monotonic.
  *
@@ -20,7 +20,7 @@ export interface Range {
   readonly to: number;
   /** Whether only whole numbers are allowed. */
   readonly whole: boolean;
-  /** Quantities with a smaller relative difference count as neighbours. */
+  /** Values with a smaller relative difference count as neighbours. */
   readonly precision: number;
   /** Whether the upper end is only a limit, possibly far above the answer. */
   readonly open: boolean;
@@ -196,10 +196,9 @@ const WIDE = 4;
 
 /** A value strictly between two others; `undefined` if they are neighbours. */
 function between({ whole, precision }: Range, low: number, high: number): number | undefined {
-  if (low >= high) return undefined;
+  if (high - low <= precision * Math.abs(high)) return undefined;
   const middle = low > 0 && high / low > WIDE ? Math.sqrt(low * high) : (low + high) / 2;
   if (whole) return high - low <= 1 ? undefined : Math.min(high - 1, Math.max(low + 1, Math.round(middle)));
-  if (high - low <= precision * Math.abs(high)) return undefined;
   return roundest(middle, (Math.min(middle - low, high - middle) * 2) / 3);
 }
 

@@ -14,12 +14,13 @@ const whole = (from: number, to: number, open = false): Range => ({
   from,
   to,
   whole: true,
-  precision: 0.01,
+  precision: 0,
   open,
 });
 const quantity = (from: number, to: number, open = false): Range => ({
   ...whole(from, to, open),
   whole: false,
+  precision: 0.01,
 });
 
 interface Searched extends Found {
@@ -70,6 +71,13 @@ test('whole numbers: exactly the smallest or largest, and its neighbour', () => 
     ),
     { seed: 1, numRuns: 300 },
   );
+});
+
+test('whole numbers with a precision: fewer tries', () => {
+  const { answer, nextCheaper, tried } = search({ ...whole(100, 5000), precision: 0.1 }, from(979));
+  expect(answer).toBeGreaterThanOrEqual(979);
+  expect(nextCheaper).toBeGreaterThanOrEqual(0.9 * answer!);
+  expect(tried.length).toBeLessThan(search(whole(100, 5000), from(979)).tried.length);
 });
 
 test('quantities: within the precision', () => {
