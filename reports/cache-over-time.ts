@@ -56,10 +56,13 @@ export const cacheByVariant: Chart<SweepResult> = {
   },
 };
 
-export const cachesOf = (result: SweepResult): readonly Variant[] =>
-  result.points.flatMap(({ at, cacheOverTime: cache }) =>
-    cache === undefined ? [] : [{ ...cache, name: settingsText(result, varyingParameters(result), at) }],
+export function cachesOf(result: SweepResult): readonly Variant[] {
+  const varying = varyingParameters(result);
+  const labelled = varying.length > 1 || varying.some((i) => result.parameters[i]!.path.includes('.'));
+  return result.points.flatMap(({ at, cacheOverTime: cache }) =>
+    cache === undefined ? [] : [{ ...cache, name: settingsText(result, varying, at, labelled) }],
   );
+}
 
 /** The windows after the warm-up; the last one if there is none. */
 export const measuredOf = ({ windows, warmUp_s }: Variant): readonly Window[] =>
@@ -175,6 +178,7 @@ function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] 
   const line = windows.map((each) => ({ time_s: tidy(each.time_s + step / 2), value: figure.of(each) }));
   const color = OKABE_ITO.blue;
   const label = { type: 'text', align: 'left', dx: 4, limit: 130 };
+  const isLate = outages.length > 0 && outages[0]!.time_s > (span[0] + span[1]) / 2;
   return [
     ...layer(outages, { type: 'rect', color: FAILING, opacity: 0.2 }, { x, x2: { field: 'to_s' } }),
     ...layer(faults, { type: 'rule', color: INK.line }, { x }),
@@ -188,8 +192,8 @@ function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] 
     ),
     ...layer(
       row === ROW.latency ? outages.slice(0, 1) : [],
-      { ...label, text: '↑ no answer', color: FAILING, y: 10 },
-      { x },
+      { ...label, text: '↑ no answer', color: FAILING, y: 10, ...(isLate && { align: 'right', dx: -4 }) },
+      { x: isLate ? { ...x, field: 'to_s' } : x },
     ),
   ];
 }
