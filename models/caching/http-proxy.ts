@@ -22,8 +22,7 @@ export const httpProxy: Model<HttpProxy> = {
   leavesOut:
     'headers of requests, Vary, conditional requests (a revalidation is a full fetch), streaming of bodies, its own ' +
     'CPU time, health checks, disk caches that survive a restart; races between the threads of Traffic Server, and its caching of a bare 301 or 410; ' +
-    'the ' +
-    'repeated fetches of Squid and Varnish on a reused connection that breaks',
+    'the repeated fetches of Squid and Varnish on a reused connection that breaks',
   params,
   like: DEFAULTS_LIKE,
   checkParams,

@@ -5,7 +5,7 @@ import { recover, report, rowOf, write } from './participants/storage.js';
 import { type Ctx, type Participant, params, type State } from './participants/types.js';
 import { EVENT, passOn, publish, sagaIn } from './saga/events.js';
 import { memberFor, next, type Saga } from './saga/flow.js';
-import { synced, whenDurable } from './saga/journal.js';
+import { sync, synced, whenDurable } from './saga/journal.js';
 
 const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'>): Model<Participant> => ({
   ...own,
@@ -40,7 +40,8 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'
       if (saga === undefined) read(state, request, ctx);
       else execute(state, request, ctx, saga, own.sagaRole === 'ledger' ? saga.amount : 1);
     },
-    synced: ({ journal }, _, ctx) => synced(journal, ctx),
+    synced: ({ journal }, { batch }, ctx) => synced(journal, batch, ctx),
+    resync: ({ journal }, _, ctx) => sync(journal, ctx),
     committed(_, { id, net, request, result }, ctx) {
       report(ctx, id, net);
       if (request === undefined || result === undefined) return;

@@ -2,7 +2,7 @@
 import { duration, type Model, type NodeId, share } from '../../src/model/index.js';
 import { drive, recover, save } from './saga/drive.js';
 import { passOn, sagaIn } from './saga/events.js';
-import { emptyJournal, synced, whenDurable } from './saga/journal.js';
+import { emptyJournal, sync, synced, whenDurable } from './saga/journal.js';
 import { answer, groupOf, order } from './saga/orders.js';
 import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.js';
 
@@ -52,7 +52,8 @@ export const saga: Model<Coordinator> = {
       if (!state.sagas.get(event.id)?.saga.hasEnded) save(state, ctx, event);
       whenDurable(state.journal, ctx, { kind: 'acknowledge', request });
     },
-    synced: ({ journal }, _, ctx) => synced(journal, ctx),
+    synced: ({ journal }, { batch }, ctx) => synced(journal, batch, ctx),
+    resync: ({ journal }, _, ctx) => sync(journal, ctx),
     saved: drive,
     answer,
     acknowledge: (_, { request }, ctx) => ctx.ok(request, null),

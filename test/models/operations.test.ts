@@ -20,7 +20,7 @@ function does(model: string, f: string, object?: string): boolean {
   const params = object === undefined ? '' : `params: { object: ${object} }`;
   const text = `
 duration: 2s
-nodes: { db: { model: ${model}, count: 3, ${params} } }
+nodes: { db: { model: ${model}, count: ${models.get(model)!.countMax ?? 3}, ${params} } }
 clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% }, attempts: 3 } }`;
   const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));

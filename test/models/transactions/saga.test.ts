@@ -45,6 +45,11 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
     );
   });
 
+  test.each(['orders', 'ledger'])('a saga goes on when the disk of %s is no longer full', (group) => {
+    const faults = `[{ at: 50ms, for: 500ms, disk: ${group}, full: true }]`;
+    expect(run({ ...refusal, faults })).toMatchObject(compensated);
+  });
+
   // Richardson, §4.3
   test('a step after the pivot is repeated, and a saga that cannot finish is reported', () => {
     const pivot = { 'nodes.orders.params.pivot': 'ledger' };
