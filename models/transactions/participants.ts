@@ -27,7 +27,7 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'
     semanticLock && 'a step meets a lock',
   ],
   assumes: () => ({ goneMax: 0 }),
-  init: (_, ctx) => recover(ctx),
+  init: (_, ctx) => recover(ctx, own.sagaRole === 'ledger' ? undefined : 1),
   on: {
     *request(state, request, ctx) {
       const saga = sagaIn(request);
@@ -38,11 +38,11 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'
       if (saga === undefined && owner !== ctx.self) return ctx.forward(request, owner);
       yield* ctx.work('servers', ctx.params.service(saga?.action ?? 'read'));
       if (saga === undefined) read(state, request, ctx);
-      else execute(state, request, ctx, saga, own.sagaRole === 'ledger' ? saga.amount : 1);
+      else execute(state, request, ctx, saga);
     },
     synced: ({ journal }, _, ctx) => synced(journal, ctx),
-    committed(_, { id, net, request, result }, ctx) {
-      report(ctx, id, net);
+    committed(state, { id, net, request, result }, ctx) {
+      report(state, ctx, id, net);
       if (request === undefined || result === undefined) return;
       if ('why' in result && request.f !== EVENT) ctx.no(request, result.why);
       else ctx.ok(request, result.kind);
@@ -70,8 +70,8 @@ function read(state: State, request: Request, ctx: Ctx): void {
 }
 
 /** In a choreography, the step and the event that follows from it are one record: a transactional outbox. */
-function execute(state: State, request: Request, ctx: Ctx, saga: Saga, amount: number): void {
-  const decision = decide(state, ctx, saga, amount);
+function execute(state: State, request: Request, ctx: Ctx, saga: Saga): void {
+  const decision = decide(state, ctx, saga, state.unit ?? saga.amount);
   if (typeof decision === 'string') {
     ctx.fail(request, decision);
     return;

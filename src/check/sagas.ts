@@ -41,7 +41,10 @@ function partial(saga: SagaRecord, reporting: ReadonlySet<string>): string | und
   if (endedAt === undefined) return undefined;
   if (isCompensated && completed.length > 0) return 'was both completed and compensated';
   const wrong = groups.find((group) => reporting.has(group) && (netOf(saga, group) === 0) !== isCompensated);
-  if (wrong === undefined) return undefined;
+  if (wrong === undefined) {
+    const repeated = groups.find((group) => effectAt(saga, group)?.isRepeated);
+    return repeated && `took effect more than once at ${repeated}`;
+  }
   return isCompensated
     ? `was compensated, but left an effect at ${wrong}`
     : `was completed without an effect at ${wrong}`;
@@ -64,6 +67,8 @@ export function judgePayments(ledger: string, { sagas = [] }: SagaEvidence): Jud
 export function judgeSales(stock: string, { sagas = [] }: SagaEvidence): Judgement {
   const sold = sagas.filter(({ groups, completed }) => groups.includes(stock) && completed.length > 0);
   if (sold.length === 0) return judgedNothing(`no saga with ${stock} was completed`);
+  if (sold.every((saga) => effectAt(saga, stock)?.limit === Infinity))
+    return judgedNothing(`${stock} has an unlimited stock; set its parameter available`);
   const seen = formatCount(sold.length, 'sale');
   for (const sales of groupedBy(sold, ({ completed }) => jsonKey(completed[0]!.key)).values()) {
     const limit = sales.flatMap(({ effects }) => effects).find(({ group }) => group === stock)?.limit ?? 0;
@@ -77,8 +82,9 @@ export function judgeSales(stock: string, { sagas = [] }: SagaEvidence): Judgeme
   return judgement('valid', seen, sold.length);
 }
 
-const netOf = ({ effects }: SagaRecord, group: string): number =>
-  effects.findLast((each) => each.group === group)?.net ?? 0;
+const effectAt = ({ effects }: SagaRecord, group: string) => effects.findLast((each) => each.group === group);
+
+const netOf = (saga: SagaRecord, group: string): number => effectAt(saga, group)?.net ?? 0;
 
 function judgeEach(
   sagas: readonly SagaRecord[],

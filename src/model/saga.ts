@@ -8,8 +8,17 @@ export type SagaEvent =
   /** `key` and `amount`: the item and the price, as the client ordered them. */
   | { readonly kind: 'completed'; readonly saga: string; readonly key: Json; readonly amount: number }
   | { readonly kind: 'compensated'; readonly saga: string }
-  /** The net effect of the saga at this group so far, in money or units; `limit`: the most that a key has to give. */
-  | { readonly kind: 'took'; readonly saga: string; readonly net: number; readonly limit?: number };
+  /**
+   * The net effect of the saga at this group so far, in money or units. `limit`: the most that a key has to give.
+   * `once`: the effect of one execution of the step.
+   */
+  | {
+      readonly kind: 'took';
+      readonly saga: string;
+      readonly net: number;
+      readonly limit?: number;
+      readonly once?: number | undefined;
+    };
 
 /** The claim that applies to a model: `every-saga-ends`, `money-is-kept` or `never-oversold`. */
 export type SagaRole = 'coordinator' | 'ledger' | 'stock';

@@ -20,5 +20,6 @@ export interface SagaRecord {
     readonly at: Instant;
     readonly net: number;
     readonly limit: number;
+    readonly isRepeated: boolean;
   }[];
 }

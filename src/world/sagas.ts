@@ -22,7 +22,13 @@ export function noteSaga(sagas: Map<string, SagaRecord>, event: SagaEvent, group
       return;
     case 'took':
       if (saga.effects.findLast((each) => each.group === group)?.net !== event.net)
-        saga.effects.push({ group, at, net: event.net, limit: event.limit ?? Infinity });
+        saga.effects.push({
+          group,
+          at,
+          net: event.net,
+          limit: event.limit ?? Infinity,
+          isRepeated: event.net > (event.once ?? Infinity),
+        });
       return;
     case 'completed':
       saga.completed.push(event);

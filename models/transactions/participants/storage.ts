@@ -19,8 +19,9 @@ export function write(state: State, ctx: Ctx, change: Change): void {
   apply(state, change);
 }
 
-export function recover(ctx: Ctx): State {
+export function recover(ctx: Ctx, unit: State['unit']): State {
   const state: State = {
+    unit,
     rows: new Map(),
     steps: new Map(),
     nets: new Map(),
@@ -30,14 +31,14 @@ export function recover(ctx: Ctx): State {
   };
   for (const change of ctx.disk.log(LOG)) apply(state, change as Change);
   // A record can survive a crash although its sync was never reported.
-  for (const [id, net] of state.nets) report(ctx, id, net);
+  for (const [id, net] of state.nets) report(state, ctx, id, net);
   for (const step of state.steps.values()) if (step.status === 'reserved') scheduleExpiry(step, ctx);
   for (const event of state.outbox.values()) ctx.after(0, { kind: 'publish', event });
   return state;
 }
 
-export const report = (ctx: Ctx, saga: string, net: number): void =>
-  ctx.saga({ kind: 'took', saga, net, limit: ctx.params.available });
+export const report = ({ unit }: State, ctx: Ctx, saga: string, net: number): void =>
+  ctx.saga({ kind: 'took', saga, net, limit: ctx.params.available, once: unit });
 
 function scheduleExpiry({ id, at }: Step, ctx: Ctx): void {
   ctx.after(Math.max(0, at + ctx.params.expiresAfter - ctx.wallClock()), { kind: 'expire', id });

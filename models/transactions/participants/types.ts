@@ -91,6 +91,8 @@ export type Durable =
   | { readonly kind: 'publish'; readonly event: Saga };
 
 export interface State {
+  /** What a step takes; `undefined`: the amount of the order. */
+  readonly unit: number | undefined;
   readonly rows: Map<Json, Row>;
   readonly steps: Map<string, Step>;
   /** By saga: the sum of its changes to rows. Only claims use it. */

@@ -148,3 +148,24 @@ test('a hot row takes one increment per lock time, and 16 rows several times as 
   expect(rate('one row') / oneRow).toBeCloseTo(1, 1);
   expect(rate('16 rows')).toBeGreaterThan(6 * oneRow);
 });
+
+test.each(['stock', 'ship'])(
+  'a step at %s that is repeated after its key has expired is reported',
+  (group) => {
+    const ends = (keysKept: string) =>
+      shop({
+        [`nodes.${group}.params`]: `{ service: 300ms, keysKept: ${keysKept} }`,
+        faults: '[{ at: 200ms, for: 1s, crash: orders }]',
+      }).judgements[0]!;
+    expect(ends('500ms').reason).toContain(`more than once at ${group}`);
+    expect(ends('5s').verdict).toBe('valid');
+  },
+);
+
+test('an unlimited stock is no evidence against overselling', () => {
+  const { judgements } = shop({
+    'nodes.stock.params.available': 'unlimited',
+    expect: '[never-oversold(stock)]',
+  });
+  expect(judgements[0]!.reason).toContain('judged nothing');
+});
