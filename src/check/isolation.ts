@@ -67,7 +67,7 @@ function judge(
     if (first === undefined) return judgement('valid', seen, judged);
     const involved = first.transactions.map((id) => sent[id]!);
     const names = [...new Set(found.map(({ type }) => type))].join(', ');
-    return judgement('invalid', `${names} in ${seen}`, judged, {
+    return judgement('invalid', `${names} among ${seen}`, judged, {
       reason: explain(first, involved),
       window: involved.map(refOf),
     });
@@ -105,5 +105,17 @@ function explain({ type, cycle, explanation }: Anomaly, involved: readonly Sent[
     const steps = stepsOf(operation).map(([f, key, value]) => `${f}(${key}, ${show(value)})`);
     return ` T${i + 1} (${client}#${operation.process}, ${operation.outcome}): ${steps.join(' ')}.`;
   });
-  return `${type}${cycle === undefined ? ' in T1' : ''}: ${explanation}.${listed.join('')}`;
+  const text = `${type}${cycle === undefined ? ' in T1' : ''}: ${explanation}.${listed.join('')}`;
+  return text.replace(/\bT(\d+)\b/g, (name, number) => nameInScript(involved, number - 1) ?? name);
+}
+
+/** The name of the connection, with a prime for each earlier transaction of it; `T0` for lines that name none. */
+function nameInScript(involved: readonly Sent[], place: number): string | undefined {
+  const own = involved[place]?.operation;
+  if (own === undefined || involved.some(({ operation }) => operation.connection === undefined))
+    return undefined;
+  const earlier = involved.filter(
+    ({ operation }) => operation.connection === own.connection && operation.start < own.start,
+  );
+  return (own.connection || 'T0') + '′'.repeat(earlier.length);
 }

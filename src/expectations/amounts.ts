@@ -35,7 +35,10 @@ const claim = (
       return { word, expected: `nodes that only ${writer} writes to`, hint: `${other.name} writes too` };
     if (sent.some(({ kind }) => kind === needed)) return unseenWrites({ ...group, target: word }, groups);
     const expected = `the target of clients with ${needed} among their transactions, or a transactions/${role}`;
-    return { word, expected, hint: undefined };
+    const front = [...groups.values()].find((each) =>
+      each.transactions?.some(({ kind }) => kind === needed),
+    )?.target;
+    return { word, expected, hint: front && `did you mean ${name}(${front})?` };
   },
   judge: ({ group }, evidence) =>
     evidence.record.sagas?.some(({ groups }) => groups.includes(group))

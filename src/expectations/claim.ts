@@ -54,8 +54,8 @@ export interface ClaimWord<C extends ClaimData> extends Word {
   /** Why it is not applicable to that group, which exists and is of the right kind. */
   misuse?(claim: C, group: Group, groups: Groups): Misuse | undefined;
   judge(claim: C, evidence: Evidence): Judgement;
-  /** Which figure to show if all runs are valid: the sum of operations or checks, or the longest duration. */
-  readonly tells: 'operations' | 'checks' | 'messages' | 'the longest';
+  /** Which figure to show if all runs are valid: the sum of operations or checks, one run's text, or the longest duration. */
+  readonly tells: 'operations' | 'checks' | 'one run' | 'the longest';
   /** Whether nodes must report the order of versions or the contents of replicas, or messages be followed. */
   readonly needs: readonly ('orders' | 'contents' | 'deliveries')[];
 }

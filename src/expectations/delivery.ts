@@ -37,7 +37,7 @@ const claim = (name: DeliveryName, clauses: readonly Clause[], about: string): C
       ok({ kind: name, text: subject.text, group: subject.of, ...read }),
     ),
   judge: (asked, { record }) => judgeDelivery(name, asked, record),
-  tells: 'messages',
+  tells: 'one run',
 });
 
 export const DELIVERY_CLAIMS = [

@@ -17,7 +17,7 @@ const claim = (
   about: string,
   judge: (statements: readonly Operation[]) => Judgement,
 ): ClaimWord<ScriptClaim> => ({
-  ...{ name, about, example: `${name}(app)`, groups: 'clients', tells: 'operations', needs: [] },
+  ...{ name, about, example: `${name}(app)`, groups: 'clients', tells: 'one run', needs: [] },
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
   groupOf: ({ client }) => client,

@@ -65,6 +65,8 @@ export interface Operation {
   readonly degraded?: true;
   /** Whether it is an aborted transaction that a later operation continues. Only that one counts in latencies. */
   readonly restarted?: true;
+  /** For a transaction of a script: its connection, such as `T1`, or `''`. */
+  readonly connection?: string;
   /** Position of the invocation in the history. */
   readonly start: number;
   /** Position of the completion; `Infinity` for `info`, because it may still take effect. */

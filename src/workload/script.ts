@@ -42,6 +42,7 @@ export class ScriptedClients implements Clients {
   private readonly connections = new Map<string, Connection>();
   /** By the number of the transaction in the history. */
   private readonly steps = new Map<number, Step[]>();
+  private readonly names = new Map<number, string>();
   private readonly lines: readonly Line[];
   private readonly ids: readonly number[];
   private readonly edge: Edge;
@@ -83,7 +84,12 @@ export class ScriptedClients implements Clients {
       const steps = this.steps.get(operation.id)?.filter((step) => isDependency(step, last.get(step.op[1])));
       if (steps === undefined) return operation;
       const input = steps.map(({ op }) => (op[0] === 'append' ? op : op.with(2, null)));
-      return { ...operation, input, output: operation.outcome === 'ok' ? steps.map(({ op }) => op) : null };
+      return {
+        ...operation,
+        connection: this.names.get(operation.id)!,
+        input,
+        output: operation.outcome === 'ok' ? steps.map(({ op }) => op) : null,
+      };
     });
     return { ...record, operations };
   }
@@ -169,6 +175,7 @@ export class ScriptedClients implements Clients {
     if (statement.verb === 'begin') {
       const recorded = this.recorder.invoke(this.allocate(), { f: TXN, value: [] }, kernel.now, kernel.now);
       this.steps.set(recorded, []);
+      this.names.set(recorded, this.lines[number]!.connection);
       const { status, value, error } = yield { f: 'begin' };
       connection.open = { id: value, recorded, hasEnded: false };
       return status === 'ok' ? 'done' : this.end(connection.open, 'fail', error);

@@ -105,13 +105,13 @@ function poolValid(expectation: Expectation, judgements: readonly Heard[], judge
   const longest = judgements.reduce((a, b) => ((b.judgement.value ?? 0) > (a.judgement.value ?? 0) ? b : a));
   const summary = tellsOf(expectation);
   const seen =
-    summary === 'the longest' || summary === 'messages'
+    summary === 'the longest' || summary === 'one run'
       ? longest.judgement.observed
       : formatCount(judged, summary === 'checks' ? 'check' : 'operation');
   const runs =
     judgements.length === 1
       ? ''
-      : ` in ${summary === 'messages' ? 'one of ' : ''}${formatCount(judgements.length, 'run')}`;
+      : ` in ${summary === 'one run' ? 'one of ' : ''}${formatCount(judgements.length, 'run')}`;
   const unasked = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const observed = `${seen}${runs}${unasked}`;
   return {

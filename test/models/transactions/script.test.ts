@@ -4,7 +4,7 @@ import { recordEvents } from '../../../src/observe/record-history.js';
 import { pairTransactions } from '../../../src/observe/transaction.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { judged, parsed } from '../../support/judged.js';
-import { models } from '../../support/small-scenario.js';
+import { models, pointOf } from '../../support/small-scenario.js';
 import { differences, scripted } from './scripted.js';
 
 const START = 'insert into t values (1, 10), (2, 20);\n\n';
@@ -56,4 +56,22 @@ test('nothing counts as prevented because of further rows, or because the run is
   expect(judged(text('1 => 11')).verdicts).toEqual(['valid']);
   expect(judged(text('1 => 10')).verdicts).toEqual(['invalid']);
   expect(judged(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['invalid']);
+});
+
+test('an explanation names transactions as the script does', () => {
+  const script = `${START}begin; -- T7
+    select * from t where id = 1; -- T7
+    update t set value = 11 where id = 1; -- T1
+    update t set value = 0; -- T1
+    select * from t where id = 2; -- T7
+    commit; -- T7`;
+  const { reason } = judged(scripted(script, 'isolation: read-committed'), { expect: '[serializable(app)]' })
+    .judgements[0]!;
+  for (const step of ['T7 < T1,', 'T1 < T1′,', 'T1′ < T7,']) expect(reason).toContain(step);
+});
+
+test('the result names the statement that prevented an anomaly', () => {
+  const settings = { 'nodes.db.params.isolation': 'snapshot-isolation' };
+  const point = pointOf('anomalies/p4.yaml', settings, { runs: 1, expect: ['prevented(app)'] });
+  expect(point.expectations[0]!.observed).toMatch(/update .* T2.*ERROR/);
 });
