@@ -45,8 +45,8 @@ export const measuresByValue: Chart<SweepResult> = {
   spec,
 };
 
-/** A mean or share of a model's measure. */
-type Figure = Pick<Row, 'metric' | 'of' | 'unit'>;
+/** A mean or share of a model's measure, or its maximum if that has a bound. */
+type Figure = Pick<Row, 'metric' | 'of' | 'unit' | 'quantile'>;
 
 interface View {
   /** The number on the axis, if there is one. */
@@ -73,12 +73,20 @@ function viewOf(result: SweepResult): View {
   const variants = everyVariant.slice(0, VARIANTS_MAX);
   const drawn = variants.flatMap(({ points }) => points.map(({ point }) => point));
   const found = new Map<string, Figure>();
-  for (const row of drawn.flatMap(({ rows }) => rows))
-    if (isMean(row) && row.value !== null) found.set(JSON.stringify([row.of, row.metric]), row);
+  const rows = drawn.flatMap((point) => point.rows).filter(isMeasure);
+  for (const quantile of [undefined, 1])
+    for (const row of rows)
+      if (row.quantile === quantile && row.value !== null)
+        found.set(JSON.stringify([row.of, row.metric]), row);
   const all = [...found.values()];
   // Omits figures that are the same everywhere.
   const telling = all.filter((figure) => differs(drawn.map((point) => rowAt(point, figure))));
-  const figures = (telling.length === 0 ? all : telling).slice(0, PANELS_MAX);
+  // The title tells the first figure, so those that are 0 wherever they are measured come last.
+  const isZero = (figure: Figure) => Number(drawn.every((point) => !rowAt(point, figure)?.value));
+  const figures = (telling.length === 0 ? all : telling.toSorted((a, b) => isZero(a) - isZero(b))).slice(
+    0,
+    PANELS_MAX,
+  );
   const isFlat = ({ points }: Variant) =>
     figures.every((each) => new Set(points.map(({ point }) => rowAt(point, each)?.value ?? null)).size === 1);
   const same = axis !== undefined && variants.length > SERIES.length ? variants.filter(isFlat) : [];
@@ -92,8 +100,7 @@ function viewOf(result: SweepResult): View {
   };
 }
 
-const isMean = ({ measured, quantile, after_ms }: Row): boolean =>
-  measured !== undefined && quantile === undefined && after_ms === undefined;
+const isMeasure = ({ measured, after_ms }: Row): boolean => measured !== undefined && after_ms === undefined;
 
 /** Whether some values are missing, or two differ by more than their intervals. */
 function differs(rows: readonly (Row | undefined)[]): boolean {
@@ -103,8 +110,8 @@ function differs(rows: readonly (Row | undefined)[]): boolean {
   return Math.max(...lows.map(Number)) > Math.min(...highs.map(Number));
 }
 
-const rowAt = ({ rows }: SweepPoint, { metric, of }: Figure): Row | undefined =>
-  rows.find((row) => isMean(row) && row.metric === metric && row.of === of);
+const rowAt = ({ rows }: SweepPoint, { metric, of, quantile }: Figure): Row | undefined =>
+  rows.find((row) => isMeasure(row) && row.quantile === quantile && row.metric === metric && row.of === of);
 
 /** Rows with shares in percent. */
 function rowsOf(figure: Figure, variants: readonly Variant[]): readonly SweptRow[] {
@@ -183,13 +190,17 @@ function dotsOf(
 
 /** The heading of a panel; `null` for a single one, because the frame has a title. */
 function axisTitle(figure: Figure, figures: readonly Figure[]): string {
-  const unit = figure.unit === 'ratio' ? '%' : figure.unit === 'ms' ? 'ms' : 'mean';
-  return figures.length === 1 ? `${figure.metric} (${unit})` : unit;
+  const unit =
+    figure.unit === 'ratio' ? '%' : figure.unit === 'ms' ? 'ms' : figure.quantile === 1 ? 'count' : 'mean';
+  return figures.length === 1 ? `${labelOf(figure)} (${unit})` : unit;
 }
 
+const labelOf = ({ metric, quantile }: Figure): string => (quantile === 1 ? `${metric}, at most` : metric);
+
 /** Includes the group if there are several. */
-function nameOf({ metric, of }: Figure, figures: readonly Figure[]): string {
-  const name = capital(metric);
+function nameOf(figure: Figure, figures: readonly Figure[]): string {
+  const { of } = figure;
+  const name = capital(labelOf(figure));
   return figures.every((each) => each.of === of) ? name : `${name} (${of})`;
 }
 
@@ -207,7 +218,9 @@ function findingOf({ figures, axis, variants }: View): string {
     .sort((a, b) => a.value - b.value || (a.name < b.name ? -1 : 1))
     .map(({ name, value }) => `${quantity(value, figure.unit)}${name === '' ? '' : ` with ${name}`}`);
   const what =
-    axis === undefined ? nameOf(figure, [figure]) : `At ${setting(axis.parameter, x!)}, the ${figure.metric}`;
+    axis === undefined
+      ? nameOf(figure, [figure])
+      : `At ${setting(axis.parameter, x!)}, the ${labelOf(figure)}`;
   if (told.length === 0) return `${what}: no figure`;
   return `${what}: ${told.length <= TOLD_MAX ? listed(told) : `between ${told[0]} and ${told.at(-1)}`}`;
 }

@@ -29,11 +29,13 @@ expect:
   - strict-serializable(orders)
   - availability(strangers) > 99%
   - max(db.doubt) < 3.5s
+  - max(db.blocked) < 1s # a neighbour gives up after the timeout
+  - max(db.victims) < 250
 sweep:
-  dies:
+  crash:
     before the prepare: { faults: [{ at: 2s, for: 3s, crash: executing(db) }] }
     during the votes: { faults: [{ at: 2s, for: 3s, crash: preparing(db) }] }
     while it logs the commit: {}
     before it tells the commit: { faults: [{ at: 2s, for: 3s, crash: committing(db) }] }
     with three replicas: { nodes.db.count: 6, nodes.db.params.replicas: 3 }
-report: [throughput, measures, throughput-by-variant]
+report: [throughput, measures, throughput-by-variant, measures-by-value]

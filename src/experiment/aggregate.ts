@@ -19,7 +19,7 @@ import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
 import { poolJudged } from './aggregate/judged.js';
-import { measureRows, tableRows } from './aggregate/measures.js';
+import { maximumRows, measureRows, tableRows } from './aggregate/measures.js';
 import { outageRows } from './aggregate/outages.js';
 import { peakRows } from './aggregate/peaks.js';
 import { type Heard, poolExpectation } from './aggregate/pool.js';
@@ -112,6 +112,13 @@ export function createAggregate(
         ...failureRows(scenario, merged),
         ...outageRows(scenario, runs),
         ...tableRows(measured(), runs.length),
+        ...tableRows(
+          maximumRows(
+            runs.map(({ measures }) => measures),
+            scenario.expect,
+          ),
+          runs.length,
+        ),
         ...warmUpRow(scenario, runs.length),
       ].map((row) => beside(row, theory)),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),

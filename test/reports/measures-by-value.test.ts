@@ -54,3 +54,12 @@ test('a figure that only variants have which are not drawn has no panel', () => 
   expect(drawn).toContain('tandard error');
   expect(drawn).not.toContain('ullest member');
 });
+
+test('a maximum takes the place of its mean', () => {
+  const result = placement({ points: [100] });
+  const points = result.points.map((point) => ({
+    ...point,
+    rows: point.rows.flatMap((row) => [row, { ...row, quantile: 1, value: 3 * row.value! }]),
+  }));
+  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain('loads, at most: 3 % with');
+});

@@ -41,7 +41,8 @@ function grant(lock: Lock, branch: Branch, isExclusive: boolean): boolean {
 /** Makes the branch wait at a locked key. It is added to `ready` when it can go on. */
 export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait['wants'], ctx: Ctx): void {
   const lock = leader.locks.get(key)!;
-  branch.wait = { lock, wants, since: ctx.monotonicClock(), probes: new Set(), isBehindDoubt: blame(lock) };
+  const since = ctx.monotonicClock();
+  branch.wait = { lock, wants, since, probes: new Set(), blockedSince: blame(lock) ? since : undefined };
   if (wants === 'outcome') lock.readers.push(branch);
   else if (lock.holders.includes(branch)) lock.queue.unshift(branch);
   else lock.queue.push(branch);
@@ -54,18 +55,21 @@ export function blame({ holders }: Lock): boolean {
 }
 
 /** The branch is in doubt from now on: all that wait for its locks are its victims. */
-export function blockWaiters(branch: Branch): void {
+export function blockWaiters(branch: Branch, ctx: Ctx): void {
   for (const { queue } of branch.locks) {
     branch.victims += queue.length;
-    for (const { wait } of queue) wait!.isBehindDoubt = true;
+    for (const { wait } of queue) wait!.blockedSince ??= ctx.monotonicClock();
   }
 }
 
+function unblock(wait: Wait, ctx: Ctx): void {
+  if (wait.blockedSince !== undefined) ctx.measure('blocked', ctx.monotonicClock() - wait.blockedSince);
+  wait.blockedSince = undefined;
+}
+
 function endWait(branch: Branch, ctx: Ctx): void {
-  const { since, isBehindDoubt } = branch.wait!;
-  const waited = ctx.monotonicClock() - since;
-  ctx.measure('waited', waited);
-  if (isBehindDoubt) ctx.measure('blocked', waited);
+  ctx.measure('waited', ctx.monotonicClock() - branch.wait!.since);
+  unblock(branch.wait!, ctx);
   branch.wait = undefined;
 }
 
@@ -83,6 +87,8 @@ export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
     if (lock.holders.length === 1) lock.holders.pop();
     else lock.holders.splice(lock.holders.indexOf(branch), 1);
     lock.isExclusive = false;
+    if (isInDoubt(branch) && !lock.holders.some(isInDoubt))
+      for (const { wait } of lock.queue) unblock(wait!, ctx);
     while (lock.readers.length > 0) wake(leader, lock.readers.shift()!, ctx);
     admit(leader, lock, ctx);
   }

@@ -18,7 +18,7 @@ export function onPrepare(leader: Leader, { id, branch: number, readOnly }: Sent
   }
   branch.phase = 'preparing';
   branch.at = newTimestamp(leader, ctx);
-  blockWaiters(branch);
+  blockWaiters(branch, ctx);
   const reads = leader.level.isSsi ? [...readKeys(branch)] : [];
   markReads(leader, reads, branch.snapshot, readOnly ? 0 : 1);
   const locks = branch.locks.map(({ key, isExclusive }) => ({ key, isExclusive }));

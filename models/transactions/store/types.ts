@@ -123,7 +123,8 @@ export interface Wait {
   readonly since: Duration;
   /** Numbers of the probes that have passed. */
   readonly probes: Set<number>;
-  isBehindDoubt: boolean;
+  /** Since when a holder of the lock is in doubt, if one is. */
+  blockedSince: Duration | undefined;
 }
 
 /** What a shard's leader has in memory only. */

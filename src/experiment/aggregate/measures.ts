@@ -4,6 +4,7 @@
  * Values of all runs are pooled before a quantile is taken; the interval comes from the differences between runs.
  */
 
+import type { Expectation } from '../../expectations/index.js';
 import type { MeasureRow, Row } from '../../observe/result.js';
 import type { MeasureRecord } from '../../observe/run-record.js';
 import {
@@ -23,7 +24,7 @@ export type Measured = readonly MeasureRecord[];
 
 /** Quantiles of a distribution's curve. */
 const CURVE = Array.from({ length: 99 }, (_, i) => (i + 1) / 100).concat([0.995, 0.999]);
-const TABLE: readonly number[] = [0.5, 0.9, 0.99];
+const TABLE: readonly number[] = [0.5, 0.9, 0.99, 1];
 /** Minimum number of values beyond a quantile, as for latencies. */
 const BEYOND = 5;
 const NS_PER_MS = 1e6;
@@ -76,6 +77,28 @@ export function tableRows(measures: readonly MeasureRow[], runs: number): readon
       measured: key,
       ...(after_ms !== undefined && { after_ms }),
     }));
+}
+
+/** The largest value of all runs, as quantile 1, of each measure whose maximum has a bound. */
+export function maximumRows(
+  runs: readonly Measured[],
+  expectations: readonly Expectation[],
+): readonly MeasureRow[] {
+  const isBounded = ({ group, key }: MeasureRecord) =>
+    expectations.some(
+      (each) =>
+        each.kind === 'measured' &&
+        each.metric.kind === 'max' &&
+        each.group === group &&
+        each.measure === key,
+    );
+  return series(runs.map((run) => run.filter(isBounded))).flatMap(
+    ({ of, key, measure, unit, perRun, after }) => {
+      const all = sorted(pooled(perRun));
+      const row = { of, key, measure, unit, quantile: 1, ciLow: null, ciHigh: null, figures: sizeOf(all) };
+      return row.figures === 0 ? [] : [{ ...row, value: orderStatistic(all, 1), ...after }];
+    },
+  );
 }
 
 interface Series {

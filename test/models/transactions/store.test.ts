@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { judged } from '../../support/judged.js';
-import { textOf } from '../../support/small-scenario.js';
+import { pointOf, textOf } from '../../support/small-scenario.js';
 import { differences } from './scripted.js';
 
 const START = 'insert into t values (1, 10), (2, 20), (3, 30);\nbegin; -- T1\nbegin; -- T2';
@@ -47,7 +47,13 @@ function dying(fault: string, settings = {}) {
   });
   expect(record.faults[0]!.nodes).toHaveLength(1);
   const most = (name: string) => Math.max(...record.measures.find(({ key }) => key === name)!.values);
-  return { doubt: most('doubt') / 1e9, waited: most('waited') / 1e9, victims: most('victims'), verdicts };
+  return {
+    doubt: most('doubt') / 1e9,
+    waited: most('waited') / 1e9,
+    blocked: most('blocked') / 1e9,
+    victims: most('victims'),
+    verdicts,
+  };
 }
 
 test.each(['preparing', 'deciding', 'committing'])(
@@ -60,6 +66,28 @@ test.each(['preparing', 'deciding', 'committing'])(
     expect(new Set(verdicts)).toEqual(new Set(['valid']));
   },
 );
+
+test('a long queue counts as blocked only while its lock is in doubt', () => {
+  const { blocked, doubt, waited } = dying('for: 3s, crash: executing(db)', {
+    'clients.neighbours.transactions.look': 'exactly(w(1))',
+    'nodes.db.params.roundTrip': '20ms',
+  });
+  expect(waited).toBeGreaterThan(0.3);
+  expect(blocked).toBeGreaterThan(0);
+  expect(blocked).toBeLessThan(doubt + 0.005); // and the sync of the prepare
+  expect(dying('for: 3s, crash: deciding(db)').blocked).toBeGreaterThan(0.49);
+});
+
+test('a sweep has the maximum of each measure whose maximum is bounded', () => {
+  const { rows } = pointOf(
+    'transactions/coordinator-dies.yaml',
+    {},
+    { runs: 1, expect: ['max(db.doubt) < 4s'] },
+  );
+  const maxima = rows.filter(({ measured, quantile }) => measured !== undefined && quantile === 1);
+  expect(maxima).toMatchObject([{ measured: 'doubt' }]);
+  expect(maxima[0]!.value).toBeGreaterThan(2990);
+});
 
 test('doubt is short before the prepare or with replicas, and counts to the end if the coordinator stays away', () => {
   const early = dying('for: 3s, crash: executing(db)');
