@@ -53,7 +53,7 @@ function finding(result: SweepResult): string {
       .filter(({ x }) => x === last)
       .map(
         ({ point }) =>
-          `${quantity(abortsAt(point)!.value!, 'ratio')} abort and p99 is ${latencyText(latencyOf(p99At(point))!)}${name && ` with ${name}`}`,
+          `${quantity(Number(abortsAt(point)!.value!.toPrecision(3)), 'ratio')} abort and p99 is ${latencyText(latencyOf(p99At(point))!)}${name && ` with ${name}`}`,
       ),
   );
   return capital(`${axis === undefined ? '' : `at ${setting(axis.parameter, last)}, `}${costs.join('; ')}`);
@@ -80,7 +80,7 @@ function spec(result: SweepResult): Spec {
         };
       }),
     );
-  const panel = (rows: readonly SweptRow[], title: string): Spec =>
+  const panel = (rows: readonly SweptRow[], title: string, log: boolean): Spec =>
     axis === undefined || axis.values.length === 1
       ? dotPanel({ rows, names, x: figureScale(figuresIn(rows), title), axis: { title: legend } })
       : curvePanel({
@@ -88,7 +88,8 @@ function spec(result: SweepResult): Spec {
           names,
           legend,
           title,
-          height: 170,
+          log,
+          height: 220,
           xs: axis.values,
           xTitle: parameterTitle(axis.parameter),
           xUnit: axis.parameter.unit,
@@ -100,10 +101,15 @@ function spec(result: SweepResult): Spec {
       title: finding(result),
       subtitle: [
         HOW_TO_READ,
-        ...marksTold(latencies, 'Dashed lines'),
+        ...marksTold(latencies, 'Dashed lines', 'Shaded, or the bar through a mark'),
         notDrawn(all.length - VARIANTS_MAX, 'more variant'),
       ],
     },
-    { vconcat: [panel(latencies, 'p99 latency (ms)'), panel(rowsOf(abortsAt, 100), 'aborted (%)')] },
+    {
+      vconcat: [
+        panel(latencies, 'p99 latency (ms)', true),
+        panel(rowsOf(abortsAt, 100), 'aborted (%)', false),
+      ],
+    },
   );
 }

@@ -158,7 +158,14 @@ function twoWays(result: SweepResult, { main, what }: PointFigures): Block[] {
       return point === undefined ? 'not done' : figureCell(point, main.rowOf(point));
     }),
   ]);
-  const columns = [result.parameters[line]!.label, ...across.map((x) => right(valueText(result, column, x)))];
+  const titles = across.map((x) => valueText(result, column, x));
+  // A terminal has room for more columns of `400/s` than of `poisson(400/s)`.
+  const rates = titles.map((text) => /^poisson\((.+)\)$/.exec(text)?.[1]);
+  const briefs = rates.includes(undefined) ? titles : rates;
+  const columns = [
+    result.parameters[line]!.label,
+    ...titles.map((text, i) => right(text, 5, { brief: briefs[i]! })),
+  ];
   const title = `${main.title}${what === undefined ? '' : ` ${what}`}, across: ${result.parameters[column]!.label}`;
   return [paragraph(title), ...withKey(table(columns, rows))];
 }

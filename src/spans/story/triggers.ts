@@ -25,7 +25,7 @@ export function triggersOf(
       ({ text, nodes, from, to }): Trigger => ({
         kind: 'fault',
         at: nodes.join(', '),
-        text: `Fault: ${text}.`,
+        text: `Fault: ${text}.${nodes.length === 1 && text.includes('(') && !text.includes(nodes[0]!) ? ` It hit ${nodes[0]} at ${formatInstant(from)}.` : ''}`,
         from,
         to,
       }),
