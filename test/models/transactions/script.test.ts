@@ -1,10 +1,12 @@
 /** Scripts: errors, printing, claims, and the history. */
 import { expect, test } from 'vitest';
+import { createAggregate } from '../../../src/experiment/aggregate.js';
+import { runOne } from '../../../src/experiment/run-one.js';
 import { recordEvents } from '../../../src/observe/record-history.js';
 import { pairTransactions } from '../../../src/observe/transaction.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { judged, parsed } from '../../support/judged.js';
-import { models, pointOf } from '../../support/small-scenario.js';
+import { models, scenarioOf } from '../../support/small-scenario.js';
 import { differences, scripted } from './scripted.js';
 
 const START = 'insert into t values (1, 10), (2, 20);\n\n';
@@ -72,6 +74,8 @@ test('an explanation names transactions as the script does', () => {
 
 test('the result names the statement that prevented an anomaly', () => {
   const settings = { 'nodes.db.params.isolation': 'snapshot-isolation' };
-  const point = pointOf('anomalies/p4.yaml', settings, { runs: 1, expect: ['prevented(app)'] });
-  expect(point.expectations[0]!.observed).toMatch(/update .* T2.*ERROR/);
+  const scenario = scenarioOf('anomalies/p4.yaml', { ...settings, expect: '[prevented(app)]', judge: '[]' });
+  const aggregate = createAggregate(scenario, 'test');
+  aggregate.add(runOne(scenario, models, '1').summary);
+  expect(aggregate.result().expectations[0]!.observed).toMatch(/update .* T2.*ERROR/);
 });
