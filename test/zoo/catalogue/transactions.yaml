@@ -4,7 +4,7 @@ mutants:
     source: 'Mohan, Lindsay and Obermarck 1986'
     file: models/transactions/store/participant.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
-    find: "blockWaiters(branch);"
+    find: "blockWaiters(branch, ctx);"
     replace: "vote(leader, branch, ctx);"
     foundBy: [strict-serializable(app), atomic-commit]
   - name: a participant in doubt gives up after a timeout
