@@ -120,7 +120,14 @@ const modelDescription = record('A model.', {
   roles: texts('Nodes that faults can select: leader, …'),
   rules: texts('Invariants that its monitor checks in every run.'),
   measures: z
-    .record(z.string(), z.strictObject({ kind: z.enum(['duration', 'share', 'count']), doc: z.string() }))
+    .record(
+      z.string(),
+      z.strictObject({
+        kind: z.enum(['duration', 'share', 'count']),
+        doc: z.string(),
+        overTime: z.literal(true).optional(),
+      }),
+    )
     .describe('Its measures, by the names that expectations use: max(db.rto) < 5s.'),
 });
 

@@ -93,8 +93,8 @@ const OPENING = (count, campaigns) => `# The bug zoo
 ${count} mutants of the models and of the client protocol, each with one rule broken and found by \`foretell hunt\`: the negative
 control of hunts, monitors and checkers. Where a real system had the bug, it is named.
 
-- \`npm run zoo\` hunts each of them in ${campaigns} campaigns of different seeds on one core and writes this page;
-  \`npm run zoo -- --quick\` hunts each once, in about a minute on two cores.
+- \`npm run zoo\` hunts each of them in 20 campaigns of different seeds and writes this page, here with \`--campaigns ${campaigns}\`;
+  \`npm run zoo -- --quick\` hunts each once, in a few minutes on two cores.
 - It fails if one is missed within its budget of seeds, or if it is found by a checker that is not meant to.
 - \`npm run zoo -- --clean 10000\` is the other half: the same hunts of the models as they are find nothing.
 
