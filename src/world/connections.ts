@@ -7,6 +7,7 @@
 import { put } from '../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../kernel/time.js';
 import type { ConnectionEvent, Message, NodeId, Received } from '../model/message.js';
+import type { Rule } from './network.js';
 import type { Node } from './node.js';
 import type { World } from './world.js';
 
@@ -19,7 +20,7 @@ interface Pipe {
   readonly to: NodeId;
   /** Whether the receiver has called `connect`, and so gets `connected` and `disconnected`. */
   watched: boolean;
-  /** A lost message and all later ones. */
+  /** A lost or held message and all later ones. */
   blocked: Message[] | undefined;
   pause: Duration;
 }
@@ -31,10 +32,9 @@ export class Connections {
 
   constructor(private readonly world: World) {
     const { kernel } = world;
-    this.retransmission = kernel.handler((from, to, blocked) => {
-      const pipe = this.pipe(from, to);
-      if (pipe.blocked === blocked) this.retransmit(pipe);
-    });
+    this.retransmission = kernel.handler((from, to, blocked) =>
+      this.retransmit(this.pipe(from, to), blocked),
+    );
     kernel.describe(this.retransmission, { tell: () => 'a connection retransmits' });
   }
 
@@ -49,9 +49,9 @@ export class Connections {
     const pipe = this.pipes.get(from)?.get(to);
     if (pipe === undefined) return false;
     if (pipe.blocked !== undefined) pipe.blocked.push(message);
-    else if (!this.world.network.sendInOrder(from, to, message, true)) {
-      pipe.blocked = [message];
-      this.wait(pipe, PAUSE_MIN);
+    else {
+      const sent = this.world.network.sendInOrder(from, to, message, true);
+      if (sent !== true) this.wait(pipe, [message], sent || PAUSE_MIN);
     }
     return true;
   }
@@ -76,18 +76,31 @@ export class Connections {
     this.send(id, to, event);
   }
 
-  /** All blocked messages share the fate of the first. */
-  private retransmit(pipe: Pipe): void {
-    const { network } = this.world;
-    if (pipe.blocked!.every((message, i) => network.sendInOrder(pipe.from, pipe.to, message, i === 0)))
-      pipe.blocked = undefined;
-    else this.wait(pipe, Math.min(PAUSE_MAX, 2 * pipe.pause));
+  /** Only the first of the blocked messages can be lost by chance. */
+  private retransmit(pipe: Pipe, blocked: unknown): void {
+    if (pipe.blocked !== blocked) return;
+    for (const [i, message] of pipe.blocked!.entries()) {
+      const sent = this.world.network.sendInOrder(pipe.from, pipe.to, message, i === 0);
+      if (sent === true) continue;
+      const pause = i > 0 ? PAUSE_MIN : Math.min(PAUSE_MAX, 2 * pipe.pause);
+      this.wait(pipe, pipe.blocked!.slice(i), sent || pause);
+      return;
+    }
+    pipe.blocked = undefined;
   }
 
-  private wait(pipe: Pipe, pause: Duration): void {
+  /** Waits for a pause, or for the end of a hold. */
+  private wait(pipe: Pipe, blocked: Message[], until: Duration | Rule): void {
     const { kernel } = this.world;
-    pipe.pause = pause;
-    kernel.post(kernel.now + pause, this.retransmission, pipe.from, pipe.to, pipe.blocked);
+    pipe.blocked = blocked;
+    if (typeof until === 'number') {
+      pipe.pause = until;
+      kernel.post(kernel.now + until, this.retransmission, pipe.from, pipe.to, blocked);
+    } else {
+      pipe.pause = PAUSE_MIN / 2;
+      until.resumes ??= [];
+      until.resumes.push(() => this.retransmit(pipe, blocked));
+    }
   }
 
   private pipe(from: NodeId, to: NodeId): Pipe {

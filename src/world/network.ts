@@ -26,6 +26,8 @@ export interface Rule {
   /** Number of messages that it dropped or held. */
   touched: number;
   readonly held: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[];
+  /** Continues the connections that it holds up. */
+  resumes?: (() => void)[];
 }
 
 /** A link with its latency compiled. */
@@ -146,14 +148,14 @@ export class Network {
     return rule !== undefined;
   }
 
-  /** Sends over a connection: in order, unaltered and once. Returns false if the message is lost. */
-  sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean {
+  /** Sends over a connection: in order, unaltered and once. Returns whether it is on its way, or the rule that holds it. */
+  sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean | Rule {
     this.sent++;
     for (const rule of this.rules) {
       if (!rule.blocks(from, to, message)) continue;
       rule.touched++;
-      this.port.trace?.(from, to, message, undefined, 'partition');
-      return false;
+      this.port.trace?.(from, to, message, undefined, rule.action === 'hold' ? 'held' : 'partition');
+      return rule.action === 'hold' && rule;
     }
     const link = this.linkOf(from, to);
     const sender = this.senders[from] ?? this.addSender(from);
@@ -174,6 +176,7 @@ export class Network {
     const at = this.rules.indexOf(rule);
     if (at >= 0) this.rules.splice(at, 1);
     for (const { from, to, message } of rule.held.splice(0)) this.pass(from, to, message);
+    for (const resume of rule.resumes?.splice(0) ?? []) resume();
   }
 
   private block(rule: Rule, from: NodeId, to: NodeId, message: Message): void {

@@ -39,3 +39,9 @@ test('a crash and a restart are reported, and messages in between are lost', () 
   const got = pinged('faults: [{ at: 0.25s, for: 1.7s, crash: b }]');
   expect(got.map(({ what }) => what)).toEqual(['connected', 1, 2, 'disconnected', 'connected', 20]);
 });
+
+test.each(['hold-next: b', 'hold: isolate(b)'])('%s blocks the connection until it ends', (fault) => {
+  const got = pinged(`faults: [{ at: 0.95s, for: 4s, ${fault} }]`);
+  expect(got.map(({ what }) => what)).toEqual(['connected', ...ALL]);
+  expect(got.find(({ what }) => what === 10)!.at).toBeCloseTo(4.95, 2);
+});
