@@ -1,7 +1,7 @@
 /** The queue on a Raft log: every replica applies an entry when it is committed. With the two measured defects. */
 import { ReplicatedLog } from '../../kit/replicated-log.js';
 import { applyEntry, deliverAll, perform } from './effects.js';
-import { restore, type Snapshot, save } from './machine/snapshot.js';
+import { deliveriesSince, restore, type Snapshot, save } from './machine/snapshot.js';
 import { submit } from './propose.js';
 import { lead, newEpoch, resign } from './role.js';
 import type { Ctx, Entry, State } from './types.js';
@@ -20,9 +20,12 @@ export const openLog = (state: State, ctx: Ctx): Log =>
     },
     save: () => save(state.queue),
     restore(snapshot) {
+      const { counter } = state.queue;
       state.queue = restore(state.queue.setup, snapshot);
       // The skipped entries may contain deliveries that this node had to make.
-      newEpoch(state, ctx);
+      const skipped = deliveriesSince(state.queue, counter, state.epoch);
+      if (skipped === undefined) newEpoch(state, ctx);
+      else deliverAll(state, skipped, ctx);
     },
     lead() {
       state.orphans = [];

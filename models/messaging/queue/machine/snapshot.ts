@@ -1,6 +1,7 @@
 /** Copies of a queue for disks and other replicas. */
 import { Fifo } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
+import type { Deliver } from './commands.js';
 import { emptyQueue, type Queue, type Setup } from './state.js';
 
 export type Snapshot = ReturnType<typeof save>;
@@ -43,4 +44,30 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
     for (const timer of [subscription, ...consumers]) if (timer.place >= 0) queue.timers[timer.place] = timer;
   }
   return queue;
+}
+
+/** The unanswered deliveries after that counter, on the channels of an epoch; `undefined` if one has been taken back. */
+export function deliveriesSince(
+  queue: Queue,
+  counter: number,
+  epoch: number,
+): readonly Deliver[] | undefined {
+  const deliveries: Deliver[] = [];
+  for (const { node: consumer, subscription, channel, unanswered } of queue.consumers.values())
+    for (const [tag, position] of unanswered) {
+      if (channel.epoch !== epoch || tag <= counter) continue;
+      const item = queue.subscriptions[subscription]!.items.get(position);
+      if (item?.tag !== tag || item.status !== 'held') return undefined;
+      const isFirst = item.deliveries + item.stalls === 1;
+      const receipt = { consumer, subscription, position, tag };
+      deliveries.push({
+        kind: 'deliver',
+        ...receipt,
+        channel,
+        letter: item.letter,
+        redelivered: !isFirst,
+        isFirst,
+      });
+    }
+  return deliveries;
 }

@@ -10,7 +10,7 @@ const worker = { prefetch: 20, takes: 0.01 };
 const between = (low: number, high: number) => (value: number) => value >= low && value <= high;
 
 /** 10 messages a second, from a publisher at each node. */
-function cluster(given: Omit<Experiment, 'publish'>, seed?: string) {
+function cluster(given: Partial<Experiment>, seed?: string) {
   const publish = [{ at: 1, count: 380, every: 0.1, clients: 3, balance: 'pinned', timeout: '500ms' }];
   const { record, events } = experiment(
     { count: 3, publish, consumers: { x: worker, y: worker, z: worker }, lasts: 60, ...given },
@@ -27,6 +27,8 @@ function cluster(given: Omit<Experiment, 'publish'>, seed?: string) {
     outageFrom: confirms[gaps.indexOf(outage)]!,
     lost: messages.filter((each) => firstOk(each.publishes) && fateOf(each) === 'missing'),
     unconfirmed: events('unconfirmed').map(({ time_s }) => time_s),
+    held: events('left').length,
+    flagged: events('delivered').filter(({ redelivered }) => redelivered).length,
     phantoms: messages.filter(({ publishes, held }) => held && !firstOk(publishes)).length,
     repeated: messages.flatMap(({ deliveries }) => deliveries.slice(1)),
     lastConfirmers: new Set(messages.slice(-9).map(({ publishes }) => firstOk(publishes)?.to)),
@@ -79,6 +81,19 @@ describe('quorum queue', () => {
     expect(unflagged(on({ partitions: 'pause-minority' }))).toBe(0);
     expect(on({ nodeTimeout: '60s' }, cut(1, 12)).repeated).toEqual([]);
   });
+
+  test.each([100, 2000])(
+    'a snapshot every %d entries adds no duplicates and holds nothing back',
+    (snapshotEvery) => {
+      const { repeated, lost, held, flagged } = cluster({
+        like: 'rabbitmq-quorum',
+        params: { snapshotEvery },
+        faults: cut(1, 20),
+        publish: [{ at: 15, count: 1500, every: 0.01, clients: 3, timeout: '500ms' }],
+      });
+      expect([repeated, lost, held, flagged]).toEqual([[], [], 0, 0]);
+    },
+  );
 
   test('publishers at the node that was cut off stay unheard, if it noticed the partition', () => {
     const isDeaf = (params: object) => on(params).unconfirmed.some((at) => at > 35);
