@@ -65,8 +65,10 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
 
 export function sendDeadLetter({ queue, epoch, deadTarget }: State, number: number, ctx: Ctx): void {
   const letter = queue.dead.get(number)?.letter;
-  if (letter !== undefined)
-    ctx.send(deadTarget!, requestOf(letter, epoch + number, false, letter.diedIn, ctx.self));
+  if (letter === undefined) return;
+  // A rank among this queue's `priorities` means nothing to the next queue.
+  const sent = ctx.params.priorities.length > 0 ? { ...letter, priority: 0 } : letter;
+  ctx.send(deadTarget!, requestOf(sent, epoch + number, false, letter.diedIn, ctx.self));
 }
 
 /** Each delivery has a session of its own: to a store behind the consumer, a redelivery is new work. */

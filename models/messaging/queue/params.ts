@@ -189,7 +189,10 @@ export const params = {
 export type Params = ParamsOf<typeof params>;
 
 /** Problems of the parameters taken together. Here lists of nodes have one entry for each group. */
-export function checkParams(p: Params) {
+export function checkParams(
+  p: Params,
+  groupsOf: (param: string) => readonly { name: string; isOwn: boolean }[],
+) {
   const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   const groups = p.consumers.length + p.subscribers.length;
   const times = [
@@ -201,7 +204,15 @@ export function checkParams(p: Params) {
     'heartbeat',
   ] as const;
   const neverTimesOut = p.visibilityTimeout === Infinity && p.visibilityTimeouts.length === 0;
+  const others = new Set(
+    [...groupsOf('consumers'), ...groupsOf('subscribers')].flatMap(({ name, isOwn }) => (isOwn ? [] : name)),
+  );
   return [
+    rule(
+      others.size < groups,
+      p.subscribers.length > 0 ? 'subscribers' : 'consumers',
+      'groups other than the queue, each named once in consumers and subscribers',
+    ),
     rule(
       ![0, groups].includes(p.prefetchByGroup.length),
       'prefetchByGroup',

@@ -24,18 +24,14 @@ export function subscriptionsOf(
   return consumers.length > 0 || copies.length === 0 ? [consumers, ...copies] : copies;
 }
 
-/** Throws if a group consumes twice or from itself. */
 export function setupOf(ctx: Ctx): Setup {
   const { params, members } = ctx;
   const name = ctx.name.bind(ctx);
   const subscriptions = subscriptionsOf(params, name);
   const seats = new Map<NodeId, { number: number; subscription: number; prefetch: number }>();
   for (const [subscription, nodes] of subscriptions.entries())
-    for (const node of nodes) {
-      if (seats.has(node) || members.includes(node))
-        throw new Error(`consumers and subscribers must be other groups, each named once: ${name(node)}`);
+    for (const node of nodes)
       seats.set(node, { number: seats.size, subscription, prefetch: params.unlimitedPrefetch });
-    }
   for (const [i, nodes] of groupsOf([...seats.keys()], name).entries()) {
     const prefetch = params.prefetchByGroup[i] ?? params.prefetch;
     if (prefetch > 0 && prefetch < Infinity) for (const node of nodes) seats.get(node)!.prefetch = prefetch;
