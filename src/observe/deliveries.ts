@@ -30,6 +30,14 @@ export interface Drop extends Moment {
   readonly why: string;
 }
 
+/** What became of a dead letter: it was lost further on, or it is `held` in a cycle that leads back to its consumers. */
+export interface Onward {
+  readonly fate: 'held' | 'dropped' | 'missing';
+  /** Its last move between queues. */
+  readonly last: Transfer;
+  readonly dropped?: Drop;
+}
+
 /** One message in one subscription. Transfers are in the order of sending. */
 export interface MessageHistory {
   readonly key: Json | undefined;
@@ -40,6 +48,9 @@ export interface MessageHistory {
   readonly deliveries: readonly Transfer[];
   /** When it became a dead letter that a queue holds or has confirmed. */
   readonly dead: Moment | undefined;
+  /** Its confirmed publishes as a dead letter, if there were any. */
+  readonly moves?: readonly Transfer[] | undefined;
+  readonly onward?: Onward | undefined;
   readonly dropped: Drop | undefined;
   /** Whether a broker still held it at the end, or a request for it was in progress. */
   readonly held: boolean;
@@ -71,9 +82,9 @@ export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
 export type Fate = 'acknowledged' | 'dead' | 'held' | 'rejected' | 'dropped' | 'missing';
 
 /** What had become of a message at the end. `rejected`: dropped at the wish of a consumer. */
-export function fateOf({ deliveries, dead, held, dropped }: MessageHistory): Fate {
+export function fateOf({ deliveries, dead, onward, held, dropped }: MessageHistory): Fate {
   if (firstOk(deliveries) !== undefined) return 'acknowledged';
-  if (dead !== undefined) return 'dead';
+  if (dead !== undefined) return onward?.fate ?? 'dead';
   if (held) return 'held';
   if (dropped === undefined) return 'missing';
   return deliveries.some(({ status }) => status === 'no') ? 'rejected' : 'dropped';
@@ -89,8 +100,8 @@ export interface Wait {
 /** The waits of confirmed messages. Missing ones have none, because the time of a loss is unknown. */
 export const waitsOf = (messages: readonly MessageHistory[]): readonly Wait[] =>
   messages.flatMap((message) => {
-    const { publishes, deliveries, dead, held, dropped } = message;
+    const { publishes, deliveries, dead, dropped } = message;
     const from = firstOk(publishes)?.sent.at;
-    const to = (firstOk(deliveries)?.answered ?? dead)?.at ?? (held ? Infinity : dropped?.at);
+    const to = fateOf(message) === 'held' ? Infinity : (firstOk(deliveries)?.answered ?? dead ?? dropped)?.at;
     return from === undefined || to === undefined ? [] : [{ message, from, to: Math.max(from, to) }];
   });

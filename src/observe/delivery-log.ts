@@ -44,7 +44,7 @@ export function deliveryLog(flows: readonly Flow[], end: number): readonly Deliv
   );
   const events: [position: number, DeliveryEvent][] = [];
   for (const { broker, consumers, messages } of own)
-    for (const { origin, key, publishes, deliveries, dead, dropped, held } of messages) {
+    for (const { origin, key, publishes, deliveries, dead, moves, dropped, held } of messages) {
       const add = (
         event: DeliveryEvent['event'],
         { at, position }: Moment,
@@ -70,7 +70,8 @@ export function deliveryLog(flows: readonly Flow[], end: number): readonly Deliv
       if (publish !== undefined)
         add(publish.status === 'ok' ? 'confirmed' : 'unconfirmed', publish.sent, publish);
       for (const delivery of deliveries) if (delivery.receipts > 0) add('delivered', delivery.sent, delivery);
-      if (dead !== undefined) add('dead letter', dead);
+      for (const death of moves?.map(({ answered }) => answered) ?? [dead])
+        if (death !== undefined) add('dead letter', death);
       if (dropped !== undefined) add('dropped', dropped, undefined, dropped.why);
       const gone = firstOk(deliveries)?.answered ?? dead ?? dropped;
       const isLeft = held || (gone !== undefined && gone.at > end);

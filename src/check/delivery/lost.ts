@@ -33,11 +33,12 @@ export const atLeastOnce: DeliveryChecker = {
 };
 
 function loss(message: MessageHistory, setting: Setting): Violation {
-  const { publishes, deliveries, dropped, unpublished } = message;
+  const { publishes, deliveries, onward, unpublished } = message;
+  const { dropped } = onward ?? message;
   const { from: producer, to: broker, answered } = firstOk(publishes)!;
-  const last = deliveries.at(-1) ?? unpublished?.at(-1);
+  const last = onward?.last ?? deliveries.at(-1) ?? unpublished?.at(-1);
   const moment = dropped ?? last?.sent ?? answered!;
-  const isReturned = !unpublished && last?.answered !== undefined;
+  const isReturned = !unpublished && !onward && last?.answered !== undefined;
   const nodes =
     last === undefined ? [unpublished ? producer : broker] : isReturned ? [last.from] : [last.to, last.from];
   // A broker may lose a message long after a consumer has returned it; a producer loses it when it gives up.
@@ -46,6 +47,8 @@ function loss(message: MessageHistory, setting: Setting): Violation {
     : [moment, unpublished && last?.answered, nodes];
   const cause = () => {
     if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
+    if (onward !== undefined)
+      return `it went to ${onward.last.to} as a dead letter ${setting.when(moment)}, and no broker holds it`;
     if (last === undefined)
       return unpublished
         ? 'it was never published'

@@ -51,6 +51,8 @@ export function judgeDelivery(
   if (judged === 0) return judgedNothing(checker.nothing);
   const asides = isLoss ? ASIDES.map(([fate, words]) => [countOf(flows, fate), words] as const) : [];
   const told = asides.flatMap(([count, words]) => (count === 0 ? [] : `${formatCount(count)} ${words}`));
+  const unconfirmed = isLoss ? sumOf(flows, neverConfirmed) : 0;
+  if (unconfirmed > 0) told.push(`${formatCount(unconfirmed)} more never confirmed`);
   const observed = [formatCount(judged, 'message'), ...told].join(', ');
   // Of several runs, the one with the most unacknowledged messages is shown.
   return judgement('valid', observed, judged, { value: sumOf(asides, ([count]) => count) });
@@ -88,6 +90,10 @@ const countOf = (flows: readonly Flow[], fate: Fate): number =>
     flows,
     ({ messages }) => messages.filter((each) => firstOk(each.publishes) && fateOf(each) === fate).length,
   );
+
+/** Publishes that failed or timed out, and left no trace. The broker has promised nothing for them. */
+const neverConfirmed = ({ messages }: Flow): number =>
+  messages.filter((each) => !firstOk(each.publishes) && fateOf(each) === 'missing').length;
 
 /** Missing messages may be on the disk of a node that is down. */
 function undecided(flows: readonly Flow[], judged: number): Judgement | undefined {

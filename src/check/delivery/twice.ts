@@ -46,9 +46,10 @@ export const noDuplicates: DeliveryChecker = {
 
 export const duplicatesFlagged: DeliveryChecker = {
   offence: 'repeated without the flag redelivered',
-  nothing: 'no message was delivered twice',
+  nothing: 'no message was delivered twice, except for copies that were published again',
   check: repeats(
-    (received) => received.length > 1,
+    ([, ...later], { publishes }) =>
+      later.length >= Math.max(1, copiesIn(publishes)) || later.some(({ redelivered }) => redelivered),
     ([first, ...later], { publishes }) => {
       // Each copy that a producer has published is new to the broker.
       const second = later.filter(({ redelivered }) => !redelivered)[Math.max(1, copiesIn(publishes)) - 1];
@@ -64,14 +65,14 @@ const copiesIn = (publishes: readonly Transfer[]): number =>
   );
 
 function repeats(
-  isJudged: (received: readonly Transfer[]) => boolean,
+  isJudged: (received: readonly Transfer[], message: MessageHistory) => boolean,
   find: (received: readonly Transfer[], message: MessageHistory) => Repeat | undefined,
 ): DeliveryChecker['check'] {
   return (messages, setting) => {
     let judged = 0;
     const violations = messages.flatMap((message) => {
       const received = message.deliveries.filter(({ receipts }) => receipts > 0);
-      if (!isJudged(received)) return [];
+      if (!isJudged(received, message)) return [];
       judged++;
       const repeat = find(received, message);
       if (repeat === undefined) return [];
@@ -89,8 +90,15 @@ function explain(message: MessageHistory, repeat: Repeat, setting: Setting): str
   return `${once} and again to ${second.to} ${setting.when(second.sent)}${detail}. ${causeOf(message, repeat, setting)}`;
 }
 
-function causeOf({ publishes }: MessageHistory, { first, second }: Repeat, setting: Setting): string {
+function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat, setting: Setting): string {
   const [one, again] = publishes.filter((each) => copiesIn([each]) > 0);
+  if (
+    !second.redelivered &&
+    dead !== undefined &&
+    first.sent.position < dead.position &&
+    dead.position < second.sent.position
+  )
+    return `It had become a dead letter ${setting.when(dead)}, and came back.`;
   if (!second.redelivered && one !== undefined && one.receipts > 1)
     return 'The network had duplicated its publish.';
   if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position) {

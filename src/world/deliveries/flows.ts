@@ -3,6 +3,7 @@ import { groupedBy } from '../../kernel/collect.js';
 import { type Flow, firstOk, type MessageHistory, type Transfer } from '../../observe/deliveries.js';
 import type { Group } from '../node.js';
 import type { World } from '../world.js';
+import { followDeadLetters } from './dead-letters.js';
 import type { Entry, Seen } from './types.js';
 
 interface Traced extends Flow {
@@ -17,7 +18,7 @@ export function flowsOf(
   inProgress: readonly Seen[],
 ): readonly Flow[] {
   const open = new Set<Transfer>(inProgress.map(({ transfer }) => transfer));
-  const flows = [...entries].flatMap(([group, own]) => ofBroker(world, group, own, open));
+  const flows = followDeadLetters([...entries].flatMap(([group, own]) => ofBroker(world, group, own, open)));
   const sourced = [...entries]
     .filter(([{ name }]) => sources.includes(name))
     .flatMap(([{ name }, writes]) =>
@@ -47,15 +48,21 @@ function ofBroker(
       const deliveries = entry.deliveries.filter(({ to }) => consumers.has(to));
       const moves = entry.deliveries.filter(({ to }) => !subscribers.has(to));
       const last = (deliveries.at(-1) ?? publishes.at(-1) ?? entry.deliveries.at(-1))!;
+      const dropped = drops.findLast(({ subscription = index }) => subscription === index);
+      const moved = firstOk(moves);
+      // A consumer that never answers does not keep a message that the broker has given up.
+      const givenUp = Math.max(dropped?.position ?? -1, moved?.sent.position ?? -1);
+      const isUnderWay = (each: Transfer) => open.has(each) && each.sent.position > givenUp;
       return {
         key,
         value,
         origin,
         publishes,
         deliveries,
-        dead: dead.has(entry) ? (last.answered ?? last.sent) : firstOk(moves)?.answered,
-        dropped: drops.findLast(({ subscription = index }) => subscription === index),
-        held: held.has(entry) || [...deliveries, ...moves].some((each) => open.has(each)),
+        dead: dead.has(entry) ? (last.answered ?? last.sent) : moved?.answered,
+        moves: moved && moves.filter(({ status }) => status === 'ok'),
+        dropped,
+        held: held.has(entry) || [...deliveries, ...moves].some(isUnderWay),
       };
     });
     return {

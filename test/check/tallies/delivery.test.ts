@@ -42,7 +42,12 @@ test.each<[TallyName, string, string, object[][]]>([
   ['no-duplicates', 'invalid', 'it comes twice', [put(1), take(1), take(1)]],
   ['duplicates-flagged', 'valid', 'the repeat is flagged', [put(1), take(1, FRESH), take(1, AGAIN)]],
   ['duplicates-flagged', 'invalid', 'the third is not', [put(1), take(1), take(1, AGAIN), take(1)]],
-  ['duplicates-flagged', 'valid', 'the producer sent two', [put(1), put(1), take(1, FRESH), take(1, FRESH)]],
+  [
+    'duplicates-flagged',
+    'unknown',
+    'the producer sent two',
+    [put(1), put(1), take(1, FRESH), take(1, FRESH)],
+  ],
   ['duplicates-flagged', 'unknown', 'flags were not recorded', [put(1), take(1), take(1)]],
   ['in-order', 'valid', 'only a repeat is late', [put(1), put(2), take(1), take(2), take(1)]],
   [

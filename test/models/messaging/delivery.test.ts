@@ -25,6 +25,18 @@ const AUTO = { [`${QUEUE}.ack`]: 'auto' };
 const UNEVEN = { [STEPS]: '[ compute exponential(40ms) ]' };
 const RETRYING = { 'network.loss': '5%', 'clients.shop.attempts': '3', 'clients.shop.timeout': '50ms' };
 const WINDOW = { ...RETRYING, [`${QUEUE}.deduplicate`]: '1min' };
+const SILENT = {
+  [STEPS]: '[ wait 10h ]',
+  [`${QUEUE}.visibilityTimeout`]: '1s',
+  [`${QUEUE}.maxDeliveries`]: '1',
+};
+const parking = (params = '') => ({
+  nodes: `{
+    orders: { model: messaging/queue, params: { consumers: billing, deadLetters: parked } },
+    parked: { model: messaging/queue, params: { ${params} } },
+    billing: { model: service, params: { operations: [ by chance: { 5%: [ answer no ] } ] } } }`,
+});
+const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
 /** `verdict: reason` of one claim. */
 function told(file: string, claim: string, settings: Settings): string {
@@ -49,6 +61,28 @@ test.each<[string, RegExp, Settings]>([
   ['at-least-once(billing) within 2s', /^valid/, OUTAGE],
   ['at-least-once(billing) within 500ms', /^invalid.* late/, OUTAGE],
   ['at-least-once(billing) within 2s', /^unknown: the run ends/, FOR_GOOD],
+  ['at-least-once(orders)', /^invalid.*delivered too often/, SILENT],
+  [
+    'at-least-once(orders)',
+    /^valid.*\d\d more never confirmed/,
+    { faults: '[ { at: 1s, for: 1s, crash: orders } ]' },
+  ],
+  ['at-least-once(orders) within 1s', /^valid.*dead letters/, parking()],
+  ['at-least-once(orders)', /^valid/, { ...parking(), faults: '[ { at: 7s, crash: parked } ]' }],
+  ['at-least-once(orders)', /^invalid.*parked\/1 dropped it/, parking('ttl: 1s')],
+  ['at-least-once(orders) unless dropped', /^valid.*more dropped/, parking('ttl: 1s')],
+  ['at-least-once(orders)', /^valid.*still held/, CYCLE],
+  [
+    'at-least-once(orders)',
+    /^invalid.*went to parked\/1 as a dead letter.*crash orders/,
+    {
+      ...parking('ttl: 1s, deadLetters: orders, retryDeadLetters: false'),
+      faults: '[ { at: 3s, for: 3s, crash: orders } ]',
+    },
+  ],
+  ['lag(billing) < 1s', /^invalid.*still waited/, CYCLE],
+  ['duplicates-flagged(orders)', /^invalid: judged nothing/, CYCLE],
+  ['at-most-once(orders)', /^invalid.*dead letter.*came back/, CYCLE],
   ['at-most-once(orders)', /^valid/, { ...AUTO, ...OUTAGE }],
   ['at-most-once(orders)', /^invalid.*crash billing at 1s/, OUTAGE],
   ['no-duplicates(billing)', /^valid/, OUTAGE],
@@ -75,6 +109,7 @@ test.each<[string, Settings, string]>([
   [FILE, { expect: '[ at-least-once(orders) from biling ]' }, 'did you mean billing'],
   [FILE, { expect: '[ at-least-once(orders) unles dropped ]' }, 'did you mean unless'],
   [FILE, { expect: '[ lag(billing) > 5s ]' }, '< or <='],
+  [FILE, { [`${QUEUE}.consumers`]: 'orders' }, 'other than the queue'],
   ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group has the model of a broker'],
   ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'use call db'],
   ['messaging/outbox.yaml', { 'nodes.db.count': '3' }, 'at most 1'],
@@ -181,4 +216,17 @@ test.each([
 ])('hunts of the %s judge all %d claims and find nothing', (name, claims) => {
   const { failures, unknown, judged } = hunted(`messaging/${name}-hunt.yaml`, {}, effort(20, 10_000));
   expect({ failures, unknown, claims: judged.size }).toEqual({ failures: {}, unknown: [], claims });
+});
+
+test('a queue without priorities expires the dead letters of a priority queue on time', () => {
+  const settings = {
+    ...SMALL,
+    ...parking('ttl: 200ms'),
+    [`${QUEUE}.priorities`]: '[ urgent, bulk ]',
+    [`${QUEUE}.maxLength`]: '0',
+    [`${QUEUE}.overflow`]: 'drop-new',
+    'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
+    ...FOR_GOOD,
+  };
+  expect(told(FILE, 'lag(parked) < 210ms', settings)).toMatch(/^valid: longest lag 20\d ms/);
 });
