@@ -184,12 +184,19 @@ function judged({ result }: ReportData): Block[] {
   ]);
 }
 
+const DELIVERY_TIMES_MAX = 12;
+
 function deliveries({ detail }: ReportData): Block[] {
   if (detail.deliveries === undefined) return [];
   const rows = detail.deliveries.orders.map(({ queue, of, count, order }) => [queue, of, `${count}`, order]);
+  const { first, count } = detail.deliveries;
+  const times =
+    count > 0 && count <= DELIVERY_TIMES_MAX
+      ? ` Delivered at ${first.map(({ time_s }) => time_s.toFixed(3)).join(', ')} s.`
+      : '';
   return titled('Order of deliveries', 'delivery-order', [
     table(['Queue', 'Messages', right('Count'), 'In this order'], rows),
-    note(`Seed ${detail.seed}. Numbered in the order of publishing; *: flagged as redelivered.`),
+    note(`Seed ${detail.seed}. Numbered in the order of publishing; *: flagged as redelivered.${times}`),
   ]);
 }
 

@@ -154,7 +154,7 @@ describe('the story of a failure', () => {
     const detail = failure(raft({ expect: ['progress(app) within 1s'], faults }));
     expect(detail.failure).toMatchObject({ title: 'progress(app) within 1s' });
     expect(detail.failure!.context).toMatch(/Active then: crash random\(db, 2\) at 2500ms/);
-    expect(detail.window!.why).toMatch(/^too late at 3\.[45]/);
+    expect(detail.window!.why).toMatch(/^an expectation fails at 3\.[45]/);
   });
 
   test('of a replica that lags says where it differs', () => {

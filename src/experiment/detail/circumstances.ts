@@ -1,4 +1,5 @@
 /** Describes the state of a run at one instant: the node concerned, its leader, and active faults. */
+import { groupedBy } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { formatCount, formatInstant } from '../../observe/format.js';
 import { IN_CHARGE } from '../../observe/roles.js';
@@ -17,11 +18,14 @@ export function circumstances(
   const held = valuesAt(series, at);
   const own = held.filter((point) => point.node === node);
   const states = own.map((point) => `${point.series} ${point.value}`);
-  const charged = held.filter(({ value }) => IN_CHARGE.includes(String(value)));
+  // A node that is alone in its group leads nobody.
+  const groups = groupedBy(new Set(series.map((point) => point.node)), groupOf);
+  const roles = held.filter((point) => groups.get(groupOf(point.node))!.length > 1);
+  const charged = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
   const sentences = [
     node === undefined || states.length === 0 ? '' : `At ${formatInstant(at)} ${node} had ${list(states)}.`,
     charged.length === 0
-      ? held.some(({ value }) => typeof value === 'string')
+      ? roles.some(({ value }) => typeof value === 'string')
         ? 'Nobody took itself to be in charge then.'
         : ''
       : `${charged.map((point) => `${point.node} was ${point.value} (since ${formatInstant(point.at)})`).join(', ')}.`,
@@ -29,6 +33,8 @@ export function circumstances(
   ];
   return sentences.filter((sentence) => sentence !== '').join(' ');
 }
+
+const groupOf = (node: string) => node.split('/')[0];
 
 /** The current value of each series. */
 function valuesAt(series: readonly SeriesPoint[], at: Instant): readonly SeriesPoint[] {

@@ -55,7 +55,7 @@ export function spanToShow(record: RunRecord, judgements: readonly Judgement[]):
   }
   const late = judgements.find(({ at }) => at !== undefined)?.at;
   if (late !== undefined) {
-    const why = `too late at ${formatDuration(0 + late, 6)}`;
+    const why = `an expectation fails at ${formatDuration(0 + late, 6)}`;
     return { ...span(record, late - AFTERMATH / 2, late + MARGIN, why, true), focus: [] };
   }
   const fault = record.faults.find(({ touched }) => touched > 0);
