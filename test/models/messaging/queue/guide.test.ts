@@ -9,15 +9,16 @@ import { pointOf } from '../../../support/small-scenario.js';
 const folder = mkdtempSync(join(tmpdir(), 'foretell-queue-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('the examples are valid, and the second one prints and writes its order', () => {
+test('the examples are valid, and print and write their deliveries', () => {
   const guide = readFileSync(new URL('../../../../models/messaging/README.md', import.meta.url), 'utf8');
-  const ran = [...guide.matchAll(/```yaml\n([^`]*)/g)].map(([, text]) => {
-    writeFileSync(join(folder, 'example.yaml'), text!);
-    return foretellIn(folder)('run', 'example.yaml', '--jobs', '1', '--no-report');
+  const ran = [...guide.matchAll(/```yaml\n([^`]*)/g)].map(([, text], i) => {
+    writeFileSync(join(folder, `example-${i}.yaml`), text!);
+    return foretellIn(folder)('run', `example-${i}.yaml`, '--jobs', '1', '--no-report');
   });
-  expect(ran.map(({ status }) => status)).toEqual([0, 0]);
+  expect(ran.map(({ status }) => status)).toEqual([0, 0, 0]);
+  expect(ran[2]!.stdout.replace(/\s+/g, ' ')).toContain('Delivered at 1.002, 2.002, 4.002, 6.002 s.');
   expect(ran[1]!.stdout).toMatch(/to y\/1 +100 +11\.\.100 1\*\.\.10\*/);
-  const rows = readFileSync(join(folder, 'out/example/latest/deliveries.csv'), 'utf8');
+  const rows = readFileSync(join(folder, 'out/example-1/latest/deliveries.csv'), 'utf8');
   expect(rows.match(/,delivered,y\/1,true,ok,/g)).toHaveLength(10);
 });
 
