@@ -42,8 +42,8 @@ mutants:
     source: 'Raft §8: an answer is to one request'
     seen: 'redis/redis-py issue 2624, behind an outage of ChatGPT in March 2023; apache/cassandra-python-driver pull request 1114'
     file: src/calls/calls.ts
-    find: const id = this.nextId++;
-    replace: const id = edge.asker + 1;
+    find: const attempt = this.waiting.find(id);
+    replace: const attempt = this.waiting.all().findLast((each) => each.operation.edge.asker === asker);
     foundBy: [linearizable(app)]
   - name: a timeout is taken for a failure
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
