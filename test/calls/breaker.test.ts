@@ -64,6 +64,7 @@ test('what began before it opened says nothing of the callee since', () => {
   breaker.ended(early, true, S);
   expect(breaker.admits(S)).toBeUndefined(); // still half-open
   breaker.ended(probe, true, S);
+  breaker.ended(early, false, S); // a late failure does not open it again
   expect(breaker.admits(S)).toBeDefined();
 });
 

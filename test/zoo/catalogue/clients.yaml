@@ -73,7 +73,7 @@ mutants:
     find: this.failed(attempt, reply as Answer,
     replace: "this.failed(attempt, { ...reply, status: 'fail' } as Answer,"
     foundBy: [linearizable(app)]
-    seeds: 5000
+    scenario: scenarios/services/raft-hunt.yaml
   - name: a deposed leader says that what it has logged has failed
     source: Raft §8
     seen: 'allengeorge/libraft issue 5, on purpose'
