@@ -7,6 +7,7 @@ import { checkCausal } from './causal.js';
 import type { SessionResult } from './guarantee.js';
 import { checkLostUpdates, type LostUpdatesOptions } from './lost-updates.js';
 import { checkSequential } from './sequential.js';
+import { isRead, writtenBy } from './sessions/history.js';
 import { wordsForOperation } from './sessions/tell.js';
 import { measureStaleness, type Staleness, type StalenessOptions, type StaleRead } from './staleness.js';
 
@@ -39,7 +40,9 @@ export function checkStaleness(
   options: StalenessOptions,
 ): BoundedStaleness {
   const staleness = measureStaleness(operations, options);
-  const { judged, stale } = staleness;
+  const { judged, couldBeStale, stale } = staleness;
+  if (!couldBeStale)
+    return { verdict: 'valid', judged: 0, reason: whyNothing(operations, judged), observed: '', value: 0 };
   const of = (each: StaleRead) => (unit === 'time' ? each.time : each.versions);
   const worst = greatest(stale, of);
   const value = worst === undefined ? 0 : of(worst);
@@ -56,6 +59,17 @@ export function checkStaleness(
   const { read, missed } = worst;
   const failure = { explanation: tellStale(worst, options.object), window: [missed, read] };
   return { verdict: 'invalid', judged, failure, ...seen };
+}
+
+function whyNothing(operations: readonly Operation[], reads: number): string {
+  const why =
+    reads > 0
+      ? 'no read followed an acknowledged write of its key at the same target, so none could be stale'
+      : 'no read returned a value that identifies one write at the same target';
+  const other = operations.find((each) => !isRead(each.f) && writtenBy(each) === undefined);
+  return other === undefined
+    ? why
+    : `${why}; staleness counts read, write, cas and append, but not ${other.f}`;
 }
 
 /** `at most 340 ms and 2 versions behind; 4.2 % of 9,800 reads were stale`. */

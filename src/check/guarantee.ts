@@ -14,7 +14,7 @@ export interface GuaranteeOptions {
 
 export interface SessionResult {
   readonly verdict: Verdict;
-  /** Why the verdict is `unknown`. */
+  /** Why the verdict is `unknown`, or why nothing was judged. */
   readonly reason?: string;
   /** Number of operations that the guarantee applies to and whose answers can show a violation. */
   readonly judged: number;

@@ -178,7 +178,7 @@ function judgeHistory(
   try {
     const outcome = check(group, history);
     if (outcome.judged === 0 && outcome.verdict === 'valid')
-      return judgedNothing(`no operation of ${client} could be judged`);
+      return judgedNothing(outcome.explanation || `no operation of ${client} could be judged`);
     // Without answers, any order explains the history.
     if (outcome.verdict === 'valid' && !history.some(({ operation }) => operation.outcome === 'ok'))
       return judgedNothing(`no operation of ${client} was answered ok`);
@@ -197,6 +197,8 @@ function judgeHistory(
             history.map(({ operation }) => operation),
             {
               object: group.object,
+              // Only the claim `staleness` has a figure.
+              isTold: outcome.value !== undefined,
               faults: record.faults,
               order: orderOf(record, group.target),
               hits: record.orders.flatMap(({ hits = [] }) => hits),

@@ -36,6 +36,8 @@ export interface StaleRead {
 export interface Staleness {
   /** Number of reads whose staleness can be determined. */
   readonly judged: number;
+  /** Whether any of them began after a write of its key was acknowledged. */
+  readonly couldBeStale: boolean;
   /** Stale reads, sorted by invocation. */
   readonly stale: readonly StaleRead[];
 }
@@ -49,11 +51,15 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   const later = laterOf(history, places.write);
   const late: { read: number; missed: number; after: number }[] = [];
   let judged = 0;
+  let couldBeStale = false;
   operations.forEach((operation, read) => {
     const after = places.shown[read]!;
     if (Number.isNaN(after) || operation.outcome !== 'ok' || !of(operation)) return;
     judged++;
-    const missed = later[history.key[read]!]?.firstAfter(after) ?? NONE;
+    const own = later[history.key[read]!];
+    if (own === undefined) return;
+    couldBeStale ||= operations[own.writes[0]!]!.end < operation.start;
+    const missed = own.firstAfter(after);
     if (missed !== NONE && operations[missed]!.end < operation.start) late.push({ read, missed, after });
   });
   const versions = countLater(late, history, later);
@@ -62,7 +68,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
     const time = Math.max(0, one.invokedAt - (other.completedAt ?? one.invokedAt));
     return { read: one, missed: other, time, versions: versions[i]! };
   });
-  return { judged, stale };
+  return { judged, couldBeStale, stale };
 }
 
 /** By key: its acknowledged writes with known positions. */

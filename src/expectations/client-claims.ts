@@ -29,15 +29,21 @@ export const withoutOwnHistory = ({ name, history }: Group): Misuse | undefined 
 const REGISTERS_AND_LISTS: readonly string[] = ['read', 'r', 'write', 'cas', 'append'];
 
 /** Requires operations whose results show which write they saw. */
-export function untellingObject(claim: string, { name, operations, object }: Group): Misuse | undefined {
+export function untellingObject(
+  claim: string,
+  { name, operations, object, transactions }: Group,
+): Misuse | undefined {
   const known: readonly string[] = GUARANTEE_OBJECTS;
   // The object type, if not stated, follows from the operations; unsupported operations are reported by name.
   const stranger = operations?.find((f) => !REGISTERS_AND_LISTS.includes(f));
   if (object === undefined ? stranger === undefined : known.includes(object)) return undefined;
+  const does = transactions?.some((each) => each.name === stranger)
+    ? `the transaction ${stranger}; strict-serializable(${name}) finds stale reads in transactions`
+    : stranger;
   return {
     word: name,
     expected: `clients of registers or lists (${oneOf(known)}) for ${claim}`,
-    hint: object === undefined ? `${name} does ${stranger}` : `${name} has object: ${object}`,
+    hint: object === undefined ? `${name} does ${does}` : `${name} has object: ${object}`,
   };
 }
 

@@ -16,7 +16,8 @@ export interface Staleness extends ClaimData {
 
 export const staleness: ClaimWord<Staleness> = {
   name: 'staleness',
-  about: 'No read is more stale than this: a duration, or a number of versions.',
+  about:
+    'No read is more stale than this: a duration, or a number of versions. Some read must follow a write of its key.',
   example: 'staleness(app) < 500ms',
   groups: 'clients',
   read: (subject) =>

@@ -20,7 +20,7 @@ describe('reads from any follower', () => {
   test('are stale, by so much, and it is said who answered and what had befallen it', () => {
     const told = messageOf(() => expect(stale).toSatisfy('staleness(app) < 10ms'));
     expect(told).toMatch(
-      /The read of \d+ at [\d.]+ s was stale by [\d.]+ (?:ms|s) \(\d+ versions?\), answered by db\/1, cut off since 5 s\./,
+      /is stale by [\d.]+ (?:ms|s) \(\d+ versions?\).* The answer came from db\/1, cut off since 5 s\./,
     );
     expect(stale).toSatisfy('staleness(app) < 2s');
     expect(stale).not.toSatisfy('staleness(app) <= 1 version');

@@ -15,13 +15,15 @@ export interface Circumstances {
   readonly faults: readonly FaultRecord[];
   readonly order: KnownOrder | undefined;
   readonly hits?: readonly CacheHit[];
+  /** Whether the read and its staleness have been described, so that only the causes are missing. */
+  readonly isTold?: boolean;
 }
 
 /** `The read was stale by 340 ms (2 versions), answered by db/3, cut off since 12.1 s.`; empty if no read was stale. */
 export function tellStalest(
   suspects: readonly Operation[],
   operations: readonly Operation[],
-  { object, faults, order, hits = [] }: Circumstances,
+  { object, faults, order, hits = [], isTold }: Circumstances,
 ): string {
   if (!GUARANTEE_OBJECTS.some((known) => known === object)) return '';
   const shown = new Set(suspects);
@@ -36,6 +38,8 @@ export function tellStalest(
   const by = read.node === undefined ? '' : `, answered by ${read.node}`;
   const what = read.output === null ? 'nothing' : JSON.stringify(read.output);
   const fault = faultOn(read.node, faults, worst);
+  if (isTold)
+    return `${fault && `The answer came from ${read.node ?? 'a node'}${fault}.`}${tellCache(worst, hits)}`.trim();
   return (
     `The read of ${what.length > 40 ? `${what.slice(0, 39)}…` : what} at ${formatInstant(read.invokedAt)} was stale by ` +
     `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.${tellCache(worst, hits)}`

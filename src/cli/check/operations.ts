@@ -58,7 +58,7 @@ export function checkOperationsOf(
   const { idle, observed } = 'partitions' in result ? {} : result;
   const isEmpty = judged === 0 && result.verdict === 'valid' && idle === undefined;
   const verdict = isEmpty ? 'unknown' : result.verdict;
-  const reason = isEmpty ? 'no operation could be judged' : result.reason;
+  const reason = result.reason ?? (isEmpty ? 'no operation could be judged' : undefined);
   const claim = guarantee ?? (verdict === 'valid' ? 'linearizable' : undefined);
   const { operations, keys, ok, fail, info } = summary;
   return {

@@ -179,3 +179,21 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
     expect(behind(hold(1400, 800, 'reply'), crash('4s')).values).toEqual([3, 3]);
   });
 });
+
+test('staleness judges nothing unless a read follows a write', () => {
+  const reads = [1000, 2000];
+  expect(run({ reads }).accusation()).toMatch(/^judged nothing: no read followed/);
+  expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^judged nothing/);
+  expect(run({ reads, writes: [1500] }).accusation()).toBeUndefined();
+  const writer = { operations: { transfer: '100%' } };
+  expect(run({ reads, writes: [1500], writer }).accusation()).toMatch(/but not transfer$/);
+});
+
+test('the explanation of staleness gives it once', () => {
+  const reason = run({
+    params: { invalidation: 'ttl', ttl: '5s' },
+    reads: [1000, 2000],
+    writes: [1500],
+  }).accusation();
+  expect(reason!.match(/stale by|The cache at/g)).toEqual(['stale by', 'The cache at']);
+});
