@@ -46,7 +46,12 @@ export const queue: Model<Broker> = {
   monitor,
   sometimes,
   assumes,
-  broker: { commands: COMMANDS, subscriptions: subscriptionsOf, held },
+  broker: {
+    commands: COMMANDS,
+    operationParams: ['priorities', 'measured'],
+    subscriptions: subscriptionsOf,
+    held,
+  },
   selectors: leaderSelectors(({ term }: State) => term),
   init: (_durable, ctx) => start(ctx),
   after: proceed,

@@ -12,6 +12,8 @@ export interface Broker<Params, State> {
   readonly publishes?: readonly string[];
   /** Operations that do not, such as those of administrators. */
   readonly commands?: readonly string[];
+  /** Parameters that list operations. The parser rejects names that the scenario does not send. */
+  readonly operationParams?: readonly string[];
   /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
   readonly subscriptions: (params: Params, name: (node: NodeId) => string) => readonly (readonly NodeId[])[];
   /**

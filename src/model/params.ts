@@ -155,7 +155,7 @@ export function duration(first: string, doc?: string, limit: Limit = {}): object
     : { kind: 'duration', default: first, doc, ...limit };
 }
 
-/** A list of distinct durations, such as `[0ms, 5ms, 20ms]`; default empty. */
+/** An ordered list of durations, such as `[0ms, 5ms, 20ms]`; default empty. */
 export const durations = (doc: string) => ({ kind: 'durations', default: '', doc }) as const;
 
 /** A distribution of durations, such as `uniform(150ms, 300ms)`; each call draws anew. */

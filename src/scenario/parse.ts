@@ -27,6 +27,7 @@ import { readHunt } from './read/hunt.js';
 import { readNetwork } from './read/network.js';
 import { readClients, readNodes, sketchGroups } from './read/nodes.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
+import { reportUnsent } from './read/unsent.js';
 import type { Hunting, Scenario } from './scenario.js';
 import { applySettings, type Placed, put, type Setting, textIn } from './settings.js';
 
@@ -160,6 +161,8 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   const clients = readClients(context, sketch, duration);
   const network = readNetwork(context, node('network'), sketch.groups);
   const faults = readFaults(context, node('faults'), sketch.groups, duration);
+  if (nodes.length + clients.length === sketch.groups.size)
+    reportUnsent(context, root, { nodes, clients, faults }, options.models);
   const expect = readExpectations(context, node('expect'), sketch.groups, nodes);
   const judge = readExpectations(context, node('judge'), sketch.groups, nodes, 'judge');
   const report = readReport(context, node('report'), options.charts);

@@ -70,9 +70,7 @@ export const params = {
   ),
 
   visibilityTimeout: duration('30s', 'how long a delivery may stay unacknowledged', unlimited),
-  visibilityTimeouts: durations(
-    'instead: rising timeouts for the first, second, … delivery; the last one repeats',
-  ),
+  visibilityTimeouts: durations('instead: timeouts for the first, second, … delivery; the last one repeats'),
   renewEvery: duration(
     'unlimited',
     'how often a running consumer restarts the timeout of a delivery',

@@ -8,6 +8,7 @@ import type { Scope } from '../../faults/simpler/selectors.js';
 import type { Instant } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { defaultSettings } from '../../scenario/read/params.js';
+import { unsentOperations } from '../../scenario/read/unsent.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { afresh } from './simpler/afresh.js';
 import { fewerClients, fewerOperations, laterClients } from './simpler/clients.js';
@@ -51,8 +52,13 @@ function onlySmaller(propose: Propose): Propose {
   return function* (scenario, knowledge) {
     const defaults = defaultsIn(scenario, knowledge);
     const measure = measureOf(scenario, defaults);
+    const unsent = (each: Scenario) => unsentOperations(each, knowledge.models ?? NO_MODELS).length;
     for (const candidate of propose(scenario, knowledge))
-      if (isSmaller(figuresOf(candidate.scenario, defaults), measure)) yield candidate;
+      if (
+        isSmaller(figuresOf(candidate.scenario, defaults), measure) &&
+        unsent(candidate.scenario) <= unsent(scenario)
+      )
+        yield candidate;
   };
 }
 

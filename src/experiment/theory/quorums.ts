@@ -73,10 +73,12 @@ function visibleRows(
 ): Rows {
   const setting = params[probes];
   const times = typeof setting === 'object' && 'durations' in setting ? setting.durations : [];
-  return times.map((after) => {
-    const metric = afterName(title, after);
-    return [rowKey({ metric, of: name, operation: 'all' }), consistentAt(after).value];
-  });
+  return [...new Set(times)]
+    .sort((a, b) => a - b)
+    .map((after) => {
+      const metric = afterName(title, after);
+      return [rowKey({ metric, of: name, operation: 'all' }), consistentAt(after).value];
+    });
 }
 
 /** Latency rows, if all operations are reads and writes and all are answered. */

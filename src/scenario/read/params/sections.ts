@@ -181,24 +181,22 @@ function readNames(context: ParseContext, node: Node, path: string): ParamSettin
 /** Reads `5ms`, or `[0ms, 5ms, 20ms]`. */
 function readDurations(context: ParseContext, node: Node, path: string): ParamSetting | undefined {
   const items = node.kind === 'list' ? node.items : [node];
-  const read = new Set<number>();
+  const read: number[] = [];
   let sound = true;
   for (const [index, item] of items.entries()) {
     const given = plain(item);
     const single = typeof given === 'string' || typeof given === 'number';
     const parsed = single ? parseQuantity('duration', String(given)) : undefined;
-    if (parsed?.ok && !read.has(parsed.value)) {
-      read.add(parsed.value);
+    if (parsed?.ok) {
+      read.push(parsed.value);
       continue;
     }
     sound = false;
     const expected = `${expectedQuantity('duration')}, or a list of them`;
     const problem = { expected, received: received(item), hint: undefined };
-    const again = { ...problem, expected: 'durations that differ', received: `${given} a second time` };
-    const wrong = parsed === undefined ? problem : parsed.ok ? again : parsed.problem;
-    context.report(item, node.kind === 'list' ? join(path, index) : path, wrong);
+    context.report(item, node.kind === 'list' ? join(path, index) : path, parsed?.problem ?? problem);
   }
-  return sound ? { durations: [...read].sort((a, b) => a - b) } : undefined;
+  return sound ? { durations: read } : undefined;
 }
 
 /** Reads `[compute 1ms, call db]`, or `{ read: [compute 1ms], other: [compute 5ms] }`. */

@@ -48,6 +48,11 @@ describe('nats-jetstream', () => {
     expect([order('confirmed'), times()]).toEqual(['1..20', [3.1, 5.2]]);
   });
 
+  test('backoff keeps its order, and may repeat a value', () => {
+    const params = { visibilityTimeouts: ['5s', '5s', '1s'], maxDeliveries: 5 };
+    expect(on({ params, publish: burst(1, 0.01), lasts: 20 }).times()).toEqual([0, 5, 10, 11, 12]);
+  });
+
   test('backoff applies to timeouts, not to nak', () => {
     const given = {
       params: { visibilityTimeouts: ['1s', '3s', '5s'], maxDeliveries: 6 },

@@ -1,0 +1,58 @@
+/** Finds operations that a broker's parameters name, but nothing in the scenario sends. */
+import type { Node } from '../../language/document.js';
+import { type ParseContext, quoted } from '../../language/section.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Step } from '../../steps/index.js';
+import { insideOf, wordOf } from '../../steps/words.js';
+import type { ParamSetting, Scenario } from '../scenario.js';
+import { sentAs } from './transactions.js';
+
+type Parts = Pick<Scenario, 'nodes' | 'clients' | 'faults'>;
+type Models = ReadonlyMap<string, AnyModel>;
+
+/** Outboxes and sources send these, although the file does not name them. */
+const IMPLIED = ['publish', 'request'];
+
+/** Empty with a user's own model, which may send anything. */
+export function unsentOperations({ nodes, clients, faults }: Parts, models: Models) {
+  const paramsOf = (model: string) => models.get(model)?.broker?.operationParams ?? [];
+  const named = nodes.flatMap(({ name: group, model, params }) =>
+    paramsOf(model).flatMap((param) => namesIn(params[param]!).map((f) => ({ group, param, f }))),
+  );
+  if (named.length === 0 || nodes.some(({ model }) => model.startsWith('.'))) return [];
+  const sent = new Set([
+    ...clients.flatMap(({ operations, transactions }) => operations.map(({ f }) => sentAs(f, transactions))),
+    ...nodes.flatMap(({ model, params }) =>
+      paramsOf(model).length > 0 ? [] : Object.values(params).flatMap(namesIn),
+    ),
+    ...faults.flatMap(({ action }) => (action.kind === 'ask' ? action.f : [])),
+  ]);
+  return named.filter(({ f }) => !sent.has(f) && !IMPLIED.includes(f)).map((each) => ({ ...each, sent }));
+}
+
+export function reportUnsent(context: ParseContext, root: Node, parts: Parts, models: Models): void {
+  for (const { group, param, f, sent } of unsentOperations(parts, models)) {
+    const path = ['nodes', group, 'params', param];
+    context.report(path.reduce(childOf, root), path.join('.'), {
+      expected: `an operation that the scenario sends: ${oneOf(sent)}`,
+      received: quoted(f),
+      hint: didYouMean(f, sent),
+    });
+  }
+}
+
+const childOf = (node: Node, name: string): Node =>
+  (node.kind === 'map' && node.entries.find(({ key }) => key === name)?.value) || node;
+
+function namesIn(setting: ParamSetting): readonly string[] {
+  if (typeof setting !== 'object') return [];
+  if ('steps' in setting) return setting.steps.flatMap(({ steps }) => steps.flatMap(askedBy));
+  return 'names' in setting ? setting.names : [];
+}
+
+const askedBy = (step: Step): readonly string[] =>
+  insideOf(step)
+    .ways.flat()
+    .flatMap(askedBy)
+    .concat(wordOf(step).asks?.(step).f ?? []);
