@@ -74,6 +74,8 @@ function groupRecord(name: string, period: Period) {
     name,
     /** Time at a node outside its queues and calls, which includes protocols such as replication. */
     work: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
+    /** The same time at a queue, which waits for its disk, its replicas or room. */
+    confirm: { hop: `wait for a confirm at ${name}`, at: name, part: 'queue' } satisfies Hop,
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),

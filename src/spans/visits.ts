@@ -106,7 +106,9 @@ export class Visits implements RequestObserver {
     const pending = this.pending.get(id) ?? this.expect(id, undefined);
     const way = pending.attempt?.children.at(-1);
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
-    const visit = new Span('visit', f, node, group.work, now, pending.attempt);
+    const broker = node.group.model?.broker;
+    const isQueue = broker !== undefined && broker.publishes === undefined;
+    const visit = new Span('visit', f, node, isQueue ? group.confirm : group.work, now, pending.attempt);
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
     addValue(group.arriving, now, 1);
     if (isMeasured(ledger.period, now)) {
