@@ -31,6 +31,8 @@ export interface Active {
   readonly nodes: readonly NodeId[];
   readonly unit: string;
   touched(): number;
+  /** Why it touched nothing, if so. */
+  whyIdle?(): string;
   /** When the last message that it delayed arrives, which may be after its end. */
   settledAt?(): Instant;
   /** For a request: when it was carried out, or `undefined`. */

@@ -1,5 +1,6 @@
 /** Faults of a single message, to write down an order of events: it is late (`hold-next`) or lost (`drop-next`). */
 import { text } from '../language/field.js';
+import { didYouMean, oneOf } from '../language/suggest.js';
 import type { Message, Request } from '../model/message.js';
 import type { Rule } from '../world/network.js';
 import { drawTargets } from './drawing/nodes.js';
@@ -11,8 +12,14 @@ export interface NextMessage<K extends string> extends OnNodes {
   readonly message?: string;
 }
 
-const isNamed = (message: Message, name = message.kind): boolean =>
-  message.kind === name || (message.kind === 'request' && (message as Request).f === name);
+const nameOf = (message: Message): string =>
+  message.kind === 'request' ? (message as Request).f : message.kind;
+
+function whyIdle(seen: ReadonlySet<string>, wanted = ''): string {
+  if (seen.size === 0) return 'its nodes were sent no message in that time';
+  const hint = didYouMean(wanted, seen);
+  return `the messages to its nodes in that time were named ${oneOf([...seen].sort())}${hint ? `; ${hint}` : ''}`;
+}
 
 const nextMessage = <K extends string>(name: K, action: Rule['action'], about: string) =>
   hitsNodes<NextMessage<K>>({
@@ -31,17 +38,27 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
     canHit: hasModel,
     hit({ network }, targets, { message: wanted }) {
       const nodes = ids(targets);
+      const seen = new Set<string>();
       const rule: Rule = {
         action,
-        blocks: (_from, to, message) =>
-          message !== undefined && rule.touched === 0 && nodes.includes(to) && isNamed(message, wanted),
+        blocks(_from, to, message) {
+          if (message === undefined || rule.touched > 0 || !nodes.includes(to)) return false;
+          seen.add(nameOf(message));
+          return wanted === undefined || wanted === message.kind || wanted === nameOf(message);
+        },
         hitsOwn: wanted !== undefined,
         touched: 0,
         held: [],
       };
       network.rules.push(rule);
       const unit = action === 'drop' ? 'messages dropped' : 'messages held';
-      return { nodes, unit, touched: () => rule.touched, end: () => network.lift(rule) };
+      return {
+        nodes,
+        unit,
+        touched: () => rule.touched,
+        whyIdle: () => whyIdle(seen, wanted),
+        end: () => network.lift(rule),
+      };
     },
     isDrawnByDefault: false,
     weight: 2,

@@ -134,6 +134,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     nodes: (active?.nodes ?? []).map((id) => world.nodes[id]!.name),
     touched: active?.touched() ?? 0,
     unit: active?.unit ?? 'nothing found to hit',
+    ...(active?.whyIdle && active.touched() === 0 && { whyIdle: active.whyIdle() }),
     ...(notReached && { notReached }),
     ...(left && { left }),
   };

@@ -73,6 +73,8 @@ export interface FaultRecord {
   readonly touched: number;
   /** Unit of `touched`: `messages dropped`, `nodes crashed`, … */
   readonly unit: string;
+  /** Why it touched nothing, if that is known. */
+  readonly whyIdle?: string;
   /** When a request of the administrator was carried out. */
   readonly doneAt?: Instant;
   /** Whether the run ended before the fault began. */

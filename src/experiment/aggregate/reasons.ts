@@ -98,7 +98,13 @@ function idleFaults(runs: readonly RunFacts[]): Reason[] {
     if (seeds.length === 0) return [];
     const total = idle.reduce((sum, count) => sum + count, 0);
     const often = occurrences.length === 1 ? '' : ` ${total} of ${occurrences.length * runs.length} times`;
-    return [{ verdict: 'invalid', text: `fault "${text}" touched nothing${often} (${seedList(seeds)})` }];
+    const why = perRun.flatMap((each) => each[i]!.occurrences).find(isIdle)!.whyIdle;
+    return [
+      {
+        verdict: 'invalid',
+        text: `fault "${text}" touched nothing${often} (${seedList(seeds)})${why ? `: ${why}` : ''}`,
+      },
+    ];
   });
 }
 
