@@ -22,6 +22,8 @@ export interface Judgement {
   readonly at: Instant | undefined;
   /** The smallest set of operations that shows the violation. */
   readonly window: readonly OperationRef[];
+  /** What happened to the messages that show the violation, in order of time. */
+  readonly steps?: readonly { readonly at: Instant; readonly text: string }[];
   /** Rules that were never tested. */
   readonly untested: readonly string[];
   /**
@@ -78,7 +80,7 @@ export function judgement(
   verdict: Verdict,
   observed: string,
   judged: number,
-  parts: Partial<Pick<Judgement, 'value' | 'reason' | 'at' | 'window' | 'untested' | 'idle'>> = {},
+  parts: Partial<Pick<Judgement, 'value' | 'reason' | 'at' | 'window' | 'steps' | 'untested' | 'idle'>> = {},
 ): Judgement {
   const none = { value: undefined, reason: undefined, at: undefined, window: [], untested: [] };
   return { verdict, observed, judged, ...none, ...parts };

@@ -44,6 +44,7 @@ const CHECKERS: { readonly [name in TallyName]: TallyChecker } = {
   comments: causalReverse,
   bank,
   ...byDeliveryName(delivery),
+  lag: delivery('lag'),
 };
 
 export const tallyCheckerOf = (name: TallyName): TallyChecker => CHECKERS[name];

@@ -201,7 +201,10 @@ program
     'check this guarantee instead of linearizability: read-your-writes, …, sequential, causal, no-lost-updates, bounded-staleness; may be repeated, with linearizable among them',
     several('--guarantee'),
   )
-  .option('--bound <staleness>', 'for bounded-staleness: how far behind a read may be, 500ms or "3 versions"')
+  .option(
+    '--bound <limit>',
+    'for bounded-staleness: how far behind a read may be, 500ms or "3 versions"; for --checker lag: how long a message may wait',
+  )
   .option('--initial <json>', 'initial state: a JSON value for all keys, for transactions a map; or unknown')
   .addOption(
     new Option('--failed <meaning>', 'what a failed operation tells (default: dropped)').choices([

@@ -4,8 +4,10 @@ import { basename, join, relative } from 'node:path';
 import type { Experiment } from '../experiment/experiment.js';
 import { pasteable } from '../files/pasteable.js';
 import { type Content, pointTo, writeFile } from '../files/read-write.js';
+import { groupedBy } from '../kernel/collect.js';
 import { deliveryLog } from '../observe/delivery-log.js';
 import { writeEdnHistory } from '../observe/edn.js';
+import { flowEvents } from '../observe/flow-history.js';
 import { writeJsonlHistory } from '../observe/jsonl.js';
 import { recordEvents } from '../observe/record-history.js';
 import { deliveriesCsv } from '../report/csv.js';
@@ -115,6 +117,17 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
   return complete;
 }
 
+/** Subscriptions of a broker whose histories are written. */
+const SUBSCRIPTIONS_MAX = 10;
+const LINES_PER_PART = 10_000;
+
+/** In parts, because a long history exceeds the length of a string. */
+function* linesOf(...of: Parameters<typeof flowEvents>): Iterable<string> {
+  const events = flowEvents(...of);
+  for (let at = 0; at < events.length; at += LINES_PER_PART)
+    yield writeJsonlHistory(events.slice(at, at + LINES_PER_PART));
+}
+
 /** Files of an experiment: the history of the run that its report shows, and the report if requested. */
 export async function contentsOf(
   { clients, duration, report: charts }: Scenario,
@@ -127,6 +140,10 @@ export async function contentsOf(
     contents.set('history.jsonl', writeJsonlHistory(events));
     contents.set('history.edn', writeEdnHistory(events));
   }
+  const flows = record.flows?.filter(({ source }) => source === undefined) ?? [];
+  for (const [broker, own] of groupedBy(flows, (flow) => flow.broker))
+    for (const [i, flow] of own.slice(0, SUBSCRIPTIONS_MAX).entries())
+      contents.set(`messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`, linesOf(flow, record));
   if (data.detail.deliveries !== undefined)
     contents.set('deliveries.csv', deliveriesCsv(deliveryLog(record.flows!, duration)));
   if (traces !== undefined) {

@@ -312,6 +312,8 @@ export interface RunDetail {
         readonly context: string;
         /** Ids of the operations in the smallest failing window. */
         readonly operations: readonly number[];
+        /** What happened to the messages that show it, in order of time. */
+        readonly steps?: readonly { readonly time_s: number; readonly text: string }[];
         /** The command that reproduces it. */
         readonly replay: string;
       }

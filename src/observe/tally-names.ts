@@ -28,9 +28,12 @@ export const TALLY_NAMES = [
   'comments',
   'bank',
   ...DELIVERY_NAMES,
+  'lag',
 ] as const;
 
 export type TallyName = (typeof TALLY_NAMES)[number];
+
+const OF_BROKERS = ['enqueue', 'dequeue', 'drain', 'dead-letter', 'drop', 'remaining'];
 
 /** The operations that each checker judges. */
 export const TALLY_FUNCTIONS: { readonly [name in TallyName]: readonly string[] } = {
@@ -45,7 +48,8 @@ export const TALLY_FUNCTIONS: { readonly [name in TallyName]: readonly string[] 
   'causal-reverse': ['write', 'read'],
   comments: ['write', 'read'],
   bank: ['transfer', 'read'],
-  ...byDeliveryName(() => ['enqueue', 'dequeue', 'drain']),
+  ...byDeliveryName(() => OF_BROKERS),
+  lag: OF_BROKERS,
 };
 
 /** Checkers that a scenario can use; the others need histories of whole transactions or lists. */

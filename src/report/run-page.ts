@@ -150,6 +150,14 @@ function failure({ result, detail }: ReportData): Block[] {
         : [paragraph('No order of these operations explains their answers:'), operations]),
       ...(rows.length > FAILING_MAX ? [note(`The first ${FAILING_MAX} of ${rows.length}.`)] : []),
     ]),
+    ...(story.steps
+      ? [
+          table(
+            [right('Time'), 'Event'],
+            story.steps.map(({ time_s, text }) => [seconds(time_s, 6), text]),
+          ),
+        ]
+      : []),
     { kind: 'code', about: 'See it again', text: story.replay },
   ];
 }

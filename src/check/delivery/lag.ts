@@ -5,7 +5,7 @@ import { type Wait, waitsOf } from '../../observe/deliveries.js';
 import { formatBeside, formatDuration, formatInstant } from '../../observe/format.js';
 import { overAt } from '../healing.js';
 import { type Judgement, judgedNothing, judgement } from '../judgement.js';
-import { faultSentence, nameOf } from './checker.js';
+import { type DeliveryChecker, faultSentence, nameOf, type Setting } from './checker.js';
 import {
   calmSince,
   type DeliveryQuestion,
@@ -15,6 +15,7 @@ import {
   settingOf,
   tooShort,
 } from './run.js';
+import { stepsOf } from './steps.js';
 
 export interface LagQuestion extends DeliveryQuestion {
   readonly limit: Duration;
@@ -43,11 +44,38 @@ export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Ins
     return waits.some(({ to }) => to < Infinity)
       ? judgement('valid', observed, waits.length, { value })
       : judgedNothing('no message has left the queue');
-  const { message, from, to } = longest;
+  const reason = `${observed}: ${tellWait(longest, settingOf(record))}`;
+  const at = Math.max(since, longest.from + limit);
+  return judgement('invalid', observed, waits.length, {
+    value,
+    reason,
+    at,
+    steps: stepsOf([longest.message], record),
+  });
+}
+
+/** The checker for a recorded history that ends at `end`. The limit itself is allowed. */
+export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
+  offence: `waited longer than ${formatDuration(limit)}`,
+  nothing: 'no confirmed message has left the queue',
+  check(messages, setting) {
+    const waits = waitsOf(messages);
+    const violations = waits
+      .filter(({ from, to }) => Math.min(to, end) - from > limit)
+      .map((wait) => ({
+        messages: [wait.message],
+        moment: wait.message.publishes[0]!.sent,
+        explain: () => tellWait(wait, setting),
+      }));
+    const isTested = violations.length > 0 || waits.some(({ to }) => to < Infinity);
+    return { judged: isTested ? waits.length : 0, violations };
+  },
+});
+
+function tellWait({ message, from, to }: Wait, setting: Setting): string {
   const { publishes, deliveries } = message;
   const nodes = [...publishes, ...deliveries].map((each) => each.to);
-  const fault = settingOf(record).fault(publishes[0]!.sent, deliveries.at(-1)?.answered, nodes);
+  const fault = setting.fault(publishes[0]!.sent, deliveries.at(-1)?.answered, nodes);
   const end = to === Infinity ? 'still waited at the end' : `waited until ${formatInstant(to)}`;
-  const reason = `${observed}: ${nameOf(message)} was published at ${formatInstant(from)} and ${end}.${faultSentence(fault)}`;
-  return judgement('invalid', observed, waits.length, { value, reason, at: Math.max(since, from + limit) });
+  return `${nameOf(message)} was published at ${formatInstant(from)} and ${end}.${faultSentence(fault)}`;
 }

@@ -9,6 +9,7 @@ import { DELIVERY_CHECKERS, summaryOf } from '../delivery.js';
 import { overAt } from '../healing.js';
 import { type Judgement, judgedNothing, judgement } from '../judgement.js';
 import { nameOf, type Setting } from './checker.js';
+import { stepsOf } from './steps.js';
 
 export type DeliveryRecord = Pick<RunRecord, 'flows' | 'faults' | 'endedAt'>;
 
@@ -42,9 +43,9 @@ export function judgeDelivery(
     const summary = summaryOf(checker, findings);
     if (summary === undefined) continue;
     const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
-    const { moment, suspects } = summary.first;
+    const { moment, suspects, messages } = summary.first;
     const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
-    return judgement('invalid', summary.observed, judged, { reason, at });
+    return judgement('invalid', summary.observed, judged, { reason, at, steps: stepsOf(messages, record) });
   }
   const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, judged)) : undefined;
   if (open !== undefined) return open;
@@ -121,7 +122,7 @@ function overdue(
   const at = Math.max(from, calm) + within;
   const observed = `${formatCount(late.length)} of ${formatCount(waits.length, 'message')} late`;
   const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, still waited at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
-  return judgement('invalid', observed, waits.length, { reason, at });
+  return judgement('invalid', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
 }
 
 export function tooShort(within: Duration, judged: number): Judgement {

@@ -86,6 +86,6 @@ function noneKnown(name: TallyName, { f, start }: Operation): HistoryProblem {
     index: start,
     expected,
     received: f,
-    hint: 'is the history for another checker?',
+    hint: tallyCheckerOf(name).hint ?? 'is the history for another checker?',
   };
 }

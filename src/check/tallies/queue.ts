@@ -44,7 +44,8 @@ export function takenBy({ f, outcome, output }: Operation): readonly Json[] {
 }
 
 export function malformedDrain({ f, outcome, output }: Operation): string | undefined {
-  const isWrong = f === 'drain' && outcome === 'ok' && output !== null && !isList(output);
+  const isWrong =
+    (f === 'drain' || f === 'remaining') && outcome === 'ok' && output !== null && !isList(output);
   return isWrong ? 'a list of what came out' : undefined;
 }
 

@@ -34,6 +34,8 @@ export interface TallyOptions {
   readonly faults?: readonly RecordedFault[];
   /** A further field of an operation's events, such as `redelivered`. */
   readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
+  /** For `lag`: the longest time that a message may wait, in ns. */
+  readonly lagMax?: number;
   /** For `long-fork`: number of keys per read; default that of the first read. */
   readonly groupSize?: number;
 }
@@ -41,6 +43,8 @@ export interface TallyOptions {
 export interface TallyChecker {
   /** Operations that make judging impossible, with reasons. */
   readonly refuses?: { readonly [f: string]: string };
+  /** Advice for a history that has none of its operations. */
+  readonly hint?: string;
   /** Whether it takes the operations of all keys at once. */
   readonly knowsKeys?: true;
   /** What the values of an operation should be, if they are invalid. */

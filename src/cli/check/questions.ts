@@ -86,8 +86,8 @@ const FLAGS: { readonly [flag: string]: readonly [string, GoesWith] } = {
   '--total-amount': BANK,
   '--negative-balances': BANK,
   '--bound': [
-    '--guarantee bounded-staleness',
-    (question) => question.kind === 'guarantee' && question.name === 'bounded-staleness',
+    '--guarantee bounded-staleness or --checker lag',
+    (question) => 'name' in question && ['bounded-staleness', 'lag'].includes(question.name),
   ],
   '--consistency-models': TRANSACTIONS,
   '--anomalies': TRANSACTIONS,

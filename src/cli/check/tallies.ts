@@ -2,12 +2,15 @@
 import { checkTallyHistory, type TallyHistoryOptions } from '../../check/tallies/from-text.js';
 import type { TallyMap } from '../../check/tallies/tally.js';
 import { mapWithVerdict } from '../../check/tallies.js';
+import { parseQuantity } from '../../model/quantity.js';
 import type { HistoryText } from '../../observe/event-fields.js';
 import type { TallyName } from '../../observe/tally-names.js';
+import { UsageError } from '../exit.js';
 import { type Answer, accepted, answerText, failureText, wrapped } from './answer.js';
 
 export interface TallyFlags extends Omit<TallyHistoryOptions, 'accounts' | 'faults'> {
   readonly accounts?: string;
+  readonly bound?: string;
 }
 
 const FAILURES_SHOWN = 3;
@@ -16,12 +19,13 @@ export function checkTallyOf(
   file: string,
   history: HistoryText,
   checker: TallyName,
-  { accounts, ...flags }: TallyFlags,
+  { accounts, bound, ...flags }: TallyFlags,
 ): Answer {
   const { result, summary, notes } = accepted(
     file,
     checkTallyHistory(history, checker, {
       ...flags,
+      ...(checker === 'lag' && { lagMax: lagOf(bound) }),
       ...(accounts !== undefined && { accounts: accounts.split(/[,\s]+/).filter((each) => each !== '') }),
     }),
   );
@@ -55,6 +59,12 @@ export function checkTallyOf(
       ],
     }),
   };
+}
+
+function lagOf(bound = ''): number {
+  const read = parseQuantity('duration', bound);
+  if (read.ok) return read.value;
+  throw new UsageError(`--checker lag needs a duration, as in --bound 5s${bound && `, not ${bound}`}`);
 }
 
 /** Shows counts, and latencies by quantile; lists are only in the JSON output. */

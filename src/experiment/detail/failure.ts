@@ -6,6 +6,7 @@
  */
 import type { Judgement } from '../../check/judgement.js';
 import { isFigure } from '../../expectations/index.js';
+import { SECOND } from '../../kernel/time.js';
 import { formatInstant } from '../../observe/format.js';
 import type { Result, RunDetail } from '../../observe/result.js';
 import { isIdle, type RunRecord } from '../../observe/run-record.js';
@@ -58,7 +59,10 @@ export function failureOf(
   }
   const idle = record.faults.find(isIdle);
   if (idle !== undefined)
-    return story(`fault touched nothing: ${idle.text}`, 'A fault that hits nothing tests nothing.');
+    return story(
+      `fault touched nothing: ${idle.text}`,
+      `A fault that hits nothing tests nothing${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
+    );
   const bound = result.expectations.find(({ verdict }) => verdict === 'invalid');
   // The other reasons are explained from runs that show them.
   if (bound === undefined) return story('clients never got an answer', result.reasons[0] ?? '');
@@ -72,7 +76,9 @@ function ofJudged(
   record: RunRecord,
   { judged, replay }: FailureOptions,
 ): Failure | undefined {
-  const at = judged.findIndex(({ verdict, window }) => verdict === 'invalid' && window.length > 0);
+  const at = judged.findIndex(
+    ({ verdict, window, steps }) => verdict === 'invalid' && (window.length > 0 || steps !== undefined),
+  );
   return at < 0 ? undefined : ofHistory(judge[at]!.text, judged[at]!, record, replay);
 }
 
@@ -80,7 +86,7 @@ function ofJudged(
  * Explains an impossible history, a violated rule that an expectation names, or replicas that did not converge in time.
  */
 function ofHistory(text: string, judgement: Judgement, record: RunRecord, replay: string): Failure {
-  const { window, reason, observed, at } = judgement;
+  const { window, reason, observed, at, steps } = judgement;
   const violation = window.length === 0 && at === undefined ? record.violations[0] : undefined;
   const { context, isStale } = contextOf(record, {
     window,
@@ -92,6 +98,7 @@ function ofHistory(text: string, judgement: Judgement, record: RunRecord, replay
     explanation: reason ?? observed,
     context,
     operations: window.map(({ id }) => id),
+    ...(steps && { steps: steps.map(({ at, text }) => ({ time_s: at / SECOND, text })) }),
     replay,
   };
 }

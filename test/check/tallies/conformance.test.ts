@@ -36,11 +36,12 @@ describe.skipIf(!existsSync(CASES))(
   () => {
     const cases = readCases();
 
-    it('has cases for all of their checkers but two', () => {
+    it('has cases for all of their checkers but three', () => {
       const names = new Set(cases.map(({ checker }) => checker.split(' ')[0]));
       expect(TALLY_NAMES.filter((name) => !names.has(name) && !(name in DELIVERY_CHECKERS))).toEqual([
         'comments',
         'bank',
+        'lag',
       ]);
     });
 

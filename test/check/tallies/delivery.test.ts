@@ -13,10 +13,11 @@ const operation = (process: number, f: string, input: unknown, value: unknown, f
 const put = (value: number, fields?: object) => operation(0, 'enqueue', value, value, fields);
 const take = (value: number | null, fields?: object) => operation(1, 'dequeue', null, value, fields);
 const drain = (...values: number[]) => operation(2, 'drain', null, values);
+const at = (time_s: number, events: object[]) => events.map((each) => ({ ...each, time_s }));
 const kill = [{ type: 'info', process: 'nemesis', f: 'kill', value: 'n1' }];
 
 function checkText(name: TallyName, text: string) {
-  const checked = checkTallyHistory(readJsonlHistory(text), name);
+  const checked = checkTallyHistory(readJsonlHistory(text), name, { lagMax: 5e9 });
   if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
   return checked.result;
 }
@@ -32,6 +33,11 @@ const check = (name: TallyName, events: object[][]) =>
 const [FRESH, AGAIN] = [{ redelivered: false }, { redelivered: true }];
 
 test.each<[TallyName, string, string, object[][]]>([
+  ['lag', 'unknown', 'there are no times', [put(1), take(1)]],
+  ['lag', 'valid', 'it takes just the bound', [at(1, put(1)), at(6, take(1))]],
+  ['lag', 'invalid', 'it takes longer', [at(1, put(1)), at(7, take(1))]],
+  ['lag', 'invalid', 'it still waits', [at(1, put(1)), at(7, put(2))]],
+  ['lag', 'unknown', 'nothing came out yet', [at(1, put(1)), at(2, put(2))]],
   ['at-least-once', 'valid', 'the drain has it', [put(1), drain(1)]],
   ['at-least-once', 'unknown', 'the queue was never emptied', [put(1), put(2), take(1)]],
   ['at-least-once', 'unknown', 'it came after the drain', [put(1), drain(1), put(2)]],

@@ -1,8 +1,14 @@
 /** Claims about deliveries in simulated runs, each with a case that violates it, and the chart's figures. */
 import { describe, expect, test } from 'vitest';
+import { flowsAbout } from '../../../src/check/delivery/run.js';
+import { checkTallyHistory } from '../../../src/check/tallies/from-text.js';
+import type { DeliveryClaim, Lag } from '../../../src/expectations/delivery.js';
 import { backlogRows } from '../../../src/experiment/detail/backlog.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
+import { flowEvents } from '../../../src/observe/flow-history.js';
+import { readJsonlHistory, writeJsonlHistory } from '../../../src/observe/jsonl.js';
+import { worst } from '../../../src/observe/verdict.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -38,10 +44,25 @@ const parking = (params = '') => ({
 });
 const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
-/** `verdict: reason` of one claim. */
+/** `verdict: reason` of one claim. Without clauses, the run's written history must get the same verdict. */
 function told(file: string, claim: string, settings: Settings): string {
   const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([claim]), judge: '[]' });
-  const { verdict, reason, observed } = runOne(scenario, models, '1').summary.judgements[0]!;
+  const { verdict, reason, observed, judged } = runOne(scenario, models, '1').summary.judgements[0]!;
+  const asked = scenario.expect[0] as DeliveryClaim | Lag;
+  if ('group' in asked && /^[\w-]+\(\w+\)( < \S+)?$/.test(claim) && judged > 0) {
+    const { record } = simulate(scenario, models, { seed: '1' });
+    const verdicts = flowsAbout(asked, record).map((flow) => {
+      const history = readJsonlHistory(writeJsonlHistory(flowEvents(flow, record)));
+      const checked = checkTallyHistory(
+        history,
+        asked.kind,
+        asked.kind === 'lag' ? { lagMax: asked.limit } : {},
+      );
+      if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
+      return checked.result.verdict;
+    });
+    expect(worst(verdicts)).toBe(verdict);
+  }
   return `${verdict}: ${reason ?? observed}`;
 }
 
