@@ -25,7 +25,8 @@ export function flowEvents(
   messages.forEach((message, i) => {
     const { key = null, publishes, deliveries, dead, dropped } = message;
     const value = i + 1;
-    for (const { from, to, sent, answered = sent, status = 'unknown', receipts } of publishes) {
+    const attempts = publishes.filter(({ status }, n) => n === 0 || status !== 'redirect');
+    for (const { from, to, sent, answered = sent, status = 'unknown', receipts } of attempts) {
       const type = status === 'ok' ? 'ok' : status === 'unknown' && receipts > 0 ? 'info' : 'fail';
       for (let copy = 0; copy < Math.max(1, receipts); copy++)
         operation(from, 'enqueue', sent, answered, { type, value, extra: { key, node: to } });
@@ -36,7 +37,7 @@ export function flowEvents(
         const extra = {
           node: from,
           redelivered: redelivered || copy > 0,
-          acknowledged: status === 'ok',
+          acknowledged: status === undefined ? 'never' : status === 'ok',
           ...(effects && { effects: copy > 0 ? [] : effects }),
         };
         operation(to, 'dequeue', sent, answered, { type: 'ok', value, extra });

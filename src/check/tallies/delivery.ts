@@ -134,7 +134,7 @@ function transferOf(operation: Operation, options: TallyOptions): Transfer {
   } = operation;
   const client = `process ${process}`;
   const ack = ackOf(operation, options);
-  const isOpen = outcome === 'info' || ack === false;
+  const isOpen = outcome === 'info' || ack === 'never';
   const effects = options.fieldOf?.(operation, 'effects') ?? null;
   return {
     from: f === 'enqueue' ? client : node,
@@ -142,7 +142,7 @@ function transferOf(operation: Operation, options: TallyOptions): Transfer {
     sent: { at: f === 'enqueue' || ack !== undefined ? invokedAt : completedAt, position: start },
     receipts: 1,
     answered: isOpen ? undefined : { at: completedAt, position: end },
-    status: isOpen ? undefined : outcome,
+    status: isOpen ? undefined : ack === false ? 'fail' : outcome,
     error: undefined,
     // A drain has no flag for each of its messages.
     redelivered: f === 'drain' || flagOf(operation, options) === true,

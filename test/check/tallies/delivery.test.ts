@@ -127,3 +127,12 @@ test.skipIf(!existsSync(RABBIT))(
     expect(checkText('at-most-once', text).map['violation-count']).toBe(20);
   },
 );
+
+test.each([
+  [false, 'failed at'],
+  ['never', 'never answered'],
+])('acknowledged: %s is explained', (acknowledged, words) => {
+  expect(
+    check('at-least-once', [put(1), take(1, { acknowledged }), drain()]).failures[0]!.explanation,
+  ).toContain(words);
+});

@@ -18,7 +18,7 @@ import { atomicCounter, atomicSequence, atomicSet } from '../atomic-objects.js';
 import { BANK, DEFINITIONS, elementsOf, fateOf } from './definitions.js';
 
 /** `delivery.test.ts` has the properties of the delivery checkers. */
-type TallyName = Exclude<AnyName, DeliveryName>;
+type TallyName = Exclude<AnyName, DeliveryName | 'lag'>;
 
 interface Drawn {
   readonly f: string;
