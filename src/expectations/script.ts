@@ -4,7 +4,8 @@ import { ok } from '../language/expression.js';
 import { formatCount } from '../observe/format.js';
 import type { Operation } from '../observe/history.js';
 import { STATEMENT } from '../observe/transaction.js';
-import { effectOf, expectedOf, LAST_LINE, SKIPPED } from '../transactions/script.js';
+import { findImpossible } from '../transactions/script/impossible.js';
+import { effectOf, expectedOf, LAST_LINE, type Line, SKIPPED } from '../transactions/script.js';
 import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
 
 export interface ScriptClaim extends ClaimData {
@@ -21,8 +22,13 @@ const claim = (
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
   groupOf: ({ client }) => client,
-  misuse: (_, { name: word, script }) =>
-    script === undefined ? { word, expected: 'clients with a script', hint: undefined } : undefined,
+  misuse(_, { name: word, script }) {
+    if (script === undefined) return { word, expected: 'clients with a script', hint: undefined };
+    const hint = name === 'prevented' ? findImpossible(script as readonly Line[]) : undefined;
+    return hint === undefined
+      ? undefined
+      : { word, expected: 'the script of an anomaly that can happen', hint };
+  },
   judge({ client }, { record }) {
     const statements = record.clients
       .find((each) => each.name === client)!

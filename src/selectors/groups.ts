@@ -19,7 +19,7 @@ export interface Group {
   readonly object: string | undefined;
   /** For clients: whether a history is kept. */
   readonly history: boolean | undefined;
-  /** Defined for clients with a script. */
+  /** The parsed lines, for clients with a script. */
   readonly script?: unknown;
   /** For clients with transactions: the kind of each, and the data that it writes. */
   readonly transactions?:

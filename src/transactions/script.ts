@@ -78,11 +78,12 @@ export const printRows = (rows: readonly (readonly [number, number])[]): string 
     .map((row) => row.join(' => '))
     .join(', ') || 'nothing';
 
+export const rowsIn = (text: string): readonly (readonly [id: number, value: number])[] =>
+  [...text.matchAll(/(\d+)\s*=>\s*(-?\d+)/g)].map(([, id, value]) => [Number(id), Number(value)]);
+
 /** Reads a comment such as `BLOCKS, shows 1 => 10`, `returns nothing` or `ERROR`. Other words are ignored. */
 export function effectOf(comment: string): Effect {
-  const rows = [...comment.matchAll(/(\d+)\s*=>\s*(-?\d+)/g)].map(
-    ([, id, value]) => [Number(id), Number(value)] as const,
-  );
+  const rows = rowsIn(comment);
   return {
     blocks: /\bblocks\b/i.test(comment),
     fails: /\berror\b/i.test(comment),

@@ -96,7 +96,7 @@ export function sketchGroups(
       target: section.values.target,
       object: section.values.object,
       history: section.values.history,
-      script: section.node('script'),
+      script: section.node('script') && (section.values.script ?? []),
       transactions: summaryOf(transactions),
     });
     return { entry, section, path, operations, transactions };

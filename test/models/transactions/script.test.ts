@@ -52,9 +52,31 @@ test.each(['shows 1 => 10', 'shows nothing', 'BLOCKS', 'ERROR'])(
   },
 );
 
+const anomaly = (lines: string) => scripted(START + lines).replace('as-scripted', 'prevented');
+
+test.each([
+  ['select * from t; -- shows 1 => 100', 'cannot show 1 => 100'],
+  ['select * from t; -- shows 3 => 10', 'cannot show 3 => 10'],
+  ['select * from t where id = 1; -- shows 2 => 20', 'cannot show 2 => 20'],
+  ['select * from t; -- shows 1 => 11\nupdate t set value = 11;', 'cannot show 1 => 11'],
+  ['update t set value = 11 where id = 2;\nselect * from t; -- shows 1 => 11', 'cannot show 1 => 11'],
+  ['update t set value = value + 1;\nselect * from t; -- shows 1 => 12', 'cannot show 1 => 12'],
+  ['update t set value = 5;\nselect * from t; -- shows 1 => 5, 1 => 10', 'lists row 1 twice'],
+  ['insert into t values (2, 30);', 'inserts row 2 again'],
+  ['update t set value = 5; -- ERROR', 'expects an error'],
+])('prevented refuses what no store would do: %s', (lines, hint) => {
+  expect(parsed(anomaly(lines))).toMatchObject({ problems: [{ hint: expect.stringContaining(hint) }] });
+});
+
+test('a select that blocks may show a later write', () => {
+  expect(parsed(anomaly('select * from t; -- T1 BLOCKS, shows 1 => 5\nupdate t set value = 5;')).ok).toBe(
+    true,
+  );
+});
+
 test('nothing counts as prevented because of further rows, or because the run is too short', () => {
   const text = (rows: string) =>
-    scripted(`${START}select * from t; -- shows ${rows}`).replace('as-scripted', 'prevented');
+    anomaly(`begin;\nupdate t set value = value + 1;\nrollback;\nselect * from t; -- shows ${rows}`);
   expect(judged(text('1 => 11')).verdicts).toEqual(['valid']);
   expect(judged(text('1 => 10')).verdicts).toEqual(['invalid']);
   expect(judged(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['invalid']);
