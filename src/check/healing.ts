@@ -1,5 +1,5 @@
 /**
- * When a run was without faults again: the end of the last fault that ended, and the arrival of the messages that it
+ * When a run was without faults again: the end of the last fault that ended, and of the messages and syncs that it
  * delayed. Faults that last until the end of the run are ignored, because only a minority has them.
  */
 import type { Instant } from '../kernel/time.js';
@@ -14,10 +14,14 @@ export interface Healing {
 export function healingOf({ faults, endedAt }: Pick<RunRecord, 'faults' | 'endedAt'>): Healing {
   let healed: Healing = { at: 0, last: undefined };
   for (const fault of faults) {
-    const at = overAt(fault);
-    if (fault.nodes.length > 0 && at < endedAt && at >= healed.at) healed = { at, last: fault.text };
+    const at = calmAt(fault);
+    if (fault.nodes.length > 0 && overAt(fault) < endedAt && at >= healed.at)
+      healed = { at, last: fault.text };
   }
   return healed;
 }
 
 export const overAt = ({ to, settledAt = to }: FaultRecord): Instant => Math.max(to, settledAt);
+
+/** When the fault is over, and the syncs that it slowed are complete. */
+export const calmAt = (fault: FaultRecord): Instant => Math.max(overAt(fault), fault.syncedAt ?? 0);

@@ -4,7 +4,7 @@ import type { Duration } from '../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../observe/format.js';
 import type { RunRecord } from '../observe/run-record.js';
 import type { SagaRecord } from '../observe/saga-record.js';
-import { overAt } from './healing.js';
+import { calmAt } from './healing.js';
 import { type Judgement, judgedNothing, judgement } from './judgement.js';
 import { jsonKey } from './objects/value.js';
 
@@ -23,7 +23,7 @@ export function judgeEnds(
   if (own.length === 0) return judgedNothing(`${group} began no saga`);
   const reporting = new Set(sagas.flatMap(({ effects }) => effects.map((each) => each.group)));
   const struck = faults.filter(({ nodes }) => nodes.length > 0);
-  const healedAt = Math.max(0, ...struck.flatMap((fault) => [overAt(fault), fault.syncedAt ?? 0]));
+  const healedAt = Math.max(0, ...struck.map(calmAt));
   const dueAt = ({ beganAt }: SagaRecord) => Math.max(beganAt, healedAt) + within;
   const late = `had not ended ${formatDuration(within)} after ${healedAt > 0 ? 'its start and the last fault' : 'its start'}`;
   const judged = judgeEach(own, (saga) =>

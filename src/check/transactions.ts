@@ -94,7 +94,7 @@ export function checkTransactions(
   const forbidden = new Set([...forbiddenBy(levels), ...implying(options.anomalies ?? [])]);
   const findings = createFindings();
   const edgeCollector = createEdgeCollector();
-  const analysis = analyse(transactions, options, edgeCollector, findings);
+  const analysis = analyse(transactions, options, forbidden, edgeCollector, findings);
   const nodes = linkOrders(transactions, forbidden, edgeCollector);
   const edges = edgeCollector.finish();
   const lists = options.model === 'list-append';
@@ -149,12 +149,14 @@ export function checkTransactions(
 function analyse(
   transactions: readonly Transaction[],
   { model, assume = [], initial }: TransactionOptions,
+  forbidden: ReadonlySet<string>,
   edges: EdgeCollector,
   findings: FindingCollector,
 ): Analysis {
   const first = firstStates(initial);
+  const mayBeDirty = [...forbidden].every((type) => type.startsWith('G0') || !type.startsWith('G'));
   return model === 'list-append'
-    ? analyseListAppend(transactions, first, edges, findings)
+    ? analyseListAppend(transactions, { first, mayBeDirty }, edges, findings)
     : analyseRwRegister(transactions, { first, assume }, edges, findings);
 }
 

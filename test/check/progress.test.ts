@@ -109,3 +109,11 @@ describe('after faults', () => {
     );
   });
 });
+
+test('a slow sync that outlasts its fault is part of the fault', () => {
+  const syncedAt = (ms: number) =>
+    judged(asking(0, 1000, [100, 600]), [cut(100, 200, { syncedAt: ms * MS })]);
+  expect(syncedAt(600).verdict).toBe('valid');
+  expect(syncedAt(300).verdict).toBe('invalid');
+  expect(syncedAt(2000).judged).toBe(0);
+});

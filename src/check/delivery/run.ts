@@ -6,7 +6,7 @@ import { formatCount, formatDuration, formatInstant } from '../../observe/format
 import type { FaultRecord, RunRecord } from '../../observe/run-record.js';
 import type { DeliveryName } from '../../observe/tally-names.js';
 import { DELIVERY_CHECKERS, summaryOf } from '../delivery.js';
-import { overAt } from '../healing.js';
+import { calmAt, overAt } from '../healing.js';
 import { type Judgement, judgedNothing, judgement } from '../judgement.js';
 import { nameOf, type Setting } from './checker.js';
 
@@ -80,10 +80,7 @@ export const noFlow = ({ group }: DeliveryQuestion): Judgement =>
 
 /** When the last fault ended; the end of the run if one lasts. */
 export const calmSince = ({ faults }: DeliveryRecord): Instant =>
-  faults.reduce(
-    (last, fault) => (fault.notReached ? last : Math.max(last, overAt(fault), fault.syncedAt ?? 0)),
-    0,
-  );
+  faults.reduce((last, fault) => (fault.notReached ? last : Math.max(last, calmAt(fault))), 0);
 
 const countOf = (flows: readonly Flow[], fate: Fate): number =>
   sumOf(

@@ -22,9 +22,10 @@ import {
   type WriteIndex,
 } from './writes.js';
 
+/** `mayBeDirty`: a read does not prove that the write has committed. */
 export function analyseListAppend(
   transactions: readonly Transaction[],
-  first: FirstStates,
+  { first, mayBeDirty }: { readonly first: FirstStates; readonly mayBeDirty: boolean },
   edges: EdgeCollector,
   out: FindingCollector,
 ): Analysis {
@@ -45,7 +46,7 @@ export function analyseListAppend(
     const order = versionOrder(key, longest);
     inspectReads(key, ofKey, { longest, first: first(key.key) }, out);
     inspectOrder(key, order, out);
-    linkKey(key, order, ofKey, edges, index);
+    linkKey(key, mayBeDirty ? withoutDoubtfulEnd(order) : order, ofKey, edges, index);
   }
   const sure = (key: Json, value: Json) => isSure(index.keyOf(key).writes.get(identityOf(value)));
   findInside(transactions, sure, out);
@@ -72,6 +73,15 @@ function versionOrder(key: KeyWrites, longest: Read | undefined): ReadonlyMap<Id
   const [write, ...others] = [...key.writes.values()].filter(({ outcome }) => outcome !== 'fail');
   if (isSure(write) && others.length === 0) order.set(identityOf(write.value), { value: write.value, write });
   return order;
+}
+
+/** A last writer with an unknown outcome may have rolled back, and then unread appends do not follow it. */
+function withoutDoubtfulEnd(order: ReadonlyMap<Identity, Version>): ReadonlyMap<Identity, Version> {
+  const versions = [...order];
+  const last = versions.at(-1)?.[1].write;
+  if (last?.outcome !== 'info') return order;
+  while (versions.at(-1)?.[1].write?.transaction === last.transaction) versions.pop();
+  return new Map(versions);
 }
 
 /** Collects the dependencies of one key. */

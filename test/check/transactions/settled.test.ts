@@ -26,7 +26,7 @@ const found = (transactions: readonly Transaction[]) =>
 
 test('a cycle counts if its writers committed, but not if they may have rolled back', () => {
   expect(found(withSettledReads(crossed('ok')))).toContain('G0');
-  expect(found(crossed('info'))).toContain('G0');
+  expect(found(crossed('info'))).not.toContain('G0');
   expect(found(withSettledReads(crossed('info')))).not.toContain('G0');
 });
 
@@ -35,4 +35,10 @@ test('a duplicate counts once a committed append follows it', () => {
     found(withSettledReads([...crossed('ok').slice(0, 2), at(2, 'ok', ['r', 'x', list])]));
   expect(read([1, 2, 1])).toEqual([]);
   expect(read([1, 1, 2])).toEqual(['duplicate-elements']);
+});
+
+test('writes of unknown outcome count if they overwrote each other, or if dirty reads are forbidden', () => {
+  expect(found(crossed('info').with(2, at(2, 'ok', ['r', 'x', [1, 2]], ['r', 'y', [2, 1]])))).toEqual(['G0']);
+  const { types } = checkTransactions(crossed('info'), { model: 'list-append', levels: ['read-committed'] });
+  expect(types).toEqual(['G0']);
 });
