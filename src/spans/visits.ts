@@ -26,6 +26,8 @@ export class Visits implements RequestObserver {
   serving: Span | undefined = undefined;
   /** By id of the request. */
   readonly pending = new Map<number, Pending>();
+  /** Waits that models report, by id of the request: its step, then those of its retries. */
+  private readonly waits = new Map<number, { readonly node: Node; readonly steps: Span[] }>();
   private latest: Span | undefined = undefined;
   private latestAt: Instant = 0;
   private sweepAt = SWEEP_FROM;
@@ -64,11 +66,38 @@ export class Visits implements RequestObserver {
 
   received(node: Node, request: Request): void {
     const held = this.pending.get(request.id)?.visits.find((each) => each.node === node && this.take(each));
-    this.resumed(held ?? this.arrive(node, request));
+    const visit = held ?? this.arrive(node, request);
+    this.resumed(visit);
+    if (this.waits.size > 0) this.joinWait(visit);
   }
 
   serves(node: Node, request: Request | undefined): void {
     this.serving = this.causeAt(node, request?.id);
+  }
+
+  waiting(node: Node, id: number, what: string | undefined): void {
+    this.endWait(id);
+    const visit = this.find(node, id);
+    if (visit === undefined || what === undefined) return;
+    const hop = this.ledger.queue(node, `wait for ${what}`, true);
+    this.waits.set(id, { node, steps: [stepOf(visit, hop, this.world.kernel.now)] });
+  }
+
+  /** A retry waits with an earlier attempt of its call at the same node. */
+  private joinWait(visit: Span): void {
+    const call = visit.parent?.parent;
+    if (call === undefined || call.children.length < 2) return;
+    for (const { steps } of this.waits.values()) {
+      const { parent: earlier, node, hop } = steps[0]!;
+      if (node === visit.node && earlier!.parent?.parent === call)
+        steps.push(stepOf(visit, hop, this.world.kernel.now));
+    }
+  }
+
+  private endWait(id: number): void {
+    if (this.waits.size === 0) return;
+    for (const step of this.waits.get(id)?.steps ?? []) step.end(this.world.kernel.now);
+    this.waits.delete(id);
   }
 
   /** The node's code runs for this visit now. */
@@ -90,6 +119,7 @@ export class Visits implements RequestObserver {
   }
 
   crashed(node: Node): void {
+    for (const [id, wait] of this.waits) if (wait.node === node) this.endWait(id);
     for (const [id, { visits }] of this.pending)
       for (const visit of visits) if (visit.node === node) this.leave(id, visit, 'failed', 'crashed');
   }
@@ -146,6 +176,7 @@ export class Visits implements RequestObserver {
     if (pending.visits.length === 1) this.pending.delete(id);
     else pending.visits = pending.visits.filter((other) => other !== visit);
     this.take(visit);
+    this.endWait(id);
     this.record(visit, this.world.kernel.now, outcome, error);
   }
 

@@ -304,6 +304,10 @@ export class NodeContext implements Context<any> {
     if (order !== undefined) reportVersion(order, key, value, rank);
   }
 
+  waiting(id: number, what?: string): void {
+    this.world.spans?.requests.waiting(this.node, id, what);
+  }
+
   cached({ f, key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
     const { name: node, group } = this.node;
     const order = this.world.orders.get(group.name);

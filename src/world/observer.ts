@@ -26,6 +26,8 @@ export interface RequestObserver {
   received(node: Node, request: Request): void;
   /** The node's next job is for this request, if the model says so. */
   serves(node: Node, request: Request | undefined): void;
+  /** See `ctx.waiting`. */
+  waiting(node: Node, id: number, what: string | undefined): void;
   cancelled(node: Node, id: number): void;
 }
 

@@ -134,3 +134,27 @@ test('a wide fan-out is shown by its first calls and the critical one, and expor
   expect(critical(spans)).toEqual(critical(seen.exported[0]!.spans));
   expect(seen.exported[0]!.spans.filter(({ parent }) => parent === 2)).toHaveLength(30);
 });
+
+test.each([
+  ['on one node', 1, {}],
+  ['at another shard', 3, {}],
+  ['over several attempts', 1, { timeout: '45ms', attempts: 9, retry: 'any' }],
+])('waiting for a lock is no work, %s', (_, count, policy) => {
+  const params = { isolation: 'two-phase-locking', service: '10ms' };
+  const system = followed(
+    { a: { model: 'transactions/store', count, params } },
+    {
+      arrivals: `trace([${Array(12).fill('1s')}])`,
+      operations: undefined,
+      transactions: { update: 'list-append' },
+      keys: 'uniform(4)',
+      timeout: '9s',
+      balance: 'by-key',
+      ...policy,
+    },
+    { network: { latency: '0s' } },
+  );
+  const { values } = system.record.measures.find(({ key }) => key === 'waited')!;
+  const meanMs = values.reduce((sum, ns) => sum + ns) / 12e6;
+  expect(hopsOf(system)['wait for a lock at a']).toBeCloseTo(meanMs, 2);
+});

@@ -29,8 +29,8 @@ export function close(leader: Leader, id: number, ctx: Ctx): void {
   const branch = leader.branches.get(id);
   if (branch === undefined) return;
   leader.branches.delete(id);
-  branch.statement = undefined;
   unlock(leader, branch, ctx);
+  branch.statement = undefined;
 }
 
 /** Asks the coordinator to abort. A branch that has not prepared rolls back at once. */

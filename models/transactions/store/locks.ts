@@ -43,6 +43,7 @@ export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait
   const lock = leader.locks.get(key)!;
   const since = ctx.monotonicClock();
   branch.wait = { lock, wants, since, probes: new Set(), blockedSince: blame(lock) ? since : undefined };
+  ctx.waiting(branch.statement!.requestId, 'a lock');
   if (wants === 'outcome') lock.readers.push(branch);
   else if (lock.holders.includes(branch)) lock.queue.unshift(branch);
   else lock.queue.push(branch);
@@ -70,6 +71,7 @@ function unblock(wait: Wait, ctx: Ctx): void {
 function endWait(branch: Branch, ctx: Ctx): void {
   ctx.measure('waited', ctx.monotonicClock() - branch.wait!.since);
   unblock(branch.wait!, ctx);
+  ctx.waiting(branch.statement!.requestId);
   branch.wait = undefined;
 }
 

@@ -131,6 +131,7 @@ function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: 
     branch: participant.branch,
     snapshot: transaction.snapshot,
     op,
+    requestId: transaction.request.id,
     from: ctx.self,
   };
   if (shard === leader.shard) onExecute(leader, participant.unanswered, ctx);

@@ -16,7 +16,16 @@ import type { Level, measures, params, sometimes } from './params.js';
 
 /** `id` is the transaction's. `step` counts its reads and writes, from 0. `branch`: see {@link Branch.number}. */
 type Protocol =
-  | { kind: 'execute'; id: number; step: number; branch: number | undefined; snapshot: number; op: Access }
+  /** `requestId` is only for traces. */
+  | {
+      kind: 'execute';
+      id: number;
+      step: number;
+      branch: number | undefined;
+      snapshot: number;
+      op: Access;
+      requestId: number;
+    }
   | { kind: 'executed'; id: number; step: number; branch: number; value: Json }
   | { kind: 'prepare'; id: number; branch: number; readOnly: boolean }
   /** `finished`: earlier commits that the participant has logged, and will not ask for again. */

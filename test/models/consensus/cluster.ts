@@ -165,6 +165,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       measure: () => {},
       sometimes: () => {},
       cached: () => {},
+      waiting: () => {},
       version: () => {},
       connect: () => {},
       dropped: () => {},
