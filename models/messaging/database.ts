@@ -1,8 +1,9 @@
 /** A database on one node, with a transactional outbox and an inbox. See DELIVERY.md. */
 import type { Model } from '../../src/model/index.js';
+import { sync, synced } from '../kit/journal.js';
 import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';
 import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
-import { apply, commit, compact, recover, sync, synced } from './database/storage.js';
+import { apply, commit, compact, recover } from './database/storage.js';
 import { type Database, params } from './database/types.js';
 
 export const database: Model<Database> = {
@@ -57,10 +58,10 @@ export const database: Model<Database> = {
         answer(request, outcome, ctx, state.version);
       }
       compact(state, ctx);
-      synced(state, ctx);
       wakeCapture(state, ctx);
     },
-    resync: (state, _timer, ctx) => sync(state, ctx),
+    synced: ({ journal }, { batch }, ctx) => synced(journal, batch, ctx),
+    resync: ({ journal }, _, ctx) => sync(journal, ctx),
     *poll(state, _timer, ctx) {
       yield* poll(state, ctx);
     },

@@ -1,11 +1,11 @@
 /** The participants of sagas. A step takes something from the row of its key: money, a unit of stock, or a task. */
 import { duration, type Model, type Request, share } from '../../src/model/index.js';
+import { sync, synced, whenDurable } from '../kit/journal.js';
 import { decide, LOCKED, undo } from './participants/actions.js';
 import { recover, report, rowOf, write } from './participants/storage.js';
 import { type Ctx, type Participant, params, type State } from './participants/types.js';
 import { EVENT, passOn, publish, sagaIn } from './saga/events.js';
 import { memberFor, next, type Saga } from './saga/flow.js';
-import { sync, synced, whenDurable } from './saga/journal.js';
 
 const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'>): Model<Participant> => ({
   ...own,

@@ -1,8 +1,8 @@
 /** Sagas: each request runs local transactions at several participants, and compensates them if one is refused. */
 import { duration, type Model, type NodeId, share } from '../../src/model/index.js';
+import { emptyJournal, sync, synced, whenDurable } from '../kit/journal.js';
 import { drive, recover, save } from './saga/drive.js';
 import { passOn, sagaIn } from './saga/events.js';
-import { emptyJournal, sync, synced, whenDurable } from './saga/journal.js';
 import { answer, groupOf, order } from './saga/orders.js';
 import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.js';
 

@@ -1,5 +1,6 @@
 /** Transactions: one log record changes the data, the inbox and the outbox, so a crash keeps all three or none. */
-import { Fifo, type Json, SECOND } from '../../../src/model/index.js';
+import { Fifo, type Json } from '../../../src/model/index.js';
+import { emptyJournal, whenDurable } from '../../kit/journal.js';
 import {
   answered,
   applyOperation,
@@ -21,23 +22,8 @@ const EMPTY: Snapshot = { applied: 0, version: 0, data: [], sessions: [], inbox:
 /** Minimum number of writes between two snapshots. */
 const LOG_MIN = 16;
 
-/** Group commit: everything that is written during a sync shares the next one. */
-export function commit(state: State, ctx: Ctx): void {
-  if (state.syncing === 'no') sync(state, ctx);
-  else state.syncing = 'again';
-}
-
-export function sync(state: State, ctx: Ctx): void {
-  state.syncing = 'yes';
-  ctx.disk.sync({ kind: 'committed', upTo: state.applied + state.pending.length });
-  // A full disk never completes a sync.
-  ctx.setTimer({ kind: 'resync' }, SECOND);
-}
-
-export function synced(state: State, ctx: Ctx): void {
-  ctx.cancelTimer('resync');
-  if (state.syncing === 'again' || state.pending.length > 0) sync(state, ctx);
-  else state.syncing = 'no';
+export function commit({ journal, applied, pending }: State, ctx: Ctx): void {
+  whenDurable(journal, ctx, { kind: 'committed', upTo: applied + pending.length });
 }
 
 export function apply(state: State, { position, id, operation }: Write, ctx: Ctx): Outcome | NoOutcome {
@@ -88,7 +74,7 @@ export function recover(ctx: Ctx): State {
     version: saved.version,
     attempted: 0,
     capturing: false,
-    syncing: 'no',
+    journal: emptyJournal(),
   };
   for (const write of disk.log('log') as readonly Write[])
     if (write.position > saved.applied) apply(state, write, ctx);

@@ -10,6 +10,7 @@ import {
   nodes,
   type Request,
 } from '../../../src/model/index.js';
+import type { Journal, Synced } from '../../kit/journal.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
 
 export const params = {
@@ -65,17 +66,18 @@ export interface State {
   /** Messages up to this version may have been published before. */
   attempted: number;
   capturing: boolean;
-  /** `again`: more was written during the sync. */
-  syncing: 'no' | 'yes' | 'again';
+  readonly journal: Journal<Committed>;
 }
+
+type Committed = { readonly kind: 'committed'; readonly upTo: number };
 
 export interface Database {
   params: typeof params;
   state: State;
   messages:
     | Request
-    | { readonly kind: 'committed'; readonly upTo: number }
-    | { readonly kind: 'resync' }
+    | Committed
+    | Synced
     | { readonly kind: 'poll' }
     | { readonly kind: 'capture' }
     | { readonly kind: 'checkpoint' };

@@ -1,6 +1,6 @@
 /** The database of a participant: rows, steps and an outbox, which one record of the log changes together. */
 import type { Json } from '../../../src/model/index.js';
-import { emptyJournal } from '../saga/journal.js';
+import { emptyJournal } from '../../kit/journal.js';
 import type { Change, Ctx, Row, State, Step } from './types.js';
 
 const LOG = 'changes';

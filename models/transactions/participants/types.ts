@@ -11,9 +11,9 @@ import {
   type Request,
   ratio,
 } from '../../../src/model/index.js';
+import type { Journal, Synced } from '../../kit/journal.js';
 import { retryParams } from '../saga/events.js';
 import type { Result, Saga } from '../saga/flow.js';
-import type { Journal, Synced } from '../saga/journal.js';
 
 const unlimited = { unlimited: true };
 

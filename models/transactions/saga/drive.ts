@@ -1,8 +1,8 @@
 /** The coordinator's loop: it logs the state of a saga, and only then acts on it (Garcia-Molina and Salem, §4 and §5). */
 import type { Process, Request } from '../../../src/model/index.js';
+import { whenDurable } from '../../kit/journal.js';
 import { pause, publish } from './events.js';
 import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga } from './flow.js';
-import { whenDurable } from './journal.js';
 import type { Ctx, Entry, State } from './types.js';
 
 const LOG = 'sagas';

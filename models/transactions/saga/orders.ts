@@ -1,8 +1,8 @@
 /** The requests of clients: one saga per idempotency key (IETF draft "The Idempotency-Key HTTP Header Field", §2). */
 import type { NodeId, Request } from '../../../src/model/index.js';
+import { whenDurable } from '../../kit/journal.js';
 import { save } from './drive.js';
 import { memberFor, type Saga } from './flow.js';
-import { whenDurable } from './journal.js';
 import type { Ctx, State } from './types.js';
 
 const AMOUNT_MAX = 100;

@@ -9,9 +9,9 @@ import {
   type Request,
   ratio,
 } from '../../../src/model/index.js';
+import type { Journal, Synced } from '../../kit/journal.js';
 import { retryParams } from './events.js';
 import type { Saga } from './flow.js';
-import type { Journal, Synced } from './journal.js';
 
 export const params = {
   steps: nodes('The participants, in order'),

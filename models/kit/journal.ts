@@ -1,5 +1,5 @@
 /** Group commit: a node acts on its writes when they are durable, and one sync serves all that waited for it. */
-import { type Message, SECOND } from '../../../src/model/index.js';
+import { type Message, SECOND } from '../../src/model/index.js';
 
 export interface Journal<M extends Message> {
   /** Number of the batch in `syncing`. */
