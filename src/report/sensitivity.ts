@@ -32,7 +32,7 @@ export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[]
     ...only('pages', [
       ...capped(table(['Number', 'Changed to', figure], rows), ROWS_MAX),
       note(
-        'Each number is changed alone, with the same seeds: by 20 %, or to the ends of its range under sweep or hunt.',
+        'Each number is changed alone, with the same seeds: by 20 % (a count by at least 1), or to the ends of its range under sweep or hunt.',
       ),
     ]),
     ...notes.map((text) => note(`${text}.`)),

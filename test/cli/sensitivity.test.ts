@@ -76,14 +76,15 @@ test('guesses use the ranges of the file, stay whole and valid, and scale a prof
 nodes:
   api: { model: service, count: 2, params: { threads: 32, cores: 4, operations: [ wait lognormal(p50=9ms, p99=10ms) ] } }
 clients:
-  users: { target: api, arrivals: profile(0s 1/s, 5s 2/s, 9s 1/s), operations: { get: 90%, put: 10% }, timeout: 1s, like: got@16 }
+  users: { target: api, arrivals: profile(0s 1/s, 5s 2/s, 9s 1/s), operations: { get: 90%, put: 10% }, timeout: 1s, like: got@16, limit: pool(2) }
 sweep: { nodes.api.params.cores: [ 8, 1, 2 ] }
 hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
 `),
   );
   const guesses = await guessesIn({ source, settings: [] });
   expect(Object.fromEntries(guesses.map(({ label, ends }) => [label, ends.map(({ to }) => to)]))).toEqual({
-    'api count 2': [],
+    'api count 2': ['1', '3'],
+    'users limit 2': ['1', '3'],
     'api threads 32': ['26', '38'],
     'api cores 4': ['1', '8'],
     'api wait p50=9ms': ['7.2ms'],

@@ -2,7 +2,7 @@
  * The guesses of a scenario file: each number that describes the system or its load, with a lower and a higher value.
  *
  * A number moves by 20 %, or to the ends of the range that the sections `hunt` or `sweep` give it. Values that the
- * parser rejects are rounded to whole numbers, or left out.
+ * parser rejects are rounded to another whole number, or left out.
  */
 import { parseQuantity } from '../../model/quantity.js';
 import type { SweptPath } from '../../scenario/read/sweep.js';
@@ -60,7 +60,7 @@ export function guessesOf({ source, settings }: Design, ranges: readonly SweptPa
       const candidates = isRanged
         ? [[shown(low)], [shown(high)]]
         : FACTORS.map((by) =>
-            [by * one.number, Math.round(by * one.number)]
+            [by * one.number, wholeStep(one.number, by)]
               .slice(0, one.unit === '' ? 2 : 1)
               .map((number) => shown({ ...one, number })),
           );
@@ -76,6 +76,10 @@ export function guessesOf({ source, settings }: Design, ranges: readonly SweptPa
     });
   });
 }
+
+/** Moves by at least 1, because 2 ± 20 % rounds to 2. */
+const wholeStep = (number: number, by: number): number =>
+  Math.round(by * number) === number ? number + Math.sign(by - 1) : Math.round(by * number);
 
 const shown = ({ number, unit }: NumberIn): string => `${written(number)}${unit}`;
 
