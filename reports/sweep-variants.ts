@@ -3,6 +3,8 @@ import type { SweepParameter, SweepPoint, SweepResult } from '../src/observe/swe
 import { quantity, shortNames } from './words.js';
 
 const NAME_LENGTH = 36;
+/** Titles wrap, so they cut only values such as whole lists of steps. */
+const TOLD_LENGTH = 100;
 
 /** A value of a parameter, by indices: `fifo`. */
 export const valueText = ({ parameters }: SweepResult, parameter: number, at: number | undefined): string =>
@@ -70,7 +72,7 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
   const [names, told] = [undefined, true].map((labelled) =>
     shortNames(
       all.map(({ at }) => settingsText(result, others, at, labelled)),
-      NAME_LENGTH,
+      labelled ? TOLD_LENGTH : NAME_LENGTH,
     ),
   );
   return all.map(({ points }, i) => ({

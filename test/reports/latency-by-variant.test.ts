@@ -35,3 +35,15 @@ test('variants that do not answer are counted apart from the latencies of the ot
     `${calm}; more than 1 % of operations are not answered for 2 of 6 variants (day silent maps; day silent maps, 300 ms)`,
   );
 });
+
+test('the title has the whole names of two parameters', () => {
+  const parameters = [
+    words('isolation', 'isolation', ['serializable-snapshot', 'snapshot-isolation']),
+    words('conflicts', 'conflicts', ['first-committer-wins', 'ignored']),
+  ];
+  const p99 = { metric: 'latency', of: 'app', unit: 'ms', quantile: 0.99 };
+  const points = [0, 1].map((i) => point([i, i], [row(p99, 200 + i, 0, 1)], ['1']));
+  expect(titleOf(latencyByVariant.spec(sweepOf('Levels', '', parameters, points)))).toContain(
+    'isolation serializable-snapshot, conflicts first-committer-wins',
+  );
+});
