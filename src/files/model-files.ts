@@ -98,6 +98,8 @@ const TAKEN_FOR_SCRIPT = /Cannot use import statement outside a module|Unexpecte
 function meantBy({ message }: Error): string {
   if (TAKEN_FOR_SCRIPT.test(message))
     return '; let its name end in .mjs, or write "type": "module" in package.json';
+  if (message.includes("Cannot find package 'foretell'"))
+    return '; Node looks for it from the folder of that file upwards: run npm install there with the path of Foretell’s folder or .tgz file';
   const [, name] = /'foretell\/model' does not provide an export named '(\w+)'/.exec(message) ?? [];
   if (name === undefined) return '';
   const known = Object.keys(exported).toSorted();

@@ -57,3 +57,9 @@ test('a parameter needs words beside its default, or it is taken for a measure',
     "./bare.mjs: parameter pause has no default, or no words about it, as in duration('50ms', 'time between two saves')",
   ]);
 });
+
+test('a model outside a project is told where to install the package', () => {
+  expect(notLoaded(new Error("Cannot find package 'foretell' imported from own.mjs"))).toContain(
+    'npm install',
+  );
+});
