@@ -119,11 +119,12 @@ const LOADS: Readonly<Record<string, (random: () => number) => number>> = {
   'ticks of 1 ms': (random) => Math.floor(random() * 10) * MILLISECOND,
   'network latencies among long timers': (random) =>
     random() < 0.9 ? Math.floor(random() * MILLISECOND) : 10 * SECOND + Math.floor(random() * 3_600 * SECOND),
+  'a few constant delays': (random) => [1, 1, 10, 1000][Math.floor(random() * 4)]! * MILLISECOND,
   'cascades at the present instant': (random) => (random() < 0.8 ? 0 : Math.floor(random() * 1000)),
 };
 
 describe.each(Object.entries(LOADS))('hold with %s', (_, delay) => {
-  it.each([10, 1_000, 30_000])('pops as the reference does with %i pending', (pending) => {
+  it.each([10, 30, 200, 1_000, 30_000])('pops as the reference does with %i pending', (pending) => {
     const random = xorshift(pending);
     const fast = createFastQueue();
     const reference = createReferenceQueue();

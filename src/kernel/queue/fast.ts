@@ -1,5 +1,5 @@
 /**
- * The default event queue: a short sorted list while few events are pending, and a ladder queue beyond. See
+ * The default event queue: a sorted list while its searches are short, and a ladder queue beyond. See
  * `bench/queue.ts` for the measurements.
  */
 import { InvariantViolation } from '../invariant.js';
@@ -7,11 +7,14 @@ import type { EventQueue } from '../queue.js';
 import { END_OF_TIME, type Instant } from '../time.js';
 import { LargeQueue } from './large.js';
 
-/** Maximum length of the list. Inserting is linear, but most new events are among the earliest. */
-const LISTED_MAX = 64;
+/** Maximum length of the list. */
+const LISTED_MAX = 512;
 
-/** The list takes over again when only this many entries are left. */
+/** So few entries are searched from the first, and the list takes over again when only they are left. */
 const FEW = 16;
+
+/** The list is given up when its searches have taken this many steps more than `FEW` each. */
+const EXCESS_MAX = 1024;
 
 export interface FastEventQueue extends EventQueue {
   /** Total capacity of the memory currently allocated. */
@@ -32,6 +35,9 @@ class FastQueue implements FastEventQueue {
   seq = 0;
   private first = new Listed();
   private free = new Listed();
+  /** The entry inserted last for each power of two of the delay. With constant delays, the next one belongs right behind it. */
+  private readonly latest = new Array<Listed>(33).fill(this.first);
+  private excess = 0;
   /** Has all entries while it exists; the list is empty then. */
   private large: LargeQueue | undefined = undefined;
   /** The large queue while it is not in use, kept for the next burst. */
@@ -43,8 +49,8 @@ class FastQueue implements FastEventQueue {
 
   push(at: Instant, seq: number, item: number): void {
     if (!(at >= this.at && at <= END_OF_TIME)) refuse(at, this.at);
-    if (++this.size <= LISTED_MAX && this.large === undefined) this.insert(at, seq, item);
-    else (this.large ?? this.grow()).push(at, seq, item);
+    if (++this.size <= FEW && this.large === undefined) this.insert(at, seq, item, undefined);
+    else this.pushAmongMany(at, seq, item);
   }
 
   mayHaveUntil(limit: Instant): boolean {
@@ -62,18 +68,35 @@ class FastQueue implements FastEventQueue {
     return item;
   }
 
-  private insert(at: Instant, seq: number, item: number): void {
+  private pushAmongMany(at: Instant, seq: number, item: number): void {
+    if (this.large !== undefined || this.size > LISTED_MAX || this.excess > EXCESS_MAX) {
+      (this.large ?? this.grow()).push(at, seq, item);
+      return;
+    }
+    const magnitude = Math.clz32((at - this.at) / 1024);
+    const near = this.latest[magnitude]!;
+    this.latest[magnitude] = this.free;
+    // An entry in the future has not been popped.
+    const isBefore = near.at > this.at && (near.at < at || (near.at === at && near.seq < seq));
+    const steps = this.insert(at, seq, item, isBefore ? near : undefined);
+    this.excess = Math.max(0, this.excess + steps - FEW);
+  }
+
+  /** Searches the place from behind `start`, or from the first entry; returns the number of steps. */
+  private insert(at: Instant, seq: number, item: number, start: Listed | undefined): number {
     const entry = this.free;
     this.free = entry.next === entry ? new Listed() : entry.next;
     entry.at = at;
     entry.seq = seq;
     entry.item = item;
-    let before: Listed | undefined;
-    let next = this.first;
-    for (; next.at < at || (next.at === at && next.seq < seq); next = next.next) before = next;
+    let before = start;
+    let next = start === undefined ? this.first : start.next;
+    let steps = 0;
+    for (; next.at < at || (next.at === at && next.seq < seq); next = next.next, steps++) before = next;
     entry.next = next;
     if (before === undefined) this.first = entry;
     else before.next = entry;
+    return steps;
   }
 
   private removeFirst(): void {
@@ -88,6 +111,8 @@ class FastQueue implements FastEventQueue {
     this.large.at = this.at;
     for (; this.first.item >= 0; this.removeFirst())
       this.large.push(this.first.at, this.first.seq, this.first.item);
+    this.latest.fill(this.first);
+    this.excess = 0;
     return this.large;
   }
 
@@ -103,7 +128,7 @@ class FastQueue implements FastEventQueue {
   private shrink(large: LargeQueue): void {
     for (let i = 0; i < this.size; i++) {
       const item = large.popUntil(END_OF_TIME);
-      this.insert(large.at, large.seq, item);
+      this.insert(large.at, large.seq, item, undefined);
     }
     this.spare = large;
     this.large = undefined;
