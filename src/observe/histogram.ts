@@ -4,7 +4,8 @@
  * Log-linear, like HdrHistogram (G. Tene): each octave [2^k, 2^(k+1)) has 128 equal buckets, so a bucket is at most
  * 1/128 of its values wide, and its middle at most 1/256 (0.39 %) away from any of them. Values below 256 are exact. A
  * block of 128 counters (1 KiB) is allocated for each octave when it is first used: 3 or 4 KiB for most latencies, at
- * most 47 KiB.
+ * most 47 KiB. Up to 64 values are kept in a list instead, because short runs have many nearly empty histograms (the row
+ * `sweep` of `bench/beside.ts`).
  *
  * A value may also be infinite, such as the latency of a request without an answer. Infinite values count in quantiles,
  * but not in the mean and the maximum.
@@ -12,6 +13,7 @@
  * Count, minimum, maximum and sum are exact, so merging is associative and commutative to the last bit. Plain data that
  * can be sent between threads.
  */
+import { objectList } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 
 /** Use only the functions of this file to access it. */
@@ -21,8 +23,12 @@ export interface Histogram {
    */
   readonly totals: Float64Array;
   /** Block 0 counts the values 0..127, block b > 0 those of the octave that starts at 2^(b + 6). */
-  readonly blocks: (Float64Array | undefined)[];
+  readonly blocks: Blocks;
+  /** The finite values in ascending order, as long as `blocks` is empty. */
+  readonly few: number[];
 }
+
+type Blocks = (Float64Array | undefined)[];
 
 /** The range of values in one bucket, inclusive, narrowed to the minimum and maximum recorded. */
 export interface Bucket {
@@ -30,11 +36,13 @@ export interface Bucket {
   readonly high: number;
 }
 
+const FEW_MAX = 64;
 const SUB_BITS = 7;
 const SUB_BUCKETS = 128;
 /** One block for 0..127 and one for each octave from 2^7 to 2^52. */
 const BLOCKS = 47;
 /** Values from 2^31 on are shifted by 24 bits; at least 8 significant bits remain. */
+const LIFT_FROM = 2_147_483_648;
 const LIFT_BITS = 24;
 const LIFT = 16_777_216;
 /** 2^52: the low part of the sum stays below it, so that adding two such parts is exact. */
@@ -53,27 +61,14 @@ export function createHistogram(): Histogram {
   const totals = new Float64Array(6);
   totals[MIN] = Infinity;
   totals[MAX] = -Infinity;
-  return { totals, blocks: new Array<Float64Array | undefined>(BLOCKS).fill(undefined) };
+  return { totals, blocks: objectList(), few: objectList() };
 }
 
 /** Records a value: an integer in 0..2^53 - 1. */
 export function recordValue(histogram: Histogram, value: number): void {
   const small = (value | 0) === value && value >= 0;
   if (!small) invariant(Number.isSafeInteger(value) && value >= 0, 'a histogram counts safe integers from 0');
-  const scaled = small ? value | 0 : Math.floor(value / LIFT);
-  const octave = 31 - Math.clz32(scaled);
-  let block = 0;
-  let slot = scaled;
-  if (octave >= SUB_BITS) {
-    block = octave - SUB_BITS + 1 + (small ? 0 : LIFT_BITS);
-    slot = (scaled >>> (octave - SUB_BITS)) & (SUB_BUCKETS - 1);
-  }
-  let counters = histogram.blocks[block];
-  if (counters === undefined) {
-    counters = new Float64Array(SUB_BUCKETS);
-    histogram.blocks[block] = counters;
-  }
-  counters[slot]! += 1;
+  add(histogram, value);
   const totals = histogram.totals;
   totals[COUNT]! += 1;
   if (value < totals[MIN]!) totals[MIN] = value;
@@ -81,6 +76,46 @@ export function recordValue(histogram: Histogram, value: number): void {
   const sum = totals[SUM_LOW]! + value;
   if (sum < CARRY) totals[SUM_LOW] = sum;
   else addToSum(totals, value, 0);
+}
+
+/** Adds a value to the list or to its bucket, but not to the totals. */
+function add(histogram: Histogram, value: number): void {
+  const { blocks, few } = histogram;
+  if (few.length === FEW_MAX) useBlocks(histogram);
+  if (blocks.length > 0) countIn(blocks, value);
+  else {
+    let at = few.push(value) - 1;
+    for (; at > 0 && few[at - 1]! > value; at--) few[at] = few[at - 1]!;
+    few[at] = value;
+  }
+}
+
+/** Moves the values of the list to their buckets. */
+function useBlocks({ blocks, few }: Pick<Histogram, 'blocks' | 'few'>): Blocks {
+  while (blocks.length < BLOCKS) blocks.push(undefined);
+  while (few.length > 0) countIn(blocks, few.pop()!);
+  return blocks;
+}
+
+/** The counters to read; leaves the histogram as it is. */
+const blocksOf = ({ blocks, few }: Histogram): Blocks =>
+  blocks.length > 0 ? blocks : useBlocks({ blocks: objectList(), few: few.slice() });
+
+function countIn(blocks: Blocks, value: number): void {
+  const block = blockOf(value);
+  blocks[block] ??= new Float64Array(SUB_BUCKETS);
+  blocks[block][slotOf(value)]! += 1;
+}
+
+const blockOf = (value: number): number =>
+  value < LIFT_FROM
+    ? 32 - Math.clz32(value >>> SUB_BITS)
+    : 32 + LIFT_BITS - SUB_BITS - Math.clz32(value / LIFT);
+
+/** Blocks 0 and 1 both have buckets of width 1. */
+function slotOf(value: number): number {
+  const scaled = value < LIFT_FROM ? value : value / LIFT;
+  return (scaled >>> (32 - Math.clz32(scaled >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1);
 }
 
 /** Records the first `count` values, at most 2^20, like {@link recordValue}, but updates the totals only once. */
@@ -92,14 +127,13 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
   let counted = 0;
   for (let i = 0; i < count; i++) {
     const value = values[i]! | 0;
-    const block = 32 - Math.clz32(value >>> SUB_BITS);
-    const counters = blocks[block];
+    const block = blockOf(value);
+    const counters = block < blocks.length ? blocks[block] : undefined;
     if (value !== values[i] || value < 0 || counters === undefined) {
       recordValue(histogram, values[i]!);
       continue;
     }
-    // Blocks 0 and 1 both have buckets of width 1.
-    counters[(value >>> (32 - Math.clz32(value >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1)]! += 1;
+    counters[slotOf(value)]! += 1;
     if (value < least) least = value;
     if (value > most) most = value;
     sum += value;
@@ -125,18 +159,20 @@ export function recordBeyond(histogram: Histogram): void {
 
 /** Adds all values of `source` to `target`. The order of merges does not matter. */
 export function mergeHistogram(target: Histogram, source: Histogram): void {
+  if (source.blocks.length > 0) useBlocks(target);
   source.blocks.forEach((from, block) => {
     if (from === undefined) return;
     const to = target.blocks[block];
     if (to === undefined) target.blocks[block] = from.slice();
     else for (let slot = 0; slot < SUB_BUCKETS; slot++) to[slot]! += from[slot]!;
   });
-  const [into, add] = [target.totals, source.totals];
-  into[COUNT]! += add[COUNT]!;
-  into[BEYOND]! += add[BEYOND]!;
-  into[MIN] = Math.min(into[MIN]!, add[MIN]!);
-  into[MAX] = Math.max(into[MAX]!, add[MAX]!);
-  addToSum(into, add[SUM_LOW]!, add[SUM_HIGH]!);
+  for (const value of source.few.slice()) add(target, value);
+  const [into, from] = [target.totals, source.totals];
+  into[COUNT]! += from[COUNT]!;
+  into[BEYOND]! += from[BEYOND]!;
+  into[MIN] = Math.min(into[MIN]!, from[MIN]!);
+  into[MAX] = Math.max(into[MAX]!, from[MAX]!);
+  addToSum(into, from[SUM_LOW]!, from[SUM_HIGH]!);
 }
 
 /** Number of all values, including infinite ones. */
@@ -203,10 +239,12 @@ const ENDLESS: Bucket = { low: Infinity, high: Infinity };
 export function bucketAtRank(histogram: Histogram, rank: number): Bucket {
   invariant(rank >= 1 && rank <= countOf(histogram), 'a rank lies between 1 and the count');
   if (rank > finiteCountOf(histogram)) return ENDLESS;
+  const { blocks, few } = histogram;
+  if (few.length > 0) return narrow(histogram, blockOf(few[rank - 1]!), slotOf(few[rank - 1]!));
   let seen = 0;
   let found: Bucket | undefined;
   for (let block = 0; block < BLOCKS && found === undefined; block++) {
-    const counters = histogram.blocks[block];
+    const counters = blocks[block];
     if (counters === undefined) continue;
     for (let slot = 0; slot < SUB_BUCKETS && found === undefined; slot++) {
       seen += counters[slot]!;
@@ -225,8 +263,9 @@ export function countAbove(histogram: Histogram, value: number): number {
 /** All non-empty buckets in ascending order, with their counts. */
 export function bucketsOf(histogram: Histogram): readonly (Bucket & { readonly count: number })[] {
   const buckets: (Bucket & { readonly count: number })[] = [];
+  const blocks = blocksOf(histogram);
   for (let block = 0; block < BLOCKS; block++) {
-    const counters = histogram.blocks[block];
+    const counters = blocks[block];
     if (counters === undefined) continue;
     for (let slot = 0; slot < SUB_BUCKETS; slot++) {
       const count = counters[slot]!;

@@ -26,7 +26,8 @@ const edge = fc
   .integer({ min: 0, max: 53 })
   .chain((k) => fc.integer({ min: -2, max: 2 }).map((d) => 2 ** k + d))
   .map((v) => Math.min(Math.max(v, 0), Number.MAX_SAFE_INTEGER));
-const values = fc.array(fc.oneof(value, edge), { minLength: 1, maxLength: 200 });
+/** Short lists stay lists in a histogram; long ones go to its buckets. */
+const values = fc.array(fc.oneof(value, edge), { minLength: 1, maxLength: 130, size: 'max' });
 
 const histogramOf = (list: readonly number[]) => {
   const histogram = createHistogram();
@@ -176,7 +177,8 @@ describe('limits', () => {
   test('memory is what the spread costs, and bounded', () => {
     const narrow = histogramOf(Array.from({ length: 10_000 }, (_, i) => 1_000_000 + i * 100));
     expect(narrow.blocks.filter((block) => block !== undefined).length).toBeLessThanOrEqual(3);
-    const wide = createHistogram();
+    expect(histogramOf([1, 1e6, 1e12]).blocks).toEqual([]);
+    const wide = histogramOf(Array(20).fill(1));
     for (let k = 0; k < 53; k++) recordValue(wide, 2 ** k);
     recordValue(wide, 0);
     recordValue(wide, Number.MAX_SAFE_INTEGER);
@@ -196,4 +198,14 @@ test('a batch is recorded like its values one by one', () => {
     { seed: 1 },
   );
   expect(() => recordValues(histogramOf([1]), [1.5], 1)).toThrow('safe integers');
+});
+
+test('a merge equals recording all values, on both sides of the size at which buckets replace the list', () => {
+  const list = Array.from({ length: 130 }, (_, i) => ((i * 37) % 101) * 12_345);
+  for (const size of [63, 64, 65, 130])
+    for (let split = 0; split <= size; split++) {
+      const merged = histogramOf(list.slice(split, size));
+      mergeHistogram(merged, histogramOf(list.slice(0, split)));
+      expect(merged).toEqual(histogramOf(list.slice(0, size)));
+    }
 });
