@@ -30,7 +30,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-const COLUMNS = [9, 12, 10, 10, 7, 15, 7, 7];
+const COLUMNS = [11, 12, 10, 10, 7, 15, 7, 7];
 const print = (...cells: readonly string[]) =>
   console.log(
     cells.map((cell, i) => (i < 2 ? cell.padEnd(COLUMNS[i]!) : cell.padStart(COLUMNS[i]!))).join(' '),

@@ -8,23 +8,18 @@
  * each. Medians over rounds of 50 seeds, and over failures. Seconds are the processor's, so that other work on the
  * machine counts for nothing.
  */
-import { raft } from '../models/consensus/raft.js';
-import { runCase } from '../src/experiment/hunt/case.js';
-import { type Cases, drawScenario } from '../src/experiment/hunt/draw.js';
-import { shrink } from '../src/experiment/hunt/shrink.js';
-import type { AnyModel } from '../src/model/index.js';
-import { parseScenario } from '../src/scenario/parse.js';
+import type { Cases } from '../src/experiment/hunt/draw.js';
 import type { Scenario } from '../src/scenario/scenario.js';
 import { HUNT } from './beside/scenarios.js';
-import { median, usedMs } from './measure.js';
+import { load } from './load.js';
+import { median, seedsPerSecond, usedMs } from './measure.js';
 
 const SECONDS = Number(process.argv[2] ?? 5);
-const ROUND = 50;
-const WARM_UP = 100;
 const FAILURES = 5;
 const SEEDS_MAX = 5000;
 
-const models = new Map<string, AnyModel>([[raft.name, raft]]);
+const { builtinModels, drawScenario, parseScenario, runCase, shrink } = await load();
+const models = new Map(builtinModels.map((model) => [model.name, model]));
 
 function casesOf(text: string): Cases {
   const parsed = parseScenario(text, { file: 'hunt.yaml', models, readFile: () => undefined });
@@ -34,25 +29,19 @@ function casesOf(text: string): Cases {
 
 const RAFT = casesOf(HUNT);
 
-function seedsPerSecond(cases: Cases): void {
-  const rates: number[] = [];
+function hunt(cases: Cases): void {
   const operations: number[] = [];
   const events: number[] = [];
-  const until = usedMs() + SECONDS * 1000;
-  for (let seed = 1; usedMs() < until; ) {
-    const began = usedMs();
-    for (let i = 0; i < ROUND; i++, seed++) {
-      const outcome = runCase(drawScenario(cases, models, String(seed)), models);
-      if (outcome.failures.length > 0) throw new Error(`seed ${seed}: ${outcome.failures[0]!.explanation}`);
-      operations.push(outcome.operations);
-      events.push(outcome.events);
-    }
-    if (seed > WARM_UP) rates.push((ROUND / (usedMs() - began)) * 1000);
-  }
+  const rate = seedsPerSecond((seed) => {
+    const outcome = runCase(drawScenario(cases, models, seed), models);
+    if (outcome.failures.length > 0) throw new Error(`seed ${seed}: ${outcome.failures[0]!.explanation}`);
+    operations.push(outcome.operations);
+    events.push(outcome.events);
+  }, SECONDS);
   console.log('case                                              seeds/s  operations  events');
   console.log(
     'raft, 3 nodes, 2 s, 2 faults'.padEnd(47),
-    median(rates).toFixed(0).padStart(9),
+    rate.toFixed(0).padStart(9),
     median(operations).toFixed(0).padStart(11),
     median(events).toFixed(0).padStart(7),
   );
@@ -117,7 +106,7 @@ function shrinkFailures(name: string, cases: Cases): void {
   console.log(name.padEnd(42), ...figures.map((figure, i) => figure.toFixed(digits[i]).padStart(9)));
 }
 
-seedsPerSecond(RAFT);
+hunt(RAFT);
 console.log();
 console.log(
   `${'failure, 5 nodes, 20 s'.padEnd(42)}    found  seeds to  s median     s max     tried    faults        to     run s`,

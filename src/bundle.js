@@ -50,6 +50,7 @@ function entryOf({ name, fileName, exports }) {
 await init();
 const bundle = await rolldown({
   input: {
+    bench: 'dist/bench/shipped.js',
     cache: 'dist/models/kit/cache.js',
     caching: 'dist/src/caching/index.js',
     cli: 'dist/src/cli/main.js',

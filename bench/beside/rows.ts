@@ -1,7 +1,7 @@
 /** What is compared: for each row, the work that a build does, and how much slower than the other one it may be. */
-import { pathToFileURL } from 'node:url';
 import { type Atom, generate, registerAtom } from '../histories.js';
-import { usedMs } from '../measure.js';
+import { type Build, load } from '../load.js';
+import { seedsPerSecond, usedMs } from '../measure.js';
 import {
   broker,
   CUSTOMERS,
@@ -23,37 +23,12 @@ interface Row {
   /** The commit that it is compared with, if not the usual one. */
   readonly commit?: string;
   /** Rounds of work, after a quarter as many to warm up. */
-  readonly rounds: number;
+  readonly rounds: number | 'as hunt.js';
   readonly prepare: (build: Build) => Work;
 }
 
 /** Does one round, and returns how many units that were. */
 type Work = (seed: string) => number;
-
-/** The same modules of either build, whose types are taken to be ours. */
-type Build = typeof import('../../models/index.js') &
-  typeof import('../../src/scenario/parse.js') &
-  typeof import('../../src/experiment/simulate.js') &
-  typeof import('../../src/experiment/hunt/draw.js') &
-  typeof import('../../src/experiment/hunt/case.js') &
-  typeof import('../../src/check/linearizability.js') &
-  typeof import('../../src/check/objects/register.js');
-
-const MODULES = [
-  'models/index.js',
-  'src/scenario/parse.js',
-  'src/experiment/simulate.js',
-  'src/experiment/hunt/draw.js',
-  'src/experiment/hunt/case.js',
-  'src/check/linearizability.js',
-  'src/check/objects/register.js',
-];
-
-/** `folder` is where the build was compiled to. */
-async function load(folder: string): Promise<Build> {
-  const modules = MODULES.map((path) => import(pathToFileURL(`${folder}/${path}`).href));
-  return Object.assign({}, ...(await Promise.all(modules)));
-}
 
 /** The last commit before services were made faster; older ones have no policies. */
 const FIRST_SERVICES = '826b7e9';
@@ -79,20 +54,9 @@ export const ROWS: Readonly<Record<string, Row>> = {
   },
   broker: brokerRow(1),
   'raft-broker': brokerRow(3),
-  hunt: {
-    unit: 'seed',
-    target: 1 / 3,
-    rounds: 1000, // as many as `foretell hunt` tries by default
-    prepare(build) {
-      const { models, parsed } = read(build, HUNT);
-      const cases = { variants: [parsed.scenario], hunting: parsed.hunt };
-      return (seed) => {
-        const { failures } = build.runCase(build.drawScenario(cases, models, seed), models);
-        if (failures.length > 0) throw new Error(`seed ${seed}: ${failures[0]!.explanation}`);
-        return 1;
-      };
-    },
-  },
+  hunt: { unit: 'seed', target: 1 / 3, rounds: 'as hunt.js', prepare: hunting },
+  // As many seeds as `foretell hunt` tries by default. V8 is still compiling then.
+  'short-hunt': { unit: 'seed', target: 0.5, rounds: 1000, prepare: hunting },
   check: {
     unit: 'operation',
     target: 1.05,
@@ -149,6 +113,16 @@ function read({ builtinModels, parseScenario }: Build, text: string) {
   return { models, parsed };
 }
 
+function hunting(build: Build): Work {
+  const { models, parsed } = read(build, HUNT);
+  const cases = { variants: [parsed.scenario], hunting: parsed.hunt };
+  return (seed) => {
+    const { failures } = build.runCase(build.drawScenario(cases, models, seed), models);
+    if (failures.length > 0) throw new Error(`seed ${seed}: ${failures[0]!.explanation}`);
+    return 1;
+  };
+}
+
 function judging(
   check: Build['checkLinearizable'],
   spec: ReturnType<Build['register']>,
@@ -177,6 +151,7 @@ function simulating(build: Build, text: string, units: number): Work {
 export async function measure(name: string, folder: string): Promise<number> {
   const { prepare, rounds } = ROWS[name]!;
   const work = prepare(await load(folder));
+  if (rounds === 'as hunt.js') return 1e9 / seedsPerSecond(work, 5);
   for (let i = 0; i < Math.round(rounds / 4); i++) work(`warm-up ${i}`);
   const began = usedMs();
   let units = 0;

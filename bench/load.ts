@@ -1,0 +1,25 @@
+/** Loads a build for a benchmark: its bundle, or the modules of a commit whose bundle has no entry for that. */
+import { existsSync } from 'node:fs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+/** The same functions of any build, whose types are taken to be ours. */
+export type Build = typeof import('./shipped.js');
+
+const BUNDLED = 'bundle/bench.js';
+const MODULES = [
+  'models/index.js',
+  'src/check/linearizability.js',
+  'src/check/objects/register.js',
+  'src/experiment/hunt/case.js',
+  'src/experiment/hunt/draw.js',
+  'src/experiment/hunt/shrink.js',
+  'src/experiment/simulate.js',
+  'src/scenario/parse.js',
+];
+
+/** `folder` is where the build was compiled to; this one by default. */
+export async function load(folder = fileURLToPath(new URL('..', import.meta.url))): Promise<Build> {
+  const paths = existsSync(`${folder}/${BUNDLED}`) ? [BUNDLED] : MODULES;
+  const modules = paths.map((path) => import(pathToFileURL(`${folder}/${path}`).href));
+  return Object.assign({}, ...(await Promise.all(modules)));
+}

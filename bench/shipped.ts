@@ -1,0 +1,9 @@
+/** What benchmarks call in the bundle, whose entry `bench` this is. Users run the bundle, so its speed is what counts. */
+export { builtinModels } from '../models/index.js';
+export { checkLinearizable } from '../src/check/linearizability.js';
+export { casRegister, register } from '../src/check/objects/register.js';
+export { runCase } from '../src/experiment/hunt/case.js';
+export { drawScenario } from '../src/experiment/hunt/draw.js';
+export { shrink } from '../src/experiment/hunt/shrink.js';
+export { simulate } from '../src/experiment/simulate.js';
+export { parseScenario } from '../src/scenario/parse.js';
