@@ -131,7 +131,7 @@ export class Calls implements Engine {
 
   attemptOf(asker: NodeId, id: number): Attempt | undefined {
     const attempt = this.waiting.find(id);
-    return attempt?.operation.edge.asker === asker ? attempt : undefined;
+    return attempt === undefined || attempt.operation.edge.asker !== asker ? undefined : attempt;
   }
 
   // ---- attempts
@@ -189,8 +189,7 @@ export class Calls implements Engine {
   private transmit(attempt: Attempt, to: NodeId): void {
     const { operation } = attempt;
     const { edge, policy, question, until } = operation;
-    const id = this.nextId++;
-    attempt.id = id;
+    attempt.id = this.nextId++;
     attempt.to = to;
     operation.asked = to;
     this.waiting.add(attempt);
@@ -199,7 +198,7 @@ export class Calls implements Engine {
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
-    this.port.send(edge.asker, to, requestOf(edge, question, id, policy, left));
+    this.port.send(edge.asker, to, requestOf(edge, question, attempt.id, policy, left));
   }
 
   private redirected(attempt: Attempt, { to, news }: Reply): void {
@@ -218,9 +217,11 @@ export class Calls implements Engine {
     }
     balancer.avoid?.(attempt.to);
     const next = policy.balance.kind === 'pinned' ? attempt.to : after(members, attempt.to);
-    this.later(edge, REST, () => {
-      if (!attempt.over) this.transmit(attempt, next);
-    });
+    this.later(edge, REST, this.rested.bind(this, attempt, next));
+  }
+
+  private rested(attempt: Attempt, next: NodeId): void {
+    if (!attempt.over) this.transmit(attempt, next);
   }
 
   // ---- how attempts end
@@ -332,7 +333,7 @@ export class Calls implements Engine {
     while (operation.last !== undefined) this.withdraw(operation.last);
     const { doubt, tokens } = operation;
     const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };
-    this.fallBack(operation, { ...weakest, tokens });
+    this.fallBack(operation, weakest.tokens === tokens ? weakest : { ...weakest, tokens });
   }
 
   private fallBack(operation: Operation, answer: Answer): void {
@@ -384,8 +385,7 @@ export class Calls implements Engine {
   }
 
   laterAt(edge: Edge, at: Instant, go: () => void): void {
-    const step: Step = { edge, go };
-    this.kernel.post(at, this.event, edge.asker, 0, step);
+    this.kernel.post(at, this.event, edge.asker, 0, { edge, go } satisfies Step);
   }
 
   /** Runs a function in the context of the caller, unless it has crashed. */

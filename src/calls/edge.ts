@@ -3,6 +3,7 @@
  *
  * Kept in the caller's memory, so that a crash clears it.
  */
+import { cached } from '../kernel/cached.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration } from '../kernel/time.js';
 import type { NodeId } from '../model/message.js';
@@ -75,7 +76,7 @@ export class Edge {
     given: Partial<Policy> | undefined,
   ) {
     this.stated = withProgram(stated);
-    this.base = complete(undefined, this.stated);
+    this.base = withDefaults(this.stated);
     const policy = given === undefined ? this.base : complete(given, this.stated);
     const { asker, group, members, place, router } = port;
     this.asker = asker;
@@ -119,3 +120,5 @@ export class Edge {
 /** Without a spread, which gives each policy its own hidden class and so makes every access slow. */
 const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): Policy =>
   Object.assign({}, POLICY_DEFAULTS, given && withProgram(given), stated);
+
+const withDefaults = cached((stated: Partial<Policy>) => complete(undefined, stated));

@@ -6,7 +6,7 @@
  * argument; if a checker crashes, the result is `unknown`.
  */
 
-import { pushTo } from '../kernel/collect.js';
+import { filtered, mapped, pushTo } from '../kernel/collect.js';
 import { formatCount } from '../observe/format.js';
 import type { ConsistencyName, GuaranteeName, StalenessBound } from '../observe/guarantee-names.js';
 import type { Operation } from '../observe/history.js';
@@ -43,7 +43,7 @@ export function judgeLinearizable(
 ): Judgement {
   return judgeHistory(client, evidence, ({ object }, history) =>
     linearizable(
-      history.map(({ operation }, id) => (operation.id === id ? operation : { ...operation, id })),
+      mapped(history, ({ operation }, id) => (operation.id === id ? operation : { ...operation, id })),
       object,
     ),
   );
@@ -218,9 +218,12 @@ function judgeHistory(
  * without their writes a correct history would look wrong.
  */
 function sharedHistory({ target }: JudgedClients, { scenario, record }: HistoryEvidence): Owned[] {
-  const histories = record.clients
-    .filter(({ name }) => scenario.clients.some((each) => each.name === name && each.target === target))
-    .map(({ name, operations }) => operations.map((operation): Owned => ({ client: name, operation })));
+  const sharing = filtered(record.clients, ({ name }) =>
+    scenario.clients.some((each) => each.name === name && each.target === target),
+  );
+  const histories = mapped(sharing, ({ name, operations }) =>
+    mapped(operations, (operation): Owned => ({ client: name, operation })),
+  );
   return histories.length === 1
     ? histories[0]!
     : histories.flat().sort((a, b) => a.operation.start - b.operation.start);

@@ -6,6 +6,7 @@
  * and share a budget, so that a difficult key does not hide a simple violation. If a specification throws, the verdict
  * is `unknown`.
  */
+import { filtered } from '../kernel/collect.js';
 import { InvariantViolation } from '../kernel/invariant.js';
 import type { ModelAnswer } from '../observe/check-result.js';
 import type { Json, Operation } from '../observe/history.js';
@@ -92,7 +93,7 @@ export function checkLinearizable(
   const failed = operations.filter((one) => !counts(one));
   const progress: Progressing = { judged: 0, skipped: 0, partitions: [], steps: 0, entries: 0, failed };
   try {
-    progress.partitions = partition(operations.filter(counts), options.partition);
+    progress.partitions = partition(filtered(operations, counts), options.partition);
     progress.judged = progress.partitions.reduce((sum, { operations: { length } }) => sum + length, 0);
     progress.skipped = operations.length - progress.judged;
     return searchAll(spec, progress, options);

@@ -1,5 +1,5 @@
 /** Splits a history by key, because each key is an independent object. */
-import { groupedBy } from '../kernel/collect.js';
+import { groupedBy, mapped } from '../kernel/collect.js';
 import type { Json, Operation } from '../observe/history.js';
 import type { FailedMeaning } from '../observe/pair.js';
 import type { Verdict } from '../observe/verdict.js';
@@ -29,7 +29,7 @@ export interface Partition {
 /** Partitions in order of each key's first operation. */
 export function partition(operations: readonly Operation[], byKey = true): Partition[] {
   const nameOf = ({ key }: Operation) => (byKey && key !== undefined ? jsonKey(key) : undefined);
-  return [...groupedBy(operations, nameOf).values()].map((own) => ({
+  return mapped([...groupedBy(operations, nameOf).values()], (own) => ({
     key: byKey ? own[0]!.key : undefined,
     operations: own,
     search: undefined,

@@ -20,6 +20,7 @@ interface Zone {
 }
 
 interface Value {
+  readonly key: Key;
   readonly written: Pick<Operation, 'start' | 'end'>;
   /** What a compare-and-set found when it wrote this value. */
   readonly expected: Key | undefined;
@@ -46,19 +47,20 @@ function writtenOnce(
   operations: readonly Operation[],
 ): Map<Key, Value> | undefined {
   if (spec.needs === undefined || spec.leaves === undefined) return undefined;
-  const values = new Map([[spec.key(initial), newValue(BEFORE_ALL, undefined)]]);
+  const first = spec.key(initial);
+  const values = new Map<Key, Value>().set(first, newValue(first, BEFORE_ALL, undefined));
   for (const operation of operations) {
     const left = spec.leaves(operation);
     if (left === undefined && spec.isRead?.(operation) === true) continue;
     if (left === undefined || values.has(left)) return undefined;
-    values.set(left, newValue(operation, spec.needs(operation)));
+    values.set(left, newValue(left, operation, spec.needs(operation)));
   }
   return values;
 }
 
-function newValue(written: Value['written'], expected: Key | undefined): Value {
+function newValue(key: Key, written: Value['written'], expected: Key | undefined): Value {
   const reads = { firstEnd: Infinity, lastStart: -Infinity };
-  return { written, expected, reads, isNeeded: false, next: undefined };
+  return { key, written, expected, reads, isNeeded: false, next: undefined };
 }
 
 /** Returns whether all that was needed had been written. What never completed needs nothing unless somebody saw its effect. */
@@ -96,11 +98,11 @@ function markNeeded(values: ReadonlyMap<Key, Value>, needed: Value): void {
 
 /** Makes chains. Returns whether each value was replaced once at most. */
 function link(values: Map<Key, Value>): boolean {
-  for (const [key, value] of values) {
+  for (const value of values.values()) {
     if (value.expected === undefined) continue;
     if (value.written.end === Infinity && !value.isNeeded) {
       // It never ended, and nobody saw its value: it may as well not have happened.
-      values.delete(key);
+      values.delete(value.key);
       continue;
     }
     const before = values.get(value.expected);

@@ -26,6 +26,7 @@ export interface Evidence {
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly trouble?: RecoveryEvidence['trouble'];
+  /** Empty in hunts, which do not judge performance. */
   readonly metrics: Metrics;
   readonly linearizable: LinearizabilityCheck;
 }

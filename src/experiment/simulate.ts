@@ -4,10 +4,9 @@
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
 
-import { targetsOf } from '../expectations/index.js';
 import { type FaultPlan, scheduleFaults } from '../faults/schedule.js';
 import { cached } from '../kernel/cached.js';
-import { greatest, groupedBy, numbersFrom } from '../kernel/collect.js';
+import { greatest, groupedBy, mapped, numbersFrom } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import { createFastQueue } from '../kernel/queue/fast.js';
 import { createReferenceQueue } from '../kernel/queue/reference.js';
@@ -23,23 +22,23 @@ import type { RunRecord, ViolationRecord } from '../observe/run-record.js';
 import { createStationRecorders } from '../observe/station/recorder.js';
 import { auditProblems, type StationAudit, type StationMetrics, stationKey } from '../observe/station.js';
 import { windowStep } from '../observe/windows.js';
-import type { NodeGroup, Scenario } from '../scenario/scenario.js';
+import type { ClientGroup, NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { addClients } from '../workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
 import { ScriptedClients } from '../workload/script.js';
 import { keyspacesOf } from '../workload/transactions.js';
+import { Deliveries } from '../world/deliveries.js';
 import { compileLink, type LinkRule } from '../world/network.js';
 import type { Observer } from '../world/observer.js';
 import type { WatchFor } from '../world/resource/watch.js';
 import { resolve } from '../world/selector.js';
 import { createTrace, type Trace } from '../world/trace.js';
 import { World } from '../world/world.js';
-import { groupsNamed } from './hunt/asks.js';
 import { seedAt } from './seeds.js';
-import { followDeliveries } from './simulate/deliveries.js';
+import { type Needs, needsOf } from './simulate/needs.js';
 import { compileParams } from './simulate/params.js';
-import { awaitAnswers, claimsOf, createLooking } from './simulate/run-to-end.js';
+import { awaitAnswers, createLooking } from './simulate/run-to-end.js';
 import { momentsOf } from './theory/moments.js';
 
 export type { Models };
@@ -86,13 +85,14 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const watch =
     scenario.clients.length === 0 ? watched(stations.watch, options.watcher, () => world) : stations.watch;
   const steps: StepTimes = new Map(scenario.nodes.map(({ name }) => [name, new Map()]));
-  const world: World = buildWorld(scenario, models, options, { trace, watch, steps });
+  const needs = needsOf(scenario);
+  const world: World = buildWorld(scenario, models, options, { trace, watch, steps, needs });
   const positions = { next: 0 };
   let sessions = 0;
   const keyspaces = keyspacesOf(scenario.clients);
   const live = emptyMetrics(scenario);
   const faultySince = scenario.faults.length === 0 ? undefined : (from: Instant) => faults.activeSince(from);
-  const clients = scenario.clients.map((group) => {
+  const clients = mapped(scenario.clients, (group) => {
     const { name } = group;
     const { digest } = world.kernel;
     const { watcher } = options;
@@ -106,17 +106,16 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
             watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world),
           );
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
-    // Clients that are active at the end continue until the last measured operation is answered, so that the load stays
-    // constant.
-    const until = group.until >= scenario.duration ? Infinity : group.until;
-    return addClients(world, { ...group, until }, recorder, () => sessions++, keyspaces.get(group.target));
+    const active = group.until >= scenario.duration ? endless(group) : group;
+    return addClients(world, active, recorder, () => sessions++, keyspaces.get(group.target));
   });
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   warmUpUntil(world, scenario.warmUp);
-  askForOrders(scenario, world);
-  const deliveries = followDeliveries(scenario, world);
+  for (const group of needs.orders) world.orders.set(group, { group, reports: [] });
+  const deliveries = needs.deliveries && new Deliveries(world, needs.deliveries);
+  world.deliveries = deliveries;
   const { kernel } = world;
-  const looking = createLooking(scenario, world);
+  const looking = createLooking(scenario, world, needs);
   looking.runTo(scenario.duration);
   const audits = world.stations.audits();
   const counters = countersOf(world);
@@ -132,7 +131,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       events: kernel.events,
       endedAt: kernel.now,
       stopped: world.stopped,
-      clients: clients.map((group) => group.record()),
+      clients: mapped(clients, (group) => group.record()),
       unrecorded: live.clients,
       faults: faults.records(kernel.now),
       series: world.series,
@@ -156,6 +155,9 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   };
 }
 
+/** Clients that are active at the end continue until the last measured operation is answered, to keep the load constant. */
+const endless = cached((group: ClientGroup): ClientGroup => ({ ...group, until: Infinity }));
+
 /** The seeds of `runs` runs, by {@link seedAt}. */
 export const seedsOf = (seed: string, runs: number): readonly string[] =>
   Array.from({ length: runs }, (_, i) => seedAt(seed, i));
@@ -173,25 +175,6 @@ function rulesOf({ groups }: World): RunRecord['rules'] {
     for (const rule in judged) all.push({ group: name, rule, judged: judged[rule]! });
   return all;
 }
-
-/** Records the order of versions if expectations need it, or to explain how stale a read is. */
-function askForOrders(scenario: Scenario, world: World): void {
-  for (const claim of claimsOf(scenario))
-    for (const target of targetsOf(claim, 'orders', scenario.clients))
-      for (const group of reachedFrom(scenario.nodes, target))
-        world.orders.set(group, { group, reports: [] });
-}
-
-/** A node group, and all groups that its requests may be forwarded to. */
-const reachedFrom = cached((nodes: readonly NodeGroup[], target: string): ReadonlySet<string> => {
-  const reached = new Set([target]);
-  for (const name of reached) {
-    const { params = {}, calls = {} } = nodes.find((group) => group.name === name) ?? {};
-    const named = Object.values(params).flatMap(groupsNamed);
-    for (const next of [...named, ...Object.keys(calls)]) reached.add(next);
-  }
-  return reached;
-});
 
 /** Adds to each station which moments of its times exist. */
 function withMoments(
@@ -304,18 +287,6 @@ function watchedClients(live: Watch, name: string, watcher: Watcher | undefined,
   };
 }
 
-/**
- * Whether stations measure each operation separately: if clients send several kinds, or a claim names one. This costs
- * time.
- */
-const asksByOperation = (scenario: Scenario): boolean =>
-  scenario.clients.some(({ operations }) =>
-    operations.some(({ f }) => f !== scenario.clients[0]!.operations[0]!.f),
-  ) ||
-  claimsOf(scenario).some(
-    (each) => each.kind === 'bound' && each.station !== undefined && each.operation !== undefined,
-  );
-
 function buildWorld(
   scenario: Scenario,
   models: Models,
@@ -324,9 +295,10 @@ function buildWorld(
     readonly trace: Trace | undefined;
     readonly watch: WatchFor;
     readonly steps: StepTimes;
+    readonly needs: Needs;
   },
 ): World {
-  const { trace, watch, steps } = observers;
+  const { trace, watch, steps, needs } = observers;
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const world: World = new World({
     seed: options.seed,
@@ -339,7 +311,7 @@ function buildWorld(
     shuffleTies: options.shuffleTies ?? false,
     trace,
     watch,
-    byOperation: asksByOperation(scenario),
+    byOperation: needs.byOperation,
   });
   const { duration, warmUp } = scenario;
   world.figures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
@@ -378,7 +350,7 @@ function numberNodes(groups: readonly NodeGroup[]): ReadonlyMap<string, readonly
 
 /** Rules for links with their own properties. Their ends are resolved when the first message is sent. */
 function linkRules(scenario: Scenario, world: () => World): readonly LinkRule[] {
-  return scenario.network.links.map((link, i): LinkRule => {
+  return mapped(scenario.network.links, (link, i): LinkRule => {
     const compiled = compileLink(link);
     let ends: { readonly from: ReadonlySet<NodeId>; readonly to: ReadonlySet<NodeId> } | undefined;
     const find = () => {

@@ -1,4 +1,5 @@
 /** Defines faults that hit nodes: a selector, the nodes it resolves to, and how to simplify it. */
+import { filtered, mapped } from '../kernel/collect.js';
 import type { Stream } from '../kernel/random.js';
 import type { Outside } from '../language/outside.js';
 import type { Fields, Values } from '../language/section.js';
@@ -51,9 +52,8 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultWord<A> => ({
   selectors: ({ nodes }) => [nodes],
   withSelectors: (action, other) => ({ ...action, nodes: other(action.nodes) }),
   inject(world, action, draw) {
-    const nodes = resolve(world, action.nodes, draw)
-      .map((id) => world.nodes[id]!)
-      .filter((node) => own.canHit(node));
+    const matching = mapped(resolve(world, action.nodes, draw), (id) => world.nodes[id]!);
+    const nodes = filtered(matching, (node) => own.canHit(node));
     return nodes.length === 0 ? undefined : own.hit(world, nodes, action, draw);
   },
   *simpler(action, scope: Scope) {
@@ -64,7 +64,7 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultWord<A> => ({
 });
 
 export const hasModel = (node: Node): boolean => node.group.model !== undefined;
-export const ids = (nodes: readonly Node[]) => nodes.map((node) => node.id);
+export const ids = (nodes: readonly Node[]) => mapped(nodes, (node) => node.id);
 export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
 /** Nodes with their current incarnation, to tell later whether they have restarted. */

@@ -1,5 +1,7 @@
 /** Faults: what is injected, and when. One file per kind. */
+
 import type { Choose } from '../kernel/choose.js';
+import { filtered, mapped } from '../kernel/collect.js';
 import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import { type Own, wordOf } from '../language/word.js';
@@ -73,21 +75,20 @@ export function printAction(action: FaultAction): Readonly<Record<string, Json |
 
 /** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. */
 export function faultText({ at, duration, action }: Omit<Fault, 'text'>): string {
-  const [target = '', ...properties] = Object.entries(printAction(action)).filter(
-    ([, value]) => value !== undefined,
+  const printed = printAction(action);
+  const keys = filtered(Object.keys(printed), (key) => printed[key] !== undefined);
+  const kind = keys.shift()!;
+  const isBy = keys.length === 1 && keys[0] === 'by';
+  const options = mapped(keys, (key) =>
+    printed[key] === true && key !== 'checksum' ? key : `${key}: ${shown(printed[key]!)}`,
   );
-  const [kind, hit] = target as [string, Json];
-  const by = properties.length === 1 && properties[0]![0] === 'by' ? ` by ${properties[0]![1]}` : undefined;
-  const options = properties.map(([key, value]) =>
-    value === true && key !== 'checksum' ? key : `${key}: ${shown(value!)}`,
-  );
-  const details = by ?? (options.length === 0 ? '' : ` (${options.join(', ')})`);
+  const details = isBy ? ` by ${printed.by}` : keys.length === 0 ? '' : ` (${options.join(', ')})`;
   const lasts = duration === undefined ? '' : ` for ${durationNotation(duration)}`;
-  return `${kind} ${shown(hit)}${details} at ${durationNotation(at)}${lasts}`;
+  return `${kind} ${shown(printed[kind]!)}${details} at ${durationNotation(at)}${lasts}`;
 }
 
 function shown(value: Json): string {
-  if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;
+  if (Array.isArray(value)) return `[${mapped(value, shown).join(', ')}]`;
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 

@@ -4,6 +4,7 @@
  * Selectors are resolved when a fault starts. If they match no node (there is no leader, say), the fault retries for as
  * long as it would have lasted. Each fault draws from its own stream, so removing one does not change the others.
  */
+import { mapped } from '../kernel/collect.js';
 import { createDigest } from '../kernel/digest.js';
 import { onFirstUse, type Stream } from '../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../kernel/time.js';
@@ -66,7 +67,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
     kernel.schedule(fault.at, begin, i, 0, patienceEnds(fault));
   });
   return {
-    records: (runEnd) => plan.map((each) => recordOf(world, each, runEnd)),
+    records: (runEnd) => mapped(plan, (each) => recordOf(world, each, runEnd)),
     activeSince: (from) =>
       plan.some(({ active, endedAt = Infinity }) => active !== undefined && endedAt >= from),
   };
@@ -74,7 +75,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
 
 /** Each fault with its stream, named by its time and action, so that it does not depend on other faults in the plan. */
 function planned(world: World, faults: readonly Fault[]): Planned[] {
-  return faults.map((fault, i) => {
+  return mapped(faults, (fault, i) => {
     const draw = onFirstUse(() => {
       const name = nameOf(fault);
       const alike = faults.slice(0, i).filter((other) => other.at === fault.at && nameOf(other) === name);
@@ -131,7 +132,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     ...(syncedAt > to && { syncedAt }),
     ...(settledAt > to && { settledAt }),
     ...(doneAt !== undefined && { doneAt }),
-    nodes: (active?.nodes ?? []).map((id) => world.nodes[id]!.name),
+    nodes: mapped(active?.nodes ?? [], (id) => world.nodes[id]!.name),
     touched: active?.touched() ?? 0,
     unit: active?.unit ?? 'nothing found to hit',
     ...(active?.whyIdle && active.touched() === 0 && { whyIdle: active.whyIdle() }),
@@ -144,9 +145,9 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
 const patienceEnds = ({ at, duration }: Fault): Instant => at + (duration ?? PATIENCE);
 
 function markFault(world: World, { fault, active }: Planned, edge: 'begin' | 'end'): void {
+  if (world.trace === undefined || wordOf(FAULTS, fault.action)[0].isMarked) return;
   const kind = kindOf(fault.action);
-  if (wordOf(FAULTS, fault.action)[0].isMarked) return;
   for (const id of active?.nodes ?? []) {
-    world.trace?.mark(id, world.kernel.now, edge === 'begin' ? kind : `${kind} ends`);
+    world.trace.mark(id, world.kernel.now, edge === 'begin' ? kind : `${kind} ends`);
   }
 }

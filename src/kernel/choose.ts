@@ -34,11 +34,11 @@ export const chance = (choose: Choose, probability: number): boolean => choose.s
 
 /** One of the options, with probability proportional to its weight. */
 export function weighted<T>(choose: Choose, options: readonly (readonly [weight: number, option: T])[]): T {
-  const total = options.reduce((sum, [weight]) => sum + weight, 0);
+  const total = options.reduce((sum, option) => sum + option[0], 0);
   let left = choose.share() * total;
-  for (const [weight, option] of options) {
-    if (left < weight) return option;
-    left -= weight;
+  for (const option of options) {
+    if (left < option[0]) return option[1];
+    left -= option[0];
   }
   return oneOf(choose, options)[1]; // All weights are zero, or rounding excluded the last option.
 }

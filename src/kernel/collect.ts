@@ -19,6 +19,23 @@ export function countHolding(length: number, holds: (index: number) => boolean):
 export const objectList = <T>(): T[] => NO_OBJECTS.slice();
 const NO_OBJECTS = [undefined].slice(1) as never[];
 
+/**
+ * `map` and `filter` for code that runs once per seed. Once optimised, the built-in ones return another kind of list, and V8
+ * compiles all readers of that list again (the row `hunt` of `bench/beside.ts`).
+ */
+export function mapped<T, R>(items: readonly T[], convert: (item: T, index: number) => R): R[] {
+  const results = objectList<R>();
+  for (let i = 0; i < items.length; i++) results.push(convert(items[i]!, i));
+  return results;
+}
+
+/** See {@link mapped}. */
+export function filtered<T>(items: readonly T[], holds: (item: T) => boolean): T[] {
+  const results = objectList<T>();
+  for (let i = 0; i < items.length; i++) if (holds(items[i]!)) results.push(items[i]!);
+  return results;
+}
+
 /** A shallow copy with the same hidden class in every run. That of `{ ...object }` changes, and V8 compiles its readers anew. */
 export const copyOf = <T extends object>(object: T): T => Object.assign({}, object);
 

@@ -70,8 +70,8 @@ export class Kernel {
   private readonly queue: EventQueue;
   private readonly digesting: boolean;
   private readonly shuffle: Stream | undefined;
-  private readonly handlers: EventHandler[] = [];
-  private readonly stories = new Map<number, EventStory>();
+  private readonly handlers = objectList<EventHandler>();
+  private readonly stories = objectList<EventStory | undefined>();
   private readonly timers = objectList<Timer>();
   private seq = 0;
   private stopping = false;
@@ -100,12 +100,12 @@ export class Kernel {
 
   /** Adds a description of a handler's events, for observers. */
   describe(handler: number, story: EventStory): void {
-    this.stories.set(handler, story);
+    this.stories[handler] = story;
   }
 
   /** The description of the handler's events, if there is one. */
   storyOf(handler: number): EventStory | undefined {
-    return this.stories.get(handler);
+    return this.stories[handler];
   }
 
   /** Schedules an event, not before now. Beyond the end of virtual time it never runs. */

@@ -50,9 +50,9 @@ export function wordOf<W extends Word>(
   data: { readonly kind: string } | Own<W>,
 ): readonly [word: W, of: { readonly kind: string }] {
   if ('word' in data) return [data.word, data.of];
-  const word = words.find(({ name }) => name === data.kind);
-  invariant(word !== undefined, `${data.kind} is a word`);
-  return [word, data];
+  const { kind } = data;
+  for (let i = 0; i < words.length; i++) if (words[i]!.name === kind) return [words[i]!, data];
+  invariant(false, `${kind} is a word`);
 }
 
 /** Adds the word to the parsed data if it is user-defined. */

@@ -10,6 +10,8 @@ import { policyOf } from '../calls/defaults.js';
 import type { Edge } from '../calls/edge.js';
 import { joinTokens } from '../calls/identity.js';
 import type { Answer, Operation, Question } from '../calls/operation.js';
+import { cached } from '../kernel/cached.js';
+import { mapped } from '../kernel/collect.js';
 import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import type { Duration, Instant } from '../kernel/time.js';
@@ -70,6 +72,8 @@ export function addClients(
   };
 }
 
+const callsOf = cached((group: ClientGroup) => ({ [group.target]: policyOf(group) }));
+
 const nothing = () => undefined;
 
 class Driver {
@@ -107,9 +111,9 @@ class Driver {
     const { name, count, target, arrivals, from, until, maxOperations, maxInFlight, priority } = group;
     this.group = { name, count, arrivals, from, until, maxOperations, maxInFlight, priority };
     this.isClosed = arrivals.kind === 'closed';
-    const { members } = world.addGroup({ name, count, calls: { [target]: policyOf(group) } });
+    const { members } = world.addGroup({ name, count, calls: callsOf(group) });
     const targets = world.groups.get(target)!.members;
-    this.edges = members.map((id) => world.callers.edge(world.nodes[id]!, targets, undefined));
+    this.edges = mapped(members, (id) => world.callers.edge(world.nodes[id]!, targets, undefined));
     this.mix = new Mix(group, stream);
     this.transactions = keyspace && new Transactions(group, keyspace, stream);
     this.sessions = new Sessions(group.count, allocate);

@@ -3,6 +3,7 @@
  *
  * Written values are unique per client group, so that checkers can tell writes apart. One uniform per draw.
  */
+import { mapped } from '../kernel/collect.js';
 import type { Json } from '../kernel/json.js';
 import type { Stream } from '../kernel/random.js';
 import { keyPicker } from '../keys/index.js';
@@ -28,7 +29,7 @@ export class Mix {
   private written = 0;
 
   constructor(group: ClientGroup, stream: (purpose: string) => Stream) {
-    this.kinds = group.operations.map(({ f, weight }) => ({
+    this.kinds = mapped(group.operations, ({ f, weight }) => ({
       f,
       weight,
       value: f === 'cas' ? 'seen and new' : WITHOUT_VALUE.includes(f) ? 'none' : 'new',

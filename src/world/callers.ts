@@ -17,6 +17,8 @@ import { handlerOf } from './handlers.js';
 import { type Node, ownSession } from './node.js';
 import type { World } from './world.js';
 
+const NOT_STATED: Partial<Policy> = {};
+
 export class Callers {
   readonly calls: Calls;
   /** Tokens received while a request was processed, until it is answered. */
@@ -34,7 +36,7 @@ export class Callers {
         const { counters } = nodes[node]!;
         counters.set(what, (counters.get(what) ?? 0) + 1);
       },
-      answers: (node) => node in nodes && handlerOf(nodes[node]!.group, 'request') !== undefined,
+      answers: (node) => nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
       spans: world.spans?.calls,
     });
@@ -68,7 +70,7 @@ export class Callers {
         },
         now: () => world.kernel.now,
       },
-      node.group.calls[group] ?? {},
+      node.group.calls[group] ?? NOT_STATED,
       given,
     );
     node.edges.set(to, edge);

@@ -1,4 +1,5 @@
 /** Records conditions that tests should reach, and the kinds of faults that were active at the time. */
+import { mapped } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import type { ConditionRecord } from '../observe/run-record.js';
 
@@ -25,7 +26,7 @@ export class Conditions {
   declare(group: string, conditions: readonly string[]): void {
     this.groups.set(
       group,
-      conditions.map((name) => never(group, name)),
+      mapped(conditions, (name) => never(group, name)),
     );
   }
 

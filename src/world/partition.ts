@@ -4,6 +4,7 @@
  * As in Jepsen, clients stay connected to every node unless a shape names them; "all others" are all nodes with a
  * model.
  */
+import { filtered } from '../kernel/collect.js';
 import type { Stream } from '../kernel/random.js';
 import type { NodeId } from '../model/message.js';
 import type { Partition } from '../selectors/partition.js';
@@ -28,7 +29,7 @@ export function cut(world: World, shape: Partition, draw: Stream): Cut {
       return between(
         world,
         inside,
-        inside.length === 0 ? [] : modelNodes(world).filter((id) => !cutOff.has(id)),
+        inside.length === 0 ? [] : filtered(modelNodes(world), (id) => !cutOff.has(id)),
       );
     }
     case 'halves': {

@@ -1,4 +1,5 @@
 /** Resolves selectors such as `leader(db)` to the nodes that match now. */
+import { filtered, mapped } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Stream } from '../kernel/random.js';
 import type { NodeId } from '../model/message.js';
@@ -38,7 +39,10 @@ export function resolve(world: World, selector: Selector, draw: Stream): readonl
 
 /** All nodes with a model, that is, without clients and administrators. */
 export function modelNodes(world: World): readonly NodeId[] {
-  return world.nodes.filter((node) => node.group.model !== undefined).map((node) => node.id);
+  return mapped(
+    filtered(world.nodes, (node) => node.group.model !== undefined),
+    (node) => node.id,
+  );
 }
 
 /** A uniformly random subset of `count` nodes, in the order of their numbers. */
@@ -70,7 +74,7 @@ function role(world: World, name: string, groupName: string): readonly NodeId[] 
   const { model, members } = group(world, groupName);
   const select = model?.selectors?.[name];
   invariant(select !== undefined, `${groupName} has no ${name}`);
-  const views = members.map((id) => ({ id, state: world.nodes[id]!.state }));
+  const views = mapped(members, (id) => ({ id, state: world.nodes[id]!.state }));
   return unique(world.asNode(world.nodes[members[0]!]!, () => select(views)));
 }
 

@@ -5,6 +5,7 @@
  * the patience of waiting jobs continue during a pause.) A slow node has slow servers; a delayed node's servers have
  * normal speed, but the node handles completions late.
  */
+import { copyOf, mapped, objectList } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Resource } from '../model/model.js';
 import type { Node } from './node.js';
@@ -19,12 +20,14 @@ export type WorldPort = Omit<StationPort, 'event'>;
 export class Stations {
   private readonly port: StationPort;
   private readonly watches = new Map<string, Map<string, StationWatch>>();
+  /** In the order of their nodes, which start in order. */
+  private readonly all = objectList<Station>();
   private measuring = false;
   private torn = false;
 
   constructor(
     world: WorldPort,
-    private readonly nodes: readonly Node[],
+    nodes: readonly Node[],
     private readonly watchFor: WatchFor | undefined,
   ) {
     // A single handler for all events, so that handler numbers, and with them digests, stay stable.
@@ -34,7 +37,7 @@ export class Stations {
       else if (node.incarnation === which) (payload as Job).station.comesUp(payload as Job);
     });
     world.kernel.describe(event, { tell: (id) => `work at a resource of ${nodes[id]!.name}` });
-    this.port = { ...world, event };
+    this.port = Object.assign(copyOf(world), { event });
   }
 
   /** Creates the node's resources at its first start. */
@@ -45,6 +48,7 @@ export class Stations {
       const watch = spec.isQueue === true ? asWaiting(shared) : shared;
       const station = new Station(this.port, node, name, index, spec, watch);
       if (this.measuring) station.beginMeasuring();
+      this.all.push(station);
       return station;
     });
   }
@@ -78,7 +82,7 @@ export class Stations {
     invariant(!this.measuring, 'the warm-up ends once');
     this.measuring = true;
     for (const watches of this.watches.values()) for (const watch of watches.values()) watch.begin();
-    for (const { stations } of this.nodes) for (const station of stations ?? []) station.beginMeasuring();
+    for (const station of this.all) station.beginMeasuring();
   }
 
   /** An exception ended the run during an event, so counters may be inconsistent. */
@@ -90,7 +94,7 @@ export class Stations {
   endMeasuring(): void {
     this.measuring = false;
     for (const watches of this.watches.values()) for (const watch of watches.values()) watch.end();
-    for (const { stations } of this.nodes) for (const station of stations ?? []) station.endMeasuring();
+    for (const station of this.all) station.endMeasuring();
   }
 
   /**
@@ -98,7 +102,7 @@ export class Stations {
    */
   audits(): readonly StationAudit[] {
     if (this.torn) return [];
-    return this.nodes.flatMap(({ stations }) => (stations ?? []).map((station) => station.audit()));
+    return mapped(this.all, (station) => station.audit());
   }
 
   private watchOf(node: Node, resource: string): StationWatch {

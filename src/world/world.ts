@@ -345,7 +345,7 @@ export class World {
   /** Resumes a process of the node. */
   callback(node: Node, run: () => void): void {
     if (node.plain === true) this.goOn(node, run);
-    else this.admit(node, () => this.goOn(node, run));
+    else this.admit(node, this.goOn.bind(this, node, run));
   }
 
   private goOn(node: Node, run: () => void): void {

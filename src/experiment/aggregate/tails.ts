@@ -175,5 +175,5 @@ function cumulate(histograms: readonly Histogram[]): Merged {
 function tailOf({ values, counts }: Cumulated, candidate: number): Tail {
   const count = counts.at(-1) ?? 0;
   const below = countHolding(values.length, (i) => values[i]! <= candidate);
-  return { above: count - (counts[below - 1] ?? 0), count };
+  return { above: count - (below === 0 ? 0 : counts[below - 1]!), count };
 }

@@ -4,14 +4,17 @@
  * Performance is not judged, because it means little under random faults. Each failure gets a signature, which
  * identifies the same failure when the case is shrunk.
  */
+
+import type { Judgement } from '../../check/judgement.js';
 import { linearizableObject } from '../../check/linearizable-object.js';
 import type { Trouble } from '../../check/recovery.js';
 import type { Expectation } from '../../expectations/index.js';
 import { isFigure, judge } from '../../expectations/index.js';
 import type { Fault } from '../../faults/index.js';
+import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { createMetrics } from '../../observe/metrics.js';
-import type { ConditionRecord, RunRecord } from '../../observe/run-record.js';
+import { emptyMetrics } from '../../observe/metrics.js';
+import type { ConditionRecord, RunRecord, ViolationRecord } from '../../observe/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { contextOf, operationOf } from '../detail/context.js';
 import { type Models, type SimulateOptions, simulate } from '../simulate.js';
@@ -65,37 +68,25 @@ export type CaseOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies' | 'freez
 
 function judged(scenario: Scenario, record: RunRecord, trouble: Trouble | undefined): CaseOutcome {
   const { seed, digest, events, faults, conditions } = record;
-  const broken = record.violations.map(
-    ({ group, rule, at, node, explanation }): Failure => ({
-      signature: `invariant(${group}): ${rule}`,
-      explanation: `${rule} broken on ${node}: ${explanation}`,
-      context: contextOf(record, { window: [], at, node }).context,
-      at,
-      expect: record.rules.some((each) => each.group === group && each.rule === rule)
-        ? [{ kind: 'invariant', text: `invariant(${group}.${rule})`, group, rule }]
-        : [],
-    }),
-  );
-  const unknown: string[] = record.stopped === undefined || broken.length > 0 ? [] : [record.stopped];
-  const { warmUp, duration, clients } = scenario;
-  const { metrics } = createMetrics({ warmUp, duration, clients, endedAt: record.endedAt, faults });
-  const claims = scenario.expect.filter((each) => isClaim(each) && each.kind !== 'invariant');
-  const counts: { claim: string; judged: number }[] = [];
-  const evidence = { scenario, record, metrics, linearizable: linearizableObject, trouble };
-  const told = claims.flatMap((expectation): Failure[] => {
+  const failures = mapped(record.violations, (violation) => brokenRule(record, violation));
+  let unknown = failures.length > 0 ? undefined : record.stopped;
+  const claims = watched(record);
+  const evidence = {
+    scenario,
+    record,
+    metrics: emptyMetrics(scenario),
+    linearizable: linearizableObject,
+    trouble,
+  };
+  for (const expectation of scenario.expect) {
+    if (!isClaim(expectation) || expectation.kind === 'invariant') continue;
     const judgement = judge(expectation, evidence);
-    const { verdict, judged: count, reason, observed, window, at: brokenAt, idle } = judgement;
-    counts.push({ claim: expectation.text, judged: count });
-    if (verdict === 'unknown' && !idle) unknown.push(`${expectation.text}: ${reason ?? observed}`);
+    const { verdict, judged: count, reason, observed, idle } = judgement;
+    claims.push({ claim: expectation.text, judged: count });
+    if (verdict === 'unknown' && !idle) unknown ??= `${expectation.text}: ${reason ?? observed}`;
     // With random faults, a case without anything to judge is no problem of the model.
-    if (verdict !== 'invalid' || count === 0) return [];
-    const ends = window.map(({ client, id }) => operationOf(record, client, id).completedAt ?? 0);
-    const at = brokenAt ?? (Math.max(...ends, 0) || record.endedAt);
-    const { context } = contextOf(record, { window, at: brokenAt, node: undefined });
-    return [
-      { signature: expectation.text, explanation: reason ?? observed, context, at, expect: [expectation] },
-    ];
-  });
+    if (verdict === 'invalid' && count !== 0) failures.push(brokenClaim(record, expectation, judgement));
+  }
   const operations = record.clients.reduce((sum, client) => sum + client.operations.length, 0);
   return {
     kind: 'case',
@@ -103,15 +94,37 @@ function judged(scenario: Scenario, record: RunRecord, trouble: Trouble | undefi
     digest,
     events,
     operations,
-    failures: distinct([...broken, ...told]),
-    claims: [...watched(record), ...counts],
-    unknown: unknown[0],
+    failures: distinct(failures),
+    claims,
+    unknown,
     conditions,
-    faults: faults.map(({ kind, touched }, i) => ({
+    faults: mapped(faults, ({ kind, touched }, i) => ({
       kind,
       hit: touched > 0,
       length: lengthOf(scenario.faults[i]!, scenario.duration),
     })),
+  };
+}
+
+const brokenRule = (record: RunRecord, { group, rule, at, node, explanation }: ViolationRecord): Failure => ({
+  signature: `invariant(${group}): ${rule}`,
+  explanation: `${rule} broken on ${node}: ${explanation}`,
+  context: contextOf(record, { window: [], at, node }).context,
+  at,
+  expect: record.rules.some((each) => each.group === group && each.rule === rule)
+    ? [{ kind: 'invariant', text: `invariant(${group}.${rule})`, group, rule }]
+    : [],
+});
+
+function brokenClaim(record: RunRecord, expectation: Expectation, judgement: Judgement): Failure {
+  const { reason, observed, window, at } = judgement;
+  const ends = window.map(({ client, id }) => operationOf(record, client, id).completedAt ?? 0);
+  return {
+    signature: expectation.text,
+    explanation: reason ?? observed,
+    context: contextOf(record, { window, at, node: undefined }).context,
+    at: at ?? (Math.max(...ends, 0) || record.endedAt),
+    expect: [expectation],
   };
 }
 
@@ -123,10 +136,10 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Dur
 }
 
 /** Claims for each group with a monitor, and how often any of its rules was checked. */
-function watched({ rules }: RunRecord): CaseOutcome['claims'] {
+function watched({ rules }: RunRecord): CaseOutcome['claims'][number][] {
   const times = new Map<string, number>();
   for (const { group, judged } of rules) times.set(group, (times.get(group) ?? 0) + judged);
-  return [...times].map(([group, judged]) => ({ claim: `invariant(${group})`, judged }));
+  return mapped([...times.keys()], (group) => ({ claim: `invariant(${group})`, judged: times.get(group)! }));
 }
 
 /** The first failure of each signature. */

@@ -56,7 +56,7 @@ export function drawScenario(cases: Cases, models: Models, seed: string): Scenar
   const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
   // A property test may have other expectations than the file.
   const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : listed;
-  const { base, expect, observed, assumed } = groundOf(variant, models, hunting, habits);
+  const { base, observed, assumed } = groundOf(variant, models, hunting, habits);
   const cluster = observed !== undefined && chance(choose('habits'), BY_HABITS) ? observed : assumed;
   return {
     ...base,
@@ -73,9 +73,7 @@ export function drawScenario(cases: Cases, models: Models, seed: string): Scenar
           ...variedIn(client, `clients.${client.name}`, hunting),
         }))
       : base.clients,
-    faults: [...base.faults, ...drawFaults(choose('faults'), cluster, hunting.faults)],
-    expect,
-    judge: [], // a hunt looks for violations
+    faults: base.faults.concat(drawFaults(choose('faults'), cluster, hunting.faults)),
   };
 }
 
@@ -85,8 +83,8 @@ const groundOf = cached((variant: Scenario, models: Models, hunting: Hunting, ha
   const longer = habits && longest !== undefined && mayBeLonger(variant, hunting);
   const base = longer ? longerRun(variant, longest, habits) : variant;
   return {
-    base,
-    expect: [...base.expect, ...promisesOf(base, hunting)],
+    // A hunt looks only for violations.
+    base: { ...base, expect: [...base.expect, ...promisesOf(base, hunting)], judge: [] },
     observed: habits && clusterOf(base, models, hunting, habits.groups),
     assumed: clusterOf(base, models, hunting),
   };

@@ -2,8 +2,6 @@
  * Continues a run past its duration until all measured operations are answered, and samples the contents of replicas if
  * an expectation needs them.
  */
-import type { Expectation } from '../../expectations/index.js';
-import { targetsOf } from '../../expectations/index.js';
 import { END_OF_TIME, type Instant } from '../../kernel/time.js';
 import type { ContentsRecord } from '../../observe/run-record.js';
 import type { StationRecorders } from '../../observe/station/recorder.js';
@@ -11,9 +9,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Clients } from '../../workload/clients.js';
 import { createLooks } from '../../world/contents.js';
 import type { World } from '../../world/world.js';
-
-/** All claims: demanded ones, and those that are only judged. */
-export const claimsOf = ({ expect, judge }: Scenario): readonly Expectation[] => [...expect, ...judge];
+import type { Needs } from './needs.js';
 
 /** Number of samples within the time limit of the tightest expectation… */
 const LOOKS_WITHIN = 20;
@@ -65,19 +61,21 @@ export interface Looking {
   finish(): readonly ContentsRecord[];
 }
 
-export function createLooking(scenario: Scenario, world: World): Looking {
+export function createLooking(scenario: Scenario, world: World, needs: Needs): Looking {
   const { duration, maxEvents } = scenario;
-  const claims = claimsOf(scenario);
-  const names = claims.flatMap((claim) => targetsOf(claim, 'contents', scenario.clients));
-  const groups = [...new Set(names)].map((name) => world.groups.get(name)!);
-  const looks = groups.map((group) => createLooks(world, group));
-  const members = groups.reduce((sum, group) => sum + group.members.length, 0);
+  const looks: ReturnType<typeof createLooks>[] = [];
+  let members = 0;
+  for (const name of needs.contents) {
+    const group = world.groups.get(name)!;
+    looks.push(createLooks(world, group));
+    members += group.members.length;
+  }
   const most = Math.max(LOOKS_MIN, Math.floor(LOOKS_MAX / members));
-  const tightest = Math.min(...claims.map((each) => (each.kind === 'converges' ? each.within : Infinity)));
-  const every = Math.max(1, Math.ceil(tightest / LOOKS_WITHIN), Math.ceil(duration / most));
+  const every = Math.max(1, Math.ceil(needs.convergesWithin / LOOKS_WITHIN), Math.ceil(duration / most));
   const { kernel } = world;
   let nextLook = looks.length === 0 ? Infinity : every;
-  let [arrived, over] = [false, false];
+  let arrived = false;
+  let over = false;
   return {
     runTo(until) {
       arrived = false;

@@ -4,6 +4,7 @@
  * This is the hottest code of a run: it uses no look-ups or closures, and records times in batches. Areas are updated only when
  * something changes.
  */
+import { mapped } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { BATCH, createBatch, recordValue, recordValues } from '../histogram.js';
@@ -44,7 +45,7 @@ export function createStationRecorders(duration: Instant): StationRecorders {
       return recorder;
     },
     close: (left) => recorders.reduce((sum, recorder) => sum + recorder.close(left), 0),
-    metrics: () => recorders.map((recorder) => recorder.result()),
+    metrics: () => mapped(recorders, (recorder) => recorder.result()),
   };
 }
 

@@ -11,7 +11,6 @@ import {
   describe,
   endOf,
   type Found,
-  isQuorum,
   isSame,
   type KnownPeer,
   type Seen,
@@ -45,8 +44,20 @@ function checkCounted(watch: Watch, state: State, config: Config): Found {
       explanation: `${commitOf(watch, state)} and with it members that it is not one of, and still leads.`,
     };
   }
-  if (isQuorum(config, (voter) => hasOnDisk(watch, voter, index, state.term))) return undefined;
-  const holders = watch.nodes.keys().filter((id) => hasOnDisk(watch, id, index, state.term));
+  const isStored = majorityHas(watch, config.voters, state) && majorityHas(watch, config.outgoing, state);
+  return isStored ? undefined : storedByTooFew(watch, state, config);
+}
+
+/** Whether more than half of the voters have the leader's last committed entry on disk; true without voters. */
+function majorityHas(watch: Watch, voters: readonly NodeId[], { commitIndex, term }: State): boolean {
+  let holders = 0;
+  for (let i = 0; i < voters.length; i++)
+    if (hasOnDisk(watch, voters[i]!, commitIndex, term) && ++holders * 2 > voters.length) return true;
+  return voters.length === 0;
+}
+
+function storedByTooFew(watch: Watch, state: State, config: Config): Found {
+  const holders = watch.nodes.keys().filter((id) => hasOnDisk(watch, id, state.commitIndex, state.term));
   return {
     rule: 'commit-by-majority',
     explanation: `${commitOf(watch, state)}, which only ${holders.map(watch.name).join(', ') || 'nobody'} had on disk; the voters are ${JSON.stringify(config)}.`,
@@ -81,7 +92,8 @@ export function checkCommitted(
     );
   }
   for (let index = seen.commitIndex + 1; index <= state.commitIndex; index++) {
-    const entry = state.log.entries[index - state.log.snapshotIndex - 1] ?? before[index - base - 1];
+    const at = index - state.log.snapshotIndex - 1;
+    const entry = (at < 0 ? undefined : state.log.entries[at]) ?? before[index - base - 1];
     const known = committed[index - 1];
     if (known === undefined) {
       if (entry === undefined || index !== committed.length + 1) break;

@@ -20,6 +20,7 @@ import { type AnyFault, drawAction, faultText } from '../../../faults/index.js';
 import { restart } from '../../../faults/restart.js';
 import { cached } from '../../../kernel/cached.js';
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
+import { filtered, mapped } from '../../../kernel/collect.js';
 import type { Hunting } from '../../../scenario/scenario.js';
 import { drawGone } from './gone.js';
 import { drawGroup, isJump, victimsOf } from './groups.js';
@@ -39,20 +40,20 @@ export function drawFaults(
   const count = choose.integer(min, max);
   const kinds = drawKinds(choose, cluster);
   const span = drawSpan(choose, cluster);
-  const lasting = possibleKinds(cluster).filter((kind) => !kind.instant);
+  const lasting = lastingKinds(cluster);
   if (span.times.length > 0 && !span.strict && lasting.length > 0 && chance(choose, rhythmOf(cluster))) {
     const rhythm = drawRhythm(choose, cluster, lasting, span, max);
-    if (rhythm.length >= min) return rhythm.map(withText);
+    if (rhythm.length >= min) return mapped(rhythm, withText);
   }
   const plan: Drawn[] = [];
   if (count > 0) plan.push(...drawGone(choose, cluster, kinds, span));
   // Sometimes no further fault is possible, for example because clocks have no tolerance left.
   for (let tries = 0; kinds.length > 0 && plan.length < count && tries < 4 * count; tries++)
     plan.push(...drawNext(choose, cluster, span, kinds, plan, count - plan.length));
-  return plan
-    .slice(0, count)
-    .sort((a, b) => a.at - b.at)
-    .map(withText);
+  return mapped(
+    plan.slice(0, count).sort((a, b) => a.at - b.at),
+    withText,
+  );
 }
 
 const withText = (fault: Drawn): Fault => ({
@@ -74,10 +75,12 @@ const possibleKinds = cached((cluster: Cluster): readonly AnyFault[] =>
   cluster.kinds.filter((kind) => cluster.groups.some((group) => kind.canDraw(cluster, group))),
 );
 
+const lastingKinds = cached((cluster: Cluster) => possibleKinds(cluster).filter((kind) => !kind.instant));
+
 /** Draws the kinds of a plan, at least one. */
 function drawKinds(choose: Choose, cluster: Cluster): readonly AnyFault[] {
   const possible = possibleKinds(cluster);
-  const on = possible.filter(() => chance(choose, ON));
+  const on = filtered(possible, () => chance(choose, ON));
   return on.length > 0 || possible.length === 0 ? on : [oneOf(choose, possible)];
 }
 
@@ -119,9 +122,9 @@ function drawNext(
   }
   const kind = weighted(
     choose,
-    kinds.map((each) => [each.weight, each] as const),
+    mapped(kinds, (each) => [each.weight, each] as const),
   );
-  const able = cluster.groups.filter((each) => kind.canDraw(cluster, each));
+  const able = filtered(cluster.groups, (each) => kind.canDraw(cluster, each));
   const victims = together && victimsOf(together.action);
   const group = able.find(({ name }) => name === victims?.group) ?? drawGroup(choose, kind, able);
   if (kind === restart && room > 1 && cluster.kinds.includes(crash))

@@ -1,9 +1,11 @@
 /** Draws the node group that a fault hits, and finds the nodes that another fault can hit too. */
+
 import { canJump, clock } from '../../../faults/clock.js';
 import type { Target } from '../../../faults/drawing/cluster.js';
 import { isRandom } from '../../../faults/drawing/nodes.js';
 import { type AnyFault, type FaultAction, selectorsOf } from '../../../faults/index.js';
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
+import { filtered, mapped } from '../../../kernel/collect.js';
 import { groupsOf, type Selector } from '../../../selectors/selector.js';
 
 /**
@@ -11,13 +13,13 @@ import { groupsOf, type Selector } from '../../../selectors/selector.js';
  * because drift takes long to have an effect.
  */
 export function drawGroup(choose: Choose, kind: AnyFault, able: readonly Target[]): Target {
-  const jumping = kind === clock ? able.filter(canJump) : [];
+  const jumping = kind === clock ? filtered(able, canJump) : [];
   const likely = jumping.length > 0 && chance(choose, 0.8) ? jumping : able;
   return chance(choose, 0.5)
     ? oneOf(choose, likely)
     : weighted(
         choose,
-        likely.map((group) => [group.count, group] as const),
+        mapped(likely, (group) => [group.count, group] as const),
       );
 }
 

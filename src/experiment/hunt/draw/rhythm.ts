@@ -17,7 +17,7 @@ import type { Fault } from '../../../faults/index.js';
 import { type AnyFault, drawAction } from '../../../faults/index.js';
 import { slow } from '../../../faults/slow.js';
 import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
-import { numbersFrom } from '../../../kernel/collect.js';
+import { filtered, mapped, numbersFrom } from '../../../kernel/collect.js';
 import { drawGroup, isJump } from './groups.js';
 
 type Drawn = Omit<Fault, 'text'>;
@@ -42,13 +42,13 @@ export function drawRhythm(
   span: Span,
   count: number,
 ): readonly Drawn[] {
-  const likely = possible.map((kind) => [HAMPERING.has(kind) ? 1 : 2, kind] as const);
-  const kinds = numbersFrom(0, chance(choose, TWO_KINDS) ? 2 : 1).map(() => {
+  const likely = mapped(possible, (kind) => [HAMPERING.has(kind) ? 1 : 2, kind] as const);
+  const kinds = mapped(numbersFrom(0, chance(choose, TWO_KINDS) ? 2 : 1), () => {
     const kind = weighted(choose, likely);
-    const able = cluster.groups.filter((each) => kind.canDraw(cluster, each));
+    const able = filtered(cluster.groups, (each) => kind.canDraw(cluster, each));
     return { kind, group: drawGroup(choose, kind, able) };
   });
-  const asked = cluster.kinds.includes(ask) ? cluster.groups.filter(({ admin }) => admin.length > 0) : [];
+  const asked = cluster.kinds.includes(ask) ? filtered(cluster.groups, ({ admin }) => admin.length > 0) : [];
   const asks = asked.length > 0 && chance(choose, ASKED) ? oneOf(choose, asked) : undefined;
   const time = [chance(choose, 0.7) ? span.times[0]! : oneOf(choose, span.times)];
   const plan: Drawn[] = [];
