@@ -223,10 +223,10 @@ export interface Context<T extends ModelTypes> {
    */
   cached(request: Request, value: Json, age: Duration, took: Duration | null): void;
   /**
-   * For traces and critical paths: the request with that `id` waits for `what`, such as `a lock`, until this is called
-   * without `what`. The request may be at another node. Changes nothing in the run.
+   * Starts a wait of request `id` in traces and critical paths; `cause` names it, as in `a lock`. A call without `cause`
+   * ends the wait. The request may be at another node. Changes nothing in the run.
    */
-  waiting(id: number, what?: string): void;
+  waiting(id: number, cause?: string): void;
   /**
    * For brokers: records that the message with that id was discarded on purpose, for one subscription or for all.
    * `why` completes "dropped it:", as in `its TTL expired`. Free if no expectation needs it.

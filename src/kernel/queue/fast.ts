@@ -10,7 +10,7 @@ import { LargeQueue } from './large.js';
 /** Maximum length of the list. */
 const LISTED_MAX = 512;
 
-/** So few entries are searched from the first, and the list takes over again when only they are left. */
+/** Up to this length, the list is searched from its start. The large queue hands back to it at this size. */
 const FEW = 16;
 
 /** The list is given up when its searches have taken this many steps more than `FEW` each. */
