@@ -10,7 +10,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { quantileInterval } from '../src/stats/ranks.js';
+import { quantileInterval } from '../src/analysis/stats/ranks.js';
 import { buildOf } from './beside/build.js';
 import { COMMANDS, measureCommand } from './beside/commands.js';
 import { measure, ROWS } from './beside/rows.js';

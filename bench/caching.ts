@@ -7,7 +7,7 @@
  * process, and the median of the rounds counts. Ours run with `prefetch`, as for a trace, and without, as in a model.
  */
 import { LRUCache } from 'lru-cache';
-import { createKeyCache, type KeyCache, type PolicyName, PREFETCH } from '../src/caching/index.js';
+import { createKeyCache, type KeyCache, type PolicyName, PREFETCH } from '../models/kit/eviction/index.js';
 import { median, usedMs } from './measure.js';
 import { xorshift } from './xorshift.js';
 

@@ -3,19 +3,19 @@
  *
  * Run with `node --expose-gc dist/bench/check.js` for honest memory.
  */
-import { checkCausal } from '../src/check/causal.js';
-import { checkLinearizable } from '../src/check/linearizability.js';
-import { checkLostUpdates } from '../src/check/lost-updates.js';
-import { kv } from '../src/check/objects/kv.js';
-import { listAppend } from '../src/check/objects/list-append.js';
-import { queue } from '../src/check/objects/queue.js';
-import { casRegister, register } from '../src/check/objects/register.js';
-import { set } from '../src/check/objects/set.js';
-import type { Specification } from '../src/check/objects/specification.js';
-import { checkSequential } from '../src/check/sequential.js';
-import { checkSessionGuarantee } from '../src/check/session-guarantees.js';
-import { measureStaleness } from '../src/check/staleness.js';
-import { GUARANTEE_NAMES } from '../src/observe/guarantee-names.js';
+import { checkCausal } from '../src/analysis/check/causal.js';
+import { checkLinearizable } from '../src/analysis/check/linearizability.js';
+import { checkLostUpdates } from '../src/analysis/check/lost-updates.js';
+import { kv } from '../src/analysis/check/objects/kv.js';
+import { listAppend } from '../src/analysis/check/objects/list-append.js';
+import { queue } from '../src/analysis/check/objects/queue.js';
+import { casRegister, register } from '../src/analysis/check/objects/register.js';
+import { set } from '../src/analysis/check/objects/set.js';
+import type { Specification } from '../src/analysis/check/objects/specification.js';
+import { checkSequential } from '../src/analysis/check/sequential.js';
+import { checkSessionGuarantee } from '../src/analysis/check/session-guarantees.js';
+import { measureStaleness } from '../src/analysis/check/staleness.js';
+import { GUARANTEE_NAMES } from '../src/analysis/history/guarantee-names.js';
 import {
   type Atom,
   generate,

@@ -10,9 +10,9 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { zipfLaw } from '../src/distributions/zipf.js';
+import type { CacheResult } from '../src/analysis/results/curves.js';
 import { createStreams } from '../src/kernel/random.js';
-import type { CacheResult } from '../src/observe/curves.js';
+import { zipfLaw } from '../src/language/distributions/zipf.js';
 import { CLI } from './fleet/local.js';
 
 const [requests = 100e6, keys = 1e6] = process.argv.slice(2, 4).map((millions) => 1e6 * Number(millions));

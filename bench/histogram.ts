@@ -9,7 +9,7 @@ import {
   mergeHistogram,
   quantileOf,
   recordValue,
-} from '../src/observe/histogram.js';
+} from '../src/analysis/metrics/histogram.js';
 
 const VALUES = 1 << 16;
 const ROUNDS = 7;

@@ -3,7 +3,7 @@
  *
  * The invalid ones have one stale read near the end, or two dequeues there that answer in the wrong order.
  */
-import type { Json, Operation } from '../src/observe/history.js';
+import type { Json, Operation } from '../src/analysis/history/history.js';
 
 export interface Atom {
   call(serial: number): { f: string; input: Json };

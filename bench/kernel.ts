@@ -10,8 +10,8 @@ import { Heap } from 'heap-js';
 import { createKernel } from '../src/kernel/kernel.js';
 import { createFastQueue } from '../src/kernel/queue/fast.js';
 import type { Message } from '../src/model/index.js';
-import { compileLink } from '../src/world/network.js';
-import { World } from '../src/world/world.js';
+import { compileLink } from '../src/sim/world/network.js';
+import { World } from '../src/sim/world/world.js';
 import { holdHeap, holdHeapJs, type Load } from './queue-contenders.js';
 import { xorshift } from './xorshift.js';
 

@@ -12,8 +12,8 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { writeFile } from '../src/files/read-write.js';
-import type { SweepPoint, SweepResult } from '../src/observe/sweep.js';
+import type { SweepPoint, SweepResult } from '../src/analysis/results/sweep.js';
+import { writeFile } from '../src/host/files/read-write.js';
 import { CLI, withFleet } from './fleet/local.js';
 
 const [toRun = 12_000, thousands = 1000] = process.argv.slice(2).map(Number);

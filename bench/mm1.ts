@@ -11,8 +11,8 @@ import { performance } from 'node:perf_hooks';
 import { Heap } from 'heap-js';
 import alea from 'seedrandom/lib/alea.js';
 import { builtinModels } from '../models/index.js';
+import { countOf, meanOf } from '../src/analysis/metrics/histogram.js';
 import { simulate } from '../src/experiment/simulate.js';
-import { countOf, meanOf } from '../src/observe/histogram.js';
 import { parseScenario } from '../src/scenario/parse.js';
 
 /** Simulates so many customers; returns their mean sojourn time in ms, 10 in theory. */

@@ -5,7 +5,6 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { createStreams } from '../src/kernel/random.js';
 import {
   ALGORITHMS,
   HASHES,
@@ -14,7 +13,8 @@ import {
   type Partitioner,
   partitionerOf,
   type Settings,
-} from '../src/partitioning/index.js';
+} from '../models/kit/partitioners/index.js';
+import { createStreams } from '../src/kernel/random.js';
 
 const NODES = 1000;
 const LOOKUPS = 10_000_000;
@@ -93,7 +93,7 @@ for (const [name, { hash }] of Object.entries(HASHES)) {
 console.log(
   `\nforetell partition with ${NODES} nodes, ${LOOKUPS} texts hashed and looked up, s from start to end`,
 );
-const command = new URL('../src/cli/main.js', import.meta.url).pathname;
+const command = new URL('../src/host/cli/main.js', import.meta.url).pathname;
 for (const algorithm of ['ring', 'jump', 'maglev']) {
   const start = performance.now();
   const args = ['partition', algorithm, '--nodes', `${NODES}`, '--keys', `${LOOKUPS}`];

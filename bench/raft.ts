@@ -9,7 +9,7 @@
 import { readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { raft } from '../models/consensus/raft.js';
-import { linearizableObject } from '../src/check/linearizable-object.js';
+import { linearizableObject } from '../src/analysis/check/linearizable-object.js';
 import { simulate } from '../src/experiment/simulate.js';
 import { summarise } from '../src/experiment/summary.js';
 import type { AnyModel } from '../src/model/index.js';

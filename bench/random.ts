@@ -3,14 +3,14 @@
  * each distribution, and per stream created. Run as `node dist/bench/random.js`; ratios matter, not the numbers.
  */
 
+import { exp, expm1, gammaP, log, log1p, normalQuantile, pow } from '../src/kernel/math.js';
+import { createStreams } from '../src/kernel/random.js';
 import {
   type Distribution,
   lognormalFromPercentiles,
   printDistribution,
   quantile,
-} from '../src/distributions/index.js';
-import { exp, expm1, gammaP, log, log1p, normalQuantile, pow } from '../src/kernel/math.js';
-import { createStreams } from '../src/kernel/random.js';
+} from '../src/language/distributions/index.js';
 
 const POINTS = 4096;
 const ROUNDS = 5;

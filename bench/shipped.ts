@@ -1,7 +1,7 @@
 /** What benchmarks call in the bundle, whose entry `bench` this is. Users run the bundle, so its speed is what counts. */
 export { builtinModels } from '../models/index.js';
-export { checkLinearizable } from '../src/check/linearizability.js';
-export { casRegister, register } from '../src/check/objects/register.js';
+export { checkLinearizable } from '../src/analysis/check/linearizability.js';
+export { casRegister, register } from '../src/analysis/check/objects/register.js';
 export { runCase } from '../src/experiment/hunt/case.js';
 export { drawScenario } from '../src/experiment/hunt/draw.js';
 export { shrink } from '../src/experiment/hunt/shrink.js';

@@ -4,7 +4,7 @@
  * Run with `node dist/bench/store.js [isolation] [kind of transaction]`.
  */
 import { store } from '../models/transactions/store.js';
-import { judgeLevel } from '../src/check/isolation.js';
+import { judgeLevel } from '../src/analysis/check/isolation.js';
 import { simulate } from '../src/experiment/simulate.js';
 import type { AnyModel } from '../src/model/index.js';
 import { parseScenario } from '../src/scenario/parse.js';

@@ -5,9 +5,9 @@
  * in which many answers are. Under 5 s is wanted. Run with
  * `node dist/bench/tallies.js [operations [checker]]`.
  */
-import { checkTally } from '../src/check/tallies.js';
-import type { Json, Operation } from '../src/observe/history.js';
-import type { TallyName } from '../src/observe/tally-names.js';
+import { checkTally } from '../src/analysis/check/tallies.js';
+import type { Json, Operation } from '../src/analysis/history/history.js';
+import type { TallyName } from '../src/analysis/history/tally-names.js';
 
 const COUNT = Number(process.argv[2] ?? 1_000_000);
 const CLIENTS = 20;

@@ -4,10 +4,10 @@
  * Histories come from a store in memory; clients overlap as many as there are. Unhealthy stores put all
  * transactions into one component. Run with `node dist/bench/transactions.js [transactions]`.
  */
-import type { IsolationLevel } from '../src/check/transactions/levels.js';
-import type { Assumption } from '../src/check/transactions/versions.js';
-import { checkTransactions, type TransactionModel } from '../src/check/transactions.js';
-import type { MicroOp, Transaction } from '../src/observe/transaction.js';
+import type { IsolationLevel } from '../src/analysis/check/transactions/levels.js';
+import type { Assumption } from '../src/analysis/check/transactions/versions.js';
+import { checkTransactions, type TransactionModel } from '../src/analysis/check/transactions.js';
+import type { MicroOp, Transaction } from '../src/analysis/history/transaction.js';
 
 interface Shape {
   readonly clients: number;

@@ -6,11 +6,33 @@
  */
 
 export { builtinModels } from '../models/index.js';
-export { checkLinearizable, type LinearizabilityResult } from './check/linearizability.js';
-export { specificationOf } from './check/objects/index.js';
-export { ILLEGAL, type Specification } from './check/objects/specification.js';
-export { type CheckedTally, checkTallyHistory } from './check/tallies/from-text.js';
-export { checkTally, mapWithVerdict, type Tally, type TallyOptions } from './check/tallies.js';
+export { comparisonSummary, sizingSummary } from '../reports/pages/decision-pages.js';
+export {
+  type Report,
+  type ReportOptions,
+  renderComparison,
+  renderReport,
+  renderSizing,
+  renderSweep,
+} from '../reports/pages/index.js';
+export { summary } from '../reports/pages/run-page.js';
+export { sweepSummary } from '../reports/pages/sweep-page.js';
+export { checkLinearizable, type LinearizabilityResult } from './analysis/check/linearizability.js';
+export { specificationOf } from './analysis/check/objects/index.js';
+export { ILLEGAL, type Specification } from './analysis/check/objects/specification.js';
+export { type CheckedTally, checkTallyHistory } from './analysis/check/tallies/from-text.js';
+export { checkTally, mapWithVerdict, type Tally, type TallyOptions } from './analysis/check/tallies.js';
+export { readEdnHistory, writeEdnHistory } from './analysis/history/edn.js';
+export type { HistoryEvent, Operation } from './analysis/history/history.js';
+export { readJsonlHistory, writeJsonlHistory } from './analysis/history/jsonl.js';
+export { isObjectName, OBJECT_NAMES } from './analysis/history/object-names.js';
+export { pairOperations } from './analysis/history/pair.js';
+export { historyEdn, historyJsonl, recordEvents } from './analysis/history/record-history.js';
+export { TALLY_NAMES, type TallyName } from './analysis/history/tally-names.js';
+export type { ReportData, Result } from './analysis/results/result.js';
+export type { ComparisonResult, SizingResult, SweepResult } from './analysis/results/sweep.js';
+export type { RunRecord } from './analysis/run-record.js';
+export type { Verdict } from './analysis/verdict.js';
 export {
   type Collector,
   createExperiment,
@@ -32,28 +54,6 @@ export {
   simulate,
 } from './experiment/simulate.js';
 export { withWarmUp } from './experiment/warm-up.js';
-export { readEdnHistory, writeEdnHistory } from './observe/edn.js';
-export type { HistoryEvent, Operation } from './observe/history.js';
-export { readJsonlHistory, writeJsonlHistory } from './observe/jsonl.js';
-export { isObjectName, OBJECT_NAMES } from './observe/object-names.js';
-export { pairOperations } from './observe/pair.js';
-export { historyEdn, historyJsonl, recordEvents } from './observe/record-history.js';
-export type { ReportData, Result } from './observe/result.js';
-export type { RunRecord } from './observe/run-record.js';
-export type { ComparisonResult, SizingResult, SweepResult } from './observe/sweep.js';
-export { TALLY_NAMES, type TallyName } from './observe/tally-names.js';
-export type { Verdict } from './observe/verdict.js';
-export { comparisonSummary, sizingSummary } from './report/decision-pages.js';
-export {
-  type Report,
-  type ReportOptions,
-  renderComparison,
-  renderReport,
-  renderSizing,
-  renderSweep,
-} from './report/index.js';
-export { summary } from './report/run-page.js';
-export { sweepSummary } from './report/sweep-page.js';
 export { formatProblems } from './scenario/format-problems.js';
 export { scenarioJsonSchema } from './scenario/json-schema.js';
 export { type ParseOptions, type ParseResult, parseScenario } from './scenario/parse.js';

@@ -2,7 +2,7 @@
  * Runs `npm test` stage by stage, and prints its CPU time by stage, by folder and for the slowest files. Linux only.
  *
  *     npm run test:cpu                   everything; remove `dist` first to include a full build
- *     npm run test:cpu -- test/check     only these tests
+ *     npm run test:cpu -- test/analysis/check     only these tests
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

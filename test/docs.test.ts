@@ -66,7 +66,7 @@ function runAll(path: string, project: Project): readonly Ran[] {
 
 test('the page on eviction policies: a model of one’s own has a cache, and a script replays a loop', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const [model, loop] = runAll('src/caching/README.md', project);
+  const [model, loop] = runAll('models/kit/eviction/README.md', project);
   project.remove();
   expect(model!.output).toMatch(/^valid/);
   expect(loop!.output).toBe(loop!.printed);
@@ -121,7 +121,7 @@ test.each([
 describe('the page on property tests', () => {
   const project = projectOutside();
   afterAll(project.remove);
-  const ran = runAll('src/testing/README.md', project);
+  const ran = runAll('src/host/testing/README.md', project);
 
   test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -134,7 +134,7 @@ describe('the page on property tests', () => {
   test('the failing case is a scenario file that shows it again', () => {
     const [{ output }] = ran as [Ran];
     const command = output.match(/See it again: (npx foretell replay \S+)/)![1]!;
-    const buggy = blocksOf('src/testing/README.md').find(({ file }) => file === 'register.mjs')!;
+    const buggy = blocksOf('src/host/testing/README.md').find(({ file }) => file === 'register.mjs')!;
     writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
     const replayed = project.run(command);
     expect(replayed.output).toMatch(/^INVALID/m);
@@ -159,7 +159,7 @@ describe('the page on delivery', () => {
 describe('the page on histories', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);
-  const ran = runAll('src/observe/HISTORIES.md', project);
+  const ran = runAll('src/analysis/history/README.md', project);
 
   test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -186,7 +186,7 @@ function matchesPrinted(printed: string, output: string): boolean {
 
 test('the guide to miss-ratio curves prints what it shows', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const ran = runAll('src/curves/README.md', project);
+  const ran = runAll('src/host/curves/README.md', project);
   project.remove();
   expect(ran.map(({ code }) => code)).toEqual([0, 0, 0]);
   expect(ran.filter(({ printed, output }) => !matchesPrinted(printed, output))).toEqual([]);

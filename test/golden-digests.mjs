@@ -9,12 +9,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { builtinModels } from '../dist/models/index.js';
-import { chooseCharts } from '../dist/reports/index.js';
+import { chooseCharts } from '../dist/reports/charts/index.js';
+import { renderReport } from '../dist/reports/pages/index.js';
+import { historyJsonl } from '../dist/src/analysis/history/record-history.js';
 import { createExperiment } from '../dist/src/experiment/experiment.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
 import { seedsOf } from '../dist/src/experiment/simulate.js';
-import { historyJsonl } from '../dist/src/observe/record-history.js';
-import { renderReport } from '../dist/src/report/index.js';
 import { parseScenario } from '../dist/src/scenario/parse.js';
 
 /** File, number of runs and settings. A digest shows a single bit that differs, so short runs are enough. */

@@ -7,9 +7,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtinModels } from '../dist/models/index.js';
-import { chartNames } from '../dist/reports/index.js';
+import { chartNames } from '../dist/reports/charts/index.js';
 import { quantityPattern } from '../dist/src/language/field.js';
-import { expectedQuantity, unitsOf } from '../dist/src/model/quantity.js';
+import { expectedQuantity, unitsOf } from '../dist/src/language/quantity.js';
 import { scenarioJsonSchema } from '../dist/src/scenario/json-schema.js';
 
 const EXAMPLE = `name: A store loses a node

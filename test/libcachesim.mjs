@@ -10,14 +10,14 @@ import { execFileSync, execSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { createKeyCache } from '../dist/src/caching/index.js';
-import { replay, summaryOf, TRACES } from './caching/traces.mjs';
+import { createKeyCache } from '../dist/models/kit/eviction/index.js';
+import { replay, summaryOf, TRACES } from './models/kit/eviction/traces.mjs';
 
 const POLICIES = 'lru fifo clock lfu slru 2q arc lirs sieve s3-fifo belady w-tinylfu random'.split(' ');
 const THEIR_NAMES = { '2q': 'twoq', 'w-tinylfu': 'wtinylfu' };
 const RECORD_BYTES = 24;
 const [tree, ...only] = process.argv.slice(2);
-const here = fileURLToPath(new URL('caching/libcachesim', import.meta.url));
+const here = fileURLToPath(new URL('models/kit/eviction/libcachesim', import.meta.url));
 const file = resolve(tree, '_build/trace.oracleGeneral');
 
 function cloudPhysics(bytes) {

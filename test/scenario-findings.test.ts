@@ -7,8 +7,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Row } from '../src/observe/result.js';
-import { fitUsl } from '../src/stats/theory.js';
+import type { Row } from '../src/analysis/results/result.js';
+import { fitUsl } from '../src/analysis/stats/theory.js';
 import { effort } from './support/effort.js';
 import { FOLDER, pointOf, type Settings, scenarioOf, textOf } from './support/small-scenario.js';
 

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { chartNames } from '../reports/index.js';
+import { chartNames } from '../reports/charts/index.js';
 import { createExperiment } from '../src/experiment/experiment.js';
 import { runOne } from '../src/experiment/run-one.js';
 import { seedsOf } from '../src/experiment/simulate.js';

@@ -22,7 +22,7 @@ interface Habit {
 
 const isCode = (path: string) => /^(src|models|reports)\/.*\.ts$/.test(path) && !path.endsWith('.d.ts');
 const isPure = (path: string) =>
-  isCode(path) && !/^src\/(cli|files|fleet|page|report|experiment\/executors|testing)\//.test(path);
+  isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
 /** They have outcomes in the order of seeds (`experiment/runs.ts`), so that waiting changes no result. */
 const WAITING =
   /^src\/(experiment\/(runs|run-scenario|pilots|yearly|limit\/(overload|needs)|sensitivity\/(paired|size)|(sweep|compare|size|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;
@@ -41,7 +41,7 @@ const HABITS: readonly Habit[] = [
     name: 'no wall clock and no randomness but our own',
     applies: isPure,
     breach: forbids(/Date\.now|Math\.random|new Date\(|performance\.now|crypto\./),
-    bad: { path: 'src/world/x.ts', text: 'const t = Date.now();' },
+    bad: { path: 'src/sim/world/x.ts', text: 'const t = Date.now();' },
   },
   {
     name: 'no engine-dependent mathematics outside the deterministic math files',
@@ -49,14 +49,14 @@ const HABITS: readonly Habit[] = [
     breach: forbids(
       /Math\.(pow|exp|expm1|log|log2|log10|log1p|sin|cos|tan|asin|acos|atan|atan2|sinh|cosh|tanh|cbrt|hypot)\b|(?<!\b2 )\*\*|\*\* (?!\d+\b)/,
     ),
-    bad: { path: 'src/stats/x.ts', text: 'const y = x ** 2;' },
+    bad: { path: 'src/analysis/stats/x.ts', text: 'const y = x ** 2;' },
   },
   {
     name: 'no async in pure folders, but for experiments, which wait for runs',
     applies: (path) => isPure(path) && !WAITING.test(path),
     // As a word of a scenario, in quotes, it is only a word.
     breach: forbids(/(?<!')\basync\b(?!')|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
-    bad: { path: 'src/world/x.ts', text: 'export const f = async () => 1;' },
+    bad: { path: 'src/sim/world/x.ts', text: 'export const f = async () => 1;' },
   },
   {
     // V8 allocates such a function in the old generation. There it keeps a whole run alive until the next full collection.
@@ -64,7 +64,7 @@ const HABITS: readonly Habit[] = [
     name: 'no function literal is assigned to a property in code that runs',
     applies: isPure,
     breach: forbids(/(\.\w+|^ {2}(private|readonly) .*) = (function\b|(\([^()]*\)(: \w+)?|\w+) =>)/m),
-    bad: { path: 'src/world/x.ts', text: 'this.next = (at) => at + 1;' },
+    bad: { path: 'src/sim/world/x.ts', text: 'this.next = (at) => at + 1;' },
   },
   {
     name: 'no any, no enums, no default exports',
@@ -77,13 +77,13 @@ const HABITS: readonly Habit[] = [
     applies: (path) => isCode(path) || /^(test|bench)\/.*\.ts$/.test(path),
     breach: ({ text }) =>
       text.split('\n').length > MAX_LINES + 1 ? `${text.split('\n').length} lines` : undefined,
-    bad: { path: 'src/world/x.ts', text: 'x\n'.repeat(MAX_LINES + 5) },
+    bad: { path: 'src/sim/world/x.ts', text: 'x\n'.repeat(MAX_LINES + 5) },
   },
   {
     name: 'a file opens by saying what it is',
     applies: isCode,
     breach: ({ text }) => (/^(#!.*\n)?\/\*\*/.test(text) ? undefined : text.slice(0, 40)),
-    bad: { path: 'src/world/x.ts', text: "import { x } from './y.js';" },
+    bad: { path: 'src/sim/world/x.ts', text: "import { x } from './y.js';" },
   },
   {
     name: 'nothing is left for later',
@@ -92,7 +92,7 @@ const HABITS: readonly Habit[] = [
       (text.match(
         new RegExp(`${'TO'}DO|${'FIX'}ME|${'XX'}X\\b|\\b(it|test|describe)\\.(only|todo|skip)\\(`),
       ) ?? [])[0],
-    bad: { path: 'src/world/x.ts', text: `// ${'TO'}DO: later` },
+    bad: { path: 'src/sim/world/x.ts', text: `// ${'TO'}DO: later` },
   },
   {
     name: 'no machine in the repository: no absolute paths of it, no registry hosts',

@@ -72,7 +72,7 @@ export function measureCommand(name: string, folder: string): number {
   const used = join(cwd, 'used');
   writeFileSync(join(cwd, 'scenario.yaml'), scenario);
   const bundled = `${folder}/bundle/cli.js`;
-  const cli = existsSync(bundled) ? bundled : `${folder}/src/cli/main.js`;
+  const cli = existsSync(bundled) ? bundled : `${folder}/src/host/cli/main.js`;
   const [program, ...before] = [...(by === 'processor' ? pinning() : []), process.execPath];
   const began = performance.now();
   try {

@@ -19,7 +19,7 @@ import {
   layoutOf,
   member,
   partitionerOf,
-} from '../../src/partitioning/index.js';
+} from '../kit/partitioners/index.js';
 import { serveAside } from './cache/aside.js';
 import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
 import { checkPatterns, patternParams, rule } from './cache/params.js';

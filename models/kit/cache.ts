@@ -1,8 +1,9 @@
-/** A cache of JSON keys and any values for models, and its parameters (`foretell/cache`). See src/caching/README.md. */
-import { type Cause, createKeyCache } from '../../src/caching/index.js';
+/** A cache of JSON keys and any values for models, and its parameters (`foretell/cache`). See models/kit/eviction/README.md. */
+
 import type { Json } from '../../src/model/index.js';
-import { mix32 } from '../../src/partitioning/index.js';
 import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';
+import { type Cause, createKeyCache } from './eviction/index.js';
+import { mix32 } from './partitioners/index.js';
 
 export { type CacheSettings, cacheParams, checkCacheParams } from './cache/params.js';
 

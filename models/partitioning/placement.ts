@@ -16,7 +16,7 @@ import {
   member,
   partitionerOf,
   type Settings,
-} from '../../src/partitioning/index.js';
+} from '../kit/partitioners/index.js';
 import { CHANGES, FIGURES, type Figures, measure } from './placement/measure.js';
 import { monitor, RULES } from './placement/monitor.js';
 import { looksExpected, movedExpected, standardErrorExpected } from './placement/theory.js';

@@ -15,7 +15,7 @@ import {
   type NodeId,
   nodes,
 } from '../../src/model/index.js';
-import { keyOf, layoutOf, member, partitionerOf } from '../../src/partitioning/index.js';
+import { keyOf, layoutOf, member, partitionerOf } from '../kit/partitioners/index.js';
 import { type Harm, measureHarm, measures, type Odds, oddsOf } from './tenants/harm.js';
 
 const params = {

@@ -4,14 +4,15 @@
  * Runs are added in the order of their seeds. Only figures, counts and facts of each are kept, so that thousands fit in
  * memory.
  */
-import type { Expectation } from '../expectations/index.js';
-import { isFigure } from '../expectations/index.js';
+
+import { emptyMetrics, mergeMetrics } from '../analysis/metrics/metrics.js';
+import { groupRepeated } from '../analysis/results/repeated.js';
+import type { FaultResult, ReportData, Result, Row, RunDetail } from '../analysis/results/result.js';
+import { isIdle } from '../analysis/run-record.js';
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
-import { emptyMetrics, mergeMetrics } from '../observe/metrics.js';
-import { groupRepeated } from '../observe/repeated.js';
-import type { FaultResult, ReportData, Result, Row, RunDetail } from '../observe/result.js';
-import { isIdle } from '../observe/run-record.js';
+import type { Expectation } from '../scenario/expectations/index.js';
+import { isFigure } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { budgetOf, limitsOf } from './aggregate/budget.js';
 import { type CacheRun, cacheOverTime, cacheRun } from './aggregate/caches.js';

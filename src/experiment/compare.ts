@@ -4,11 +4,12 @@
  * Both runs of a pair share their random numbers as far as the scenarios allow, so their difference varies less than
  * either; its interval is computed from the pairs' differences (`stats/paired.ts`). A pair with a lost run is ignored.
  */
+
+import type { Result, Row } from '../analysis/results/result.js';
+import type { ComparedRow } from '../analysis/results/sweep.js';
+import { pairedComparison } from '../analysis/stats/paired.js';
 import { invariant } from '../kernel/invariant.js';
-import type { Result, Row } from '../observe/result.js';
-import type { ComparedRow } from '../observe/sweep.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { pairedComparison } from '../stats/paired.js';
 import { type Aggregate, createAggregate } from './aggregate.js';
 import { type Precision, watchPrecision } from './precision.js';
 import type { FinishedRun, RunOutcome } from './run-one.js';

@@ -3,10 +3,10 @@
  *
  * Converts times to seconds and latencies to milliseconds, and shortens long histories and series.
  */
-import type { Judgement } from '../check/judgement.js';
-import { notableOutages, outagesOf } from '../observe/outages.js';
-import type { OutageRow, Result, RunDetail } from '../observe/result.js';
-import type { FaultRecord, RunRecord } from '../observe/run-record.js';
+import type { Judgement } from '../analysis/check/judgement.js';
+import { notableOutages, outagesOf } from '../analysis/metrics/outages.js';
+import type { OutageRow, Result, RunDetail } from '../analysis/results/result.js';
+import type { FaultRecord, RunRecord } from '../analysis/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { backlogRows } from './detail/backlog.js';
 import { deliveriesOf } from './detail/deliveries.js';

@@ -3,8 +3,8 @@
  *
  * Records the first run, and compares each later one with it event by event until the first difference.
  */
-import type { Against, Comparison, Determinism, Difference } from '../observe/determinism.js';
-import type { RunRecord } from '../observe/run-record.js';
+import type { Against, Comparison, Determinism, Difference } from '../analysis/results/determinism.js';
+import type { RunRecord } from '../analysis/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { Comparing } from './determinism/compare.js';
 import { Recording } from './determinism/recording.js';

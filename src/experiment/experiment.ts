@@ -4,11 +4,12 @@
  * Runs are added in the order of seeds, so that results are reproducible to the last bit. The run shown in the report
  * is repeated with a trace, and must give the same digest.
  */
+
+import type { ReportData, Result } from '../analysis/results/result.js';
+import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
-import type { ReportData, Result } from '../observe/result.js';
-import type { RunRecord } from '../observe/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { Follow, Followed } from '../spans/index.js';
+import type { Follow, Followed } from '../sim/spans/index.js';
 import { CURVE_QUANTILES } from './aggregate/figures.js';
 import { createAggregate } from './aggregate.js';
 import { type Span, secondHalf, windowRows } from './detail/window.js';

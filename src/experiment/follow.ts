@@ -1,7 +1,7 @@
 /** Runs that are followed span by span, to show them as a system. */
 import type { Scenario } from '../scenario/scenario.js';
-import { type Follow, type Followed, Spans } from '../spans/index.js';
-import { isSystem } from '../spans/is-system.js';
+import { type Follow, type Followed, Spans } from '../sim/spans/index.js';
+import { isSystem } from './is-system.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 
 /** Like `simulate`, with the same record. `system` follows only scenarios that are systems; `spans` follows any. */

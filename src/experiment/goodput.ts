@@ -1,9 +1,10 @@
 /** Goodput: the operations of all clients that were answered within the latency bounds of a scenario. */
-import type { Expectation } from '../expectations/index.js';
+
+import { countAbove, countOf, finiteCountOf } from '../analysis/metrics/histogram.js';
+import type { Metrics } from '../analysis/metrics/metrics.js';
+import { windowCount } from '../analysis/metrics/windows.js';
 import type { Duration } from '../kernel/time.js';
-import { countAbove, countOf, finiteCountOf } from '../observe/histogram.js';
-import type { Metrics } from '../observe/metrics.js';
-import { windowCount } from '../observe/windows.js';
+import type { Expectation } from '../scenario/expectations/index.js';
 
 /** Numbers of operations. */
 export interface Goodput {

@@ -3,12 +3,13 @@
  *
  * Failures are grouped by signature.
  */
-import type { Expectation } from '../expectations/index.js';
+
+import { conditionName } from '../analysis/format.js';
+import type { HuntResult, Minimal } from '../analysis/results/hunt.js';
 import { sumDigests } from '../kernel/digest.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
-import { conditionName } from '../observe/format.js';
-import type { HuntResult, Minimal } from '../observe/hunt.js';
+import type { Expectation } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type CaseOutcome, isClaim } from './hunt/case.js';
 import type { OwnTime } from './hunt/own-times.js';

@@ -1,6 +1,6 @@
 /** Marks interrupted results: they say how many runs are missing, and are never valid. */
-import { formatCount } from '../observe/format.js';
-import { type Verdict, worst } from '../observe/verdict.js';
+import { formatCount } from '../analysis/format.js';
+import { type Verdict, worst } from '../analysis/verdict.js';
 
 /** `interrupted after 2 of 20 runs, which were valid` */
 export const interruptedText = (done: number, asked: number, verdict?: Verdict): string =>

@@ -10,12 +10,13 @@
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.4.1 (relative precision).
  */
+
+import { meanOf } from '../analysis/metrics/histogram.js';
+import { emptyMetrics, type Metrics, mergeMetrics, tallyOf } from '../analysis/metrics/metrics.js';
+import type { Row } from '../analysis/results/result.js';
+import { sectionedInterval } from '../analysis/stats/interval.js';
 import type { Duration } from '../kernel/time.js';
-import { meanOf } from '../observe/histogram.js';
-import { emptyMetrics, type Metrics, mergeMetrics, tallyOf } from '../observe/metrics.js';
-import type { Row } from '../observe/result.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { sectionedInterval } from '../stats/interval.js';
 import { createAggregate } from './aggregate.js';
 import { LONGER_RUNS } from './steadiness/length.js';
 import type { StatedQueue } from './steadiness/station.js';

@@ -4,9 +4,9 @@
  * The outcome is plain data that survives a structured clone (including Maps, typed arrays and `Infinity`), so the run
  * may take place in any thread.
  */
-import { linearizableObject } from '../check/linearizable-object.js';
+import { linearizableObject } from '../analysis/check/linearizable-object.js';
+import type { System } from '../analysis/results/system.js';
 import { invariant } from '../kernel/invariant.js';
-import type { System } from '../observe/system.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
 import { type Span, spanToShow } from './detail/window.js';

@@ -4,7 +4,17 @@
  * Pure and deterministic: the same scenario and seed give the same record, with any event queue.
  */
 
-import { type FaultPlan, scheduleFaults } from '../faults/schedule.js';
+import { LiveMetrics } from '../analysis/metrics/live-metrics.js';
+import { emptyMetrics } from '../analysis/metrics/metrics.js';
+import { createStationRecorders } from '../analysis/metrics/station/recorder.js';
+import {
+  auditProblems,
+  type StationAudit,
+  type StationMetrics,
+  stationKey,
+} from '../analysis/metrics/station.js';
+import { windowStep } from '../analysis/metrics/windows.js';
+import type { RunRecord, ViolationRecord } from '../analysis/run-record.js';
 import { cached } from '../kernel/cached.js';
 import { greatest, groupedBy, mapped, numbersFrom } from '../kernel/collect.js';
 import { invariant } from '../kernel/invariant.js';
@@ -16,25 +26,21 @@ import type { EventWatch } from '../kernel/watched.js';
 import type { NodeId } from '../model/message.js';
 import { conditionsOf } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
-import { LiveMetrics } from '../observe/live-metrics.js';
-import { emptyMetrics } from '../observe/metrics.js';
-import type { RunRecord, ViolationRecord } from '../observe/run-record.js';
-import { createStationRecorders } from '../observe/station/recorder.js';
-import { auditProblems, type StationAudit, type StationMetrics, stationKey } from '../observe/station.js';
-import { windowStep } from '../observe/windows.js';
-import type { ClientGroup, NodeGroup, Scenario } from '../scenario/scenario.js';
+import type { NodeGroup, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
-import { addClients } from '../workload/clients.js';
-import { createRecorder, PassingRecorder, type Watch } from '../workload/recorder.js';
-import { ScriptedClients } from '../workload/script.js';
-import { keyspacesOf } from '../workload/transactions.js';
-import { Deliveries } from '../world/deliveries.js';
-import { compileLink, type LinkRule } from '../world/network.js';
-import type { Observer } from '../world/observer.js';
-import type { WatchFor } from '../world/resource/watch.js';
-import { resolve } from '../world/selector.js';
-import { createTrace, type Trace } from '../world/trace.js';
-import { World } from '../world/world.js';
+import { type FaultPlan, scheduleFaults } from '../sim/faults/schedule.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
+import { addClients } from '../sim/workload/clients.js';
+import { createRecorder, PassingRecorder, type Watch } from '../sim/workload/recorder.js';
+import { ScriptedClients } from '../sim/workload/script.js';
+import { keyspacesOf } from '../sim/workload/transactions.js';
+import { Deliveries } from '../sim/world/deliveries.js';
+import { compileLink, type LinkRule } from '../sim/world/network.js';
+import type { Observer } from '../sim/world/observer.js';
+import type { WatchFor } from '../sim/world/resource/watch.js';
+import { resolve } from '../sim/world/selector.js';
+import { createTrace, type Trace } from '../sim/world/trace.js';
+import { World } from '../sim/world/world.js';
 import { seedAt } from './seeds.js';
 import { type Needs, needsOf } from './simulate/needs.js';
 import { compileParams } from './simulate/params.js';

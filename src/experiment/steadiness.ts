@@ -5,9 +5,10 @@
  * stays correlated (`stats/correlation.ts`), and the longer runs must be. If a backlog grows, there is no steady state.
  * Only sums of each run are kept.
  */
+
+import type { Metrics } from '../analysis/metrics/metrics.js';
+import { stationKey } from '../analysis/metrics/station.js';
 import { type Duration, SECOND } from '../kernel/time.js';
-import type { Metrics } from '../observe/metrics.js';
-import { stationKey } from '../observe/station.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { watchClients } from './steadiness/clients.js';
 import { changeOf } from './steadiness/constant-load.js';

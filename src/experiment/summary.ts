@@ -4,14 +4,14 @@
  * Computed in the thread of the run, so that judging is parallel and only the summary is transferred. Plain data,
  * including Maps and typed arrays.
  */
-import type { Judgement, LinearizabilityCheck } from '../check/judgement.js';
-import type { Trouble } from '../check/recovery.js';
-import type { Expectation } from '../expectations/index.js';
-import { judge } from '../expectations/index.js';
-import { createMetrics, type Metrics } from '../observe/metrics.js';
-import { longestOutage, outagesOf } from '../observe/outages.js';
-import type { RunRecord } from '../observe/run-record.js';
-import { ALL_MOMENTS, stationKey } from '../observe/station.js';
+import type { Judgement, LinearizabilityCheck } from '../analysis/check/judgement.js';
+import type { Trouble } from '../analysis/check/recovery.js';
+import { createMetrics, type Metrics } from '../analysis/metrics/metrics.js';
+import { longestOutage, outagesOf } from '../analysis/metrics/outages.js';
+import { ALL_MOMENTS, stationKey } from '../analysis/metrics/station.js';
+import type { RunRecord } from '../analysis/run-record.js';
+import type { Expectation } from '../scenario/expectations/index.js';
+import { judge } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { LongestOutages } from './aggregate/outages.js';
 

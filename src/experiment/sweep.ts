@@ -1,8 +1,9 @@
 /** Sweeps: the grid of parameter values, and the result of all its points. */
+
+import type { Provenance, SweepParameter, SweepPoint, SweepResult } from '../analysis/results/sweep.js';
+import { type Verdict, worst } from '../analysis/verdict.js';
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
-import type { Provenance, SweepParameter, SweepPoint, SweepResult } from '../observe/sweep.js';
-import { type Verdict, worst } from '../observe/verdict.js';
 import type { SweptPath } from '../scenario/read/sweep.js';
 import { sweptNumbers } from '../scenario/swept-number.js';
 import { indexOf, listedPoints, sizeOf } from './sweep/grid.js';

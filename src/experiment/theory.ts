@@ -4,7 +4,7 @@
  * Only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues, quorums without repair.
  * Otherwise there are no predictions.
  */
-import type { ReportData, Row } from '../observe/result.js';
+import type { ReportData, Row } from '../analysis/results/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from './simulate.js';
 import type { StatedQueue } from './steadiness/station.js';

@@ -4,13 +4,15 @@
  * A fault that lasts to the end of the run counts from its start. The load without peaks is that at the end: the last
  * rate of a profile, without clients that stop early.
  */
-import type { Profile } from '../arrivals/profile.js';
-import type { Trouble } from '../check/recovery.js';
-import { isPermanent } from '../faults/index.js';
+
+import type { Trouble } from '../analysis/check/recovery.js';
+import { formatInstant } from '../analysis/format.js';
+import { type FaultRecord, isIdle, type RunRecord } from '../analysis/run-record.js';
 import type { Instant } from '../kernel/time.js';
-import { formatInstant } from '../observe/format.js';
-import { type FaultRecord, isIdle, type RunRecord } from '../observe/run-record.js';
-import type { ClientGroup, Scenario } from '../scenario/scenario.js';
+import type { Profile } from '../language/arrivals/profile.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { isPermanent } from '../sim/faults/index.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
 import type { RunOptions } from './run-one.js';
 import { type Models, simulate } from './simulate.js';
 import { lastOfLoad } from './steadiness/constant-load.js';

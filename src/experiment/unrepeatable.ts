@@ -3,10 +3,11 @@
  *
  * With built-in models alone, this is a bug in Foretell.
  */
+
+import { formatCount, formatInstant } from '../analysis/format.js';
+import type { Difference } from '../analysis/results/determinism.js';
 import { InvariantViolation } from '../kernel/invariant.js';
 import { ModelMistake } from '../kernel/thrown.js';
-import type { Difference } from '../observe/determinism.js';
-import { formatCount, formatInstant } from '../observe/format.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { compareRuns } from './determinism.js';
 import type { Models } from './simulate.js';

@@ -1,5 +1,5 @@
 /** The option `--until-ci`: the maximum number of runs, and the note about the precision reached. */
-import { formatCount, formatRatio } from '../observe/format.js';
+import { formatCount, formatRatio } from '../analysis/format.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { PrecisionWatch } from './precision.js';
 import { quoted } from './seeds.js';

@@ -5,11 +5,12 @@
  * be too good; see `stats/warm-up.ts`. Pilots use the first seeds, so the cut depends only on the scenario and its
  * seeds.
  */
+
+import { type BatchSeries, createBatchSeries, recordObservation } from '../analysis/stats/batch-series.js';
+import { commonTruncation } from '../analysis/stats/warm-up.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Instant } from '../kernel/time.js';
 import type { Scenario, WarmUpFound } from '../scenario/scenario.js';
-import { type BatchSeries, createBatchSeries, recordObservation } from '../stats/batch-series.js';
-import { commonTruncation } from '../stats/warm-up.js';
 import { type Models, simulate } from './simulate.js';
 
 /** Number of pilot runs: enough for a smooth average. */

@@ -5,10 +5,11 @@
  * are missing, times the measured time: a third of the answers for a minute count as 20 s. So the loss includes the
  * time to recover, excludes errors that happen anyway, and is right for closed loops, which send less during an outage.
  */
-import type { Fault } from '../faults/index.js';
+
+import type { Loss, Yearly } from '../analysis/results/yearly.js';
+import { mean, meanInterval } from '../analysis/stats/interval.js';
 import { SECOND } from '../kernel/time.js';
-import type { Loss, Yearly } from '../observe/yearly.js';
-import { mean, meanInterval } from '../stats/interval.js';
+import type { Fault } from '../sim/faults/index.js';
 import { type Goodput, goodputOf, totalOf } from './goodput.js';
 import type { Point } from './run-one.js';
 import { type Runner, summariesOf } from './runs.js';

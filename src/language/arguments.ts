@@ -1,7 +1,8 @@
 /** Arguments of expressions: matched to names, and parsed as quantities and numbers. */
-import { parseQuantity, type ReadKind } from '../model/quantity.js';
+
 import { type Expression, fail, ok, show } from './expression.js';
 import type { Read } from './problem.js';
+import { parseQuantity, type ReadKind } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
 
 export type Call = Extract<Expression, { kind: 'call' }>;

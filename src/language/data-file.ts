@@ -3,10 +3,11 @@
  *
  * The caller provides the function that reads files. Blank lines and lines that begin with `#` are ignored.
  */
-import { parseQuantity, type ReadKind, unitsOf } from '../model/quantity.js';
+
 import { all, bind, type Call, quantityOf } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
 import type { Read } from './problem.js';
+import { parseQuantity, type ReadKind, unitsOf } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
 
 /** Returns the text of a file, by its path in the scenario; `undefined` if it cannot be read. */

@@ -16,7 +16,7 @@ import {
   Parser,
   type YAMLError,
 } from 'yaml';
-import type { QuantityProblem } from '../model/quantity.js';
+import type { QuantityProblem } from './quantity.js';
 import { type Guarded, guardExpressions } from './quote-expressions.js';
 
 /** Maximum size of a file, in characters. */

@@ -6,8 +6,8 @@
  * issue. Examples are in `samples`, because zod's `examples` describe the parsed value.
  */
 import * as z from 'zod';
-import { expectedQuantity, parseQuantity, type QuantityProblem, type ReadKind } from '../model/quantity.js';
 import type { Read } from './problem.js';
+import { expectedQuantity, parseQuantity, type QuantityProblem, type ReadKind } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
 
 /** Data of a custom issue. */

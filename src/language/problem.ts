@@ -1,5 +1,5 @@
 /** Problems in a scenario file: position, what was expected, and what was found. Returned as data, never thrown. */
-import type { QuantityProblem } from '../model/quantity.js';
+import type { QuantityProblem } from './quantity.js';
 
 export interface Problem {
   readonly file: string;

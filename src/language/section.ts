@@ -2,10 +2,10 @@
 import type { z } from 'zod';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
-import type { QuantityProblem } from '../model/quantity.js';
 import type { Entry, FoundProblem, Node } from './document.js';
 import type { IssueParams } from './field.js';
 import type { Outside } from './outside.js';
+import type { QuantityProblem } from './quantity.js';
 import { nearest, oneOf } from './suggest.js';
 
 export interface ParseContext extends Outside {

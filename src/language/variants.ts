@@ -4,11 +4,11 @@
  * The words are defined in a table. The parsed value is `{ kind, ...arguments }`.
  */
 import type { Json } from '../kernel/json.js';
-import type { QuantityKind } from '../model/quantity.js';
-import { notation } from '../model/quantity-format.js';
 import { all, andThen, bind, type Call, numberOf, quantityOf, wholeOf } from './arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from './expression.js';
 import type { Read } from './problem.js';
+import type { QuantityKind } from './quantity.js';
+import { notation } from './quantity-format.js';
 import { didYouMean, oneOf } from './suggest.js';
 import { readCall, type Word } from './word.js';
 

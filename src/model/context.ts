@@ -1,7 +1,7 @@
 /**
  * The `ctx` that each handler receives: all effects that a model can have.
  *
- * An interface only, implemented by `src/world`, which records and carries out the effects. So a crash can drop them, a
+ * An interface only, implemented by `src/sim/world`, which records and carries out the effects. So a crash can drop them, a
  * seed can replay them and a trace can show them.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Call policies as data: how a client or a node calls a group of nodes. `src/calls` has their syntax.
+ * Call policies as data: how a client or a node calls a group of nodes. `src/sim/calls` has their syntax.
  *
  * Durations in ns, ratios 0..1. Without a policy there is only a timeout. Optional arguments have the same defaults
  * as in scenario files.
@@ -167,7 +167,7 @@ export type Breaker =
       readonly last: number;
       readonly within: Duration;
       readonly min: number | 'auto';
-      /** How calls are counted: see `src/calls/breaker/windows.ts`. */
+      /** How calls are counted: see `src/sim/calls/breaker/windows.ts`. */
       readonly window?: 'exact' | 'rolling' | 'sampled';
       /** Number of buckets of a rolling window. */
       readonly buckets?: number;

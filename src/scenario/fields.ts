@@ -6,12 +6,9 @@
  */
 
 import * as z from 'zod';
-import { ARRIVALS, parseArrivals } from '../arrivals/index.js';
-import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../calls/defaults.js';
-import { policyFields } from '../calls/policy.js';
-import { distribution } from '../distributions/field.js';
-import { FAULTS } from '../faults/index.js';
-import { KEY_CHOICES, parseKeys } from '../keys/index.js';
+import { OBJECT_NAMES } from '../analysis/history/object-names.js';
+import { ARRIVALS, parseArrivals } from '../language/arrivals/index.js';
+import { distribution } from '../language/distributions/field.js';
 import {
   byDefault,
   choice,
@@ -23,15 +20,18 @@ import {
   whole,
   wholeOrUnlimited,
 } from '../language/field.js';
+import { KEY_CHOICES, parseKeys } from '../language/keys/index.js';
+import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../language/links/link.js';
 import type { Outside } from '../language/outside.js';
 import type { ParseContext } from '../language/section.js';
+import { selector } from '../language/selectors/field.js';
+import { MOST_NODES } from '../language/selectors/selector.js';
 import { oneOf } from '../language/suggest.js';
-import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../links/link.js';
-import { OBJECT_NAMES } from '../observe/object-names.js';
-import { selector } from '../selectors/field.js';
-import { MOST_NODES } from '../selectors/selector.js';
-import { parseTransaction, TRANSACTIONS } from '../transactions/index.js';
-import { parseScript } from '../transactions/script.js';
+import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
+import { policyFields } from '../sim/calls/policy.js';
+import { FAULTS } from '../sim/faults/index.js';
+import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
+import { parseScript } from '../sim/workload/transaction-kinds/script.js';
 import { parseFaultCount } from './expression/fault-count.js';
 import { parseWarmUp } from './expression/warm-up.js';
 

@@ -5,23 +5,23 @@
  * (existing names, sums of shares) are checked only by the parser.
  */
 import * as z from 'zod';
-import { FAULTS } from '../faults/index.js';
-import { timeFields } from '../faults/read.js';
+import { checkResult } from '../analysis/results/check-result.js';
+import { modelsResult, partitionResult, theoryResult } from '../analysis/results/command-results.js';
+import { cacheResult } from '../analysis/results/curves.js';
+import { determinismResult } from '../analysis/results/determinism.js';
+import { huntResult } from '../analysis/results/hunt.js';
+import { limitResult } from '../analysis/results/limit.js';
+import { result } from '../analysis/results/result.js';
+import { comparisonResult, sizingResult, sweepResult } from '../analysis/results/sweep.js';
+import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
 import { quantityPattern } from '../language/field.js';
 import { NOTHING_OUTSIDE } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
-import { checkResult } from '../observe/check-result.js';
-import { modelsResult, partitionResult, theoryResult } from '../observe/command-results.js';
-import { cacheResult } from '../observe/curves.js';
-import { determinismResult } from '../observe/determinism.js';
-import { huntResult } from '../observe/hunt.js';
-import { limitResult } from '../observe/limit.js';
-import { result } from '../observe/result.js';
-import { comparisonResult, sizingResult, sweepResult } from '../observe/sweep.js';
-import { system } from '../observe/system.js';
+import { FAULTS } from '../sim/faults/index.js';
+import { timeFields } from '../sim/faults/read.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, weightField } from './fields.js';
 

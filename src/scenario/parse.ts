@@ -5,7 +5,6 @@
  * `readFile`, models from `models`.
  */
 import * as z from 'zod';
-import { readFaults } from '../faults/read.js';
 import type { ReadFile } from '../language/data-file.js';
 import { type Node, readDocument } from '../language/document.js';
 import type { OwnWords } from '../language/outside.js';
@@ -21,6 +20,7 @@ import {
 } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
+import { readFaults } from '../sim/faults/read.js';
 import { allFields, type ScenarioContext } from './fields.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';

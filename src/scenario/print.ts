@@ -7,24 +7,25 @@
  */
 
 import { Document, isMap, isSeq, type Node, Scalar, visit } from 'yaml';
-import { printArrivals } from '../arrivals/index.js';
-import { CLIENT_DEFAULTS } from '../calls/defaults.js';
-import { printPolicy } from '../calls/policy.js';
-import { printDistribution } from '../distributions/index.js';
-import { printNodes } from '../faults/fault.js';
-import type { Fault } from '../faults/index.js';
-import { printAction } from '../faults/index.js';
 import type { Json } from '../kernel/json.js';
-import { printKeys } from '../keys/index.js';
-import { LINK_DEFAULTS, type Link, printLink } from '../links/link.js';
+import { printArrivals } from '../language/arrivals/index.js';
+import { printDistribution } from '../language/distributions/index.js';
+import { printKeys } from '../language/keys/index.js';
+import { LINK_DEFAULTS, type Link, printLink } from '../language/links/link.js';
+import { durationNotation, notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
-import { durationNotation, notation } from '../model/quantity-format.js';
-import { OTHER, printSteps } from '../steps/index.js';
-import { printTransaction } from '../transactions/index.js';
-import { printScript } from '../transactions/script.js';
+import { CLIENT_DEFAULTS } from '../sim/calls/defaults.js';
+import { printPolicy } from '../sim/calls/policy.js';
+import { printNodes } from '../sim/faults/fault.js';
+import type { Fault } from '../sim/faults/index.js';
+import { printAction } from '../sim/faults/index.js';
+import { OTHER, printSteps } from '../sim/steps/index.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
+import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
+import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
-import type { ClientGroup, NodeGroup, ParamSetting, Scenario } from './scenario.js';
+import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
 /** The data to write as YAML; `undefined` is omitted. */
 type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };

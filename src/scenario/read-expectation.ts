@@ -4,13 +4,13 @@
  * Names are resolved as in the file's own expectations.
  */
 
-import type { Expectation } from '../expectations/index.js';
 import type { Node } from '../language/document.js';
 import { NOTHING_OUTSIDE } from '../language/outside.js';
 import type { Read } from '../language/problem.js';
 import { createParseContext, type PathProblem } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
-import type { Group, Groups } from '../selectors/groups.js';
+import type { Group, Groups } from '../sim/declared-groups.js';
+import type { Expectation } from './expectations/index.js';
 import { readExpectations } from './read/expectations.js';
 import { summaryOf } from './read/transactions.js';
 import type { Scenario } from './scenario.js';

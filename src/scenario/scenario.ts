@@ -4,18 +4,15 @@
  * Plain, readonly data. Durations in ns, rates per second, ratios 0..1, sizes in bytes.
  */
 
-import type { Arrivals } from '../arrivals/index.js';
-import type { Distribution } from '../distributions/index.js';
-import type { Expectation } from '../expectations/index.js';
-import type { AnyFault, Fault } from '../faults/index.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Keys } from '../keys/index.js';
-import type { Link } from '../links/link.js';
+import type { Distribution } from '../language/distributions/index.js';
+import type { Link } from '../language/links/link.js';
+import type { Selector } from '../language/selectors/selector.js';
 import type { Policy } from '../model/policy.js';
-import type { Selector } from '../selectors/selector.js';
-import type { OperationSteps } from '../steps/index.js';
-import type { TransactionKinds } from '../transactions/index.js';
-import type { Line } from '../transactions/script.js';
+import type { AnyFault, Fault } from '../sim/faults/index.js';
+import type { OperationSteps } from '../sim/steps/index.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
+import type { Expectation } from './expectations/index.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {
@@ -112,36 +109,6 @@ export interface Network extends Link {
     readonly to: Selector;
     readonly both: boolean;
   })[];
-}
-
-export interface ClientGroup extends Policy {
-  readonly name: string;
-  /** Number of client nodes. With open-loop arrivals, each has as many sessions as it needs. */
-  readonly count: number;
-  readonly target: string;
-  readonly arrivals: Arrivals;
-  /** Shares by operation name; their sum is 1. */
-  readonly operations: readonly { readonly f: string; readonly weight: number }[];
-  /** The operations that are transactions, if any. */
-  readonly transactions?: TransactionKinds;
-  /** With transactions: how often an aborted one is started again; may be `Infinity`. */
-  readonly restarts?: number;
-  /** Statements that run once, in place of arrivals and operations. */
-  readonly script?: readonly Line[];
-  readonly keys: Keys;
-  /** Object type of each key for the linearizability checker: `cas-register` (read, write, cas), `list-append`, … */
-  readonly object: string;
-  /** Priority of requests; smaller is more urgent. */
-  readonly priority: number | undefined;
-  /** Start and end of the clients' activity. */
-  readonly from: Instant;
-  readonly until: Instant;
-  /** Maximum number of concurrent operations in the group; further ones fail at once as `shed`. */
-  readonly maxInFlight: number;
-  /** Maximum number of operations; `Infinity` for no limit. */
-  readonly maxOperations: number;
-  /** Whether to keep a history; otherwise only metrics. */
-  readonly history: boolean;
 }
 
 /** The section `hunt`: what a hunt varies from seed to seed. Other commands ignore it. */

@@ -12,7 +12,7 @@
 import { pow } from '../kernel/math.js';
 import { fail, ok } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
-import { parseQuantity, type QuantityKind } from '../model/quantity.js';
+import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 
 /** Maximum number of values of one parameter. */
 export const MOST_VALUES = 1000;

@@ -5,7 +5,7 @@
  *     uniform(1ms, 2ms), uniform(1ms, 3s) 2, 3000 in ms
  *     sticky, random                      words: no number
  */
-import { parseQuantity, type QuantityKind } from '../model/quantity.js';
+import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 
 export type SweptUnit = 'count' | 'ms' | '1/s' | 'ratio' | 'bytes' | 'bytes/s';
 

@@ -9,7 +9,7 @@
  */
 import { fail, ok } from '../language/expression.js';
 import type { Read } from '../language/problem.js';
-import { parseQuantity, type QuantityKind } from '../model/quantity.js';
+import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 import { FROM, NUMBER, ratioOf, written } from './sweep-values.js';
 
 /** Plain data. */

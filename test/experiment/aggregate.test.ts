@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { LinearizabilityCheck } from '../../src/check/judgement.js';
+import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { Result, Row } from '../../src/analysis/results/result.js';
+import { mean } from '../../src/analysis/stats/interval.js';
 import { combineDigests } from '../../src/kernel/digest.js';
-import type { Result, Row } from '../../src/observe/result.js';
-import { mean } from '../../src/stats/interval.js';
-import { MS } from '../observe/operations.js';
+import { MS } from '../analysis/operations.js';
 import {
   aggregated,
   bound,

@@ -1,11 +1,11 @@
 /** Expectations of sessions, progress and convergence in simulated runs: kept where they must be, and broken. */
 import { describe, expect, test } from 'vitest';
-import type { Judgement } from '../../src/check/judgement.js';
+import type { Judgement } from '../../src/analysis/check/judgement.js';
+import { GUARANTEE_NAMES } from '../../src/analysis/history/guarantee-names.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { simulate } from '../../src/experiment/simulate.js';
-import { GUARANTEE_NAMES } from '../../src/observe/guarantee-names.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models } from '../support/small-scenario.js';

@@ -1,5 +1,7 @@
 /** Determinism: what is the same is called the same, and every way not to be is named at the first event it shows. */
 import { describe, expect, test } from 'vitest';
+import { determinismText } from '../../reports/pages/determinism-page.js';
+import type { EventDifference } from '../../src/analysis/results/determinism.js';
 import { Comparing } from '../../src/experiment/determinism/compare.js';
 import { fingerprint } from '../../src/experiment/determinism/content.js';
 import { Recording } from '../../src/experiment/determinism/recording.js';
@@ -7,8 +9,6 @@ import { compareRuns } from '../../src/experiment/determinism.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createWatchedKernel, type EventWatch } from '../../src/kernel/watched.js';
 import type { AnyModel } from '../../src/model/index.js';
-import type { EventDifference } from '../../src/observe/determinism.js';
-import { determinismText } from '../../src/report/determinism-page.js';
 import { chaos, models as raft } from '../models/consensus/raft-scenarios.js';
 import { MS, nodeGroup, S, scenario } from '../support/scenario.js';
 import { type Ctx, modelOf } from '../support/world.js';

@@ -1,11 +1,11 @@
 /** What is judged and not demanded: told of all runs, and without a say in whether they are valid. */
 import { describe, expect, test } from 'vitest';
-import type { LinearizabilityCheck } from '../../src/check/judgement.js';
-import type { Trouble } from '../../src/check/recovery.js';
-import type { Expectation } from '../../src/expectations/index.js';
+import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { Trouble } from '../../src/analysis/check/recovery.js';
 import { createAggregate } from '../../src/experiment/aggregate.js';
 import { summarise } from '../../src/experiment/summary.js';
 import { createPointRuns } from '../../src/experiment/sweep/point.js';
+import type { Expectation } from '../../src/scenario/expectations/index.js';
 import { aggregated, bound, content, many, record, scenario, violation } from './runs.js';
 
 const linearizable: Expectation = { kind: 'linearizable', text: 'linearizable(app)', client: 'app' };

@@ -1,12 +1,12 @@
 /** Scenarios of one station as text, for tests that lay simulations beside theory. */
 import { builtinModels } from '../../models/index.js';
+import type { ReportData, Result, Row } from '../../src/analysis/results/result.js';
 import { CURVE_QUANTILES } from '../../src/experiment/aggregate/figures.js';
 import { createAggregate } from '../../src/experiment/aggregate.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import { theoryOf } from '../../src/experiment/theory.js';
-import type { ReportData, Result, Row } from '../../src/observe/result.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { LinearizabilityCheck } from '../../src/check/judgement.js';
-import type { Expectation } from '../../src/expectations/index.js';
+import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { RunRecord } from '../../src/analysis/run-record.js';
 import { OPERATIONS_MAX } from '../../src/experiment/detail/operations.js';
 import { detailOf } from '../../src/experiment/detail.js';
 import { runCommand, seedList } from '../../src/experiment/seeds.js';
 import { summarise } from '../../src/experiment/summary.js';
-import type { RunRecord } from '../../src/observe/run-record.js';
-import { MS } from '../observe/operations.js';
+import type { Expectation } from '../../src/scenario/expectations/index.js';
+import { MS } from '../analysis/operations.js';
 import {
   aggregated,
   bound,

@@ -1,12 +1,14 @@
 /** Scenarios and run records for tests, from the little that a test says; everything else is plain. */
-import { CLIENT_DEFAULTS } from '../../src/calls/defaults.js';
-import type { LinearizabilityCheck } from '../../src/check/judgement.js';
-import type { Expectation } from '../../src/expectations/index.js';
+
+import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/analysis/run-record.js';
 import { type Aggregate, createAggregate } from '../../src/experiment/aggregate.js';
 import { summarise } from '../../src/experiment/summary.js';
-import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/observe/run-record.js';
-import type { ClientGroup, Scenario } from '../../src/scenario/scenario.js';
-import { type Brief, MS, operation } from '../observe/operations.js';
+import type { Expectation } from '../../src/scenario/expectations/index.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';
+import type { ClientGroup } from '../../src/sim/workload/client-group.js';
+import { type Brief, MS, operation } from '../analysis/operations.js';
 
 export const clientGroup = (name: string, target = 'db'): ClientGroup => ({
   name,

@@ -4,7 +4,7 @@ import { seedsOf } from '../../src/experiment/simulate.js';
 import type { SizingOutcome } from '../../src/experiment/size/outcome.js';
 import { findSize, type SizingOptions } from '../../src/experiment/size/run.js';
 import { summarise } from '../../src/experiment/summary.js';
-import { MS } from '../observe/operations.js';
+import { MS } from '../analysis/operations.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 const below10 = bound('mean(app) < 10ms', { kind: 'mean' }, '<', 10 * MS);

@@ -1,7 +1,7 @@
 /** What is told of stations: of whom the figures are, which means exist, and waits by operation. */
 import { describe, expect, test } from 'vitest';
-import { summaryTables } from '../../src/report/summary.js';
-import { writeTerminal } from '../../src/report/terminal.js';
+import { summaryTables } from '../../reports/pages/summary.js';
+import { writeTerminal } from '../../reports/pages/terminal.js';
 import { effort } from '../support/effort.js';
 import { parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 

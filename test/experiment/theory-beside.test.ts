@@ -3,9 +3,9 @@
  * simulation and theory agree where the form is exact, and that it is said where it is not.
  */
 import { describe, expect, test } from 'vitest';
+import { NO_ROOM } from '../../src/analysis/metrics/metrics.js';
+import type { ReportData, Row } from '../../src/analysis/results/result.js';
 import { theoryOf } from '../../src/experiment/theory.js';
-import { NO_ROOM } from '../../src/observe/metrics.js';
-import type { ReportData, Row } from '../../src/observe/result.js';
 import { effort } from '../support/effort.js';
 import { models, parsed, results, rowIn } from './queues.js';
 

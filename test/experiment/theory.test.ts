@@ -3,9 +3,9 @@
  * where the assumptions do not hold.
  */
 import { describe, expect, test } from 'vitest';
+import type { Row } from '../../src/analysis/results/result.js';
 import { ROW_QUANTILES } from '../../src/experiment/aggregate/figures.js';
 import { theoryOf } from '../../src/experiment/theory.js';
-import type { Row } from '../../src/observe/result.js';
 import { models, parsed, type QueueText, queueText, results, rowIn } from './queues.js';
 
 const RUNS = 10;

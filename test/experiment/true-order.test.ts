@@ -1,7 +1,7 @@
 /** Runs of our own: the order of versions is told by the models, and verdicts name node, staleness and fault. */
 import { describe, expect, test } from 'vitest';
-import { checkSequential } from '../../src/check/sequential.js';
-import { loadScenario, matchers, runScenario } from '../../src/testing/index.js';
+import { checkSequential } from '../../src/analysis/check/sequential.js';
+import { loadScenario, matchers, runScenario } from '../../src/host/testing/index.js';
 
 expect.extend(matchers);
 

@@ -1,6 +1,6 @@
 /** Clients that never get an answer fail the run, and are told why; rates are those of the time in which clients ask. */
 import { describe, expect, test } from 'vitest';
-import { summary } from '../../src/report/run-page.js';
+import { summary } from '../../reports/pages/run-page.js';
 import { parsed, results, rowIn } from './queues.js';
 
 const reported = (client: string, more = '') =>

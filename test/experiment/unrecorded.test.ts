@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { linearizableObject } from '../../src/check/linearizable-object.js';
+import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../src/experiment/simulate.js';
 import { summarise } from '../../src/experiment/summary.js';
 import { parseScenario } from '../../src/scenario/parse.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { quantile } from '../../src/distributions/index.js';
 import { Exponentials } from '../../src/kernel/exponentials.js';
 import { createStreams } from '../../src/kernel/random.js';
+import { quantile } from '../../src/language/distributions/index.js';
 
 test('batches of every size give the values of single draws, in their order', () => {
   const stream = () => createStreams('1').named('gaps');

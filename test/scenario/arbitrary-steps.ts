@@ -1,7 +1,7 @@
 /** Arbitrary steps of a service next to a group `db`, as a scenario may have them. */
 import * as fc from 'fast-check';
-import type { Distribution } from '../../src/distributions/index.js';
-import type { Step } from '../../src/steps/index.js';
+import type { Distribution } from '../../src/language/distributions/index.js';
+import type { Step } from '../../src/sim/steps/index.js';
 
 export const word = fc.stringMatching(/^[a-z][a-z0-9_-]{0,7}$/).filter((name) => name !== 'other');
 

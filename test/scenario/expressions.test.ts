@@ -1,16 +1,16 @@
 /** Every form of expression, read to data; and where in the expression a problem is. */
 import { expect, test } from 'vitest';
-import { parseArrivals } from '../../src/arrivals/index.js';
+import { parseArrivals } from '../../src/language/arrivals/index.js';
 import {
   lognormalFromMoments,
   lognormalFromPercentiles,
   parseDistribution,
-} from '../../src/distributions/index.js';
-import { parseExpectation } from '../../src/expectations/index.js';
-import { parseKeys } from '../../src/keys/index.js';
+} from '../../src/language/distributions/index.js';
+import { parseKeys } from '../../src/language/keys/index.js';
 import type { Read } from '../../src/language/problem.js';
-import { parsePartition } from '../../src/selectors/partition.js';
-import { parseSelector } from '../../src/selectors/selector.js';
+import { parsePartition } from '../../src/language/selectors/partition.js';
+import { parseSelector } from '../../src/language/selectors/selector.js';
+import { parseExpectation } from '../../src/scenario/expectations/index.js';
 
 const files: Readonly<Record<string, string>> = {
   'ms.txt': '# measured on a Tuesday\n3\n1\n\n2.5\n',

@@ -1,11 +1,10 @@
 /** The section `hunt`: what it says, what is filled in, and that running a file takes no notice of it. */
 
 import { expect, test } from 'vitest';
-import { FAULTS } from '../../src/faults/index.js';
-
 import { formatProblems } from '../../src/scenario/format-problems.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import type { Setting } from '../../src/scenario/settings.js';
+import { FAULTS } from '../../src/sim/faults/index.js';
 import { MS, S } from '../support/scenario.js';
 import { models } from './models.js';
 

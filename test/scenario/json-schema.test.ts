@@ -3,16 +3,26 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { FAULTS } from '../../src/faults/index.js';
+import type { Result } from '../../src/analysis/results/result.js';
 import type { Json } from '../../src/kernel/json.js';
-import type { Result } from '../../src/observe/result.js';
-
 import { scenarioJsonSchema } from '../../src/scenario/json-schema.js';
 import { parseScenario } from '../../src/scenario/parse.js';
 import { printScenario } from '../../src/scenario/print.js';
-import { comparison, sizing, sizingWithoutAnswer, tooFewCompared } from '../report/fixture-decisions.js';
-import { cleanHunt, crowdedHunt, failingHunt, partialHunt, staleHunt } from '../report/fixture-hunts.js';
-import { hockeyStick, threads } from '../report/fixture-sweeps.js';
+import { FAULTS } from '../../src/sim/faults/index.js';
+import {
+  comparison,
+  sizing,
+  sizingWithoutAnswer,
+  tooFewCompared,
+} from '../reports/pages/fixture-decisions.js';
+import {
+  cleanHunt,
+  crowdedHunt,
+  failingHunt,
+  partialHunt,
+  staleHunt,
+} from '../reports/pages/fixture-hunts.js';
+import { hockeyStick, threads } from '../reports/pages/fixture-sweeps.js';
 import { validate } from './json-schema-validator.js';
 import { example, models } from './models.js';
 

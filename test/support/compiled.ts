@@ -36,6 +36,6 @@ function lastChange(root: string, extension: string): number {
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
     );
   // The page is bundled from its sources.
-  const counts = (file: string) => file.endsWith(extension) && !file.startsWith(join(ROOT, 'src/page/'));
+  const counts = (file: string) => file.endsWith(extension) && !file.startsWith(join(ROOT, 'src/host/page/'));
   return Math.max(...files.filter(counts).map((file) => statSync(file).mtimeMs));
 }

@@ -1,5 +1,5 @@
 /** Runs the text of a scenario once, and judges its expectations. */
-import { linearizableObject } from '../../src/check/linearizable-object.js';
+import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../src/experiment/simulate.js';
 import { summarise } from '../../src/experiment/summary.js';
 import { parseScenario } from '../../src/scenario/parse.js';

@@ -1,6 +1,7 @@
 /** What experiments need of a command, for tests: any executor, and everything that is told. */
-import { createInProcess } from '../../src/experiment/executors/in-process.js';
+
 import type { Executor, Runner } from '../../src/experiment/runs.js';
+import { createInProcess } from '../../src/host/executors/in-process.js';
 
 export interface TestRunner extends Runner {
   stopped: boolean;

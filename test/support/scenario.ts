@@ -1,6 +1,8 @@
 /** Scenarios for tests, as data: what is not stated is harmless. */
-import { CLIENT_DEFAULTS } from '../../src/calls/defaults.js';
-import type { ClientGroup, NodeGroup, Scenario } from '../../src/scenario/scenario.js';
+
+import type { NodeGroup, Scenario } from '../../src/scenario/scenario.js';
+import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';
+import type { ClientGroup } from '../../src/sim/workload/client-group.js';
 
 export const MS = 1_000_000;
 export const S = 1_000_000_000;

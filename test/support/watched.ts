@@ -1,6 +1,6 @@
 /** A group for a monitor that a test drives by hand, and the figures that the monitor notes. */
 import type { AnyModel } from '../../src/model/index.js';
-import { type AnyWatched, watchedBy } from '../../src/world/watched.js';
+import { type AnyWatched, watchedBy } from '../../src/sim/world/watched.js';
 
 export function watched(model: AnyModel): {
   readonly group: AnyWatched;

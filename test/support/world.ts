@@ -1,14 +1,14 @@
 /** Small worlds for tests: plain nodes that note what they get, and a model whose handlers a test writes itself. */
 
-import type { Fault, FaultAction } from '../../src/faults/index.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createReferenceQueue } from '../../src/kernel/queue/reference.js';
-import type { Link } from '../../src/links/link.js';
+import type { Link } from '../../src/language/links/link.js';
+import type { Selector } from '../../src/language/selectors/selector.js';
 import type { AnyModel, Context, Message, NodeId } from '../../src/model/index.js';
-import type { Selector } from '../../src/selectors/selector.js';
-import { compileLink } from '../../src/world/network.js';
-import type { WorldOptions } from '../../src/world/options.js';
-import { World } from '../../src/world/world.js';
+import type { Fault, FaultAction } from '../../src/sim/faults/index.js';
+import { compileLink } from '../../src/sim/world/network.js';
+import type { WorldOptions } from '../../src/sim/world/options.js';
+import { World } from '../../src/sim/world/world.js';
 
 export const MS = 1_000_000;
 export const constant = (value: number) => ({ kind: 'constant', value }) as const;

@@ -13,8 +13,8 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { milliseconds } from '../../dist/src/cli/option-values.js';
-import { formatCount } from '../../dist/src/observe/format.js';
+import { formatCount } from '../../dist/src/analysis/format.js';
+import { milliseconds } from '../../dist/src/host/cli/option-values.js';
 import { withCleanSeeds } from './page.mjs';
 
 const FOLDER = 'scenarios/consensus';

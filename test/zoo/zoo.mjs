@@ -19,7 +19,7 @@ import { parseArgs } from 'node:util';
 import { readableOf } from '../../dist/src/experiment/hunt/draw/values.js';
 import { createCases } from '../../dist/src/experiment/hunt/draw.js';
 import { variations } from '../../dist/src/experiment/hunt/run.js';
-import { openScenario } from '../../dist/src/files/scenario-file.js';
+import { openScenario } from '../../dist/src/host/files/scenario-file.js';
 import { campaign } from './campaign.mjs';
 import { problemsOf, readCatalogue } from './catalogue.mjs';
 import { loadMutant, loadParts } from './mutant.mjs';

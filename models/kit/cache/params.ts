@@ -1,6 +1,7 @@
 /** The parameters that all models with a cache share. */
-import { POLICIES, type PolicyName, REDIS_EMPTY_BYTES } from '../../../src/caching/index.js';
+
 import { choice, count, duration, type ParamsOf, ratio, size } from '../../../src/model/index.js';
+import { POLICIES, type PolicyName, REDIS_EMPTY_BYTES } from '../eviction/index.js';
 
 const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
 

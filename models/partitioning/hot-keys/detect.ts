@@ -6,7 +6,7 @@
  * its maximum error. A key becomes hot when the lower bound exceeds the threshold, and cold when the upper bound is
  * below the second one.
  */
-import { countMin, hashOf, spaceSaving } from '../../../src/partitioning/index.js';
+import { countMin, hashOf, spaceSaving } from '../../kit/partitioners/index.js';
 import type { Ctx, Heat, State } from './state.js';
 
 /** Counts a request, and marks its key as hot if it has become so. */

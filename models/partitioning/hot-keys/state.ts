@@ -8,7 +8,7 @@ import {
   partitionerOf,
   replicasOf,
   spaceSaving,
-} from '../../../src/partitioning/index.js';
+} from '../../kit/partitioners/index.js';
 import type { Cell, Drop } from '../shard.js';
 import type { measures, RULES } from './monitor.js';
 import type { params } from './params.js';

@@ -12,7 +12,7 @@ import {
   movementOf,
   ownersOf,
   partitionerOf,
-} from '../../../src/partitioning/index.js';
+} from '../../kit/partitioners/index.js';
 
 /** Which measures to compute. */
 export const FIGURES = ['all', 'balance', 'movement', 'cost', 'cache'] as const;

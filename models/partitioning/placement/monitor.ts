@@ -1,6 +1,6 @@
 /** Invariants of a layout: each key has a present owner, and moves only if it must. */
 import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
-import { algorithmOf } from '../../../src/partitioning/index.js';
+import { algorithmOf } from '../../kit/partitioners/index.js';
 import type { Placement, State } from '../placement.js';
 import { CHANGES } from './measure.js';
 

@@ -3,7 +3,7 @@
  *
  * `undefined` where there is none. Pure functions.
  */
-import type { Layout } from '../../../src/partitioning/index.js';
+import type { Layout } from '../../kit/partitioners/index.js';
 import type { ChangeKind } from './measure.js';
 
 /** Algorithms that place each key independently and uniformly. */

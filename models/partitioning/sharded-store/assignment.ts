@@ -16,7 +16,7 @@ import {
   partitionerOf,
   remainder,
   replicasOf,
-} from '../../../src/partitioning/index.js';
+} from '../../kit/partitioners/index.js';
 import type { Durable, Group, Params, View } from './types.js';
 
 const HASH = 'murmur3-128';

@@ -1,7 +1,7 @@
 /** Messages and disk records of the sharded store. Records are immutable. */
 import type { Context, Json, NodeId, ParamsOf, Received, Request } from '../../../src/model/index.js';
-import type { Layout } from '../../../src/partitioning/index.js';
 import type { Operation, Session } from '../../kit/key-value.js';
+import type { Layout } from '../../kit/partitioners/index.js';
 import type { measures } from './figures.js';
 import type { RULES } from './monitor.js';
 import type { params } from './params.js';

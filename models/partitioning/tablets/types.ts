@@ -9,7 +9,7 @@ import {
   nodes,
   type Request,
 } from '../../../src/model/index.js';
-import { layoutOf, member, rangeOf } from '../../../src/partitioning/index.js';
+import { layoutOf, member, rangeOf } from '../../kit/partitioners/index.js';
 import type { RULES } from './monitor.js';
 
 export const params = {

@@ -5,7 +5,7 @@
  * of k out of n (hypergeometric), and k/n in cells. If tenants share all workers, all are affected. Pure functions.
  */
 import { share } from '../../../src/model/index.js';
-import { overlaps } from '../../../src/partitioning/index.js';
+import { overlaps } from '../../kit/partitioners/index.js';
 
 /** Outcomes of a tenant's requests. */
 export interface Harm {

@@ -4,7 +4,7 @@
  * DeCandia et al., SOSP 2007, §4.7; Ralph Merkle, CRYPTO 1987. The tree has a fixed shape and is numbered like a binary
  * heap: 1 is the root, 2i and 2i + 1 are the children of i. The hash of a key determines its leaf. Pure functions.
  */
-import { mix32 } from '../../../src/partitioning/index.js';
+import { mix32 } from '../../kit/partitioners/index.js';
 import { hashOf } from './ring.js';
 import type { Share } from './types.js';
 import { idOf } from './versions.js';

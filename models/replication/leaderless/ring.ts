@@ -5,7 +5,7 @@
  * key is stored by the N nodes from its position on. Pure functions.
  */
 import type { NodeId } from '../../../src/model/index.js';
-import { mix32 } from '../../../src/partitioning/index.js';
+import { mix32 } from '../../kit/partitioners/index.js';
 
 /** FNV-1a over UTF-16 code units with a final mix, so that similar strings get distant hashes; 32 bits. */
 export function hashOf(text: string): number {

@@ -1,6 +1,6 @@
 /** Which algorithm a value of `balance` means, in general and in each program. */
 import type { NodeId, Request } from '../../../src/model/index.js';
-import { type Key, keyOf } from '../../../src/partitioning/index.js';
+import { type Key, keyOf } from '../../kit/partitioners/index.js';
 import { HAPROXY, NGINX } from './params.js';
 import { haproxyRoundRobin } from './pick/haproxy-round-robin.js';
 import { leastConnections, leastTime, nginxLeastConnections } from './pick/least.js';

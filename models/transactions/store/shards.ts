@@ -1,6 +1,6 @@
 /** Where keys and coordinators are, how shards reach each other, and their ids and timestamps. */
 import type { Json, NodeId } from '../../../src/model/index.js';
-import { hashOf } from '../../../src/partitioning/index.js';
+import { hashOf } from '../../kit/partitioners/index.js';
 import type { Ctx, Leader, Sent } from './types.js';
 
 /** The replicas of each shard. Nodes are dealt out in turn. */

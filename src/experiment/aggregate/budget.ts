@@ -5,13 +5,20 @@
  * own, so that calls to others are told apart from its own work. Only means add up; the rest is the network and operations
  * that never reached a station. There is no budget if a node on the way is not a station, because its share is unknown.
  */
+
+import {
+  countOf,
+  finiteCountOf,
+  type Histogram,
+  meanOf,
+  quantileOf,
+} from '../../analysis/metrics/histogram.js';
+import { type Metrics, tallyOf } from '../../analysis/metrics/metrics.js';
+import type { StationMetrics } from '../../analysis/metrics/station.js';
+import type { ReportData } from '../../analysis/results/result.js';
 import { sumOf } from '../../kernel/collect.js';
-import { countOf, finiteCountOf, type Histogram, meanOf, quantileOf } from '../../observe/histogram.js';
-import { type Metrics, tallyOf } from '../../observe/metrics.js';
-import type { ReportData } from '../../observe/result.js';
-import type { StationMetrics } from '../../observe/station.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { CALL } from '../../steps/index.js';
+import { CALL } from '../../sim/steps/index.js';
 
 type Part = ReportData['latencyBudget'][number];
 

@@ -1,11 +1,12 @@
 /** Chart data of a system with a cache: hits, fetches, the load on the store and what clients saw, over time. */
+
+import { countOf, finiteCountOf, maxOf } from '../../analysis/metrics/histogram.js';
+import { measureQuantile } from '../../analysis/metrics/measure.js';
+import { type Metrics, type Tally, windowsOf } from '../../analysis/metrics/metrics.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
+import type { CacheOverTime } from '../../analysis/results/cache.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
-import type { CacheOverTime } from '../../observe/cache.js';
-import { countOf, finiteCountOf, maxOf } from '../../observe/histogram.js';
-import { measureQuantile } from '../../observe/measure.js';
-import { type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
-import { wholeWindows } from '../../observe/windows.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { groupsAskedBy } from '../hunt/asks.js';
 import type { Measured } from './measures.js';

@@ -3,11 +3,11 @@
  *
  * Rows have one value per column, with units in the column names. Computed from merged metrics.
  */
-import { countOf } from '../../observe/histogram.js';
-import { type Measure, measureQuantile } from '../../observe/measure.js';
-import { answeredOf, type Metrics, type Tally, windowsOf } from '../../observe/metrics.js';
-import type { ReportData } from '../../observe/result.js';
-import { UNEVEN } from '../../observe/station.js';
+import { countOf } from '../../analysis/metrics/histogram.js';
+import { type Measure, measureQuantile } from '../../analysis/metrics/measure.js';
+import { answeredOf, type Metrics, type Tally, windowsOf } from '../../analysis/metrics/metrics.js';
+import { UNEVEN } from '../../analysis/metrics/station.js';
+import type { ReportData } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ScenarioTheory } from '../theory.js';
 import { type Estimate, nameOfStation, partsOf } from './figures.js';

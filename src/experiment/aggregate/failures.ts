@@ -1,7 +1,7 @@
 /** How long clients waited for the error of operations without an answer. */
-import { countOf, quantileOf } from '../../observe/histogram.js';
-import { FAILURE_LATENCY, failuresOf, type Metrics } from '../../observe/metrics.js';
-import type { Row } from '../../observe/result.js';
+import { countOf, quantileOf } from '../../analysis/metrics/histogram.js';
+import { FAILURE_LATENCY, failuresOf, type Metrics } from '../../analysis/metrics/metrics.js';
+import type { Row } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { partsOf } from './figures.js';
 

@@ -10,13 +10,14 @@ import {
   measureTally,
   momentsOf,
   type What,
-} from '../../observe/measure.js';
-import { type Metrics, type Tally, tallyOf, timeOf } from '../../observe/metrics.js';
-import type { NoValue, Unanswered } from '../../observe/result.js';
-import type { StationMetrics } from '../../observe/station.js';
-import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
-import { CONFIDENCE, type Interval } from '../../stats/interval.js';
-import { skewedInterval } from '../../stats/skewness.js';
+} from '../../analysis/metrics/measure.js';
+import { type Metrics, type Tally, tallyOf, timeOf } from '../../analysis/metrics/metrics.js';
+import type { StationMetrics } from '../../analysis/metrics/station.js';
+import type { NoValue, Unanswered } from '../../analysis/results/result.js';
+import { CONFIDENCE, type Interval } from '../../analysis/stats/interval.js';
+import { skewedInterval } from '../../analysis/stats/skewness.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { SteadinessWatch } from '../steadiness.js';
 import { intervalOfOneRun } from './one-run.js';
 import type { Tails } from './tails.js';

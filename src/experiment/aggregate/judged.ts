@@ -5,10 +5,10 @@
  * runs, the result is `not asked`, never `holds`.
  */
 
-import type { Judgement } from '../../check/judgement.js';
-import type { Expectation } from '../../expectations/index.js';
-import type { Finding, JudgedResult } from '../../observe/result.js';
-import type { Verdict } from '../../observe/verdict.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Finding, JudgedResult } from '../../analysis/results/result.js';
+import type { Verdict } from '../../analysis/verdict.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import { type AllRuns, type Heard, poolExpectation } from './pool.js';
 
 const FINDINGS: Readonly<Record<Verdict, Finding>> = {

@@ -2,12 +2,12 @@
  * Verdicts on latencies and queue lengths are about the steady state: a figure that still grows violates its bound, and
  * if runs are too short, a verdict is given only if the figure is far from the bound.
  */
-import type { Judgement } from '../../check/judgement.js';
-import type { Bound } from '../../expectations/bound.js';
-import { holds } from '../../expectations/holds.js';
-import { formatOf } from '../../expectations/metrics.js';
-import { roughRange, shareError } from '../../stats/independent.js';
-import type { Interval } from '../../stats/interval.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { roughRange, shareError } from '../../analysis/stats/independent.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import type { Bound } from '../../scenario/expectations/bound.js';
+import { holds } from '../../scenario/expectations/holds.js';
+import { formatOf } from '../../scenario/expectations/metrics.js';
 import type { SteadinessWatch } from '../steadiness.js';
 import { isOfQueues, untrusted } from './trust.js';
 

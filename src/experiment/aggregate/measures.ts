@@ -4,9 +4,6 @@
  * Values of all runs are pooled before a quantile is taken; the interval comes from the differences between runs.
  */
 
-import type { Expectation } from '../../expectations/index.js';
-import type { MeasureRow, Row } from '../../observe/result.js';
-import type { MeasureRecord } from '../../observe/run-record.js';
 import {
   divided,
   orderStatistic,
@@ -15,8 +12,11 @@ import {
   sampleMean,
   sizeOf,
   sorted,
-} from '../../observe/sample.js';
-import { mean, sectionedInterval } from '../../stats/interval.js';
+} from '../../analysis/metrics/sample.js';
+import type { MeasureRow, Row } from '../../analysis/results/result.js';
+import type { MeasureRecord } from '../../analysis/run-record.js';
+import { mean, sectionedInterval } from '../../analysis/stats/interval.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import { afterName } from '../theory/row-key.js';
 
 /** Measures of one run. */

@@ -12,8 +12,8 @@ import {
   type Histogram,
   meanOf,
   quantileOf,
-} from '../../observe/histogram.js';
-import type { What } from '../../observe/measure.js';
+} from '../../analysis/metrics/histogram.js';
+import type { What } from '../../analysis/metrics/measure.js';
 import {
   answeredOf,
   askedOf,
@@ -21,12 +21,12 @@ import {
   startedOf,
   type Tally,
   windowsOf,
-} from '../../observe/metrics.js';
-import { type StationWindow, stationKey } from '../../observe/station.js';
-import { wholeWindows } from '../../observe/windows.js';
-import { type Batch, type BatchedInterval, batchMeanInterval } from '../../stats/batches.js';
-import { independentMean, independentQuantile, shareError } from '../../stats/independent.js';
-import type { Interval } from '../../stats/interval.js';
+} from '../../analysis/metrics/metrics.js';
+import { type StationWindow, stationKey } from '../../analysis/metrics/station.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
+import { type Batch, type BatchedInterval, batchMeanInterval } from '../../analysis/stats/batches.js';
+import { independentMean, independentQuantile, shareError } from '../../analysis/stats/independent.js';
+import type { Interval } from '../../analysis/stats/interval.js';
 import { type Tails, timesOf } from './tails.js';
 
 /** With fewer operations or customers, most windows are empty. */

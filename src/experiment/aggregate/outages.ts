@@ -1,9 +1,10 @@
 /** The longest time without any answer: mean and maximum over all runs. */
+
+import type { Outages } from '../../analysis/metrics/outages.js';
+import type { Row } from '../../analysis/results/result.js';
+import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import type { Duration } from '../../kernel/time.js';
-import type { Outages } from '../../observe/outages.js';
-import type { Row } from '../../observe/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { mean, meanInterval } from '../../stats/interval.js';
 import { partsOf } from './figures.js';
 
 /** The longest outage of a run, by client group and operation. */

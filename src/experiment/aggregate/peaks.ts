@@ -1,9 +1,9 @@
 /** The utilisation of stations at the peak of load, which their mean over a run with quiet times does not show. */
 
-import type { Metrics } from '../../observe/metrics.js';
-import { AT_PEAK } from '../../observe/metrics.js';
-import type { Row } from '../../observe/result.js';
-import { wholeWindows } from '../../observe/windows.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { AT_PEAK } from '../../analysis/metrics/metrics.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
+import type { Row } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { changeOf } from '../steadiness/constant-load.js';
 import { nameOfStation } from './figures.js';

@@ -4,16 +4,16 @@
  * For histories and invariants, the worst run decides. Bounds are judged on the merged metrics of all runs, never on
  * averages of percentiles; the runs determine only the confidence interval.
  */
-import type { Judgement } from '../../check/judgement.js';
-import { type Bound, judgeBound } from '../../expectations/bound.js';
-import type { Expectation } from '../../expectations/index.js';
-import { tellsOf } from '../../expectations/index.js';
-import { figuresIn, judgeMeasured, type Measured } from '../../expectations/measured.js';
-import { formatCount } from '../../observe/format.js';
-import type { ExpectationResult } from '../../observe/result.js';
-import type { MeasureRecord } from '../../observe/run-record.js';
-import { worst } from '../../observe/verdict.js';
-import { sectionedInterval } from '../../stats/interval.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { formatCount } from '../../analysis/format.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
+import type { MeasureRecord } from '../../analysis/run-record.js';
+import { sectionedInterval } from '../../analysis/stats/interval.js';
+import { worst } from '../../analysis/verdict.js';
+import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { tellsOf } from '../../scenario/expectations/index.js';
+import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
 import { seedList } from '../seeds.js';
 import { intervalOf, type Together } from './figures.js';
 import { inTheLongRun } from './long-run.js';

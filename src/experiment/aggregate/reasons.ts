@@ -4,12 +4,13 @@
  * Includes problems that no expectation covers: invariants violated, faults without effect, runs that were stopped or
  * lost.
  */
-import type { Expectation } from '../../expectations/index.js';
+
+import { formatInstant } from '../../analysis/format.js';
+import { groupRepeated } from '../../analysis/results/repeated.js';
+import { type FaultRecord, isIdle, type ViolationRecord } from '../../analysis/run-record.js';
+import { type Verdict, worst } from '../../analysis/verdict.js';
 import { groupedBy } from '../../kernel/collect.js';
-import { formatInstant } from '../../observe/format.js';
-import { groupRepeated } from '../../observe/repeated.js';
-import { type FaultRecord, isIdle, type ViolationRecord } from '../../observe/run-record.js';
-import { type Verdict, worst } from '../../observe/verdict.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
 import type { LostRun } from '../run-one.js';
 import { seedList } from '../seeds.js';

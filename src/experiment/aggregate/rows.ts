@@ -4,12 +4,13 @@
  * Latencies, rates and ratios come from merged metrics. Counts (outcomes, events, counters) are means per run, so that
  * scenarios with different numbers of runs are comparable.
  */
+
+import type { What } from '../../analysis/metrics/measure.js';
+import { BUSIEST, ENDINGS, NO_ROOM, tallyOf } from '../../analysis/metrics/metrics.js';
+import type { Row } from '../../analysis/results/result.js';
+import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
-import type { What } from '../../observe/measure.js';
-import { BUSIEST, ENDINGS, NO_ROOM, tallyOf } from '../../observe/metrics.js';
-import type { Row } from '../../observe/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { mean, meanInterval } from '../../stats/interval.js';
 import type { RunSummary } from '../summary.js';
 import { type Estimate, nameOfStation, partsOf, type Reading } from './figures.js';
 

@@ -5,15 +5,21 @@
  * Keeps a histogram per run and quantity. Beyond a thousand runs, neighbours are merged to limit memory; groups of runs
  * are as independent as runs. For a single run, its parts are used instead.
  */
+
+import {
+  bucketsOf,
+  createHistogram,
+  type Histogram,
+  mergeHistogram,
+} from '../../analysis/metrics/histogram.js';
+import type { What } from '../../analysis/metrics/measure.js';
+import { type Metrics, tallyOf, windowsOf } from '../../analysis/metrics/metrics.js';
+import { stationKey } from '../../analysis/metrics/station.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
+import { groupsOf } from '../../analysis/stats/batches.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import { pooledQuantileInterval, type Tail } from '../../analysis/stats/pooled-quantile.js';
 import { countHolding } from '../../kernel/collect.js';
-import { bucketsOf, createHistogram, type Histogram, mergeHistogram } from '../../observe/histogram.js';
-import type { What } from '../../observe/measure.js';
-import { type Metrics, tallyOf, windowsOf } from '../../observe/metrics.js';
-import { stationKey } from '../../observe/station.js';
-import { wholeWindows } from '../../observe/windows.js';
-import { groupsOf } from '../../stats/batches.js';
-import type { Interval } from '../../stats/interval.js';
-import { pooledQuantileInterval, type Tail } from '../../stats/pooled-quantile.js';
 
 /** Maximum number of runs, or groups of equally many runs. */
 const GROUPS_MAX = 1024;

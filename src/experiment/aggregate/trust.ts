@@ -1,7 +1,7 @@
 /** Whether the runs suffice to print a figure, and otherwise what to print instead. */
-import type { What } from '../../observe/measure.js';
-import type { NoValue } from '../../observe/result.js';
-import { observationsFor } from '../../stats/correlation.js';
+import type { What } from '../../analysis/metrics/measure.js';
+import type { NoValue } from '../../analysis/results/result.js';
+import { observationsFor } from '../../analysis/stats/correlation.js';
 import type { SteadinessWatch } from '../steadiness.js';
 
 /** Figures that depend on queue lengths. Rates and shares of outcomes converge much sooner. */

@@ -1,7 +1,8 @@
 /** Finds client groups without any answer, whose runs tested nothing. */
-import { groupOf } from '../../expectations/index.js';
-import { formatCount, formatDuration } from '../../observe/format.js';
-import { answeredOf, askedOf, type Metrics, type Tally, tallyOf } from '../../observe/metrics.js';
+
+import { formatCount, formatDuration } from '../../analysis/format.js';
+import { answeredOf, askedOf, type Metrics, type Tally, tallyOf } from '../../analysis/metrics/metrics.js';
+import { groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Pooled } from './pool.js';
 import type { Reason } from './reasons.js';

@@ -1,8 +1,9 @@
 /** Runs a comparison: both scenarios for each seed in turn. */
+
+import type { Result } from '../../analysis/results/result.js';
+import type { ComparedSide, ComparisonResult } from '../../analysis/results/sweep.js';
+import { worst } from '../../analysis/verdict.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { Result } from '../../observe/result.js';
-import type { ComparedSide, ComparisonResult } from '../../observe/sweep.js';
-import { worst } from '../../observe/verdict.js';
 import type { LoadedScenario } from '../../scenario/source.js';
 import { type Both, createComparison } from '../compare.js';
 import { interruptedText } from '../interrupted.js';

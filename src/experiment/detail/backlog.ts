@@ -1,9 +1,10 @@
 /** Backlog and lag of each subscription over time, with the fluid model beside them where it applies. */
+
+import { type Flow, waitsOf } from '../../analysis/history/deliveries.js';
+import type { BacklogRow } from '../../analysis/results/result.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import { countHolding } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
-import { type Flow, waitsOf } from '../../observe/deliveries.js';
-import type { BacklogRow } from '../../observe/result.js';
-import type { RunRecord } from '../../observe/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { fluidOf } from '../theory/backlog.js';
 

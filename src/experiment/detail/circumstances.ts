@@ -1,9 +1,10 @@
 /** Describes the state of a run at one instant: the node concerned, its leader, and active faults. */
+
+import { formatCount, formatInstant } from '../../analysis/format.js';
+import { IN_CHARGE } from '../../analysis/results/roles.js';
+import type { FaultRecord, RunRecord, SeriesPoint } from '../../analysis/run-record.js';
 import { groupedBy } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { formatCount, formatInstant } from '../../observe/format.js';
-import { IN_CHARGE } from '../../observe/roles.js';
-import type { FaultRecord, RunRecord, SeriesPoint } from '../../observe/run-record.js';
 import { aftermath } from './lasting-effects.js';
 
 const FAULTS_TOLD_MAX = 3;

@@ -2,10 +2,10 @@
  * Context of a failure that checkers do not see: how stale a read was, which node answered it in which role, which node
  * led, and which faults were active.
  */
-import type { OperationRef } from '../../check/judgement.js';
+import type { OperationRef } from '../../analysis/check/judgement.js';
+import type { Operation } from '../../analysis/history/history.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Operation } from '../../observe/history.js';
-import type { RunRecord } from '../../observe/run-record.js';
 import { circumstances } from './circumstances.js';
 import { describeDoubleWrite } from './double-write.js';
 import { findStaleRead, type Owned, tellStaleRead } from './stale-read.js';

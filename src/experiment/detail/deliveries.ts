@@ -1,7 +1,7 @@
 /** The deliveries of a run for its report, if the scenario asks for the chart `deliveries`. */
-import { deliveryLog, ordersOf } from '../../observe/delivery-log.js';
-import type { RunDetail } from '../../observe/result.js';
-import type { RunRecord } from '../../observe/run-record.js';
+import { deliveryLog, ordersOf } from '../../analysis/history/delivery-log.js';
+import type { RunDetail } from '../../analysis/results/result.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 const DRAWN_MAX = 3000;

@@ -4,11 +4,11 @@
  * Based on the order of versions that stores reported; only for operations that are part of a failure.
  */
 
-import { sameJson } from '../../check/objects/value.js';
-import { writtenBy } from '../../check/sessions/history.js';
-import type { Json, Operation } from '../../observe/history.js';
-import type { RunRecord } from '../../observe/run-record.js';
-import { orderedVersions } from '../../observe/version-order.js';
+import { sameJson } from '../../analysis/check/objects/value.js';
+import { writtenBy } from '../../analysis/check/sessions/history.js';
+import type { Json, Operation } from '../../analysis/history/history.js';
+import { orderedVersions } from '../../analysis/history/version-order.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import type { Owned } from './stale-read.js';
 
 /** A sentence; empty if there is no such write, or it has nothing to do with these operations. */

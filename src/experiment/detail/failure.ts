@@ -4,12 +4,12 @@
  * Based on the failing run if possible, otherwise on all runs together. Combines the checkers' explanations with
  * context from faults and series.
  */
-import type { Judgement } from '../../check/judgement.js';
-import { isFigure } from '../../expectations/index.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { formatInstant } from '../../analysis/format.js';
+import type { Result, RunDetail } from '../../analysis/results/result.js';
+import { isIdle, type RunRecord } from '../../analysis/run-record.js';
 import { SECOND } from '../../kernel/time.js';
-import { formatInstant } from '../../observe/format.js';
-import type { Result, RunDetail } from '../../observe/result.js';
-import { isIdle, type RunRecord } from '../../observe/run-record.js';
+import { isFigure } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { seedList } from '../seeds.js';
 import { circumstances } from './circumstances.js';

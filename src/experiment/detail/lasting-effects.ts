@@ -3,9 +3,10 @@
  *
  * Examples: a clock that is still behind after a jump, records lost in a crash, a changed membership.
  */
+
+import { formatCount, formatDuration, formatInstant } from '../../analysis/format.js';
+import type { FaultRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
-import { formatCount, formatDuration, formatInstant } from '../../observe/format.js';
-import type { FaultRecord } from '../../observe/run-record.js';
 
 const EFFECTS_MAX = 4;
 /** A clock with a smaller offset counts as correct, in ns. */

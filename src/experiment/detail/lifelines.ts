@@ -4,7 +4,7 @@
  * First the nodes concerned, then those that exchange most messages with them.
  */
 import type { NodeId } from '../../model/message.js';
-import type { Trace } from '../../world/trace.js';
+import type { Trace } from '../../sim/world/trace.js';
 
 /** Maximum number of nodes in a diagram. */
 const LIFELINES_MAX = 12;

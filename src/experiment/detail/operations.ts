@@ -1,9 +1,9 @@
 /** The operations of one run as rows for the report: all of them, or the most relevant part. */
-import type { OperationRef } from '../../check/judgement.js';
+import type { OperationRef } from '../../analysis/check/judgement.js';
+import { isAnswered, type Operation } from '../../analysis/history/history.js';
+import type { OperationRow } from '../../analysis/results/result.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
-import { isAnswered, type Operation } from '../../observe/history.js';
-import type { OperationRow } from '../../observe/result.js';
-import type { RunRecord } from '../../observe/run-record.js';
 
 /** Maximum number of operations on a page. */
 export const OPERATIONS_MAX = 3000;

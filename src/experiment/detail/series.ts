@@ -3,10 +3,11 @@
  *
  * Long series are thinned out.
  */
+
+import type { RunDetail } from '../../analysis/results/result.js';
+import { IN_CHARGE } from '../../analysis/results/roles.js';
+import type { RunRecord, SeriesPoint } from '../../analysis/run-record.js';
 import { groupedBy } from '../../kernel/collect.js';
-import type { RunDetail } from '../../observe/result.js';
-import { IN_CHARGE } from '../../observe/roles.js';
-import type { RunRecord, SeriesPoint } from '../../observe/run-record.js';
 
 /** Maximum number of points per series; in longer ones, the briefest intervals are omitted. */
 const SERIES_POINTS_MAX = 2000;

@@ -4,11 +4,11 @@
  * Uses only histories in which each value is written once per key. Every read found is certainly stale, but not every
  * inconsistency is a stale read.
  */
-import { writtenBy } from '../../check/sessions/history.js';
+import { writtenBy } from '../../analysis/check/sessions/history.js';
+import { formatDuration, formatInstant } from '../../analysis/format.js';
+import type { Operation } from '../../analysis/history/history.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import type { Duration } from '../../kernel/time.js';
-import { formatDuration, formatInstant } from '../../observe/format.js';
-import type { Operation } from '../../observe/history.js';
-import type { RunRecord } from '../../observe/run-record.js';
 
 export interface Owned {
   readonly client: string;

@@ -4,15 +4,15 @@
  * Also converts the trace of the window to rows.
  */
 
-import type { Judgement } from '../../check/judgement.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { formatDuration } from '../../analysis/format.js';
+import type { Operation } from '../../analysis/history/history.js';
+import { isSteps } from '../../analysis/history/transaction.js';
+import type { RunDetail } from '../../analysis/results/result.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
-import { formatDuration } from '../../observe/format.js';
-import type { Operation } from '../../observe/history.js';
-import type { RunDetail } from '../../observe/result.js';
-import type { RunRecord } from '../../observe/run-record.js';
-import { isSteps } from '../../observe/transaction.js';
-import type { Trace, TracedMessage } from '../../world/trace.js';
+import type { Trace, TracedMessage } from '../../sim/world/trace.js';
 import { operationOf } from './context.js';
 import { chooseLifelines } from './lifelines.js';
 import { messageText } from './message-text.js';

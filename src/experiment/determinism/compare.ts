@@ -1,13 +1,14 @@
 /** Compares a run with the recording of another one, and finds the first event that differs. */
-import type { Kernel } from '../../kernel/kernel.js';
-import type { WatchedEvent } from '../../kernel/watched.js';
+
 import type {
   Aspect,
   Difference,
   EventCaused,
   EventDifference,
   EventSeen,
-} from '../../observe/determinism.js';
+} from '../../analysis/results/determinism.js';
+import type { Kernel } from '../../kernel/kernel.js';
+import type { WatchedEvent } from '../../kernel/watched.js';
 import { type Happening, happening, type Recording, STRETCH, seen } from './recording.js';
 
 export class Comparing {

@@ -1,8 +1,9 @@
 /** Records every event of a run in 36 bytes; beyond a maximum, only a digest per thousand events. */
+
+import type { EventSeen } from '../../analysis/results/determinism.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
 import type { WatchedEvent } from '../../kernel/watched.js';
-import type { EventSeen } from '../../observe/determinism.js';
 import { fingerprint } from './content.js';
 
 /** Maximum number of events recorded in full: 144 MiB. */

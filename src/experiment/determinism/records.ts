@@ -1,6 +1,6 @@
 /** Finds the first difference between the records of two runs: histories, counters, series, measures. */
-import type { RecordDifference } from '../../observe/determinism.js';
-import type { RunRecord } from '../../observe/run-record.js';
+import type { RecordDifference } from '../../analysis/results/determinism.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 
 const DEPTH_MAX = 100;
 const SHOWN_MAX = 60;

@@ -1,6 +1,6 @@
 /** Which groups call which in a system of services, as stated in the file. */
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
-import { groupsAsked } from '../../steps/parts.js';
+import { groupsAsked } from '../../sim/steps/parts.js';
 
 /** Node groups that a group calls, each once: in steps, through a parameter, or as a fallback. */
 export const groupsAskedBy = ({ params, calls }: NodeGroup): readonly string[] => [

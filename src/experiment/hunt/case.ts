@@ -5,17 +5,17 @@
  * identifies the same failure when the case is shrunk.
  */
 
-import type { Judgement } from '../../check/judgement.js';
-import { linearizableObject } from '../../check/linearizable-object.js';
-import type { Trouble } from '../../check/recovery.js';
-import type { Expectation } from '../../expectations/index.js';
-import { isFigure, judge } from '../../expectations/index.js';
-import type { Fault } from '../../faults/index.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import type { Trouble } from '../../analysis/check/recovery.js';
+import { emptyMetrics } from '../../analysis/metrics/metrics.js';
+import type { ConditionRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { emptyMetrics } from '../../observe/metrics.js';
-import type { ConditionRecord, RunRecord, ViolationRecord } from '../../observe/run-record.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { isFigure, judge } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Fault } from '../../sim/faults/index.js';
 import { contextOf, operationOf } from '../detail/context.js';
 import { type Models, type SimulateOptions, simulate } from '../simulate.js';
 import { troubleOf } from '../trouble.js';

@@ -4,11 +4,13 @@
  * If shrinking removes the call that writes to the store, reads contradict writes and the same claim fails, but for
  * another reason. Such a scenario fails even without faults, message loss and concurrency.
  */
-import { plainClients } from '../../calls/longest.js';
+
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { parseScenario } from '../../scenario/parse.js';
 import { printScenario } from '../../scenario/print.js';
-import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { plainClients } from '../../sim/calls/longest.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../simulate.js';
 import { isSystem } from './asks.js';
 import { runCase } from './case.js';

@@ -5,11 +5,11 @@
  * have many of one kind and none of another. All scenarios are valid, and respect the assumptions of their models.
  */
 
-import type { Expectation } from '../../expectations/index.js';
 import { cached } from '../../kernel/cached.js';
 import { type Choose, chance, chooseBy, oneOf } from '../../kernel/choose.js';
 import { createStreams } from '../../kernel/random.js';
-import { durationNotation } from '../../model/quantity-format.js';
+import { durationNotation } from '../../language/quantity-format.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../simulate.js';
 import { timesWithin } from './draw/cluster.js';

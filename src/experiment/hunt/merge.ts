@@ -6,9 +6,10 @@
  * part continues after a failure, because it does not know those of the others. Parts that do not belong together are
  * refused with all reasons.
  */
+
+import { conditionName } from '../../analysis/format.js';
+import type { FailureGroup, HuntResult } from '../../analysis/results/hunt.js';
 import { sumDigests } from '../../kernel/digest.js';
-import { conditionName } from '../../observe/format.js';
-import type { FailureGroup, HuntResult } from '../../observe/hunt.js';
 import { seedIndex } from '../seeds.js';
 import { type MergeProblem, mergeProblems, type Part } from './parts.js';
 import { createTotals } from './totals.js';

@@ -3,11 +3,12 @@
  *
  * The file expects only what failed, and begins with a comment about its origin.
  */
+
+import type { CaseSize, Minimal } from '../../analysis/results/hunt.js';
 import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
-import { firstKeys } from '../../keys/index.js';
+import { firstKeys } from '../../language/keys/index.js';
 import type { AnyModel } from '../../model/index.js';
-import type { CaseSize, Minimal } from '../../observe/hunt.js';
 import { printScenario } from '../../scenario/print.js';
 import { defaultSettings } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';

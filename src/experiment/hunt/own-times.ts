@@ -5,13 +5,14 @@
  * Protocols fail when a fault lasts about as long as one of these times, or longer. So the durations of faults are
  * drawn near them, and the result of a hunt shows how many faults outlasted each.
  */
-import { POLICY_DEFAULTS } from '../../calls/defaults.js';
-import { timesOf } from '../../calls/policy.js';
-import { quantile } from '../../distributions/index.js';
+
 import type { Duration } from '../../kernel/time.js';
+import { quantile } from '../../language/distributions/index.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
+import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
+import { timesOf } from '../../sim/calls/policy.js';
 import { groupsNamed, isSystem } from './asks.js';
 
 export interface OwnTime {

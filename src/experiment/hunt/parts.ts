@@ -1,5 +1,5 @@
 /** Checks that results are all parts of one hunt, each once, with the same scenario and seeds. */
-import type { HuntResult } from '../../observe/hunt.js';
+import type { HuntResult } from '../../analysis/results/hunt.js';
 import { seedIndex } from '../seeds.js';
 
 /** A problem with one result. */

@@ -1,7 +1,8 @@
 /** Runs a hunt: one case for each seed. */
+
+import { formatCount } from '../../analysis/format.js';
+import type { HuntResult, Minimal } from '../../analysis/results/hunt.js';
 import { UsageError } from '../../kernel/thrown.js';
-import { formatCount } from '../../observe/format.js';
-import type { HuntResult, Minimal } from '../../observe/hunt.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, Models, ScenarioFile } from '../../scenario/source.js';

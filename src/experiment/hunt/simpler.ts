@@ -4,12 +4,13 @@
  * Each candidate is valid and has a smaller measure (`simpler/measure.ts`) than the original, so shrinking terminates.
  * Pure and lazy.
  */
-import type { Scope } from '../../faults/simpler/selectors.js';
+
 import type { Instant } from '../../kernel/time.js';
 import type { AnyModel } from '../../model/model.js';
 import { defaultSettings } from '../../scenario/read/params.js';
 import { unsentOperations } from '../../scenario/read/unsent.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Scope } from '../../sim/faults/simpler/selectors.js';
 import { afresh } from './simpler/afresh.js';
 import { fewerClients, fewerOperations, laterClients } from './simpler/clients.js';
 import { type DefaultsOf, figuresOf, isSmaller, measureOf, measureOfPlan } from './simpler/measure.js';

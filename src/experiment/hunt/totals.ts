@@ -3,8 +3,8 @@
  *
  * Lists are sorted by name, so that the output is identical.
  */
-import { conditionName } from '../../observe/format.js';
-import type { ConditionCoverage, FaultCoverage, HuntResult } from '../../observe/hunt.js';
+import { conditionName } from '../../analysis/format.js';
+import type { ConditionCoverage, FaultCoverage, HuntResult } from '../../analysis/results/hunt.js';
 
 export type Counted = Pick<
   HuntResult,

@@ -1,10 +1,10 @@
 /** The verdict of a hunt with its reasons, whether it ran in one process or in parts. */
 
+import { conditionName, formatCount } from '../../analysis/format.js';
+import type { ConditionCoverage, HuntResult } from '../../analysis/results/hunt.js';
+import { type Verdict, worst } from '../../analysis/verdict.js';
 import { groupedBy } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
-import { conditionName, formatCount } from '../../observe/format.js';
-import type { ConditionCoverage, HuntResult } from '../../observe/hunt.js';
-import { type Verdict, worst } from '../../observe/verdict.js';
 import { seedList } from '../seeds.js';
 
 /** A result without its verdict and reasons. */

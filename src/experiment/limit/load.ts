@@ -4,14 +4,16 @@
  * The load is the highest rate of all open-loop client groups together. They are scaled by the same factor, so the mix
  * and the shape of profiles stay the same. Without open loops, the load is the number of closed-loop clients.
  */
-import { type Arrivals, printArrivals } from '../../arrivals/index.js';
-import { mean } from '../../distributions/index.js';
+
 import { type Instant, SECOND } from '../../kernel/time.js';
-import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+import { type Arrivals, printArrivals } from '../../language/arrivals/index.js';
+import { mean } from '../../language/distributions/index.js';
+import { MOST_NODES } from '../../language/selectors/selector.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { written } from '../../scenario/sweep-values.js';
 import { scaled } from '../../scenario/vary.js';
-import { MOST_NODES } from '../../selectors/selector.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { type Axis, near } from '../size/axis.js';
 
 export interface Load {

@@ -1,5 +1,5 @@
 /** How many nodes the highest load of a file needs, if that load is above the limit. */
-import type { Needs } from '../../observe/limit.js';
+import type { Needs } from '../../analysis/results/limit.js';
 import { accepts, ifMistake, sweepOf } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
 import { axisOf, near } from '../size/axis.js';

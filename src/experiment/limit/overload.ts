@@ -1,9 +1,6 @@
 /** Runs peaks of 1.2 and 2 times the limit: what clients get meanwhile, and whether the system recovers. */
-import type { Judgement } from '../../check/judgement.js';
-import type { Expectation } from '../../expectations/index.js';
-import { SECOND } from '../../kernel/time.js';
-import type { Overload } from '../../observe/limit.js';
-import { measureQuantile, p99Of } from '../../observe/measure.js';
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { measureQuantile, p99Of } from '../../analysis/metrics/measure.js';
 import {
   createTally,
   emptyMetrics,
@@ -11,7 +8,10 @@ import {
   mergeMetrics,
   mergeTally,
   windowsOf,
-} from '../../observe/metrics.js';
+} from '../../analysis/metrics/metrics.js';
+import type { Overload } from '../../analysis/results/limit.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { goodputOf, totalOf } from '../goodput.js';

@@ -1,9 +1,11 @@
 /** The scenario of an overload: the usual load, a peak above the limit, and the usual load again. */
-import type { Expectation } from '../../expectations/index.js';
-import { isPermanent } from '../../faults/index.js';
+
+import { windowStep } from '../../analysis/metrics/windows.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
-import { windowStep } from '../../observe/windows.js';
-import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { isPermanent } from '../../sim/faults/index.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { isActive, type Load, rateOf } from './load.js';
 
 /** Start and end of the peak, and the end of the run, in time windows. */

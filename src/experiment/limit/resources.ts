@@ -4,11 +4,12 @@
  * Source: the utilisation law and bottleneck analysis, Denning and Buzen, "The operational analysis of queueing network
  * models", Computing Surveys 10 (1978).
  */
-import type { Resource } from '../../observe/limit.js';
-import type { Metrics } from '../../observe/metrics.js';
-import type { StationMetrics } from '../../observe/station.js';
-import type { EdgeFigures } from '../../observe/system.js';
-import { wholeWindows } from '../../observe/windows.js';
+
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { StationMetrics } from '../../analysis/metrics/station.js';
+import { wholeWindows } from '../../analysis/metrics/windows.js';
+import type { Resource } from '../../analysis/results/limit.js';
+import type { EdgeFigures } from '../../analysis/results/system.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { changeOf } from '../steadiness/constant-load.js';
 

@@ -4,9 +4,10 @@
  * Close to saturation, runs would have to be ever longer. The search leaves such values undecided, so the answer is a
  * load that is shown to hold.
  */
+
+import type { LimitResult } from '../../analysis/results/limit.js';
+import type { EdgeFigures } from '../../analysis/results/system.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { LimitResult } from '../../observe/limit.js';
-import type { EdgeFigures } from '../../observe/system.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { goodputOf, totalOf } from '../goodput.js';

@@ -1,14 +1,15 @@
 /** The one figure of a scenario by which guesses are ranked, and its value in runs. */
-import { figuresIn, judgeMeasured, type Measured } from '../../expectations/measured.js';
+
 import {
   formatDuration,
   formatMissing,
   formatNumber,
   formatRate,
   formatRatio,
-} from '../../observe/format.js';
-import { measure, p99Of, type What } from '../../observe/measure.js';
-import type { Answer } from '../../observe/sensitivity.js';
+} from '../../analysis/format.js';
+import { measure, p99Of, type What } from '../../analysis/metrics/measure.js';
+import type { Answer } from '../../analysis/results/sensitivity.js';
+import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { besideOf } from '../size/judge.js';
 import { unitOf } from '../size/outcome.js';

@@ -4,7 +4,7 @@
  * A number moves by 20 %, or to the ends of the range that the sections `hunt` or `sweep` give it. Values that the
  * parser rejects are rounded to another whole number, or left out.
  */
-import { parseQuantity } from '../../model/quantity.js';
+import { parseQuantity } from '../../language/quantity.js';
 import type { SweptPath } from '../../scenario/read/sweep.js';
 import type { Setting } from '../../scenario/settings.js';
 import { accepts, type ScenarioFile } from '../../scenario/source.js';

@@ -1,9 +1,9 @@
 /** Sensitivity of a run and of a comparison: their main figure and their verdict, paired by seed. */
-import { emptyMetrics, mergeMetrics } from '../../observe/metrics.js';
-import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
+import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
+import { mean } from '../../analysis/stats/interval.js';
+import { type PairedComparison, pairedComparison } from '../../analysis/stats/paired.js';
 import type { Setting } from '../../scenario/settings.js';
-import { mean } from '../../stats/interval.js';
-import { type PairedComparison, pairedComparison } from '../../stats/paired.js';
 import { createAggregate } from '../aggregate.js';
 import type { Both } from '../compare.js';
 import { goodputOf, totalOf } from '../goodput.js';

@@ -3,7 +3,7 @@
  *
  * One number changes at a time, and all answers use the same seeds. Effects of two numbers together are not seen.
  */
-import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
+import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
 import type { Setting } from '../../scenario/settings.js';
 import { sweepOf } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';

@@ -1,5 +1,5 @@
 /** Sensitivity of a sizing: the search is repeated for each guess, starting from the answer. */
-import type { Answer, Sensitivity } from '../../observe/sensitivity.js';
+import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
 import { ifMistake } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
 import { near } from '../size/axis.js';

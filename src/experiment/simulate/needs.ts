@@ -1,8 +1,10 @@
 /** What a run must record for its expectations and charts, beyond histories and metrics. */
-import { type Expectation, targetsOf } from '../../expectations/index.js';
+
 import { cached } from '../../kernel/cached.js';
 import type { Duration } from '../../kernel/time.js';
-import type { ClientGroup, NodeGroup, Scenario } from '../../scenario/scenario.js';
+import { type Expectation, targetsOf } from '../../scenario/expectations/index.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { groupsNamed } from '../hunt/asks.js';
 
 export interface Needs {

@@ -4,20 +4,20 @@
  * The parser has checked the settings, so any mismatch here is a bug in Foretell.
  */
 
-import type { Distribution } from '../../distributions/index.js';
+import { recordValue } from '../../analysis/metrics/histogram.js';
+import { type StationMetrics, stepOf } from '../../analysis/metrics/station.js';
 import { copyOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
+import type { Distribution } from '../../language/distributions/index.js';
 import type { NodeId } from '../../model/message.js';
 import type { Draw, DrawByOperation, ParamSpec, Route } from '../../model/params.js';
-import { recordValue } from '../../observe/histogram.js';
-import { type StationMetrics, stepOf } from '../../observe/station.js';
 import type { NodeGroup, ParamSetting } from '../../scenario/scenario.js';
-import { compileSteps } from '../../steps/index.js';
-import { compileDraw, type DrawFactory } from '../../world/draw.js';
-import { exitIn } from '../../world/exit.js';
-import type { World } from '../../world/world.js';
+import { compileSteps } from '../../sim/steps/index.js';
+import { compileDraw, type DrawFactory } from '../../sim/world/draw.js';
+import { exitIn } from '../../sim/world/exit.js';
+import type { World } from '../../sim/world/world.js';
 
 /** Creates a parameter for one node; `purpose` names its random streams. */
 type Bind = (purpose: string) => unknown;

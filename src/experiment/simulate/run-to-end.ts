@@ -2,13 +2,14 @@
  * Continues a run past its duration until all measured operations are answered, and samples the contents of replicas if
  * an expectation needs them.
  */
+
+import type { StationRecorders } from '../../analysis/metrics/station/recorder.js';
+import type { ContentsRecord } from '../../analysis/run-record.js';
 import { END_OF_TIME, type Instant } from '../../kernel/time.js';
-import type { ContentsRecord } from '../../observe/run-record.js';
-import type { StationRecorders } from '../../observe/station/recorder.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Clients } from '../../workload/clients.js';
-import { createLooks } from '../../world/contents.js';
-import type { World } from '../../world/world.js';
+import type { Clients } from '../../sim/workload/clients.js';
+import { createLooks } from '../../sim/world/contents.js';
+import type { World } from '../../sim/world/world.js';
 import type { Needs } from './needs.js';
 
 /** Number of samples within the time limit of the tightest expectation… */

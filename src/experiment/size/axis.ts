@@ -1,5 +1,5 @@
 /** The axis of a search: the number that it varies, and the settings that each value stands for. */
-import type { SizingResult } from '../../observe/sweep.js';
+import type { SizingResult } from '../../analysis/results/sweep.js';
 import type { Setting } from '../../scenario/settings.js';
 import { sweptNumbers } from '../../scenario/swept-number.js';
 import { textOf, type Varied } from '../../scenario/vary.js';

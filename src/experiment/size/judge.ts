@@ -11,20 +11,21 @@
  * tell. A value whose runs end before its queues have settled is not judged by them, but by longer ones
  * (`size/steady.ts`).
  */
-import { type Bound, judgeBound } from '../../expectations/bound.js';
-import { holds } from '../../expectations/holds.js';
-import { metricWord } from '../../expectations/metrics.js';
-import { isPermanent } from '../../faults/index.js';
+
+import { countAbove, countOf } from '../../analysis/metrics/histogram.js';
+import { type Measure, measure } from '../../analysis/metrics/measure.js';
+import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import type { SizingStep } from '../../analysis/results/sweep.js';
+import { isIdle } from '../../analysis/run-record.js';
+import { boundVerdict } from '../../analysis/stats/bound.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import type { Tail } from '../../analysis/stats/pooled-quantile.js';
 import type { Duration } from '../../kernel/time.js';
-import { countAbove, countOf } from '../../observe/histogram.js';
-import { type Measure, measure } from '../../observe/measure.js';
-import { emptyMetrics, type Metrics, mergeMetrics } from '../../observe/metrics.js';
-import { isIdle } from '../../observe/run-record.js';
-import type { SizingStep } from '../../observe/sweep.js';
+import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
+import { holds } from '../../scenario/expectations/holds.js';
+import { metricWord } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { boundVerdict } from '../../stats/bound.js';
-import type { Interval } from '../../stats/interval.js';
-import type { Tail } from '../../stats/pooled-quantile.js';
+import { isPermanent } from '../../sim/faults/index.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';

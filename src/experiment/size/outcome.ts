@@ -1,8 +1,8 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
 
-import { formatDuration } from '../../observe/format.js';
-import type { Measurable } from '../../observe/measure.js';
-import type { SizingResult, SizingStep } from '../../observe/sweep.js';
+import { formatDuration } from '../../analysis/format.js';
+import type { Measurable } from '../../analysis/metrics/measure.js';
+import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
 import type { BoundFigure, Judged } from './judge.js';
 import { contradiction, type Found, type Goal } from './search.js';
 

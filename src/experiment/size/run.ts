@@ -3,9 +3,10 @@
  *
  * Connects the search (`search.ts`) with the judge of a single value (`judge.ts`). Every value uses the same seeds.
  */
+
+import { formatCount } from '../../analysis/format.js';
+import type { SizingResult } from '../../analysis/results/sweep.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
-import { formatCount } from '../../observe/format.js';
-import type { SizingResult } from '../../observe/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';

@@ -1,7 +1,8 @@
 /** Corrects the judgement of values whose backlog grows, or whose runs end before queues are in a steady state. */
+
+import { formatDuration } from '../../analysis/format.js';
+import type { What } from '../../analysis/metrics/measure.js';
 import type { Duration } from '../../kernel/time.js';
-import { formatDuration } from '../../observe/format.js';
-import type { What } from '../../observe/measure.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isOfQueues } from '../aggregate/trust.js';
 import { LONGER_RUNS } from '../steadiness/length.js';

@@ -1,8 +1,9 @@
 /** Which stations clients wait for, and how soon all clients of a closed loop have sent a new request. */
+
+import { maxOf, meanOf } from '../../analysis/metrics/histogram.js';
+import { answeredOf, type Metrics, tallyOf } from '../../analysis/metrics/metrics.js';
 import type { Duration } from '../../kernel/time.js';
-import { maxOf, meanOf } from '../../observe/histogram.js';
-import { answeredOf, type Metrics, tallyOf } from '../../observe/metrics.js';
-import type { ClientGroup } from '../../scenario/scenario.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { type StatedQueue, type StationSums, stayOf } from './station.js';
 
 export interface ClientWatch {

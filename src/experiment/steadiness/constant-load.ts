@@ -1,7 +1,9 @@
 /** Whether the load and system stay constant after the warm-up, so that a steady state can exist. */
-import type { Fault } from '../../faults/index.js';
+
 import type { Instant } from '../../kernel/time.js';
-import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Fault } from '../../sim/faults/index.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 
 export interface Change {
   /** Description, for a sentence. */

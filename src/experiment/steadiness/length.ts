@@ -1,7 +1,8 @@
 /** How long runs must be, and how many are needed, given the correlation time of their queues. */
+
+import { observationsFor } from '../../analysis/stats/correlation.js';
 import { exp } from '../../kernel/math.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { observationsFor } from '../../stats/correlation.js';
 import type { Memory } from './station.js';
 
 /** Runs must be long enough for quantiles up to this one. */

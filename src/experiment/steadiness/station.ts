@@ -2,12 +2,13 @@
  * Correlation time and growth of one station's queue, from the load that the scenario states or that runs have
  * measured.
  */
+
+import { maxOf, meanOf } from '../../analysis/metrics/histogram.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { StationMetrics } from '../../analysis/metrics/station.js';
+import { correlationTime, type LoadedQueue } from '../../analysis/stats/correlation.js';
+import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { maxOf, meanOf } from '../../observe/histogram.js';
-import type { Metrics } from '../../observe/metrics.js';
-import type { StationMetrics } from '../../observe/station.js';
-import { correlationTime, type LoadedQueue } from '../../stats/correlation.js';
-import { addLevels, type Changes, growthOf, noChanges } from '../../stats/growth.js';
 import { missingShare } from './length.js';
 
 /** What a scenario states about a group's queues. */

@@ -1,6 +1,6 @@
 /** Notes in results about steadiness, with recommendations. */
-import { formatCount, formatDuration, formatNumber } from '../../observe/format.js';
-import type { SteadinessResult } from '../../observe/result.js';
+import { formatCount, formatDuration, formatNumber } from '../../analysis/format.js';
+import type { SteadinessResult } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Queue, Steadiness } from '../steadiness.js';
 

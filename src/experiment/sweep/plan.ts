@@ -2,9 +2,10 @@
  * Plans a sweep: parses the scenario of each point before the first run, so that errors are reported at once. Of a grid
  * that does not fit into memory, it parses each value and the points that the result lists.
  */
+
+import { formatCount } from '../../analysis/format.js';
+import type { SweepParameter, SweepPoint } from '../../analysis/results/sweep.js';
 import { UsageError } from '../../kernel/thrown.js';
-import { formatCount } from '../../observe/format.js';
-import type { SweepParameter, SweepPoint } from '../../observe/sweep.js';
 import type { SweptPath } from '../../scenario/read/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';

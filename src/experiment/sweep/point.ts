@@ -3,9 +3,10 @@
  *
  * Keeps no single run.
  */
+
+import type { SweepPoint } from '../../analysis/results/sweep.js';
 import { groupedBy } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
-import type { SweepPoint } from '../../observe/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { createAggregate } from '../aggregate.js';
 import { type PrecisionWatch, watchPrecision } from '../precision.js';

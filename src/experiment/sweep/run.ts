@@ -1,6 +1,6 @@
 /** Runs the points of a sweep concurrently, and aggregates each of them. */
-import { formatCount } from '../../observe/format.js';
-import type { SweepPoint, SweepResult } from '../../observe/sweep.js';
+import { formatCount } from '../../analysis/format.js';
+import type { SweepPoint, SweepResult } from '../../analysis/results/sweep.js';
 import { limitsOf } from '../aggregate/budget.js';
 import { ROW_QUANTILES } from '../aggregate/figures.js';
 import { warmedUp } from '../pilots.js';

@@ -4,8 +4,8 @@
  * Only for clients in a closed loop, whose number is the concurrency; with open arrivals, throughput says nothing about
  * scaling. `stats/theory/usl.ts` has the law and its fit.
  */
-import type { ScalabilityFit, SweepParameter, SweepPoint } from '../../observe/sweep.js';
-import { fitUsl, type Measurement, uslPeak, uslThroughput } from '../../stats/theory.js';
+import type { ScalabilityFit, SweepParameter, SweepPoint } from '../../analysis/results/sweep.js';
+import { fitUsl, type Measurement, uslPeak, uslThroughput } from '../../analysis/stats/theory.js';
 
 /** Minimum number of points for three coefficients. */
 const POINTS_MIN = 3;

@@ -1,5 +1,5 @@
 /** The latency that clients see of a station, including those that it forwards requests to. */
-import { quantilesThrough } from '../../stats/theory.js';
+import { quantilesThrough } from '../../analysis/stats/theory.js';
 import type { Known } from './known.js';
 import type { TheoryStation } from './stations.js';
 import { visitsOf, waysFrom } from './visits.js';

@@ -2,13 +2,15 @@
  * The fluid model of a backlog: it changes at the rate of publishes minus the capacity of the consumers that are up
  * (Newell, Applications of Queueing Theory, 1982, ch. 2). It ignores randomness, so it fits large backlogs.
  */
-import { type Distribution, mean } from '../../distributions/index.js';
+
+import { type Flow, fateOf } from '../../analysis/history/deliveries.js';
+import type { BacklogRow } from '../../analysis/results/result.js';
+import type { FaultRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
-import { type Flow, fateOf } from '../../observe/deliveries.js';
-import type { BacklogRow } from '../../observe/result.js';
-import type { FaultRecord } from '../../observe/run-record.js';
-import type { ClientGroup, NodeGroup, Scenario } from '../../scenario/scenario.js';
+import { type Distribution, mean } from '../../language/distributions/index.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 
 /** A period with constant rates, per ns. */
 interface Phase {

@@ -1,5 +1,5 @@
 /** Closed forms for stations with a fixed population of customers. */
-import { finiteSource, mva } from '../../stats/theory.js';
+import { finiteSource, mva } from '../../analysis/stats/theory.js';
 import type { ClosedFlow } from './flows.js';
 import type { StationTheory } from './known.js';
 import type { TheoryStation } from './stations.js';

@@ -3,12 +3,14 @@
  *
  * `undefined` if anything in the scenario is unsupported, because then no flow is certain.
  */
-import type { BatchSize } from '../../arrivals/index.js';
-import { type Distribution, inSeconds, mean } from '../../distributions/index.js';
+
 import { invariant } from '../../kernel/invariant.js';
+import type { BatchSize } from '../../language/arrivals/index.js';
+import { type Distribution, inSeconds, mean } from '../../language/distributions/index.js';
 import type { Queue } from '../../model/model.js';
 import type { Policy } from '../../model/policy.js';
-import type { ClientGroup, NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../simulate.js';
 import type { TheoryStation } from './stations.js';
 

@@ -4,10 +4,7 @@
  *
  * Supports one front node, used by all clients, and one group of stations behind it.
  */
-import { POLICY_DEFAULTS } from '../../calls/defaults.js';
-import type { Distribution } from '../../distributions/index.js';
-import type { Spread } from '../../model/model.js';
-import type { ClientGroup, Scenario } from '../../scenario/scenario.js';
+
 import {
   forkJoin,
   isStable,
@@ -15,7 +12,12 @@ import {
   redundancy,
   type Theory,
   tailAtScale,
-} from '../../stats/theory.js';
+} from '../../analysis/stats/theory.js';
+import type { Distribution } from '../../language/distributions/index.js';
+import type { Spread } from '../../model/model.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../simulate.js';
 import type { Answers } from './answers.js';
 import { ofOne } from './answers.js';

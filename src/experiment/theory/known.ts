@@ -1,5 +1,5 @@
 /** Predictions of a scenario, by the rows of results that they belong to. */
-import type { Theory } from '../../stats/theory.js';
+import type { Theory } from '../../analysis/stats/theory.js';
 import { rowKey, rowOf } from './row-key.js';
 
 /** A theory and its station; theories of networks name stations themselves. */

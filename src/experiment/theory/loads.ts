@@ -3,9 +3,10 @@
  *
  * Known exactly before any run.
  */
-import { type Distribution, mean } from '../../distributions/index.js';
-import type { LoadedQueue } from '../../stats/correlation.js';
-import { momentsOf, trafficEquations } from '../../stats/theory.js';
+
+import type { LoadedQueue } from '../../analysis/stats/correlation.js';
+import { momentsOf, trafficEquations } from '../../analysis/stats/theory.js';
+import { type Distribution, mean } from '../../language/distributions/index.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import type { Flow } from './flows.js';
 import type { TheoryStation } from './stations.js';

@@ -6,8 +6,9 @@
  * with one server, the mean wait needs the second moment of the service time. All servers are assumed to be spare, so
  * that existing moments are never denied.
  */
-import type { Distribution } from '../../distributions/index.js';
-import { ALL_MOMENTS, type Moments } from '../../observe/station.js';
+
+import { ALL_MOMENTS, type Moments } from '../../analysis/metrics/station.js';
+import type { Distribution } from '../../language/distributions/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../simulate.js';
 import { stationsOf, type TheoryStation } from './stations.js';

@@ -1,5 +1,5 @@
 /** Closed forms for stations with arrivals from outside: single queues, or a Jackson network. */
-import type { Distribution } from '../../distributions/index.js';
+
 import {
   batches,
   equalBatches,
@@ -10,7 +10,8 @@ import {
   type QueueDescription,
   type Theory,
   theoryOfQueue,
-} from '../../stats/theory.js';
+} from '../../analysis/stats/theory.js';
+import type { Distribution } from '../../language/distributions/index.js';
 import type { Flow } from './flows.js';
 import { isSingle } from './flows.js';
 import type { StationTheory } from './known.js';

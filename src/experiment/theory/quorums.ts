@@ -4,12 +4,19 @@
  * Only if nothing but the model's four delays takes time, and all nodes of the group are replicas. Uses Monte Carlo
  * trials with fixed random numbers.
  */
-import type { Distribution } from '../../distributions/index.js';
-import { mean } from '../../distributions/index.js';
+
+import {
+  kStaleness,
+  missProbability,
+  type Quorum,
+  type WarsResult,
+  wars,
+} from '../../analysis/stats/theory.js';
+import type { Distribution } from '../../language/distributions/index.js';
+import { mean } from '../../language/distributions/index.js';
 import type { Quorums } from '../../model/model.js';
 import type { MeasuresSpec } from '../../model/params.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
-import { kStaleness, missProbability, type Quorum, type WarsResult, wars } from '../../stats/theory.js';
 import type { Models } from '../simulate.js';
 import { afterName, rowKey } from './row-key.js';
 

@@ -1,6 +1,7 @@
 /** Keys of result rows, to match predictions with figures. */
-import { formatDuration } from '../../model/quantity-format.js';
-import type { Prediction } from '../../stats/theory.js';
+
+import type { Prediction } from '../../analysis/stats/theory.js';
+import { formatDuration } from '../../language/quantity-format.js';
 
 export interface RowName {
   readonly metric: string;

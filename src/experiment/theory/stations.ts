@@ -1,6 +1,6 @@
 /** The stations of a scenario as queueing theory describes them; times in seconds. */
-import type { Distribution } from '../../distributions/index.js';
-import { inSeconds } from '../../distributions/index.js';
+import type { Distribution } from '../../language/distributions/index.js';
+import { inSeconds } from '../../language/distributions/index.js';
 import type { Discipline, Queue } from '../../model/model.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../simulate.js';

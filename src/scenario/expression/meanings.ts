@@ -4,28 +4,28 @@
  * A test checks that each kind's words match its examples.
  */
 
-import { ARRIVALS } from '../../arrivals/index.js';
-import { BACKOFFS } from '../../calls/backoff.js';
-import { BALANCES } from '../../calls/balance.js';
-import { BREAKERS } from '../../calls/breaker.js';
-import { BUDGETS } from '../../calls/budget.js';
-import { EJECTS } from '../../calls/eject.js';
-import { FALLBACKS } from '../../calls/fallback.js';
-import { HEDGES } from '../../calls/hedge.js';
-import { LIMITS } from '../../calls/limit.js';
-import { PACES } from '../../calls/pace.js';
-import { LIKES } from '../../calls/programs.js';
-import { PUSHBACKS } from '../../calls/pushback.js';
-import { RETRY_RULES } from '../../calls/retry-rule.js';
-import { DISTRIBUTIONS } from '../../distributions/index.js';
-import { EXPECTATIONS } from '../../expectations/index.js';
-import { KEY_CHOICES } from '../../keys/index.js';
+import { ARRIVALS } from '../../language/arrivals/index.js';
+import { DISTRIBUTIONS } from '../../language/distributions/index.js';
+import { KEY_CHOICES } from '../../language/keys/index.js';
+import { PARTITIONS } from '../../language/selectors/partition.js';
+import { SELECTORS } from '../../language/selectors/selector.js';
 import { withDefaults } from '../../language/variants.js';
 import type { Word } from '../../language/word.js';
-import { PARTITIONS } from '../../selectors/partition.js';
-import { SELECTORS } from '../../selectors/selector.js';
-import { STEPS } from '../../steps/index.js';
-import { TRANSACTIONS } from '../../transactions/index.js';
+import { BACKOFFS } from '../../sim/calls/backoff.js';
+import { BALANCES } from '../../sim/calls/balance.js';
+import { BREAKERS } from '../../sim/calls/breaker.js';
+import { BUDGETS } from '../../sim/calls/budget.js';
+import { EJECTS } from '../../sim/calls/eject.js';
+import { FALLBACKS } from '../../sim/calls/fallback.js';
+import { HEDGES } from '../../sim/calls/hedge.js';
+import { LIMITS } from '../../sim/calls/limit.js';
+import { PACES } from '../../sim/calls/pace.js';
+import { LIKES } from '../../sim/calls/programs.js';
+import { PUSHBACKS } from '../../sim/calls/pushback.js';
+import { RETRY_RULES } from '../../sim/calls/retry-rule.js';
+import { STEPS } from '../../sim/steps/index.js';
+import { TRANSACTIONS } from '../../sim/workload/transaction-kinds/index.js';
+import { EXPECTATIONS } from '../expectations/index.js';
 
 interface Kind {
   readonly about: string;

@@ -1,8 +1,8 @@
 /** Parses the end of the warm-up: `5s`, `1000 operations`, `mser-5`. */
 import type { Instant } from '../../kernel/time.js';
 import type { Read } from '../../language/problem.js';
+import { parseQuantity } from '../../language/quantity.js';
 import { didYouMean } from '../../language/suggest.js';
-import { parseQuantity } from '../../model/quantity.js';
 import type { WarmUpBy } from '../scenario.js';
 
 export interface WarmUp {

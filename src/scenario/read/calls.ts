@@ -1,7 +1,5 @@
 /** Reads the section `calls` of a node group: the policies of its nodes, by callee. */
-import { policyOf } from '../../calls/defaults.js';
-import { fieldsLike } from '../../calls/policy.js';
-import { programOf, withProgram } from '../../calls/programs.js';
+
 import type { Node } from '../../language/document.js';
 import {
   entriesOf,
@@ -12,7 +10,10 @@ import {
   type Section,
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
-import { type Groups, namesOf } from '../../selectors/groups.js';
+import { policyOf } from '../../sim/calls/defaults.js';
+import { fieldsLike } from '../../sim/calls/policy.js';
+import { programOf, withProgram } from '../../sim/calls/programs.js';
+import { type Groups, namesOf } from '../../sim/declared-groups.js';
 import type { ScenarioContext } from '../fields.js';
 import type { NodeGroup } from '../scenario.js';
 

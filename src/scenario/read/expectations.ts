@@ -1,14 +1,15 @@
 /** Reads the sections `expect` (required) and `judge` (only reported). */
+
+import type { Node } from '../../language/document.js';
+import { itemsOf, join, type ParseContext, received } from '../../language/section.js';
+import { oneOf } from '../../language/suggest.js';
+import type { Groups } from '../../sim/declared-groups.js';
 import {
   EXPECTATIONS,
   type Expectation,
   parseExpectation,
   resolveExpectation,
-} from '../../expectations/index.js';
-import type { Node } from '../../language/document.js';
-import { itemsOf, join, type ParseContext, received } from '../../language/section.js';
-import { oneOf } from '../../language/suggest.js';
-import type { Groups } from '../../selectors/groups.js';
+} from '../expectations/index.js';
 import type { NodeGroup } from '../scenario.js';
 import { resourcesOf } from './params.js';
 

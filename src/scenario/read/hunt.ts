@@ -7,15 +7,16 @@
  *       vary: { nodes.db.params.reads: [log, lease], nodes.db.params.heartbeat: 10ms..200ms }
  *       sometimes: ['db: a snapshot is installed during partition']
  */
-import type { AnyFault, Fault } from '../../faults/index.js';
-import { FAULTS } from '../../faults/index.js';
+
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
+import { durationNotation } from '../../language/quantity-format.js';
 import { isNull, join, readFields, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
-import { durationNotation } from '../../model/quantity-format.js';
+import type { AnyFault, Fault } from '../../sim/faults/index.js';
+import { FAULTS } from '../../sim/faults/index.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Hunting, Scenario } from '../scenario.js';
 import type { Check } from './sweep.js';

@@ -1,8 +1,8 @@
 /** Reads the section `network`: the defaults of all links, and exceptions. */
 import type { Node } from '../../language/document.js';
+import type { Link } from '../../language/links/link.js';
 import { itemsOf, join, readFields } from '../../language/section.js';
-import type { Link } from '../../links/link.js';
-import { checkSelector, type Groups } from '../../selectors/groups.js';
+import { checkSelector, type Groups } from '../../sim/declared-groups.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Network } from '../scenario.js';
 

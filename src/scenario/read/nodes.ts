@@ -4,20 +4,21 @@
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */
 
-import { CLIENT_DEFAULTS, policyOf } from '../../calls/defaults.js';
-import { withProgram } from '../../calls/programs.js';
 import type { Entry, Node } from '../../language/document.js';
 import { entriesOf, isNull, join, quoted, readFields, received } from '../../language/section.js';
+import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
 import { TXN } from '../../model/transaction.js';
-import type { Group, Groups } from '../../selectors/groups.js';
-import { namesOf } from '../../selectors/groups.js';
-import { NAME } from '../../selectors/selector.js';
-import { checkSteps, type OperationSteps, OTHER } from '../../steps/index.js';
+import { CLIENT_DEFAULTS, policyOf } from '../../sim/calls/defaults.js';
+import { withProgram } from '../../sim/calls/programs.js';
+import type { Group, Groups } from '../../sim/declared-groups.js';
+import { namesOf } from '../../sim/declared-groups.js';
+import { checkSteps, type OperationSteps, OTHER } from '../../sim/steps/index.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
-import type { ClientGroup, NodeGroup } from '../scenario.js';
+import type { NodeGroup } from '../scenario.js';
 import { checkPolicy, fieldsFor, readCalls } from './calls.js';
 import { readObject } from './operations.js';
 import { readParams } from './params.js';

@@ -1,12 +1,12 @@
 /** Reads the operations of a client group: their shares, and the type of object behind each key. */
-import { WEIGHT_TOLERANCE } from '../../distributions/weighted.js';
+import { WEIGHT_TOLERANCE } from '../../language/distributions/weighted.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
+import { notation } from '../../language/quantity-format.js';
 import { entriesOf, join, type ParseContext, plain, quoted, received } from '../../language/section.js';
-import { notation } from '../../model/quantity-format.js';
-import { NAME } from '../../selectors/selector.js';
+import { NAME } from '../../language/selectors/selector.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { OPERATIONS_DEFAULT, weightField } from '../fields.js';
-import type { ClientGroup } from '../scenario.js';
 
 type Operations = ClientGroup['operations'];
 

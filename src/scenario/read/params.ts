@@ -1,11 +1,12 @@
 /** Reads the parameters of a model, checks them against its definition, and adds defaults. */
-import { type Distribution, parseDistribution, quantile } from '../../distributions/index.js';
-import { readHeaders } from '../../faults/respond/headers.js';
+
 import { invariant } from '../../kernel/invariant.js';
+import { type Distribution, parseDistribution, quantile } from '../../language/distributions/index.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
 import type { Outside } from '../../language/outside.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
+import { expectedQuantity, parseQuantity } from '../../language/quantity.js';
 import {
   entriesOf,
   isNull,
@@ -18,8 +19,8 @@ import {
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Draw, ParamSpec, ParamsSpec } from '../../model/params.js';
-import { expectedQuantity, parseQuantity } from '../../model/quantity.js';
-import { type Group, type Groups, namesOf } from '../../selectors/groups.js';
+import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import { readHeaders } from '../../sim/faults/respond/headers.js';
 import type { ParamSetting } from '../scenario.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 

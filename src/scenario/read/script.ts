@@ -1,7 +1,7 @@
 /** Rules for client groups with a `script`, which takes the place of their arrivals and operations. */
 import type { Node } from '../../language/document.js';
 import { join, type ParseContext, type Section } from '../../language/section.js';
-import type { Groups } from '../../selectors/groups.js';
+import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields } from '../fields.js';
 
 /** Fields that make no sense beside a script. */

@@ -1,5 +1,5 @@
 /** Reads the named transactions of a client group. */
-import { transactionsAt } from '../../expectations/client-claims.js';
+
 import type { Node } from '../../language/document.js';
 import {
   entriesOf,
@@ -10,12 +10,13 @@ import {
   readFields,
   type Section,
 } from '../../language/section.js';
+import { NAME } from '../../language/selectors/selector.js';
 import { TXN } from '../../model/transaction.js';
-import type { Group, Groups } from '../../selectors/groups.js';
-import { NAME } from '../../selectors/selector.js';
-import { dataOf, type TransactionKinds } from '../../transactions/index.js';
+import type { Group, Groups } from '../../sim/declared-groups.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { dataOf, type TransactionKinds } from '../../sim/workload/transaction-kinds/index.js';
+import { transactionsAt } from '../expectations/client-claims.js';
 import { type AllFields, transactionField } from '../fields.js';
-import type { ClientGroup } from '../scenario.js';
 import { readOperations } from './operations.js';
 
 const EXPECTED = 'transactions by name, such as { pay: transfer, total: audit }';

@@ -3,8 +3,8 @@ import type { Node } from '../../language/document.js';
 import { type ParseContext, quoted } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
-import type { Step } from '../../steps/index.js';
-import { insideOf, wordOf } from '../../steps/words.js';
+import type { Step } from '../../sim/steps/index.js';
+import { insideOf, wordOf } from '../../sim/steps/words.js';
 import type { ParamSetting, Scenario } from '../scenario.js';
 import { sentAs } from './transactions.js';
 

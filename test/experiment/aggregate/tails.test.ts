@@ -1,10 +1,10 @@
 /** Intervals of quantiles from the tails of all runs: the same however many runs are put together. */
 import { describe, expect, test } from 'vitest';
+import type { What } from '../../../src/analysis/metrics/measure.js';
+import { measure } from '../../../src/analysis/metrics/measure.js';
+import { createMetrics, emptyMetrics, mergeMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { createTails } from '../../../src/experiment/aggregate/tails.js';
-import type { What } from '../../../src/observe/measure.js';
-import { measure } from '../../../src/observe/measure.js';
-import { createMetrics, emptyMetrics, mergeMetrics } from '../../../src/observe/metrics.js';
-import { exponential, stream, times } from '../../stats/experiments.js';
+import { exponential, stream, times } from '../../analysis/stats/experiments.js';
 import { once } from '../../support/once.js';
 
 const MS = 1e6;

@@ -1,11 +1,11 @@
 /** The messages of a window: which are shown, and what is told of what they said. */
 import { expect, test } from 'vitest';
-import { arrows, type Grid } from '../../../reports/space-time-arrows.js';
-import { placeMarks, placeSaid } from '../../../reports/space-time-labels.js';
+import { arrows, type Grid } from '../../../reports/charts/space-time-arrows.js';
+import { placeMarks, placeSaid } from '../../../reports/charts/space-time-labels.js';
 import { messageText } from '../../../src/experiment/detail/message-text.js';
 import { type Span, windowRows } from '../../../src/experiment/detail/window.js';
 import type { Message } from '../../../src/model/message.js';
-import { createTrace } from '../../../src/world/trace.js';
+import { createTrace } from '../../../src/sim/world/trace.js';
 import { MS } from '../../support/scenario.js';
 
 const NAMES = ['db/1', 'db/2', 'app/1'];

@@ -1,14 +1,14 @@
 /** Drawn scenarios stay within what models assume; told from the plans and, where it depends on the run, from runs. */
 import { describe, expect, test } from 'vitest';
-import { quantile } from '../../../src/distributions/index.js';
+import type { FaultRecord } from '../../../src/analysis/run-record.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import type { Fault, FaultAction } from '../../../src/faults/index.js';
-import { faultText } from '../../../src/faults/index.js';
+import { quantile } from '../../../src/language/distributions/index.js';
+import type { Selector } from '../../../src/language/selectors/selector.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import type { Mishap } from '../../../src/model/model.js';
-import type { FaultRecord } from '../../../src/observe/run-record.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
-import type { Selector } from '../../../src/selectors/selector.js';
+import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
+import { faultText } from '../../../src/sim/faults/index.js';
 import { clientGroup, MS, nodeGroup, S } from '../../support/scenario.js';
 import {
   casesOf,

@@ -1,9 +1,9 @@
 /** Hunts on systems of services: faults on any node and any edge, as long as those who ask are patient. */
 import { expect, test } from 'vitest';
 import { distinctTimes } from '../../../src/experiment/hunt/own-times.js';
-import type { Fault } from '../../../src/faults/index.js';
-import { selectorsOf } from '../../../src/faults/index.js';
-import { groupsOf } from '../../../src/selectors/selector.js';
+import { groupsOf } from '../../../src/language/selectors/selector.js';
+import type { Fault } from '../../../src/sim/faults/index.js';
+import { selectorsOf } from '../../../src/sim/faults/index.js';
 import { casesOf, drawn, models, read } from './systems.js';
 
 const SHOP = `

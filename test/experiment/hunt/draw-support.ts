@@ -1,13 +1,13 @@
 /** What tests of drawn scenarios share: models that stand more or less, scenarios with them, and what a fault does. */
 
 import { type Cases, drawScenario } from '../../../src/experiment/hunt/draw.js';
-import type { Fault } from '../../../src/faults/index.js';
+import type { Selector } from '../../../src/language/selectors/selector.js';
 import type { AdminRequest, AnyModel, Assumptions } from '../../../src/model/index.js';
 import { defineModel } from '../../../src/model/index.js';
 import type { Mishap } from '../../../src/model/model.js';
 import { huntingOf } from '../../../src/scenario/read/hunt.js';
 import type { Hunting, Network, Scenario } from '../../../src/scenario/scenario.js';
-import type { Selector } from '../../../src/selectors/selector.js';
+import type { Fault } from '../../../src/sim/faults/index.js';
 import { clientGroup, MS, nodeGroup, retrying, S, scenario } from '../../support/scenario.js';
 
 const admin: readonly AdminRequest[] = [

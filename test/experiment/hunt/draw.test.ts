@@ -3,11 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
 import { drawScenario } from '../../../src/experiment/hunt/draw.js';
-import type { Fault } from '../../../src/faults/index.js';
-import { FAULTS } from '../../../src/faults/index.js';
 import { parseScenario } from '../../../src/scenario/parse.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import type { Fault } from '../../../src/sim/faults/index.js';
+import { FAULTS } from '../../../src/sim/faults/index.js';
 import { raftGroup } from '../../models/consensus/raft-scenarios.js';
 import { effort } from '../../support/effort.js';
 import { clientGroup, MS, nodeGroup, S } from '../../support/scenario.js';

@@ -1,6 +1,7 @@
 /** Parts of a hunt merge into what one hunt of all seeds comes to; what does not belong together is refused. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { HuntResult, Minimal } from '../../../src/analysis/results/hunt.js';
 import type { CaseOutcome } from '../../../src/experiment/hunt/case.js';
 import { mergeHunts } from '../../../src/experiment/hunt/merge.js';
 import { createHunt, type HuntOptions } from '../../../src/experiment/hunt.js';
@@ -8,7 +9,6 @@ import type { LostRun } from '../../../src/experiment/run-one.js';
 import { seedAt, seedIndex, shardOf } from '../../../src/experiment/seeds.js';
 import { sumDigests } from '../../../src/kernel/digest.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import type { HuntResult, Minimal } from '../../../src/observe/hunt.js';
 import { scenario } from '../runs.js';
 
 const KINDS = ['partition', 'crash', 'pause', 'disk'];

@@ -9,7 +9,7 @@ import { PASSES } from '../../../src/experiment/hunt/simpler.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../src/scenario/scenario.js';
-import { printSteps } from '../../../src/steps/index.js';
+import { printSteps } from '../../../src/sim/steps/index.js';
 import { textOf } from '../../support/small-scenario.js';
 import { casesOf, drawn, models, read } from './systems.js';
 

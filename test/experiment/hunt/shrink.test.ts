@@ -7,13 +7,13 @@ import { drawScenario } from '../../../src/experiment/hunt/draw.js';
 import { shrink } from '../../../src/experiment/hunt/shrink.js';
 import { isSmaller, measureOf } from '../../../src/experiment/hunt/simpler/measure.js';
 import type { Models } from '../../../src/experiment/simulate.js';
-import type { Fault, FaultAction } from '../../../src/faults/index.js';
-import { faultText } from '../../../src/faults/index.js';
+import type { Selector } from '../../../src/language/selectors/selector.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { parseScenario } from '../../../src/scenario/parse.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
-import type { Selector } from '../../../src/selectors/selector.js';
+import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
+import { faultText } from '../../../src/sim/faults/index.js';
 import { clientGroup, MS, nodeGroup, retrying, S, scenario } from '../../support/scenario.js';
 
 const db = { kind: 'group', group: 'db' } as const;

@@ -10,11 +10,11 @@ import {
 } from '../../../src/experiment/hunt/simpler/measure.js';
 import type { Simpler } from '../../../src/experiment/hunt/simpler/step.js';
 import { PASSES, simplerPlans } from '../../../src/experiment/hunt/simpler.js';
-import { faultText } from '../../../src/faults/index.js';
 import { parseScenario } from '../../../src/scenario/parse.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import { faultText } from '../../../src/sim/faults/index.js';
 import { base, parsed, scenarios } from '../../scenario/arbitrary.js';
 import { models } from '../../scenario/models.js';
 import { effort } from '../../support/effort.js';

@@ -10,7 +10,7 @@ import { createSizeJudge, looksOf } from '../../../src/experiment/size/judge.js'
 import { summarise } from '../../../src/experiment/summary.js';
 import { normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
-import { type Brief, MS } from '../../observe/operations.js';
+import { type Brief, MS } from '../../analysis/operations.js';
 import { bound, content, many, record, scenario } from '../runs.js';
 
 const mean = bound('mean(app) < 10ms', { kind: 'mean' }, '<', 10 * MS);

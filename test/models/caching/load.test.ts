@@ -1,6 +1,6 @@
 /** What reaches the store: stampedes, shards, replicas and restarts. */
 import { describe, expect, test } from 'vitest';
-import { ALGORITHMS } from '../../../src/partitioning/index.js';
+import { ALGORITHMS } from '../../../models/kit/partitioners/index.js';
 import { every, type Parts, parsed, run } from './rig.js';
 
 const taking = (time: string) => ({ model: 'service', params: { operations: [`wait ${time}`] } });

@@ -13,8 +13,8 @@ import {
 } from '../../../models/clocks/stamps/clocks.js';
 import { stamps, stampsWith } from '../../../models/clocks/stamps.js';
 import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { assertHolds, loadScenario } from '../../../src/host/testing/index.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import { assertHolds, loadScenario } from '../../../src/testing/index.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { MS } from '../../support/scenario.js';

@@ -10,12 +10,12 @@ import { monitor } from '../../../models/kit/raft/monitor.js';
 import type { State } from '../../../models/kit/raft/state.js';
 import type { Ctx, Params, RaftMessage } from '../../../models/kit/raft/types.js';
 import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
-import type { NodeContext } from '../../../src/world/context.js';
-import { createDisk, type NodeDisk } from '../../../src/world/disk.js';
-import { compileHandlers } from '../../../src/world/handlers.js';
-import { deepFreeze } from '../../../src/world/node.js';
-import { signed } from '../../../src/world/signed.js';
-import { watchedBy } from '../../../src/world/watched.js';
+import type { NodeContext } from '../../../src/sim/world/context.js';
+import { createDisk, type NodeDisk } from '../../../src/sim/world/disk.js';
+import { compileHandlers } from '../../../src/sim/world/handlers.js';
+import { deepFreeze } from '../../../src/sim/world/node.js';
+import { signed } from '../../../src/sim/world/signed.js';
+import { watchedBy } from '../../../src/sim/world/watched.js';
 import { MS, S } from '../../support/scenario.js';
 
 export interface Sent {

@@ -1,8 +1,8 @@
 /** Runs Raft through the chaos scenario and says what was wrong, if anything. */
-import { checkLinearizable } from '../../../src/check/linearizability.js';
-import { casRegister } from '../../../src/check/objects/register.js';
+import { checkLinearizable } from '../../../src/analysis/check/linearizability.js';
+import { casRegister } from '../../../src/analysis/check/objects/register.js';
+import type { RunRecord } from '../../../src/analysis/run-record.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import type { RunRecord } from '../../../src/observe/run-record.js';
 import { once } from '../../support/once.js';
 import { chaos, models } from './raft-scenarios.js';
 

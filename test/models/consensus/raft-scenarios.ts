@@ -1,11 +1,12 @@
 /** Scenarios with Raft for tests: groups with every parameter set, and faults as data. */
 import { raft } from '../../../models/consensus/raft.js';
-import { lognormalFromPercentiles } from '../../../src/distributions/index.js';
-import type { Fault, FaultAction } from '../../../src/faults/index.js';
+import { lognormalFromPercentiles } from '../../../src/language/distributions/index.js';
+import type { Partition } from '../../../src/language/selectors/partition.js';
+import type { Selector } from '../../../src/language/selectors/selector.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import type { ClientGroup, NodeGroup, ParamSetting, Scenario } from '../../../src/scenario/scenario.js';
-import type { Partition } from '../../../src/selectors/partition.js';
-import type { Selector } from '../../../src/selectors/selector.js';
+import type { NodeGroup, ParamSetting, Scenario } from '../../../src/scenario/scenario.js';
+import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
+import type { ClientGroup } from '../../../src/sim/workload/client-group.js';
 import { clientGroup, MS, nodeGroup, retrying, S, scenario } from '../../support/scenario.js';
 
 export const uniform = (low: number, high: number) => ({ kind: 'uniform', low, high }) as const;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { logHandlers, logParams, ReplicatedLog } from '../../../models/kit/replicated-log.js';
 import type { Request } from '../../../src/model/index.js';
-import { run } from '../../calls/running.js';
+import { run } from '../../sim/calls/running.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 
 type State = { log: ReplicatedLog<number, number[]>; waiting: Map<number, Request> };

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { PASSES } from '../../../src/experiment/hunt/simpler.js';
-import { followed, hopsOf, scenarioWith, service } from '../../spans/followed.js';
+import { followed, hopsOf, scenarioWith, service } from '../../sim/spans/followed.js';
 import { foretellIn } from '../../support/foretell.js';
 import { models } from '../../support/small-scenario.js';
 

@@ -1,14 +1,14 @@
 /** Claims about deliveries in simulated runs, each with a case that violates it, and the chart's figures. */
 import { describe, expect, test } from 'vitest';
-import { flowsAbout } from '../../../src/check/delivery/run.js';
-import { checkTallyHistory } from '../../../src/check/tallies/from-text.js';
-import type { DeliveryClaim, Lag } from '../../../src/expectations/delivery.js';
+import { flowsAbout } from '../../../src/analysis/check/delivery/run.js';
+import { checkTallyHistory } from '../../../src/analysis/check/tallies/from-text.js';
+import { flowEvents } from '../../../src/analysis/history/flow-history.js';
+import { readJsonlHistory, writeJsonlHistory } from '../../../src/analysis/history/jsonl.js';
+import { worst } from '../../../src/analysis/verdict.js';
 import { backlogRows } from '../../../src/experiment/detail/backlog.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import { flowEvents } from '../../../src/observe/flow-history.js';
-import { readJsonlHistory, writeJsonlHistory } from '../../../src/observe/jsonl.js';
-import { worst } from '../../../src/observe/verdict.js';
+import type { DeliveryClaim, Lag } from '../../../src/scenario/expectations/delivery.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';

@@ -4,6 +4,7 @@
  * Means over 20 runs with fixed seeds, at 4 standard errors of the mean over runs: below 1e-4 each.
  */
 import { describe, expect, test } from 'vitest';
+import { ALGORITHMS, layoutOf, looksOf, member } from '../../../models/kit/partitioners/index.js';
 import { CHANGES, type Figures, measure } from '../../../models/partitioning/placement/measure.js';
 import {
   looksExpected,
@@ -11,9 +12,8 @@ import {
   standardErrorExpected,
 } from '../../../models/partitioning/placement/theory.js';
 import { placement } from '../../../models/partitioning/placement.js';
-import { ALGORITHMS, layoutOf, looksOf, member } from '../../../src/partitioning/index.js';
-import { randomKeys } from '../../partitioning/keys.js';
 import { watched } from '../../support/watched.js';
+import { randomKeys } from '../kit/partitioners/keys.js';
 
 const RUNS = 20;
 const KEYS = 4000;

@@ -5,9 +5,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
+import type { RunRecord } from '../../../src/analysis/run-record.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import type { RunRecord } from '../../../src/observe/run-record.js';
 import { parseScenario } from '../../../src/scenario/parse.js';
 import { birthDeath, expectation } from './markov.js';
 import { misfits } from './simulated.js';

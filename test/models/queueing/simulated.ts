@@ -5,13 +5,13 @@
  * is only the models and the world beneath them. Figures are judged over independent runs.
  */
 import { builtinModels } from '../../../models/index.js';
+import { mean } from '../../../src/analysis/stats/interval.js';
+import { studentQuantile } from '../../../src/analysis/stats/student.js';
 import { compileParams } from '../../../src/experiment/simulate/params.js';
 import type { AnyModel, ParamSpec } from '../../../src/model/index.js';
 import { parseScenario } from '../../../src/scenario/parse.js';
-import { mean } from '../../../src/stats/interval.js';
-import { studentQuantile } from '../../../src/stats/student.js';
-import type { Now, StationWatch, Visit } from '../../../src/world/resource/watch.js';
-import type { World } from '../../../src/world/world.js';
+import type { Now, StationWatch, Visit } from '../../../src/sim/world/resource/watch.js';
+import type { World } from '../../../src/sim/world/world.js';
 import { createWorld } from '../../support/world.js';
 import { askers } from './askers.js';
 

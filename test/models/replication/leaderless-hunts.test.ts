@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
-import { assertHolds, loadScenario } from '../../../src/testing/index.js';
+import { assertHolds, loadScenario } from '../../../src/host/testing/index.js';
 import { effort } from '../../support/effort.js';
 import { load, models } from '../../support/small-scenario.js';
 

@@ -6,10 +6,10 @@
  * the 30 comparisons below, 1.4 % by chance, and seeds are fixed.
  */
 import { describe, expect, test } from 'vitest';
-import type { Distribution } from '../../../src/distributions/index.js';
+import { mean } from '../../../src/analysis/stats/interval.js';
+import { kStaleness, type WarsResult, wars } from '../../../src/analysis/stats/theory.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import { mean } from '../../../src/stats/interval.js';
-import { kStaleness, type WarsResult, wars } from '../../../src/stats/theory.js';
+import type { Distribution } from '../../../src/language/distributions/index.js';
 import { once } from '../../support/once.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 

@@ -4,10 +4,10 @@ import { REUSED } from '../../../models/kit/key-value.js';
 import { mergedValue } from '../../../models/replication/multi-leader/plain.js';
 import { multiLeader } from '../../../models/replication/multi-leader.js';
 import { compileParams } from '../../../src/experiment/simulate/params.js';
+import { loadScenario, type Run, runScenario } from '../../../src/host/testing/index.js';
 import type { Json, Message, Reply } from '../../../src/model/index.js';
 import { conditionsOf } from '../../../src/model/model.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
-import { loadScenario, type Run, runScenario } from '../../../src/testing/index.js';
 import { nodeGroup, S } from '../../support/scenario.js';
 import { addListeners, at, createWorld, MS } from '../../support/world.js';
 

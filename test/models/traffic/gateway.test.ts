@@ -1,6 +1,6 @@
 /** The gateway in whole runs, with the sequences measured on nginx 1.22.1 and HAProxy 2.6.12. Times are in ms. */
 import { expect, test } from 'vitest';
-import { run, server } from '../../calls/running.js';
+import { run, server } from '../../sim/calls/running.js';
 import { type Ctx, MS, modelOf } from '../../support/world.js';
 
 /** How long each request took, with `!` if it failed. Two clients take turns, and three keys. */

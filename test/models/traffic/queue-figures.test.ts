@@ -3,7 +3,7 @@ import { exampleStation } from '../../../models/index.js';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
 import { OWN_QUEUE, type Request } from '../../../src/model/index.js';
 import { parsed, resultOf } from '../../experiment/queues.js';
-import { hopsOf, scenarioWith } from '../../spans/followed.js';
+import { hopsOf, scenarioWith } from '../../sim/spans/followed.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 
 test('requests that wait for a server count as the queue of the balancer', () => {

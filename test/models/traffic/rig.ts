@@ -1,7 +1,7 @@
 /** A balancer in front of servers a, b, c, … on a network without latency, with requests at given times. */
 import { expect } from 'vitest';
 import type { CallResult, Policy, Request } from '../../../src/model/index.js';
-import { run } from '../../calls/running.js';
+import { run } from '../../sim/calls/running.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 
 const S = 1e9;

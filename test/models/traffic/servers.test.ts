@@ -1,6 +1,6 @@
 /** The servers and weights of a balancer must fit the groups of the scenario. */
 import { expect, test } from 'vitest';
-import { leadership } from '../../../reports/leadership.js';
+import { leadership } from '../../../reports/charts/leadership.js';
 import { fewerNodes } from '../../../src/experiment/hunt/simpler/nodes.js';
 import { models, parsed } from '../../experiment/queues.js';
 

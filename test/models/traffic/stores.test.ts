@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseScenario } from '../../../src/scenario/parse.js';
-import { caseOf } from '../../calls/behind.js';
-import { run, server } from '../../calls/running.js';
+import { caseOf } from '../../sim/calls/behind.js';
+import { run, server } from '../../sim/calls/running.js';
 import { effort } from '../../support/effort.js';
 import { models, textOf } from '../../support/small-scenario.js';
 

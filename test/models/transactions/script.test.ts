@@ -1,9 +1,9 @@
 /** Scripts: errors, printing, claims, and the history. */
 import { expect, test } from 'vitest';
+import { recordEvents } from '../../../src/analysis/history/record-history.js';
+import { pairTransactions } from '../../../src/analysis/history/transaction.js';
 import { createAggregate } from '../../../src/experiment/aggregate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { recordEvents } from '../../../src/observe/record-history.js';
-import { pairTransactions } from '../../../src/observe/transaction.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { judged, parsed } from '../../support/judged.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';

@@ -2,28 +2,28 @@ about: "Calls between services: one operation however often it is tried, no more
 mutants:
   - name: a service asks for a request under an id of its own
     source: 'Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), SOSP 2015, §3'
-    file: src/world/callers.ts
+    file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
     find: this.question(request, request, request)
     replace: 'this.question(request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
   - name: a service tells as failed what may have happened
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
-    file: src/world/callers.ts
+    file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
     find: this.answer(node, request, status, value, error, undefined, degraded,
     replace: "this.answer(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
     foundBy: [linearizable(app)]
   - name: of several attempts the last outcome stands, not the weakest
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
-    file: src/calls/calls.ts
-    test: test/calls/outcomes.test.ts
+    file: src/sim/calls/calls.ts
+    test: test/sim/calls/outcomes.test.ts
     find: 'doubt === undefined ? answer :'
     replace: 'doubt !== null ? answer :'
     foundBy: ['one may have happened and the last was refused: nobody knows']
   - name: a redirect begins a new operation
     source: Raft §8
-    file: src/calls/calls.ts
+    file: src/sim/calls/calls.ts
     scenario: scenarios/services/raft-hunt.yaml
     find: this.transmit(attempt, to);
     replace: |-
@@ -33,50 +33,50 @@ mutants:
     foundBy: [linearizable(app)]
   - name: the token of an answer does not get through a service
     source: 'Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994'
-    file: src/world/callers.ts
+    file: src/sim/world/callers.ts
     scenario: scenarios/services/tokens-hunt.yaml
     find: tokens = this.seen.get(id);
     replace: tokens = undefined;
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
   - name: the token of a request does not get through a service
     source: 'Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994'
-    file: src/world/callers.ts
+    file: src/sim/world/callers.ts
     scenario: scenarios/services/tokens-hunt.yaml
     find: 'tokens: joinTokens(request?.tokens, seen)'
     replace: 'tokens: seen'
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
   - name: a write that may have happened counts as safe to try again
     source: 'RFC 9110, §9.2.2: what is not idempotent is not tried again'
-    file: src/calls/retry-rule.ts
+    file: src/sim/calls/retry-rule.ts
     scenario: scenarios/services/quorums-hunt.yaml
     find: (retry === 'safe' && READS.includes(f))
     replace: retry === 'safe'
     foundBy: [linearizable(app)]
   - name: the deadline is not handed down
     source: 'Beyer et al., "Site Reliability Engineering", 2016, chapter 22: deadline propagation'
-    file: src/calls/calls.ts
-    test: test/calls/outcomes.test.ts
+    file: src/sim/calls/calls.ts
+    test: test/sim/calls/outcomes.test.ts
     find: until !== Infinity && policy.passDeadline
     replace: until === 0 && policy.passDeadline
     foundBy: ['the time left, and nobody asks when there is none']
   - name: a breaker counts what began before it opened
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
-    file: src/calls/breaker.ts
-    test: test/calls/breaker.test.ts
+    file: src/sim/calls/breaker.ts
+    test: test/sim/calls/breaker.test.ts
     find: if (of !== period && late === 'ignored') return;
     replace: if (of > period) return;
     foundBy: [what began before it opened says nothing of the callee since]
   - name: a half-open breaker lets everybody through
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
-    file: src/calls/breaker.ts
-    test: test/calls/breaker.test.ts
+    file: src/sim/calls/breaker.ts
+    test: test/sim/calls/breaker.test.ts
     find: if (state === 'open' || hasAllProbes())
     replace: if (state === 'open')
     foundBy: ['half-open it lets so many through, and closes when all of them succeed']
   - name: failures refill the budget of retries
     source: the standard retry mode of the AWS SDKs
-    file: src/calls/calls.ts
-    test: test/calls/retries.test.ts
+    file: src/sim/calls/calls.ts
+    test: test/sim/calls/retries.test.ts
     find: |2-
           edge.balancer.avoid?.(to);
     replace: |2-
@@ -85,15 +85,15 @@ mutants:
     foundBy: ['tokens run out when much fails, and do not when little does']
   - name: jitter is the same for everybody
     source: 'Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015'
-    file: src/calls/backoff.ts
-    test: test/calls/retries.test.ts
+    file: src/sim/calls/backoff.ts
+    test: test/sim/calls/retries.test.ts
     find: random.uniform() * grown(growth, before)
     replace: 0.5 * grown(growth, before)
     foundBy: ['full-jitter(10ms, 2s)']
   - name: who is answered after the operation is over answers it again
     source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013: the first answer counts'
-    file: src/calls/calls.ts
-    test: test/calls/together.test.ts
+    file: src/sim/calls/calls.ts
+    test: test/sim/calls/together.test.ts
     find: |2-
           operation.over = true;
           if (operation.last !== undefined) this.abandon(operation);
@@ -104,15 +104,15 @@ mutants:
     foundBy: [an operation is answered once]
   - name: waiting in vain for a connection counts as a failure of the callee
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
-    file: src/calls/calls.ts
-    test: test/calls/together.test.ts
+    file: src/sim/calls/calls.ts
+    test: test/sim/calls/together.test.ts
     find: operation.edge.breaker?.withdrawn(period);
     replace: operation.edge.breaker?.ended(period, false, this.port.kernel.now);
     foundBy: [who never got a connection says nothing of the callee]
   - name: an attempt that is not needed any more keeps its connection
     source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013'
-    file: src/calls/calls.ts
-    test: test/calls/together.test.ts
+    file: src/sim/calls/calls.ts
+    test: test/sim/calls/together.test.ts
     find: |2-
           this.takeBack(attempt);
           this.close(attempt, undefined);

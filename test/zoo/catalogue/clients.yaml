@@ -10,7 +10,7 @@ mutants:
   - name: a retry under a new sequence number
     source: Raft §8
     seen: 'jetcd 0.8.2 (Jepsen), etcd-io/etcd issue 18424'
-    file: src/calls/request.ts
+    file: src/sim/calls/request.ts
     find: 'policy.idempotencyKeys === false ?'
     replace: 'policy !== undefined ?'
     foundBy: [linearizable(app)]
@@ -41,26 +41,26 @@ mutants:
   - name: an answer to an earlier operation is taken for this one's
     source: 'Raft §8: an answer is to one request'
     seen: 'redis/redis-py issue 2624, behind an outage of ChatGPT in March 2023; apache/cassandra-python-driver pull request 1114'
-    file: src/calls/calls.ts
+    file: src/sim/calls/calls.ts
     find: const attempt = this.waiting.find(id);
     replace: const attempt = this.waiting.all().findLast((each) => each.operation.edge.asker === asker);
     foundBy: [linearizable(app)]
   - name: a timeout is taken for a failure
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
     seen: 'scylladb/scylladb issue 7258'
-    file: src/calls/calls.ts
+    file: src/sim/calls/calls.ts
     find: nothing('unknown', TIMEOUT)
     replace: nothing('fail', TIMEOUT)
     foundBy: [linearizable(app)]
   - name: a redirect counts as done
     source: Raft §8
-    file: src/calls/calls.ts
+    file: src/sim/calls/calls.ts
     find: if (status === 'redirect') this.redirected(attempt, reply);
     replace: "if (status === 'redirect') this.answered(attempt, { ...reply, status: 'ok' });"
     foundBy: [linearizable(app)]
   - name: what is unknown counts as done
     source: Raft §8
-    file: src/calls/calls.ts
+    file: src/sim/calls/calls.ts
     find: "else if (status === 'fail' || status === 'unknown')"
     replace: |-
       else if (status === 'unknown') this.answered(attempt, { ...reply, status: 'ok' });
@@ -69,7 +69,7 @@ mutants:
   - name: what is unknown counts as failed
     source: Raft §8
     seen: 'hashicorp/raft pull request 561 (how it is meant)'
-    file: src/calls/calls.ts
+    file: src/sim/calls/calls.ts
     find: this.failed(attempt, reply as Answer,
     replace: "this.failed(attempt, { ...reply, status: 'fail' } as Answer,"
     foundBy: [linearizable(app)]
@@ -116,7 +116,7 @@ mutants:
     foundBy: [snapshot-complete, state-machine-safety, linearizable(app)]
   - name: a refused request counts as done
     source: Raft §8
-    file: src/workload/clients.ts
+    file: src/sim/workload/clients.ts
     find: "status === 'unknown' ? 'info' : status;"
     replace: "status === 'unknown' ? 'info' : status === 'no' ? 'ok' : status;"
     foundBy: [linearizable(app)]

@@ -2,22 +2,22 @@ about: "Eviction policies and expiry: each has a test that fails if it is broken
 mutants:
   - name: SIEVE's hand starts at the oldest entry each time
     source: Zhang et al. 2024
-    file: src/caching/policies/sieve.ts
-    test: test/caching/libcachesim.test.ts
+    file: models/kit/eviction/policies/sieve.ts
+    test: test/models/kit/eviction/libcachesim.test.ts
     find: "=== 0) store.evict(slot);"
     replace: "=== 0) { store.evict(slot); hand = NONE; }"
     foundBy: ["sieve agrees"]
   - name: S3-FIFO promotes after one hit
     source: Yang et al. 2023
-    file: src/caching/policies/s3-fifo.ts
-    test: test/caching/libcachesim.test.ts
+    file: models/kit/eviction/policies/s3-fifo.ts
+    test: test/models/kit/eviction/libcachesim.test.ts
     find: "HITS_FOR_MAIN = 2"
     replace: "HITS_FOR_MAIN = 1"
     foundBy: ["s3-fifo agrees"]
   - name: jitter lengthens the time to live
-    source: src/caching/README.md
-    file: src/caching/cache.ts
-    test: test/caching/cache.test.ts
+    source: models/kit/eviction/README.md
+    file: models/kit/eviction/cache.ts
+    test: test/models/kit/eviction/cache.test.ts
     find: "1 - jitter"
     replace: "1 + jitter"
     foundBy: ["jitter spreads"]

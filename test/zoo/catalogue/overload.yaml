@@ -72,57 +72,57 @@ mutants:
     foundBy: ["a store that fails"]
   - name: CoDel speeds up linearly
     source: RFC 8289 §5.6
-    file: src/world/resource/codel.ts
-    test: test/world/resource/overload.test.ts
+    file: src/sim/world/resource/codel.ts
+    test: test/sim/world/resource/overload.test.ts
     find: "Math.sqrt(this.count)"
     replace: "this.count"
     foundBy: ["CoDel tolerates"]
   - name: CoDel forgets its last rate
     source: RFC 8289 §5.5
-    file: src/world/resource/codel.ts
-    test: test/world/resource/overload.test.ts
+    file: src/sim/world/resource/codel.ts
+    test: test/sim/world/resource/overload.test.ts
     find: "MEMORY = 16"
     replace: "MEMORY = 0"
     foundBy: ["CoDel resumes"]
   - name: adaptive LIFO is always LIFO
     source: Maurer, Fail at Scale, 2015
-    file: src/world/resource/overload.ts
-    test: test/world/resource/overload.test.ts
+    file: src/sim/world/resource/overload.ts
+    test: test/sim/world/resource/overload.test.ts
     find: "this.overload.lifoAfter ?? Infinity"
     replace: "0"
     foundBy: ["adaptive LIFO"]
   - name: a job displaces one of its own priority
     source: models/traffic/OVERLOAD.md
-    file: src/world/resource/overload.ts
-    test: test/world/resource/overload.test.ts
+    file: src/sim/world/resource/overload.ts
+    test: test/sim/world/resource/overload.test.ts
     find: "<= priority"
     replace: "< priority"
     foundBy: ["a more urgent job"]
   - name: AIMD grows while it is unused
     source: Netflix concurrency-limits
-    file: src/calls/limit/adaptive.ts
-    test: test/calls/adaptive.test.ts
+    file: src/sim/calls/limit/adaptive.ts
+    test: test/sim/calls/adaptive.test.ts
     find: "Number(isUsed(limit, inFlight))"
     replace: "1"
     foundBy: ["AIMD"]
   - name: Vegas ignores a long queue
     source: Netflix concurrency-limits
-    file: src/calls/limit/adaptive.ts
-    test: test/calls/adaptive.test.ts
+    file: src/sim/calls/limit/adaptive.ts
+    test: test/sim/calls/adaptive.test.ts
     find: "dropped || queue > beta"
     replace: "dropped"
     foundBy: ["Vegas"]
   - name: the gradient falls below a half
     source: Netflix concurrency-limits
-    file: src/calls/limit/adaptive.ts
-    test: test/calls/adaptive.test.ts
+    file: src/sim/calls/limit/adaptive.ts
+    test: test/sim/calls/adaptive.test.ts
     find: "Math.max(0.5,"
     replace: "Math.max(0,"
     foundBy: ["the gradient"]
   - name: throttling leaves out its own rejections
     source: Site Reliability Engineering, chapter 21
-    file: src/calls/throttle.ts
-    test: test/calls/adaptive.test.ts
+    file: src/sim/calls/throttle.ts
+    test: test/sim/calls/adaptive.test.ts
     find: "this.ended('unsent');"
     replace: ";"
     foundBy: ["side throttling"]

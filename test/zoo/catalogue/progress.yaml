@@ -2,7 +2,7 @@ about: "Progress: when a majority is up and connected, somebody is answered agai
 mutants:
   - name: a sticky client never moves on
     source: Raft §8
-    file: src/calls/balance.ts
+    file: src/sim/calls/balance.ts
     find: members.indexOf(member) + 1
     replace: members.indexOf(member) + 0
     scenario: scenarios/consensus/raft-hunt-progress.yaml

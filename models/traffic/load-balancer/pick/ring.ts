@@ -6,7 +6,7 @@ import {
   member,
   type Partitioner,
   partitionerOf,
-} from '../../../../src/partitioning/index.js';
+} from '../../../kit/partitioners/index.js';
 import { type Candidate, isBusier, type Picker, totalWeight } from './picker.js';
 
 /** The first server on the ring from the key's place that has at most `boundPercent` of its fair share of the load. */

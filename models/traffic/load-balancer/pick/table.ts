@@ -1,6 +1,6 @@
 /** Algorithms with a table in which each server has as many slots as its weight: static round robin and modulo hashes. */
 import type { Request } from '../../../../src/model/index.js';
-import { type Key, mix32 } from '../../../../src/partitioning/index.js';
+import { type Key, mix32 } from '../../../kit/partitioners/index.js';
 import { type Candidate, type Picker, totalWeight } from './picker.js';
 import { smoothWeighted } from './round-robin.js';
 

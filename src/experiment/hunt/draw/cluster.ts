@@ -1,11 +1,12 @@
 /** Collects what drawing faults needs to know of a scenario: which nodes can be hit, and what their models tolerate. */
-import { type Distribution, quantile } from '../../../distributions/index.js';
-import type { Cluster, Target } from '../../../faults/drawing/cluster.js';
-import { overBy } from '../../../faults/drawing/times.js';
-import { FAULTS } from '../../../faults/index.js';
+
 import type { Duration, Instant } from '../../../kernel/time.js';
+import { type Distribution, quantile } from '../../../language/distributions/index.js';
 import type { Assumptions, Mishap } from '../../../model/model.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import type { Cluster, Target } from '../../../sim/faults/drawing/cluster.js';
+import { overBy } from '../../../sim/faults/drawing/times.js';
+import { FAULTS } from '../../../sim/faults/index.js';
 import type { Models } from '../../simulate.js';
 import { isSystem } from '../asks.js';
 import type { Habit } from '../habits.js';

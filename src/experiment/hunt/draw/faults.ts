@@ -4,9 +4,13 @@
  * First draws which kinds occur (swarm testing), then the number of faults, their times and their effects.
  */
 
-import { crash } from '../../../faults/crash.js';
-import type { Cluster, Target } from '../../../faults/drawing/cluster.js';
-import { groupOf } from '../../../faults/drawing/nodes.js';
+import { cached } from '../../../kernel/cached.js';
+import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
+import { filtered, mapped } from '../../../kernel/collect.js';
+import type { Hunting } from '../../../scenario/scenario.js';
+import { crash } from '../../../sim/faults/crash.js';
+import type { Cluster, Target } from '../../../sim/faults/drawing/cluster.js';
+import { groupOf } from '../../../sim/faults/drawing/nodes.js';
 import {
   drawBeside,
   drawDuration,
@@ -14,19 +18,15 @@ import {
   type Span,
   toStep,
   WAIT,
-} from '../../../faults/drawing/times.js';
-import type { Fault } from '../../../faults/index.js';
-import { type AnyFault, drawAction, faultText } from '../../../faults/index.js';
-import { restart } from '../../../faults/restart.js';
-import { cached } from '../../../kernel/cached.js';
-import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
-import { filtered, mapped } from '../../../kernel/collect.js';
-import type { Hunting } from '../../../scenario/scenario.js';
+} from '../../../sim/faults/drawing/times.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import { type AnyFault, drawAction, faultText } from '../../../sim/faults/index.js';
+import { restart } from '../../../sim/faults/restart.js';
 import { drawGone } from './gone.js';
 import { drawGroup, isJump, victimsOf } from './groups.js';
 import { drawRhythm } from './rhythm.js';
 
-export type { Cluster } from '../../../faults/drawing/cluster.js';
+export type { Cluster } from '../../../sim/faults/drawing/cluster.js';
 export { clusterOf } from './cluster.js';
 
 type Drawn = Omit<Fault, 'text'>;

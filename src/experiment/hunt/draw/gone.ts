@@ -1,13 +1,14 @@
 /** A permanent failure: a minority of nodes stays down until the end of the run, and the others must make progress. */
-import { ask } from '../../../faults/ask.js';
-import { crash } from '../../../faults/crash.js';
-import type { Cluster } from '../../../faults/drawing/cluster.js';
-import { drawMembers } from '../../../faults/drawing/nodes.js';
-import { drawInstant, type Span } from '../../../faults/drawing/times.js';
-import type { AnyFault, Fault, FaultAction } from '../../../faults/index.js';
-import { partition } from '../../../faults/partition.js';
-import { pause } from '../../../faults/pause.js';
+
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
+import { ask } from '../../../sim/faults/ask.js';
+import { crash } from '../../../sim/faults/crash.js';
+import type { Cluster } from '../../../sim/faults/drawing/cluster.js';
+import { drawMembers } from '../../../sim/faults/drawing/nodes.js';
+import { drawInstant, type Span } from '../../../sim/faults/drawing/times.js';
+import type { AnyFault, Fault, FaultAction } from '../../../sim/faults/index.js';
+import { partition } from '../../../sim/faults/partition.js';
+import { pause } from '../../../sim/faults/pause.js';
 
 const OFTEN = 0.5;
 

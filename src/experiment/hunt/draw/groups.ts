@@ -1,12 +1,12 @@
 /** Draws the node group that a fault hits, and finds the nodes that another fault can hit too. */
 
-import { canJump, clock } from '../../../faults/clock.js';
-import type { Target } from '../../../faults/drawing/cluster.js';
-import { isRandom } from '../../../faults/drawing/nodes.js';
-import { type AnyFault, type FaultAction, selectorsOf } from '../../../faults/index.js';
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped } from '../../../kernel/collect.js';
-import { groupsOf, type Selector } from '../../../selectors/selector.js';
+import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
+import { canJump, clock } from '../../../sim/faults/clock.js';
+import type { Target } from '../../../sim/faults/drawing/cluster.js';
+import { isRandom } from '../../../sim/faults/drawing/nodes.js';
+import { type AnyFault, type FaultAction, selectorsOf } from '../../../sim/faults/index.js';
 
 /**
  * Half of the draws are uniform over groups, half over nodes. For clock faults, prefers groups that notice jumps,

@@ -4,9 +4,11 @@
  * The number of operations stays the same, at a lower rate, so that a longer run costs hardly more. Not used if the
  * nodes are busy without clients.
  */
-import type { Arrivals, SingleArrivals } from '../../../arrivals/index.js';
+
 import { type Instant, MILLISECOND } from '../../../kernel/time.js';
-import type { ClientGroup, Scenario } from '../../../scenario/scenario.js';
+import type { Arrivals, SingleArrivals } from '../../../language/arrivals/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { Habits } from '../habits.js';
 
 /** Desired number of the longest times per run. */

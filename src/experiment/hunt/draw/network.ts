@@ -3,13 +3,14 @@
  *
  * Links with their own properties keep them, but get the drawn loss and the like too.
  */
-import { type Distribution, quantile } from '../../../distributions/index.js';
-import type { Cluster } from '../../../faults/drawing/cluster.js';
-import { drawLatency, drawShare, LATE } from '../../../faults/drawing/links.js';
+
 import { type Choose, chance, spread } from '../../../kernel/choose.js';
 import { MILLISECOND } from '../../../kernel/time.js';
-import type { Link } from '../../../links/link.js';
+import { type Distribution, quantile } from '../../../language/distributions/index.js';
+import type { Link } from '../../../language/links/link.js';
 import type { Network } from '../../../scenario/scenario.js';
+import type { Cluster } from '../../../sim/faults/drawing/cluster.js';
+import { drawLatency, drawShare, LATE } from '../../../sim/faults/drawing/links.js';
 
 /** Minimum latency. */
 const SHORTEST = MILLISECOND / 20;

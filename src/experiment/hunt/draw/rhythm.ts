@@ -6,18 +6,18 @@
  * these moments sooner than single ones.
  */
 
-import { ask } from '../../../faults/ask.js';
-import { crash } from '../../../faults/crash.js';
-import { degrade } from '../../../faults/degrade.js';
-import { delay } from '../../../faults/delay.js';
-import { disk } from '../../../faults/disk.js';
-import type { Cluster } from '../../../faults/drawing/cluster.js';
-import { drawBeside, drawNear, rounded, type Span, toStep } from '../../../faults/drawing/times.js';
-import type { Fault } from '../../../faults/index.js';
-import { type AnyFault, drawAction } from '../../../faults/index.js';
-import { slow } from '../../../faults/slow.js';
 import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped, numbersFrom } from '../../../kernel/collect.js';
+import { ask } from '../../../sim/faults/ask.js';
+import { crash } from '../../../sim/faults/crash.js';
+import { degrade } from '../../../sim/faults/degrade.js';
+import { delay } from '../../../sim/faults/delay.js';
+import { disk } from '../../../sim/faults/disk.js';
+import type { Cluster } from '../../../sim/faults/drawing/cluster.js';
+import { drawBeside, drawNear, rounded, type Span, toStep } from '../../../sim/faults/drawing/times.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import { type AnyFault, drawAction } from '../../../sim/faults/index.js';
+import { slow } from '../../../sim/faults/slow.js';
 import { drawGroup, isJump } from './groups.js';
 
 type Drawn = Omit<Fault, 'text'>;

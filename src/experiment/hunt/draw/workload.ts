@@ -4,14 +4,15 @@
  * The number of operations does not exceed the file's, to limit the cost; keys are few, because only operations on the
  * same key can contradict each other.
  */
-import type { Arrivals, SingleArrivals } from '../../../arrivals/index.js';
-import { longestOf } from '../../../calls/longest.js';
-import type { Cluster } from '../../../faults/drawing/cluster.js';
-import { rounded } from '../../../faults/drawing/times.js';
+
 import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
 import { SECOND } from '../../../kernel/time.js';
-import type { Keys } from '../../../keys/index.js';
-import type { ClientGroup } from '../../../scenario/scenario.js';
+import type { Arrivals, SingleArrivals } from '../../../language/arrivals/index.js';
+import type { Keys } from '../../../language/keys/index.js';
+import { longestOf } from '../../../sim/calls/longest.js';
+import type { Cluster } from '../../../sim/faults/drawing/cluster.js';
+import { rounded } from '../../../sim/faults/drawing/times.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
 
 export function drawWorkload(choose: Choose, client: ClientGroup, cluster: Cluster): ClientGroup {
   const longest = longestOf(client);

@@ -4,9 +4,10 @@
  * Earlier simplifications may have removed something that a smaller plan needs. Fewer faults are simpler, even if other
  * parts return; those are then simplified again.
  */
-import type { Fault } from '../../../faults/index.js';
+
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { Fault } from '../../../sim/faults/index.js';
 import { endingAt } from './parts.js';
 import { inOrder, type Plan } from './plans.js';
 import { withText } from './refer.js';

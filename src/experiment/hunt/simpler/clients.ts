@@ -3,10 +3,7 @@
  * those proposals that are simpler.
  */
 
-import { type Arrivals, printArrivals } from '../../../arrivals/index.js';
-import { policyOf } from '../../../calls/defaults.js';
-import { plainClients } from '../../../calls/longest.js';
-import { simplerPolicies } from '../../../calls/policy.js';
+import { formatCount } from '../../../analysis/format.js';
 import {
   roundedDown,
   rounderAbove,
@@ -15,11 +12,15 @@ import {
   smallerFigures,
 } from '../../../kernel/figures.js';
 import { type Duration, MILLISECOND } from '../../../kernel/time.js';
-import type { Keys } from '../../../keys/index.js';
-import { formatDuration } from '../../../model/quantity-format.js';
-import { formatCount } from '../../../observe/format.js';
-import type { ClientGroup, Scenario } from '../../../scenario/scenario.js';
-import { printTransaction, shorterTransactions } from '../../../transactions/index.js';
+import { type Arrivals, printArrivals } from '../../../language/arrivals/index.js';
+import type { Keys } from '../../../language/keys/index.js';
+import { formatDuration } from '../../../language/quantity-format.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { policyOf } from '../../../sim/calls/defaults.js';
+import { plainClients } from '../../../sim/calls/longest.js';
+import { simplerPolicies } from '../../../sim/calls/policy.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { printTransaction, shorterTransactions } from '../../../sim/workload/transaction-kinds/index.js';
 import { isAboutLoad, withClients, withoutGroups } from './parts.js';
 import { numbersNamed } from './refer.js';
 import type { Simpler } from './step.js';

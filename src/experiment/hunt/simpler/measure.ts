@@ -9,20 +9,21 @@
  * Proposals need not be simpler, because they are filtered by this measure.
  */
 
-import { plainClients } from '../../../calls/longest.js';
-import { changedIn, weightOfPolicy } from '../../../calls/policy.js';
-import type { Distribution } from '../../../distributions/index.js';
-import type { Fault } from '../../../faults/index.js';
-import { complexityOf, isInstant } from '../../../faults/index.js';
-import { weightOfDraw } from '../../../faults/simpler/constants.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { digitsOf } from '../../../kernel/figures.js';
 import { END_OF_TIME, type Instant } from '../../../kernel/time.js';
-import type { Keys } from '../../../keys/index.js';
-import type { Link } from '../../../links/link.js';
-import type { ClientGroup, NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
-import type { Step } from '../../../steps/index.js';
-import { weightOfTransaction } from '../../../transactions/index.js';
+import type { Distribution } from '../../../language/distributions/index.js';
+import type { Keys } from '../../../language/keys/index.js';
+import type { Link } from '../../../language/links/link.js';
+import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
+import { plainClients } from '../../../sim/calls/longest.js';
+import { changedIn, weightOfPolicy } from '../../../sim/calls/policy.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import { complexityOf, isInstant } from '../../../sim/faults/index.js';
+import { weightOfDraw } from '../../../sim/faults/simpler/constants.js';
+import type { Step } from '../../../sim/steps/index.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { weightOfTransaction } from '../../../sim/workload/transaction-kinds/index.js';
 import { isUneven, weightOfArrivals } from './clients.js';
 import { isAboutLoad } from './parts.js';
 import { weightOfSteps } from './steps.js';

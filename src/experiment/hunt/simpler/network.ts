@@ -2,9 +2,10 @@
  * Simplifies the network: removes features one by one and exceptions, then makes latencies constant. The measure
  * selects those proposals that are simpler.
  */
-import { constantOf } from '../../../faults/simpler/constants.js';
-import type { Link } from '../../../links/link.js';
+
+import type { Link } from '../../../language/links/link.js';
 import type { Network, Scenario } from '../../../scenario/scenario.js';
+import { constantOf } from '../../../sim/faults/simpler/constants.js';
 import type { Simpler } from './step.js';
 
 /** Each feature switched off. `any` order counts as off if all latencies are equal. */

@@ -2,8 +2,9 @@
  * Simplifies nodes: fewer of them, perfect clocks, default parameters. The measure selects those proposals that are
  * simpler.
  */
+
+import { formatCount } from '../../../analysis/format.js';
 import type { AnyModel } from '../../../model/model.js';
-import { formatCount } from '../../../observe/format.js';
 import { defaultSettings, settingProblems } from '../../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { changedParams } from './measure.js';

@@ -3,12 +3,14 @@
  *
  * Returns `undefined` if the rest is not a valid scenario.
  */
-import type { Bound } from '../../../expectations/bound.js';
-import { groupOf } from '../../../expectations/index.js';
+
 import type { Instant } from '../../../kernel/time.js';
 import type { AnyModel } from '../../../model/model.js';
+import type { Bound } from '../../../scenario/expectations/bound.js';
+import { groupOf } from '../../../scenario/expectations/index.js';
 import { resourcesOf, settingProblems } from '../../../scenario/read/params.js';
-import type { ClientGroup, NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { isNamed, rerouted } from './refer.js';
 
 type Models = ReadonlyMap<string, AnyModel>;

@@ -5,12 +5,13 @@
  * are removed at once before single ones; early ones first, because causes are often close to the failure. The measure
  * selects those proposals that are simpler.
  */
-import type { Fault } from '../../../faults/index.js';
-import { FAULTS, simplerActions } from '../../../faults/index.js';
-import type { Scope } from '../../../faults/simpler/selectors.js';
+
 import { digitsOf, roundedDown, roundedUp, smallerFigures } from '../../../kernel/figures.js';
 import { type Duration, END_OF_TIME, MILLISECOND } from '../../../kernel/time.js';
 import { wordOf } from '../../../language/word.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import { FAULTS, simplerActions } from '../../../sim/faults/index.js';
+import type { Scope } from '../../../sim/faults/simpler/selectors.js';
 import { withAction, withText } from './refer.js';
 
 export type Plan = readonly Fault[];

@@ -1,11 +1,12 @@
 /** Finds and replaces references to nodes and groups in faults, links, parameters and policies. */
-import type { Fault, FaultAction } from '../../../faults/index.js';
-import { faultText, selectorsOf as selectorsOfFault, withSelectors } from '../../../faults/index.js';
+
+import type { Selector } from '../../../language/selectors/selector.js';
+import { groupsOf } from '../../../language/selectors/selector.js';
 import type { Policy } from '../../../model/policy.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
-import type { Selector } from '../../../selectors/selector.js';
-import { groupsOf } from '../../../selectors/selector.js';
-import { asking } from '../../../steps/parts.js';
+import type { Fault, FaultAction } from '../../../sim/faults/index.js';
+import { faultText, selectorsOf as selectorsOfFault, withSelectors } from '../../../sim/faults/index.js';
+import { asking } from '../../../sim/steps/parts.js';
 
 /** Numbers of the group's nodes that faults or links name, sorted. */
 export function numbersNamed({ faults, network }: Scenario, group: string): readonly number[] {

@@ -2,11 +2,12 @@
  * Simplifies systems of services: clients call a service further down, callers bypass a service that only forwards, and
  * each service has fewer steps and simpler policies. The measure selects those proposals that are simpler.
  */
-import { simplerPolicies } from '../../../calls/policy.js';
+
 import type { AnyModel } from '../../../model/model.js';
 import type { Policy } from '../../../model/policy.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
-import { type OperationSteps, OTHER } from '../../../steps/index.js';
+import { simplerPolicies } from '../../../sim/calls/policy.js';
+import { type OperationSteps, OTHER } from '../../../sim/steps/index.js';
 import { groupsAskedBy } from '../asks.js';
 import { isAboutLoad, isSound, withClients, withNodes, withoutGroups } from './parts.js';
 import { aimedAt, rerouted } from './refer.js';

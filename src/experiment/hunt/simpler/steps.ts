@@ -2,15 +2,16 @@
  * Simplifies steps: removes them, replaces them by nested ones, and makes times constant. The measure selects those
  * proposals that are simpler.
  */
-import { type Distribution, mean } from '../../../distributions/index.js';
-import { weightOfDraw } from '../../../faults/simpler/constants.js';
+
 import { sumOf } from '../../../kernel/collect.js';
 import { digitsOf, rounderBelow } from '../../../kernel/figures.js';
 import { END_OF_TIME } from '../../../kernel/time.js';
-import { looksAtNothing } from '../../../steps/check.js';
-import type { Step } from '../../../steps/index.js';
-import { allSteps, changed, isHollow, timesOf, withoutStep } from '../../../steps/parts.js';
-import { insideOf } from '../../../steps/words.js';
+import { type Distribution, mean } from '../../../language/distributions/index.js';
+import { weightOfDraw } from '../../../sim/faults/simpler/constants.js';
+import { looksAtNothing } from '../../../sim/steps/check.js';
+import type { Step } from '../../../sim/steps/index.js';
+import { allSteps, changed, isHollow, timesOf, withoutStep } from '../../../sim/steps/parts.js';
+import { insideOf } from '../../../sim/steps/words.js';
 
 /** Simpler steps for an operation, the largest simplification first. */
 export function* simplerOperations(steps: readonly Step[]): Iterable<readonly Step[]> {

@@ -4,7 +4,7 @@
  */
 import { roundedUp, smallerFigures } from '../../../kernel/figures.js';
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
-import { formatDuration } from '../../../model/quantity-format.js';
+import { formatDuration } from '../../../language/quantity-format.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { endingAt } from './parts.js';
 import { inOrder } from './plans.js';

@@ -3,10 +3,12 @@
  *
  * Problems are reported at their position in the section.
  */
-import { parseDistribution } from '../../../distributions/index.js';
+import { parseDistribution } from '../../../language/distributions/index.js';
 import type { Entry, Node } from '../../../language/document.js';
 import type { IssueParams } from '../../../language/field.js';
 import type { Outside } from '../../../language/outside.js';
+import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
+import { notation } from '../../../language/quantity-format.js';
 import {
   createParseContext,
   join,
@@ -15,13 +17,11 @@ import {
   quoted,
   received,
 } from '../../../language/section.js';
+import { NAME } from '../../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../../language/suggest.js';
 import { type ParamSpec, SHARE_TOLERANCE } from '../../../model/params.js';
-import { expectedQuantity, parseQuantity } from '../../../model/quantity.js';
-import { notation } from '../../../model/quantity-format.js';
-import { type Groups, namesOf } from '../../../selectors/groups.js';
-import { NAME } from '../../../selectors/selector.js';
-import { OTHER, readSteps } from '../../../steps/index.js';
+import { type Groups, namesOf } from '../../../sim/declared-groups.js';
+import { OTHER, readSteps } from '../../../sim/steps/index.js';
 import type { ParamSetting } from '../../scenario.js';
 
 type DelaysSetting = Extract<ParamSetting, { delays: unknown }>;

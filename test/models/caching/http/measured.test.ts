@@ -1,6 +1,6 @@
 /** Fetch counts and times measured on Varnish 7.1.1, nginx 1.22.1, Squid 5.7 and Traffic Server 9.2; notation in recorded.txt. */
 import { describe, expect, test } from 'vitest';
-import { run } from '../../../calls/running.js';
+import { run } from '../../../sim/calls/running.js';
 import { play } from './play.js';
 
 const [VARNISH, NGINX, SQUID, ATS] = ['like: varnish', 'like: nginx', 'like: squid', 'like: trafficserver'];

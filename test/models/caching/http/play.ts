@@ -1,7 +1,7 @@
 /** Turns a case in the notation of recorded.txt into an ordinary scenario, and runs it. */
 import { httpOrigin } from '../../../../models/index.js';
 import type { AnyModel } from '../../../../src/model/index.js';
-import { run } from '../../../calls/running.js';
+import { run } from '../../../sim/calls/running.js';
 
 const S = 1e9;
 const stepsOf = (line: string) =>

@@ -1,6 +1,6 @@
 /** What three nodes of RabbitMQ 3.10.8 and NATS 2.9.10 were measured to do when one is cut off and comes back. */
 import { describe, expect, test } from 'vitest';
-import { fateOf, firstOk } from '../../../../src/observe/deliveries.js';
+import { fateOf, firstOk } from '../../../../src/analysis/history/deliveries.js';
 import { type Experiment, experiment } from './rig.js';
 
 const cut = (node: number, seconds: number) => [

@@ -1,6 +1,6 @@
 /** Experiments on the queue `q` as ordinary scenarios; dead letters may go to `dead`. Times are in seconds. */
-import { deliveryLog, rangesOf } from '../../../../src/observe/delivery-log.js';
-import { run } from '../../../calls/running.js';
+import { deliveryLog, rangesOf } from '../../../../src/analysis/history/delivery-log.js';
+import { run } from '../../../sim/calls/running.js';
 
 const STEPS = {
   ack: [],

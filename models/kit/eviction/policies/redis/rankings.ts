@@ -1,0 +1,45 @@
+/** How Redis ranks the keys that it has sampled. */
+import { SECOND } from '../../../../../src/kernel/time.js';
+import { Column } from '../../column.js';
+import type { Store } from '../../store.js';
+import type { Slot } from '../../table.js';
+
+export interface Ranking {
+  start?(slot: Slot): void;
+  hit?(slot: Slot): void;
+  /** The key with the highest score is evicted. */
+  score(slot: Slot): number;
+}
+
+const COUNTER_START = 5;
+const COUNTER_MAX = 255;
+/** `lfu-log-factor` and `lfu-decay-time`. */
+const LOG_FACTOR = 10;
+const DECAY = 60 * SECOND;
+
+/** Keys that were used in the same second are equal, so a busy cache evicts almost at random. */
+export function byIdleTime(store: Store): Ranking {
+  const usedAt = new Column();
+  const second = () => Math.floor(store.now / SECOND);
+  const touch = (slot: Slot) => usedAt.set(slot, second());
+  return { start: touch, hit: touch, score: (slot) => second() - usedAt.get(slot) };
+}
+
+/** A counter grows ever more slowly with hits, and loses 1 whenever the minute of the clock changes. */
+export function byFrequency(store: Store): Ranking {
+  /** The minute in which each counter will have decayed to 0. */
+  const zeroAt = new Column();
+  const minute = () => Math.floor(store.now / DECAY);
+  const counterOf = (slot: Slot) => Math.max(0, zeroAt.get(slot) - minute());
+  return {
+    start: (slot) => zeroAt.set(slot, minute() + COUNTER_START),
+    hit(slot) {
+      const counter = counterOf(slot);
+      const chance = 1 / (LOG_FACTOR * Math.max(0, counter - COUNTER_START) + 1);
+      if (counter < COUNTER_MAX && store.random() < chance) zeroAt.set(slot, minute() + counter + 1);
+    },
+    score: (slot) => COUNTER_MAX - counterOf(slot),
+  };
+}
+
+export const byExpiry = (store: Store): Ranking => ({ score: (slot) => -store.expiry.get(slot) });

@@ -1,0 +1,21 @@
+/** Applies a change to the list of members. */
+import { invariant } from '../../../src/kernel/invariant.js';
+import type { Change, Layout, Member } from './types.js';
+
+export const withMembers = (layout: Layout, change: Change): Layout => ({
+  ...layout,
+  members: membersAfter(layout.members, change),
+});
+
+export function membersAfter(members: readonly Member[], change: Change): readonly Member[] {
+  if (change.kind === 'add') {
+    invariant(!members.some(({ id }) => id === change.member.id), 'an added member is new');
+    return [...members, change.member];
+  }
+  invariant(
+    members.some(({ id }) => id === change.id),
+    'a changed member exists',
+  );
+  if (change.kind === 'remove') return members.filter(({ id }) => id !== change.id);
+  return members.map((each) => (each.id === change.id ? { ...each, weight: change.weight } : each));
+}

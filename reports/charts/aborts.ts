@@ -1,0 +1,115 @@
+/** The cost of isolation: tail latency and aborts of each variant, over the swept number if there is one. */
+import type { Row } from '../../src/analysis/results/result.js';
+import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { figureScale } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { dotPanel } from './dot-panel.js';
+import { frame, notDrawn } from './frame.js';
+import { figuresIn, marksTold } from './marks.js';
+import { rowAt } from './sweep-times.js';
+import { axisOf, parameterTitle, setting, variantsOf, variantTitle } from './sweep-variants.js';
+import { curvePanel, type SweptRow } from './swept-panel.js';
+import { latencyOf, latencyText, raised } from './unanswered.js';
+import { capital, quantity } from './words.js';
+
+const VARIANTS_MAX = 7;
+const HOW_TO_READ = 'Latency includes all restarts of a transaction. Aborts are a share of all starts.';
+
+/** Of the first client group with transactions. */
+const abortsAt = ({ rows }: SweepPoint): Row | undefined =>
+  rows.find(({ metric, operation }) => metric === 'aborted' && operation === 'all');
+
+const p99At = (point: SweepPoint): Row | undefined =>
+  rowAt(point, { metric: 'latency', of: abortsAt(point)?.of ?? '' }, 0.99);
+
+const isDrawn = (point: SweepPoint): boolean =>
+  abortsAt(point)?.value != null && latencyOf(p99At(point)) !== undefined;
+
+const drawnVariants = (result: SweepResult) =>
+  variantsOf(result, axisOf(result))
+    .map((variant) => ({ ...variant, points: variant.points.filter(({ point }) => isDrawn(point)) }))
+    .filter(({ points }) => points.length > 0);
+
+export const aborts: Chart<SweepResult> = {
+  name: 'aborts',
+  title: 'Tail latency and aborts',
+  question: 'What does each way to isolate transactions cost?',
+  howToRead: () => HOW_TO_READ,
+  needs: 'aborts, and enough transactions for a p99 at several points',
+  applies: (result) =>
+    result.points.some((point) => (abortsAt(point)?.value ?? 0) > 0) &&
+    drawnVariants(result).flatMap(({ points }) => points).length > 1,
+  finding,
+  spec,
+};
+
+/** The first two variants at the last number of the first. */
+function finding(result: SweepResult): string {
+  const axis = axisOf(result);
+  const variants = drawnVariants(result).slice(0, 2);
+  const last = variants[0]!.points.at(-1)!.x;
+  const costs = variants.flatMap(({ name, points }) =>
+    points
+      .filter(({ x }) => x === last)
+      .map(
+        ({ point }) =>
+          `${quantity(Number(abortsAt(point)!.value!.toPrecision(3)), 'ratio')} abort and p99 is ${latencyText(latencyOf(p99At(point))!)}${name && ` with ${name}`}`,
+      ),
+  );
+  return capital(`${axis === undefined ? '' : `at ${setting(axis.parameter, last)}, `}${costs.join('; ')}`);
+}
+
+function spec(result: SweepResult): Spec {
+  const axis = axisOf(result);
+  const all = drawnVariants(result);
+  const variants = all.slice(0, VARIANTS_MAX);
+  const names = variants.map(({ name }) => name || 'all');
+  const legend = variantTitle(result, axis);
+  const rowsOf = (at: typeof abortsAt, factor: number): readonly SweptRow[] =>
+    variants.flatMap(({ points }, i) =>
+      points.map(({ x, point }) => {
+        const row = at(point)!;
+        const { latency_ms: value, ...missing } = latencyOf(row)!;
+        return {
+          series: names[i]!,
+          x,
+          value: value * factor,
+          low: row.ciLow && row.ciLow * factor,
+          high: row.ciHigh && row.ciHigh * factor,
+          ...missing,
+        };
+      }),
+    );
+  const panel = (rows: readonly SweptRow[], title: string, log: boolean): Spec =>
+    axis === undefined || axis.values.length === 1
+      ? dotPanel({ rows, names, x: figureScale(figuresIn(rows), title), axis: { title: legend } })
+      : curvePanel({
+          rows,
+          names,
+          legend,
+          title,
+          log,
+          height: 220,
+          xs: axis.values,
+          xTitle: parameterTitle(axis.parameter),
+          xUnit: axis.parameter.unit,
+        });
+  const latencies = raised(rowsOf(p99At, 1), 'value');
+  return frame(
+    result,
+    {
+      title: finding(result),
+      subtitle: [
+        HOW_TO_READ,
+        ...marksTold(latencies, 'Dashed lines', 'Shaded, or the bar through a mark'),
+        notDrawn(all.length - VARIANTS_MAX, 'more variant'),
+      ],
+    },
+    {
+      vconcat: [
+        panel(latencies, 'p99 latency (ms)', true),
+        panel(rowsOf(abortsAt, 100), 'aborted (%)', false),
+      ],
+    },
+  );
+}

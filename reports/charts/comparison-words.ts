@@ -1,0 +1,100 @@
+/** Texts of comparisons: names of figures, signs, the main finding. */
+import { formatMissing } from '../../src/analysis/format.js';
+import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
+import { latencyOf, raised } from './unanswered.js';
+import { joinedRange, quantileName, quantity, short } from './words.js';
+
+const PAIRS_MAX = 400;
+
+/** A figure of both designs; a lower bound if it is a percentile that was not answered. */
+export type Known = ComparedRow & { readonly a: number; readonly b: number };
+
+export function drawable({ rows }: ComparisonResult): Known[] {
+  return rows.flatMap((row): Known[] => {
+    const sides = (['a', 'b'] as const).flatMap((side) => latencyOf(sideOf(row, side)) ?? []);
+    const [a, b] = raised(sides);
+    return a === undefined || b === undefined ? [] : [{ ...row, a: a.latency_ms, b: b.latency_ms }];
+  });
+}
+
+/** One side as a row of its own result. */
+export function sideOf(row: ComparedRow, side: 'a' | 'b') {
+  const { [`${side}_missing` as const]: missing, [`${side}_at_least_ms` as const]: at_least_ms } = row;
+  const answered = row[`${side}_answered`];
+  return {
+    ...{ value: row[side], unit: row.unit },
+    ...(missing !== undefined && { missing }),
+    ...(at_least_ms !== undefined && { at_least_ms }),
+    ...(answered !== undefined && { answered }),
+  };
+}
+
+/** `31.2 ms`, `not answered`. */
+export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
+  formatMissing(sideOf(row, side)) ?? quantity(row[side], row.unit);
+
+/** Whether it is a percentile that was not answered on at least one side. */
+export const isUnanswered = (row: ComparedRow): boolean =>
+  row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
+
+/** The main figure: preferably a p99, and one for which pairs are kept. */
+export function mainRow({ rows }: ComparisonResult): ComparedRow | undefined {
+  const paired = rows.filter((row) => row.pairs.length > 0 || isUnanswered(row));
+  const told = paired.length > 0 ? paired : rows;
+  return told.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? told[0];
+}
+
+export function mainPairs(result: ComparisonResult): ComparedRow['pairs'] {
+  return (mainRow(result)?.pairs ?? []).slice(0, PAIRS_MAX);
+}
+
+/** `p99 latency of users`, `throughput of users`. */
+export function comparedName({ metric, of, operation, quantile }: ComparedRow): string {
+  const what = operation === 'all' ? metric : `${metric} (${operation})`;
+  return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
+}
+
+/** `B, one queue, has a lower p99 latency of users: …`. */
+export function comparisonFinding(result: ComparisonResult): string {
+  const row = mainRow(result);
+  if (row === undefined) return 'There is nothing to compare';
+  const what = comparedName(row);
+  if (isUnanswered(row)) return unansweredFinding(result, row, what);
+  if (row.a === null || row.b === null || row.difference === null)
+    return `Too few operations to compare the ${what}`;
+  const [a, b] = [quantity(row.a, row.unit), quantity(row.b, row.unit)];
+  if (row.ciLow === null || row.ciHigh === null)
+    return `The ${what} is ${a} in A and ${b} in B, with too few runs to say whether they differ`;
+  const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
+  const difference = `${signed(row.difference, row.unit)} (95 % interval ${interval})`;
+  if (row.verdict === 'lower' || row.verdict === 'higher')
+    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${b} against ${a}, a difference of ${difference}`;
+  return `No difference shown in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
+}
+
+/** The finding for a percentile that was not answered on one or both sides, with the shares of answered operations. */
+function unansweredFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+  const answered = result.rows.find(
+    ({ metric, of, operation }) => metric === 'availability' && of === row.of && operation === row.operation,
+  );
+  const text = (side: 'a' | 'b') => {
+    const share = answered?.[side] ?? null;
+    return share === null
+      ? sideText(row, side)
+      : `${sideText(row, side)} (${quantity(share, 'ratio')} answered)`;
+  };
+  if (row.verdict === 'lower' || row.verdict === 'higher')
+    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${text('b')} against ${text('a')}`;
+  const few = row.verdict === 'too few' ? ', with too few runs to say whether they differ' : '';
+  return `The ${what}: ${text('a')} in A, ${text('b')} in B${few}`;
+}
+
+/** A number with its sign and unit: `+3.1 ms`, `−12 %`; 0 without a sign. */
+export function signed(value: number, unit: string): string {
+  const text = quantity(Math.abs(value), unit);
+  return value === 0 ? text : `${value < 0 ? '−' : '+'}${text}`;
+}
+
+/** `−86.5 to −72.8 ms`. */
+export const signedRange = (low: number, high: number, unit: string): string =>
+  joinedRange(signed(low, unit), signed(high, unit));

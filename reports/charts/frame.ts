@@ -1,0 +1,85 @@
+/** The frame of every chart: title, remarks, source, legends, and the theme. */
+import type { ReportData } from '../../src/analysis/results/result.js';
+import type { Span, Spec } from './chart.js';
+import { faultKey } from './fault-bands.js';
+import { CONFIG, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
+import { counted, type Source, source, wrap } from './words.js';
+
+/** Sentences; `false` if not applicable. */
+export type Remarks = readonly (string | false)[];
+
+export interface FrameOptions {
+  readonly title: string;
+  /** Remarks on this result, most important first. */
+  readonly subtitle: Remarks;
+  /** Further lines below it. */
+  readonly key?: readonly string[];
+}
+
+export interface RunFrameOptions extends Omit<FrameOptions, 'key'> {
+  /** The part of the run shown, if faults are drawn as bands. */
+  readonly span?: Span;
+  /** Whether it shows a single run. */
+  readonly oneRun?: boolean;
+}
+
+/** A complete specification with title, remarks, source and theme. */
+export function frame(from: Source, { title, subtitle, key = [] }: FrameOptions, body: Spec): Spec {
+  const lines = [sentences(...subtitle), ...key, source(from)];
+  return {
+    $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
+    title: {
+      text: wrap(title, 86),
+      subtitle: lines.flatMap((line) => wrap(line, 126)),
+      frame: 'bounds',
+      fontSize: 17,
+      offset: 14,
+    },
+    background: 'white',
+    padding: 12,
+    config: CONFIG,
+    ...body,
+  };
+}
+
+/** The frame for charts of a run, with a legend of the faults. */
+export function runFrame(data: ReportData, { span, oneRun, ...options }: RunFrameOptions, body: Spec): Spec {
+  const { result, detail } = data;
+  const run = oneRun === true && result.seeds.length > 1;
+  const subtitle = [...options.subtitle, run && `One run of ${result.seeds.length}: seed ${detail.seed}.`];
+  const key = span === undefined ? [] : faultKey(detail.faults, span);
+  return frame(result, { ...options, subtitle, key }, body);
+}
+
+export const sentences = (...parts: Remarks): string => parts.filter((part) => part !== false).join(' ');
+
+/** A remark such as `Not drawn: 3 more operations.`, if `left` is not 0. */
+export const notDrawn = (left: number, noun: string): string | false =>
+  left > 0 && `Not drawn: ${counted(left, noun)}.`;
+
+/** Panels from top to bottom; a single one is returned unchanged. */
+export const stacked = (panels: readonly Spec[], resolve: 'shared' | 'independent' = 'independent'): Spec =>
+  panels.length === 1
+    ? panels[0]!
+    : { vconcat: [...panels], resolve: { scale: { color: resolve, shape: resolve } } };
+
+/** A scale of colours or shapes by name, in the order of the names. */
+export const byName = (
+  field: string,
+  names: readonly string[],
+  title: string | null,
+  range: readonly string[] = SERIES,
+): Spec => ({
+  field,
+  type: 'nominal',
+  scale: { domain: [...names], range: range.slice(0, names.length) },
+  legend: legendOf(names, title),
+});
+
+/** The legend, in fewer columns if names are long; `null` for a single name. */
+function legendOf(names: readonly string[], title: string | null): Spec | null {
+  if (names.length < 2) return null;
+  const widest = names.reduce((max, name) => Math.max(max, textWidth(name, LABEL_SIZE)), 0) + 30;
+  const columns = Math.max(1, Math.floor((WIDTH - textWidth(title ?? '', LABEL_SIZE)) / widest));
+  return columns < 4 && columns < names.length ? { title, columns } : { title };
+}

@@ -1,0 +1,74 @@
+/** Data of a heat map: the two parameters, and the figure of each combination or the reason why there is none. */
+import { formatMissing } from '../../src/analysis/format.js';
+import type { Row } from '../../src/analysis/results/result.js';
+import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { isSaturated, type Level, mainLevel, rowAt, type Subject, subjectsOf } from './sweep-times.js';
+import { varyingParameters } from './sweep-variants.js';
+
+/** Maximum number of values per axis, so that cells stay visible. */
+const VALUES_MAX = 100;
+
+export interface Combination {
+  /** Indices on the axes. */
+  readonly x: number;
+  readonly y: number;
+  readonly value: number | null;
+  /** Why there is no value; empty if there is one. */
+  readonly why: string;
+  /** Whether the percentile falls on an operation without an answer, and so counts as highest. */
+  readonly unanswered: boolean;
+  readonly saturated: boolean;
+}
+
+export interface HeatView {
+  /** Indices of the parameters on both axes. */
+  readonly across: number;
+  readonly up: number;
+  readonly subject: Subject;
+  readonly level: Level;
+  /** All combinations of values, whether completed or not. */
+  readonly all: readonly Combination[];
+  /** Whether to mark cells with saturated servers; not if all are. */
+  readonly apart: boolean;
+}
+
+/** `undefined` unless exactly two parameters vary and some combination has a figure. */
+export function heatView(result: SweepResult): HeatView | undefined {
+  const [subject] = subjectsOf(result);
+  const varying = varyingParameters(result);
+  if (varying.length !== 2 || subject === undefined) return undefined;
+  const count = (i: number) => new Set(result.points.map(({ at }) => at[i])).size;
+  // The parameter with more values is horizontal.
+  const [across, up] = varying.toSorted((a, b) => count(b) - count(a)) as [number, number];
+  const level = mainLevel(result.points, subject);
+  const [columns, rows] = [ordinals(result, across), ordinals(result, up)];
+  const all = rows.flatMap((row, y) =>
+    columns.map((column, x): Combination => {
+      const point = result.points.find(({ at }) => at[across] === column && at[up] === row);
+      const figure = point && rowAt(point, subject, level);
+      const value = figure?.value ?? null;
+      return {
+        ...{ x, y, value, why: value === null ? whyNot(point, figure) : '' },
+        unanswered: figure?.at_least_ms !== undefined,
+        saturated: point !== undefined && isSaturated(point),
+      };
+    }),
+  );
+  const known = all.filter(({ value }) => value !== null);
+  const busy = known.filter(({ saturated }) => saturated).length;
+  if (known.length === 0) return undefined;
+  return { across, up, subject, level, all, apart: busy > 0 && busy < known.length };
+}
+
+function whyNot(point: SweepPoint | undefined, row: Row | undefined): string {
+  if (point === undefined) return 'not done';
+  return formatMissing(row ?? {}, 'little room') ?? (point.lost.length > 0 ? 'lost' : 'none');
+}
+
+/** Values of a parameter by index: numbers in ascending order, words as given. */
+export function ordinals(result: SweepResult, parameter: number): readonly number[] {
+  const { values } = result.parameters[parameter]!;
+  const all = values.map((_, i) => i).slice(0, VALUES_MAX);
+  const numbers = values.every((value) => value.number !== null);
+  return numbers ? all.sort((a, b) => values[a]!.number! - values[b]!.number! || a - b) : all;
+}

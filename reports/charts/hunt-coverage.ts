@@ -1,0 +1,97 @@
+/** Coverage of a hunt: each condition by kind of fault, as a share of the runs with such a fault. */
+import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
+import { nameAxis } from './axes.js';
+import { type CellRow, cells, lightToDark } from './cells.js';
+import type { Chart, Spec } from './chart.js';
+import { frame, sentences } from './frame.js';
+import { textWidth, WIDTH } from './theme.js';
+import { counted, short, shortNames } from './words.js';
+
+const NEVER = '#f1f1f1';
+const ANY = 'any run';
+const [CELL_MAX, ROW, NAME_MAX] = [92, 26, 52];
+const ROWS_MAX = 60;
+/** Shares from which cells are too dark for black text. */
+const DARK = 0.6;
+
+export const huntCoverage: Chart<HuntResult> = {
+  name: 'hunt-coverage',
+  title: 'What was reached under which faults',
+  question: 'Which conditions did the hunt reach, and during which faults?',
+  howToRead: ({ faults }) =>
+    sentences(
+      'Each line is a condition that tests should reach sometimes. The first column is the share of all runs that reached it.',
+      faults.length > 0 &&
+        'Each other column is about the runs with one kind of fault: the share that reached it while such a fault was active.',
+      'Pale grey cells with ×: never reached.',
+    ),
+  needs: 'conditions that models say should be reached sometimes',
+  applies: ({ conditions, seeds }) => conditions.length > 0 && seeds.done > 0,
+  finding,
+  spec,
+};
+
+/** `9 of 11 conditions were reached in 1,000 runs`. */
+function finding({ conditions, seeds }: HuntResult): string {
+  const reached = conditions.filter((each) => each.seeds > 0).length;
+  const all = counted(conditions.length, 'condition');
+  const of = reached === conditions.length && reached > 1 ? `All ${all}` : `${reached} of ${all}`;
+  return `${of} ${reached === 1 ? 'was' : 'were'} reached in ${counted(seeds.done, 'run')}`;
+}
+
+/** One row per condition and kind of fault; `null` if it was never reached. */
+function rowsOf(
+  shown: readonly ConditionCoverage[],
+  names: readonly string[],
+  result: HuntResult,
+): CellRow[] {
+  const { faults, seeds } = result;
+  return shown.flatMap((each, i) =>
+    [{ kind: ANY, drawn: seeds.done }, ...faults].map(({ kind: fault, drawn }) => {
+      const runs = fault === ANY ? each.seeds : (each.during.find(({ kind }) => kind === fault)?.seeds ?? 0);
+      const condition = names[i]!;
+      if (runs === 0) return { condition, fault, share: null, text: '×', fill: NEVER };
+      // More runs than drew the fault is not a valid share; a hunt never produces such counts.
+      const share = Math.min(1, runs / Math.max(runs, drawn));
+      return { condition, fault, share, text: percent(share), ...(share >= DARK && { ink: 'white' }) };
+    }),
+  );
+}
+
+/** A percentage; rounds to `100 %` and `0 %` only if exact. */
+function percent(share: number): string {
+  if (share > 0.99 && share < 1) return '>99 %';
+  return share < 0.01 ? '<1 %' : `${Math.round(share * 100)} %`;
+}
+
+function spec(result: HuntResult): Spec {
+  const { scenario, version, seeds, conditions } = result;
+  const shown = conditions.slice(0, ROWS_MAX);
+  // The group is omitted if there is only one.
+  const several = new Set(shown.map(({ group }) => group)).size > 1;
+  const texts = shown.map(({ group, condition }) => (several ? `${group}: ${condition}` : condition));
+  const names = shortNames(texts, NAME_MAX);
+  const kinds = [ANY, ...result.faults.map(({ kind }) => kind)];
+  const width = Math.min(WIDTH - 100, CELL_MAX * kinds.length);
+  const rows = rowsOf(shown, names, result);
+  const fits = rows.every(({ text }) => textWidth(text, 11) <= width / kinds.length - 2);
+  const encoding = {
+    x: nameAxis('fault', kinds, { title: 'while a fault of this kind was active', orient: 'top' }),
+    y: nameAxis('condition', names, { labelOverlap: false, grid: false }),
+  };
+  const color = lightToDark(
+    'share',
+    { domain: [0, 1] },
+    { title: 'share of runs', format: '.0%', tickCount: 5 },
+  );
+  const rest = conditions.length - shown.length;
+  return frame(
+    { scenario, version, seeds: `${counted(seeds.done, 'run')} from seed ${short(seeds.first, 40)} on` },
+    { title: finding(result), subtitle: [rest > 0 && `${rest} more conditions are in the table.`] },
+    {
+      width,
+      height: ROW * shown.length,
+      layer: cells(fits ? rows : rows.map((row) => ({ ...row, text: '' })), encoding, color),
+    },
+  );
+}

@@ -1,0 +1,136 @@
+/** All charts by kind of result, in the order of reports. */
+import type { HuntResult } from '../../src/analysis/results/hunt.js';
+import type { LimitResult } from '../../src/analysis/results/limit.js';
+import type { ReportData } from '../../src/analysis/results/result.js';
+import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
+import { aborts } from './aborts.js';
+import { backlog } from './backlog.js';
+import { cacheByVariant, cacheOverTime } from './cache-over-time.js';
+import type { Chart } from './chart.js';
+import { comparison } from './comparison.js';
+import { deliveries } from './deliveries.js';
+import { guarantees } from './guarantees.js';
+import { heatMap } from './heat-map.js';
+import { hitRatio } from './hit-ratio.js';
+import { huntCoverage } from './hunt-coverage.js';
+import { latencyAgainstLoad } from './latency-against-load.js';
+import { latencyBudget } from './latency-budget.js';
+import { latencyByVariant } from './latency-by-variant.js';
+import { latencyDistribution } from './latency-distribution.js';
+import { latencyOverTime } from './latency-over-time.js';
+import { latencyPercentiles } from './latency-percentiles.js';
+import { leadership } from './leadership.js';
+import { limit } from './limit.js';
+import { measures } from './measures.js';
+import { measuresByValue } from './measures-by-value.js';
+import { moves } from './moves.js';
+import { operations } from './operations.js';
+import { scalability } from './scalability.js';
+import { sizing } from './sizing.js';
+import { spaceTime } from './space-time.js';
+import { stampedes } from './stampedes.js';
+import { stationsOverTime } from './stations-over-time.js';
+import { tVisibility } from './t-visibility.js';
+import { throughput } from './throughput.js';
+import { throughputByVariant } from './throughput-by-variant.js';
+
+export type { Chart, Spec } from './chart.js';
+
+/** Charts of a run. */
+export const charts: readonly Chart[] = [
+  operations,
+  spaceTime,
+  cacheOverTime,
+  backlog,
+  deliveries,
+  latencyOverTime,
+  throughput,
+  latencyPercentiles,
+  latencyDistribution,
+  stationsOverTime,
+  latencyBudget,
+  leadership,
+  measures,
+];
+
+export const sweepCharts: readonly Chart<SweepResult>[] = [
+  guarantees,
+  tVisibility,
+  moves,
+  stampedes,
+  hitRatio,
+  cacheByVariant,
+  aborts,
+  throughputByVariant,
+  latencyAgainstLoad,
+  latencyByVariant,
+  measuresByValue,
+  heatMap,
+  scalability,
+];
+
+export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison];
+
+export const sizingCharts: readonly Chart<SizingResult>[] = [sizing];
+
+export const limitCharts: readonly Chart<LimitResult>[] = [limit];
+
+export const huntCharts: readonly Chart<HuntResult>[] = [huntCoverage];
+
+/** Names that a scenario's `report:` may contain. Each command draws those for its own results. */
+export const chartNames: readonly string[] = [
+  ...new Set(
+    [...charts, ...sweepCharts, ...comparisonCharts, ...sizingCharts, ...limitCharts, ...huntCharts].map(
+      ({ name }) => name,
+    ),
+  ),
+];
+
+/** Always shown with a failure, even if not selected. */
+const OF_A_FAILURE: readonly string[] = [operations.name, spaceTime.name];
+
+export interface Choice<Data = ReportData> {
+  readonly drawn: readonly Chart<Data>[];
+  /** Selected, but the data has nothing to draw. */
+  readonly empty: readonly Chart<Data>[];
+  /** Selected, but there is no such chart. */
+  readonly unknown: readonly string[];
+}
+
+/**
+ * The charts to draw for `data`: the `asked` ones, or all. Charts of a failure come first if there is one, and
+ * otherwise last.
+ */
+export function chooseCharts(data: ReportData, asked: readonly string[] | undefined): Choice {
+  const failed = data.detail.failure !== undefined;
+  const rank = ({ name }: Chart) => Number(!failed && OF_A_FAILURE.includes(name));
+  const ordered = charts.toSorted((a, b) => rank(a) - rank(b));
+  return choose(ordered, data, asked, failed ? OF_A_FAILURE : []);
+}
+
+/**
+ * Selects charts: the `asked` ones or all, and those in `always`. Names of charts for other kinds of results are
+ * ignored, because several commands use the same scenario; if only such names are given, all charts of this kind are
+ * drawn.
+ */
+export function choose<Data>(
+  all: readonly Chart<Data>[],
+  data: Data,
+  asked: readonly string[] | undefined,
+  always: readonly string[] = [],
+): Choice<Data> {
+  const own = (asked ?? []).filter((name) => all.some((chart) => chart.name === name));
+  const othersAlone = own.length === 0 && (asked ?? []).some((name) => chartNames.includes(name));
+  const everything = asked === undefined || othersAlone;
+  const wanted = all.filter(({ name }) => everything || own.includes(name) || always.includes(name));
+  return {
+    drawn: wanted.filter((chart) => chart.applies(data)),
+    empty: wanted.filter((chart) => !chart.applies(data)),
+    unknown: (asked ?? []).filter((name) => !chartNames.includes(name)),
+  };
+}
+
+/** The main findings of all charts that have one. */
+export function findings<Data>(all: readonly Chart<Data>[], data: Data): readonly string[] {
+  return all.flatMap((chart) => (chart.finding && chart.applies(data) ? [chart.finding(data)] : []));
+}

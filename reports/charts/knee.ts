@@ -1,0 +1,48 @@
+/** Finds the knee of a curve: the point at which a figure has doubled. */
+import { exp, log as ln } from '../../src/kernel/math.js';
+
+/** The point where a figure reaches twice its minimum, on the way from its minimum to its maximum. */
+export interface Knee {
+  readonly x: number;
+  readonly y: number;
+  readonly lowest: number;
+  readonly highest: { readonly x: number; readonly y: number };
+}
+
+/** Which axes are logarithmic; their numbers are then positive. */
+export interface LogScales {
+  readonly x: boolean;
+  readonly y: boolean;
+}
+
+/**
+ * The knee of a curve sorted by x, interpolated between points as the curve is drawn; `undefined` if the figure never
+ * doubles.
+ *
+ * Doubled latency is noticeable and, unlike the point of greatest curvature, does not depend on the scale of the axes
+ * or the range of the sweep.
+ */
+export function kneeOf(
+  curve: readonly { readonly x: number; readonly y: number }[],
+  log: LogScales = { x: false, y: false },
+): Knee | undefined {
+  if (curve.length < 2) return undefined;
+  const low = curve.reduce((best, { y }, i) => (y < curve[best]!.y ? i : best), 0);
+  const high = curve.reduce((best, { y }, i) => (y > curve[best]!.y ? i : best), 0);
+  const lowest = curve[low]!.y;
+  if (!(lowest > 0) || curve[high]!.y < 2 * lowest) return undefined;
+  const step = high > low ? 1 : -1;
+  let at = low;
+  while (curve[at]!.y < 2 * lowest) at += step;
+  const [after, before] = [curve[at]!, curve[at - step]!];
+  const place = (value: number, logarithmic: boolean) => (logarithmic ? ln(value) : value);
+  const [from, to] = [place(before.y, log.y), place(after.y, log.y)];
+  const share = (place(2 * lowest, log.y) - from) / (to - from);
+  const x = place(before.x, log.x) + share * (place(after.x, log.x) - place(before.x, log.x));
+  return {
+    x: log.x ? exp(x) : x,
+    y: 2 * lowest,
+    lowest,
+    highest: curve[high]!,
+  };
+}

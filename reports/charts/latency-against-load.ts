@@ -1,0 +1,159 @@
+/**
+ * Latency against load: percentiles over a swept number, with theory and the knee.
+ *
+ * With a single design, all percentiles share a panel; otherwise each percentile has its own.
+ */
+import type { SweepResult } from '../../src/analysis/results/sweep.js';
+import type { Chart, Spec } from './chart.js';
+import { frame, notDrawn, sentences, stacked } from './frame.js';
+import { kneeAt, type LoadView, loadView } from './load-view.js';
+import { kneesOf, loadFinding, unansweredOf } from './load-words.js';
+import { marksTold } from './marks.js';
+import {
+  isSaturated,
+  type Level,
+  levelName,
+  rowAt,
+  type Subject,
+  subjectName,
+  subjectsOf,
+} from './sweep-times.js';
+import {
+  about,
+  axisOf,
+  parameterTitle,
+  pointsDone,
+  type Variant,
+  variantsOf,
+  variantTitle,
+} from './sweep-variants.js';
+import { curvePanel, type SweptPanel, type SweptRow } from './swept-panel.js';
+import { LEVELS, SERIES } from './theme.js';
+import { latencyOf, raised } from './unanswered.js';
+import { counted, listed, quantity } from './words.js';
+
+export const latencyAgainstLoad: Chart<SweepResult> = {
+  name: 'latency-against-load',
+  title: 'Latency against load',
+  question: 'At which load does latency begin to rise steeply?',
+  howToRead,
+  needs: 'latencies at the values of a swept number',
+  applies: (result) => {
+    const axis = axisOf(result);
+    if (axis === undefined || subjectsOf(result).length === 0) return false;
+    // Variants at a single number are drawn by another chart.
+    return axis.values.length > 1 || variantsOf(result, axis).length === 1;
+  },
+  finding: loadFinding,
+  spec,
+};
+
+function spec(result: SweepResult): Spec {
+  const view = loadView(result);
+  const panels = panelsOf(result, view);
+  return frame(
+    result,
+    { title: loadFinding(result), subtitle: remarks(result, view, panels) },
+    stacked(panels.map(curvePanel), 'shared'),
+  );
+}
+
+function panelsOf(result: SweepResult, view: LoadView): SweptPanel[] {
+  const { axis, subject, others, variants, levels, main, log } = view;
+  const compared = variants.length > 1;
+  const [only] = variants;
+  const parts = compared
+    ? levels.map((level) => ({
+        heading: `${levelName(level)} ${subjectName(subject)}`,
+        title: `${levelName(level)} (ms)`,
+        rows: variants.flatMap((variant) => rowsOf(variant, subject, level, variant.name)),
+        knees: level === main ? variants.flatMap((variant) => kneeAt(view, variant) ?? []) : [],
+        limit: level === 0.99 ? view.limit : undefined,
+      }))
+    : [subject, ...others].map((each) => ({
+        heading: subjectName(each),
+        title: each.metric === 'latency' ? 'latency (ms)' : 'time in it (ms)',
+        rows: levels.flatMap((level) => rowsOf(only!, each, level, levelName(level))),
+        knees: [kneeAt({ ...view, subject: each }, only!) ?? []].flat(),
+        limit: each === subject && levels.includes(0.99) ? view.limit : undefined,
+      }));
+  const alone = parts.length === 1 && !compared;
+  return parts.map(({ heading, title, rows, knees, limit }, i): SweptPanel => {
+    const knee = compared ? undefined : knees[0];
+    return {
+      rows: raised(rows, 'value'),
+      names: compared ? variants.map(({ name }) => name) : levels.map(levelName),
+      colors: compared ? SERIES : levels.map((level) => LEVELS.find((each) => each.level === level)!.color),
+      legend: compared ? variantTitle(result, axis) : null,
+      title: alone ? `${subjectName(subject)} (ms)` : title,
+      log: log.y,
+      height: parts.length === 1 ? 360 : 190,
+      xs: axis.values,
+      xTitle: i === parts.length - 1 ? parameterTitle(axis.parameter) : null,
+      xUnit: axis.parameter.unit,
+      knees,
+      ...(limit !== undefined && { limit: { y: limit, label: `limit of p99: ${quantity(limit, 'ms')}` } }),
+      ...(!alone && { heading }),
+      ...(knee && {
+        kneeLabel: `knee: ${levelName(main)} is twice its lowest, ${about(axis.parameter, knee.x)}`,
+      }),
+    };
+  });
+}
+
+function rowsOf({ points }: Variant, subject: Subject, level: Level, series: string): SweptRow[] {
+  return points.map(({ x, point }) => {
+    const row = rowAt(point, subject, level);
+    const { latency_ms: value = null, missing } = latencyOf(row) ?? {};
+    const interval = row?.value == null ? { low: null, high: null } : { low: row.ciLow, high: row.ciHigh };
+    const figures = { value, ...interval, theory: row?.theory ?? null, ...(missing && { missing }) };
+    return { series, x, ...figures, hollow: isSaturated(point) };
+  });
+}
+
+/** Remarks: knees, and why some curves are not drawn. */
+function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPanel[]): (string | false)[] {
+  const { variants, variantsAll, subject, levels } = view;
+  const rows = panels.flatMap((panel) => panel.rows);
+  const lost = result.points.reduce((sum, point) => sum + point.lost.length, 0);
+  const undone = result.pointsAll - pointsDone(result);
+  const points = variants.flatMap((variant) => variant.points);
+  const few = levels.flatMap((level) => {
+    const { length } = points.filter(({ point }) => rowAt(point, subject, level)?.missing === 'too few');
+    return length === 0 ? [] : [`${levelName(level)} at ${length}`];
+  });
+  return [
+    variants.length > 1 && kneesOf(view),
+    variants.length > 1 && unansweredOf(view),
+    variantsAll > variants.length && `${variants.length} of ${variantsAll} variants are drawn.`,
+    ...marksTold(rows, theoryMark(view)),
+    notDrawn(view.subjectsLeft, 'more client group or station'),
+    rows.some((row) => row.hollow && row.value !== null) && 'Hollow points: servers were busy all the time.',
+    few.length > 0 && `Not drawn for too few operations: ${listed(few)} of ${result.points.length} points.`,
+    lost > 0 && `Lost: ${counted(lost, 'run')}.`,
+    undone > 0 && `Not done: ${undone} of ${result.pointsAll} points.`,
+  ];
+}
+
+/** Describes how theory is drawn: as strokes if there is a single number, because a line of one point is invisible. */
+const theoryMark = ({ axis }: LoadView): string => (axis.values.length === 1 ? 'Strokes across' : 'Dashed');
+
+function howToRead(result: SweepResult): string {
+  const view = loadView(result);
+  const panels = panelsOf(result, view);
+  const rows = panels.flatMap((panel) => panel.rows);
+  const line =
+    view.variants.length > 1
+      ? 'Each panel is one percentile, each line one variant'
+      : 'Each line is one percentile: at p99, one operation in a hundred is slower';
+  return sentences(
+    `${line}; to the right, ${view.axis.parameter.label} grows.`,
+    ...marksTold(rows, theoryMark(view), 'Shaded around a line'),
+    panels.some(({ knees = [] }) => knees.length > 0) &&
+      `The circle marks the knee, the first point at which ${levelName(view.main)} is twice its lowest; keep the load on the flat side of it.`,
+    panels.some(({ limit }) => limit !== undefined) &&
+      'The dashed line across is the limit that was set for p99.',
+    rows.some(({ hollow }) => hollow) &&
+      'At hollow points servers were busy all the time; unless something limits the queue, the figure there depends on how long the run was.',
+  );
+}

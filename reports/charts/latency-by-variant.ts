@@ -1,0 +1,141 @@
+/** Latency by variant: percentiles of each design, if designs do not differ in a number. */
+import type { SweepResult } from '../../src/analysis/results/sweep.js';
+import { figureScale } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { dotPanel } from './dot-panel.js';
+import { byName, frame, notDrawn, sentences } from './frame.js';
+import { judgedGrid } from './judged-grid.js';
+import { figuresIn, marksTold } from './marks.js';
+import {
+  isSaturated,
+  type Level,
+  levelName,
+  mainLevel,
+  meanAloneHasTheory,
+  rowAt,
+  subjectName,
+  subjectsOf,
+} from './sweep-times.js';
+import { axisOf, variantsAlone, variantTitle } from './sweep-variants.js';
+import { LEVELS } from './theme.js';
+import { latencyOf, raised, slower } from './unanswered.js';
+import { capital, counted, listed, quantity } from './words.js';
+
+const VARIANTS_MAX = 30;
+const TOLD_MAX = 3;
+
+export const latencyByVariant: Chart<SweepResult> = {
+  name: 'latency-by-variant',
+  title: 'Latency by variant',
+  question: 'Which design is faster, for the typical operation and for the slowest?',
+  howToRead: (result) =>
+    sentences(
+      'Each line is one design, each mark a percentile: at p99, one operation in a hundred is slower. The further left, the faster.',
+      ...marksTold(rowsOf(result), 'Upright strokes', 'The bar through a mark'),
+    ),
+  needs: 'latencies of variants at one and the same load',
+  applies: (result) =>
+    judgedGrid(result) === undefined && variantsAlone(result).length > 1 && rowsOf(result).length > 0,
+  finding,
+  spec,
+};
+
+function rowsOf(result: SweepResult) {
+  const [subject] = subjectsOf(result);
+  if (subject === undefined) return [];
+  // The mean is shown only if theory has nothing else.
+  const levels: readonly Level[] = LEVELS.map(({ level }) => level).filter(
+    (level) => level !== null || meanAloneHasTheory(result.points, subject),
+  );
+  const rows = variantsAlone(result)
+    .slice(0, VARIANTS_MAX)
+    .flatMap(({ name, points }) =>
+      points.flatMap(({ point }) =>
+        levels.flatMap((level) => {
+          const row = rowAt(point, subject, level);
+          const latency = latencyOf(row);
+          if (row === undefined || latency === undefined) return [];
+          const { ciLow: low, ciHigh: high, theory = null } = row;
+          return [{ series: name, level: levelName(level), ...latency, low, high, theory }];
+        }),
+      ),
+    );
+  return raised(rows);
+}
+
+/** `The p99 time in server is 118 ms for service constant and 230 ms for service exponential`. */
+function finding(result: SweepResult): string {
+  const subject = subjectsOf(result)[0]!;
+  const level = mainLevel(result.points, subject);
+  const all = variantsAlone(result);
+  const figures = all
+    .flatMap(({ told, points }) => {
+      const latency = points.flatMap(({ point }) => latencyOf(rowAt(point, subject, level)) ?? [])[0];
+      return latency === undefined ? [] : [{ told, ...latency }];
+    })
+    .sort((a, b) => slower(b, a) || (a.told < b.told ? -1 : 1));
+  const answered = figures.filter(({ missing }) => missing === undefined);
+  const unanswered = figures.filter(({ missing }) => missing !== undefined);
+  const times = answered.map(({ latency_ms, told }) => `${quantity(latency_ms, 'ms')} for ${told}`);
+  const said = times.length > TOLD_MAX ? `between ${listed([times[0]!, times.at(-1)!])}` : listed(times);
+  const names = unanswered.length > TOLD_MAX ? '' : ` (${unanswered.map(({ told }) => told).join('; ')})`;
+  const texts = [
+    answered.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${said}`,
+    unanswered.length > 0 &&
+      level !== null &&
+      `more than ${quantity(1 - level, 'ratio')} of operations are not answered for ${unanswered.length} of ${counted(all.length, 'variant')}${names}`,
+  ];
+  return capital(texts.filter((text) => text !== false).join('; '));
+}
+
+function spec(result: SweepResult): Spec {
+  const rows = rowsOf(result);
+  const subject = subjectsOf(result)[0]!;
+  const all = variantsAlone(result);
+  const drawn = LEVELS.filter(({ level }) => rows.some((row) => row.level === levelName(level)));
+  const levels = drawn.map(({ level }) => levelName(level));
+  const few = LEVELS.flatMap(({ level }) => {
+    const count = result.points.filter((point) => rowAt(point, subject, level)?.missing === 'too few').length;
+    return count === 0 ? [] : [`${levelName(level)} of ${counted(count, 'variant')}`];
+  });
+  const busy = all.filter(({ points }) => points.some(({ point }) => isSaturated(point)));
+  const short = all.filter(({ points }) =>
+    points.some(({ point }) => rowAt(point, subject, LEVELS[0]!.level)?.missing === 'too short'),
+  );
+  return frame(
+    result,
+    {
+      title: finding(result),
+      subtitle: [
+        ...marksTold(rows, 'Upright strokes'),
+        few.length > 0 && `Not drawn for too few operations: ${listed(few)}.`,
+        short.length > 0 &&
+          `Runs are too short to tell with ${listed(short.slice(0, TOLD_MAX).map(({ told }) => told))}.`,
+        busy.length > 0 &&
+          `Servers were busy all the time with ${listed(busy.slice(0, TOLD_MAX).map(({ told }) => told))}.`,
+        notDrawn(all.length - VARIANTS_MAX, 'more variant'),
+      ],
+    },
+    dotPanel({
+      rows,
+      names: [...new Set(all.slice(0, VARIANTS_MAX).map(({ name }) => name))],
+      figure: 'latency_ms',
+      x: figureScale(figuresIn(rows, 'latency_ms'), `${subjectName(subject)} (ms)`),
+      axis: { title: variantTitle(result, axisOf(result)) },
+      marks: {
+        color: byName(
+          'level',
+          levels,
+          null,
+          drawn.map(({ color }) => color),
+        ),
+        shape: byName(
+          'level',
+          levels,
+          null,
+          drawn.map(({ shape }) => shape),
+        ),
+      },
+    }),
+  );
+}

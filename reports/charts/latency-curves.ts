@@ -1,0 +1,41 @@
+/** Latency by quantile over a whole run: one curve for each operation of each client. */
+import type { ReportData } from '../../src/analysis/results/result.js';
+import type { Row } from './marks.js';
+import { SERIES } from './theme.js';
+import { type Latency, raised, upToUnanswered } from './unanswered.js';
+import { short } from './words.js';
+
+/** Maximum number of points per curve. */
+const POINTS_MAX = 500;
+
+export type LatencyRow = Row & Latency & { readonly series: string; readonly quantile: number };
+
+export interface LatencyCurves {
+  readonly names: readonly string[];
+  /** Sorted by quantile, up to the first without an answer. */
+  readonly rows: readonly LatencyRow[];
+  /** Number of curves not drawn, for lack of colours. */
+  readonly left: number;
+}
+
+/** The curves to draw; if a client has a single operation, only `all`. */
+export function latencyCurves({ latencyPercentiles }: ReportData): LatencyCurves {
+  // The minimum and the maximum do not exist on a logarithmic axis of 1 - q.
+  const all = latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
+  const several = new Set(all.map(({ client }) => client)).size > 1;
+  const curves = new Map<string, LatencyRow[]>();
+  for (const { client, operation, quantile, latency_ms, missing, ciLow_ms, ciHigh_ms, theory_ms } of all) {
+    const own = new Set(all.filter((row) => row.client === client).map((row) => row.operation));
+    if (own.size === 2 && own.has('all') && operation !== 'all') continue;
+    const series = short(several ? `${client} ${operation}` : operation, 40);
+    const figures = { latency_ms, low: ciLow_ms, high: ciHigh_ms, theory: theory_ms ?? null };
+    const row = { series, quantile, ...figures, ...(missing && { missing }) };
+    curves.set(series, [...(curves.get(series) ?? []), row]);
+  }
+  const names = [...curves.keys()].slice(0, SERIES.length);
+  const rows = names.flatMap((name) => {
+    const sorted = curves.get(name)!.toSorted((a, b) => a.quantile - b.quantile);
+    return upToUnanswered(sorted).slice(-POINTS_MAX);
+  });
+  return { names, rows: raised(rows), left: curves.size - names.length };
+}

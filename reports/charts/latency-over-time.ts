@@ -1,0 +1,104 @@
+/** Latency over time: one panel per quantile, one line per operation. */
+import type { ReportData } from '../../src/analysis/results/result.js';
+import { figureScale } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { notDrawn, runFrame, sentences } from './frame.js';
+import { figuresIn } from './marks.js';
+import { SERIES } from './theme.js';
+import { ARROWS_TOLD, latencyText, raised, slower } from './unanswered.js';
+import { timelineOf, windowPanels } from './windows.js';
+import { atMost, listed, number, quantileName, seconds } from './words.js';
+
+type Window = ReportData['latencyOverTime'][number];
+
+export const latencyOverTime: Chart = {
+  name: 'latency-over-time',
+  title: 'Latency over time',
+  question: 'When was latency high, and was there a fault at that time?',
+  howToRead,
+  needs: 'operations enough for a percentile',
+  applies: (data) => data.latencyOverTime.length > 0,
+  spec,
+};
+
+const isMissing = ({ missing }: Window): boolean => missing !== undefined;
+
+/** Without those that no window could measure: arrows alone would tell nothing that a lower quantile does not. */
+function quantilesOf(rows: readonly Window[]): number[] {
+  const measured = rows.filter((row) => !isMissing(row));
+  const drawn = measured.length > 0 ? measured : rows;
+  return [...new Set(drawn.map((row) => row.quantile))].sort((a, b) => a - b);
+}
+
+/** Describes the quantiles that are drawn, which depend on the number of operations per window. */
+function howToRead({ latencyOverTime: rows }: ReportData): string {
+  const meanings = quantilesOf(rows).map(
+    (q) => `${quantileName(q)} (${number(100 * q)} of 100 operations were faster)`,
+  );
+  const panels = meanings.length < 2 ? 'the panel shows' : 'the panels show, from top to bottom,';
+  return sentences(
+    `Each line is one operation; ${panels} ${listed(meanings)}.`,
+    'A quantile is drawn where a window has enough operations for it; a line has a gap where there were none or too few.',
+    rows.some(isMissing) && ARROWS_TOLD,
+    'Grey bands are faults.',
+  );
+}
+
+function spec(data: ReportData): Spec {
+  const { kept, dropped } = keepSeries(data.latencyOverTime);
+  const nameOf = seriesName(data);
+  const names = [...new Set(kept.map(nameOf))];
+  const quantiles = quantilesOf(kept);
+  const timeline = timelineOf(data, kept);
+  const panels = quantiles.map((quantile) => {
+    const rows = raised(kept.filter((row) => row.quantile === quantile)).map((row) => {
+      const { time_s, latency_ms, missing } = row;
+      return { series: nameOf(row), time_s, latency_ms, ...(missing && { missing }) };
+    });
+    return { rows, y: figureScale(figuresIn(rows, 'latency_ms'), `${quantileName(quantile)} latency (ms)`) };
+  });
+  return runFrame(
+    data,
+    {
+      title: `Latency of ${names.length === 1 ? names[0] : 'operations'} over time, by ${listed(quantiles.map(quantileName))} in windows of ${seconds(timeline.step)}`,
+      subtitle: [
+        peak(kept, quantiles.at(-1)!, nameOf, timeline.step),
+        kept.some(isMissing) && ARROWS_TOLD,
+        notDrawn(dropped, 'more operation'),
+      ],
+      span: timeline.span,
+    },
+    windowPanels(data, timeline, panels, { names, legend: 'operation', figure: 'latency_ms', height: 190 }),
+  );
+}
+
+/** The operation's name, with the client's if there are several. */
+function seriesName(data: ReportData): (row: Window) => string {
+  const several = new Set(data.latencyOverTime.map((row) => row.client)).size > 1;
+  return (row) => (several ? `${row.client} ${row.operation}` : row.operation);
+}
+
+/** As many series as there are colours, those with the most operations. */
+function keepSeries(rows: readonly Window[]): { kept: readonly Window[]; dropped: number } {
+  const counts = new Map<string, number>();
+  const key = (row: Window): string => JSON.stringify([row.client, row.operation]);
+  for (const row of rows) counts.set(key(row), (counts.get(key(row)) ?? 0) + row.operations);
+  const all = [...counts.keys()];
+  const most = all.toSorted((a, b) => counts.get(b)! - counts.get(a)! || (a < b ? -1 : 1));
+  const chosen = atMost(all, SERIES.length, most);
+  return { kept: rows.filter((row) => chosen.includes(key(row))), dropped: all.length - chosen.length };
+}
+
+/** The window with the highest latency; one without an answer counts as highest. */
+function peak(
+  rows: readonly Window[],
+  quantile: number,
+  nameOf: (row: Window) => string,
+  step: number,
+): string {
+  const own = rows.filter((row) => row.quantile === quantile);
+  const worst = own.toSorted(slower)[0]!;
+  const open = own.filter(isMissing).length;
+  const more = open > 1 ? `, and in ${open - 1} more windows` : '';
+  return `Highest ${quantileName(quantile)}: ${latencyText(worst)} (${nameOf(worst)}), between ${seconds(worst.time_s)} and ${seconds(worst.time_s + step)}${more}.`;
+}

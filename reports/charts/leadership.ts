@@ -1,0 +1,212 @@
+/**
+ * Series of nodes over time: names (such as roles) as coloured lanes, numbers that rarely change (such as terms) as
+ * labelled lanes, other numbers as step lines.
+ */
+import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
+import { IN_CHARGE } from '../../src/analysis/results/roles.js';
+import { timeAxis } from './axes.js';
+import type { Chart, Span, Spec } from './chart.js';
+import { timePanel } from './fault-bands.js';
+import { byName, runFrame } from './frame.js';
+import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
+import { group } from './marks.js';
+import { INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
+import { atMost, capital, listed, number, seconds, shortNames } from './words.js';
+
+type Point = RunDetail['series'][number];
+
+const NODES_MAX = 24;
+const SERIES_MAX = 6;
+/** Maximum number of nodes per fault that have priority. */
+const HIT_MAX = 6;
+/** With more changes per node than this, numbers are drawn as lines. */
+const CHANGES_WRITTEN_MAX = 14;
+const NAMES_MAX = 9;
+/** Maximum number of points per series; beyond it, values shorter than a pixel are omitted. */
+const POINTS_MAX = 3000;
+const LINES_HEIGHT = 220;
+
+const DOWN = '#333333';
+
+/** Known roles have the same colours in every report. */
+const COLORS: ReadonlyMap<string, string> = new Map([
+  ...IN_CHARGE.map((name) => [name, OKABE_ITO.blue] as const),
+  ...['follower', 'backup', 'replica'].map((name) => [name, '#DDE3E8'] as const),
+  ['learner', OKABE_ITO.sky],
+  ['pre-candidate', OKABE_ITO.yellow],
+  ['candidate', OKABE_ITO.orange],
+  ['down', DOWN],
+  ['crashed', DOWN],
+  ['paused', OKABE_ITO.purple],
+]);
+/** Values that mean that a node is down. */
+const ABSENT: readonly string[] = ['down', 'crashed', 'paused'];
+
+export const leadership: Chart = {
+  name: 'leadership',
+  title: 'States of the nodes',
+  question: 'Which state was each node in, and when?',
+  howToRead: (data) =>
+    inCharge(data.detail.series).length > 0
+      ? 'One lane per node. The colour is the node’s own view of its role; numbers are its state at that time. Two leaders at one time: one of them has not yet learned of the other. Black: the node was down.'
+      : 'One lane per node: the values of its state, each from when to when it held. Black: the node was down.',
+  needs: 'series tracked by nodes',
+  applies: (data) => data.detail.series.some((row) => row.to_s > row.from_s),
+  spec,
+};
+
+function spec(data: ReportData): Spec {
+  const rows = data.detail.series.filter((row) => row.to_s > row.from_s);
+  const nodes = [...new Set(rows.map((row) => row.node))];
+  // If there are too many, nodes that led or were hit by a fault come first.
+  const drawn = atMost(nodes, NODES_MAX, [
+    ...rows.filter((row) => IN_CHARGE.includes(String(row.value))).map((row) => row.node),
+    ...data.detail.faults.flatMap((fault) => fault.nodes.slice(0, HIT_MAX)),
+  ]);
+  const total = Math.max(nodes.length, data.detail.nodesTracked);
+  const labels = shortNames(drawn, 24);
+  const label = new Map(drawn.map((node, i) => [node, labels[i]!]));
+  const names = [...new Set(rows.map((row) => row.series))];
+  const span: Span = [0, rows.reduce((max, row) => Math.max(max, row.to_s), data.detail.duration_s)];
+  const panels = names.slice(0, SERIES_MAX).map((name, i) => {
+    const own = rows
+      .filter((row) => row.series === name && label.has(row.node))
+      .map((row) => ({ ...row, node: label.get(row.node)! }));
+    const { height, layers } = layersOf(own, name, labels, span);
+    return timePanel(data, span, height, i === 0, layers);
+  });
+  const lines = panels.some(({ height }) => height === LINES_HEIGHT) && drawn.length > SERIES.length;
+  return runFrame(
+    data,
+    {
+      title: `${capital(listed(names.slice(0, 3)))} of each node over time`,
+      subtitle: [
+        ...inCharge(rows),
+        total > drawn.length && `${drawn.length} of ${number(total)} nodes are drawn.`,
+        names.length > SERIES_MAX && `${SERIES_MAX} of ${names.length} series are drawn.`,
+        lines && `Lines: the first ${SERIES.length} nodes.`,
+        // Where there are roles, their legend says so.
+        inCharge(rows).length === 0 &&
+          rows.some(({ value }) => ABSENT.includes(String(value))) &&
+          'Black: the node was down.',
+      ],
+      span,
+      oneRun: true,
+    },
+    { vconcat: panels, spacing: 26, resolve: { scale: { color: 'independent' } } },
+  );
+}
+
+/** Chooses coloured lanes, labelled lanes or lines for a series. */
+function layersOf(
+  rows: readonly Point[],
+  name: string,
+  nodes: readonly string[],
+  span: Span,
+): { readonly height: number; readonly layers: readonly Spec[] } {
+  const words = [...new Set(rows.flatMap(({ value }) => (typeof value === 'string' ? [value] : [])))];
+  const numeric = rows.some(({ value }) => typeof value === 'number');
+  // Numbers are missing while a node is down; the series still counts as numeric.
+  const categories = numeric ? words.filter((word) => !ABSENT.includes(word)) : words;
+  const seen = visible(rows, span);
+  const perNode = rows.length / Math.max(1, new Set(rows.map((row) => row.node)).size);
+  if (categories.length === 0 && perNode > CHANGES_WRITTEN_MAX)
+    return { height: LINES_HEIGHT, layers: stepLines(seen, name, nodes, span) };
+  const encoding = laneEncoding(span, nodes, name);
+  return {
+    height: Math.max(90, nodes.length * 26),
+    layers:
+      categories.length > 0
+        ? categoryLanes(seen, categories, name, encoding)
+        : numberLanes(seen, encoding, span),
+  };
+}
+
+/** All values or, if there are too many, one per node and pixel: the one that lasted longest. */
+function visible(rows: readonly Point[], [from, to]: Span): Point[] {
+  if (rows.length <= POINTS_MAX) return [...rows];
+  const perSecond = WIDTH / (to - from);
+  const byPixel = new Map<string, Point>();
+  for (const row of rows) {
+    const pixel = `${row.node} ${Math.floor((row.from_s - from) * perSecond)}`;
+    const other = byPixel.get(pixel);
+    if (other === undefined || row.to_s - row.from_s > other.to_s - other.from_s) byPixel.set(pixel, row);
+  }
+  return [...byPixel.values()];
+}
+
+const laneRow = ({ node, series, value, from_s, to_s }: Point): LaneRow => ({
+  ...{ lane: node, value: String(value), from_s, to_s },
+  what: `${node}: ${series} ${value}, ${seconds(from_s)} to ${seconds(to_s)}`,
+});
+
+function categoryLanes(
+  rows: readonly Point[],
+  categories: readonly string[],
+  name: string,
+  encoding: Spec,
+): Spec[] {
+  const named = categories.slice(0, NAMES_MAX);
+  const domain = named.length < categories.length ? [...named, 'other'] : named;
+  const values = rows.map((row) => ({
+    ...laneRow(row),
+    value: named.includes(String(row.value)) ? String(row.value) : 'other',
+  }));
+  const color = byName('value', domain, name, categoryColors(domain));
+  return group(values, { ...encoding, color }, [{ mark: laneBar(16) }]);
+}
+
+/** Assigns the remaining colours to names without a fixed one, in order. */
+export function categoryColors(names: readonly string[]): string[] {
+  const taken = names.map((name) => COLORS.get(name));
+  const free = [...SERIES, '#8a8a8a', '#c4c4c4', OKABE_ITO.yellow].filter((color) => !taken.includes(color));
+  let next = 0;
+  return names.map((name) => COLORS.get(name) ?? free[next++ % Math.max(1, free.length)] ?? INK.line);
+}
+
+function numberLanes(rows: readonly Point[], encoding: Spec, span: Span): Spec[] {
+  const perSecond = WIDTH / (span[1] - span[0]);
+  const [present, absent] = ['number', 'string'].map((type) =>
+    rows.filter(({ value }) => typeof value === type).map(laneRow),
+  );
+  const fits = present!.filter(
+    ({ value, from_s, to_s }) => textWidth(String(value), 11) + 6 < (to_s - from_s) * perSecond,
+  );
+  const { x, y } = encoding as { x: Spec; y: Spec };
+  return [
+    ...group(present!, encoding, [
+      { mark: laneBar(16, { color: '#EEF1F3', stroke: INK.line, strokeWidth: 1 }) },
+    ]),
+    ...group(absent!, encoding, [{ mark: laneBar(16, { color: DOWN }) }]),
+    ...group(fits, { x, y, text: { field: 'value' } }, [{ mark: { type: 'text', align: 'left', dx: 4 } }]),
+  ];
+}
+
+/** Lines that keep each value until the next one. */
+function stepLines(rows: readonly Point[], name: string, nodes: readonly string[], span: Span): Spec[] {
+  const shown = nodes.slice(0, SERIES.length);
+  const points = shown.flatMap((node) => {
+    const own = rows.filter((row) => row.node === node);
+    // `null` interrupts the line.
+    const value = (row: Point) => (typeof row.value === 'number' ? row.value : null);
+    const ends = own.slice(-1).map((row) => ({ node, from_s: row.to_s, value: value(row) }));
+    return [...own.map((row) => ({ node, from_s: row.from_s, value: value(row) })), ...ends];
+  });
+  const encoding = {
+    x: timeAxis(span, 'from_s'),
+    y: { field: 'value', type: 'quantitative', axis: { title: name, tickCount: 5 } },
+    color: byName('node', shown, 'node'),
+  };
+  return group(points, encoding, [{ mark: { type: 'line', interpolate: 'step-after' } }]);
+}
+
+/** Which node became leader at what time, if a series shows it. */
+function inCharge(rows: readonly Point[]): string[] {
+  const taken = rows
+    .filter((row) => IN_CHARGE.includes(String(row.value)))
+    .sort((a, b) => a.from_s - b.from_s);
+  if (taken.length === 0) return [];
+  const parts = taken.slice(0, 5).map((row) => `${row.node} from ${seconds(row.from_s)}`);
+  const more = taken.length > parts.length ? `, and ${taken.length - parts.length} more` : '';
+  return [`In charge: ${parts.join(', ')}${more}.`];
+}

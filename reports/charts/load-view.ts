@@ -1,0 +1,89 @@
+/** Data of latency against load: subjects, variants and percentiles. */
+import type { SweepResult } from '../../src/analysis/results/sweep.js';
+import { highest, isLogAxis, spreadsWidely } from './axes.js';
+import { type Knee, kneeOf, type LogScales } from './knee.js';
+import { type Level, mainLevel, meanAloneHasTheory, rowAt, type Subject, subjectsOf } from './sweep-times.js';
+import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
+import { SERIES } from './theme.js';
+import { latencyOf } from './unanswered.js';
+import { atMost } from './words.js';
+
+/** Maximum number of panels for further subjects. */
+const OTHERS_MAX = 2;
+
+export interface LoadView {
+  readonly axis: Axis;
+  readonly subject: Subject;
+  readonly others: readonly Subject[];
+  /** Number of subjects not drawn. */
+  readonly subjectsLeft: number;
+  readonly variants: readonly Variant[];
+  readonly variantsAll: number;
+  readonly levels: readonly Level[];
+  /** The percentile in the title, whose knee is marked. */
+  readonly main: Level;
+  readonly log: LogScales;
+  /** The limit that an expectation sets for the p99 latency of the subject, in ms. */
+  readonly limit: number | undefined;
+}
+
+export function loadView(result: SweepResult): LoadView {
+  const axis = axisOf(result)!;
+  const subjects = subjectsOf(result);
+  const subject = subjects[0]!;
+  const told = variantsOf(result, axis).filter(({ points }) =>
+    points.some(({ point }) =>
+      point.rows.some(
+        (row) => row.metric === subject.metric && row.of === subject.of && latencyOf(row) !== undefined,
+      ),
+    ),
+  );
+  const variants = evenly(told, SERIES.length);
+  const further = subjects.slice(1);
+  const byQueue = further.toSorted((a, b) => longestQueue(result, b) - longestQueue(result, a));
+  const others = variants.length > 1 ? [] : atMost(further, OTHERS_MAX, byQueue);
+  const points = variants.flatMap((variant) => variant.points.map(({ point }) => point));
+  const has = (level: Level) => points.some((point) => latencyOf(rowAt(point, subject, level)) !== undefined);
+  const tail = [0.5, ...(has(0.99) ? [] : [0.9]), 0.99, 0.999].filter(has);
+  const mean = tail.length === 0 || meanAloneHasTheory(points, subject);
+  const main = mainLevel(points, subject);
+  // All panels have the same kind of scale, to be comparable. Linear if the main figures allow it, because a
+  // logarithmic scale hides the knee.
+  const mainFigures = variants.flatMap((variant) => figuresAt(variant, subject, main).map(({ y }) => y));
+  return {
+    ...{ axis, subject, others, variants, main, variantsAll: told.length },
+    subjectsLeft: subjects.length - 1 - others.length,
+    levels: mean ? [null, ...tail] : tail,
+    limit:
+      subject.metric === 'latency'
+        ? result.limits?.find(({ client }) => client === subject.of)?.limit_ms
+        : undefined,
+    log: { x: isLogAxis(axis.values), y: spreadsWidely(mainFigures) },
+  };
+}
+
+/** The longest mean queue of a station at any point. */
+const longestQueue = ({ points }: SweepResult, { of }: Subject): number =>
+  highest(
+    points
+      .flatMap(({ rows }) => rows)
+      .filter((row) => row.metric === 'queue length' && row.of === of)
+      .map(({ value }) => value ?? 0),
+  );
+
+/** At most `count` evenly spaced items, including the first and the last. */
+function evenly<T>(items: readonly T[], count: number): readonly T[] {
+  if (items.length <= count) return items;
+  return Array.from({ length: count }, (_, i) => items[Math.round((i * (items.length - 1)) / (count - 1))]!);
+}
+
+/** The values of one percentile, without points at which it was not answered. */
+export const figuresAt = ({ points }: Variant, subject: Subject, level: Level): { x: number; y: number }[] =>
+  points.flatMap(({ x, point }) => {
+    const y = rowAt(point, subject, level)?.value;
+    return y == null ? [] : [{ x, y }];
+  });
+
+/** The knee of a variant's main figure. */
+export const kneeAt = ({ subject, main, log }: LoadView, variant: Variant): Knee | undefined =>
+  kneeOf(figuresAt(variant, subject, main), log);

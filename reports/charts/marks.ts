@@ -1,0 +1,108 @@
+/**
+ * Draws figures in all charts: as curves or dots, with intervals, theory, and arrows for unanswered operations.
+ *
+ * Each function returns a group of layers over the same rows, which inherit the axes and colours of `encoding`.
+ */
+import type { NoValue } from '../../src/analysis/results/result.js';
+import type { Spec } from './chart.js';
+import { INK } from './theme.js';
+import { ARROWS_TOLD, arrows } from './unanswered.js';
+
+/** A row of chart data. The figure is in a column named with its unit; `series` is the name of its curve. */
+export interface Row extends Spec {
+  readonly low?: number | null;
+  readonly high?: number | null;
+  /** The value according to a closed form. */
+  readonly theory?: number | null;
+  /** Drawn as an arrow, since the figure is only what it is at least. */
+  readonly missing?: NoValue;
+}
+
+export interface Reading {
+  /** Name of the column with the figure. */
+  readonly figure?: string;
+  /** The axis of the figure. */
+  readonly along?: 'x' | 'y';
+  /** Properties of the curve or the dots. */
+  readonly mark?: Spec;
+}
+
+/** One curve per `series`, with its interval shaded and theory dashed. */
+export function curves(rows: readonly Row[], encoding: Spec, reading: Reading = {}): Spec[] {
+  const { figure = 'value', along = 'y', mark = {} } = reading;
+  const { shape, ...shared } = encoding;
+  const orient = along === 'x' ? { orient: 'horizontal' } : {};
+  const theory = { color: { value: INK.text }, detail: { field: 'series', type: 'nominal' } };
+  return [
+    ...group(rows, shared, [
+      has(rows, 'low') && { mark: { type: 'area', ...orient }, encoding: interval(along) },
+      {
+        mark: { type: 'line', ...mark },
+        encoding: { [along]: { field: figure }, ...(shape !== undefined && { shape }) },
+      },
+      has(rows, 'theory') && {
+        mark: { type: 'line', style: 'theory' },
+        encoding: { [along]: { field: 'theory' }, ...theory },
+      },
+    ]),
+    ...arrows(rows, shared, { figure, along }),
+  ];
+}
+
+/** One dot per row, with a bar for its interval and a stroke for theory. */
+export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}): Spec[] {
+  const { figure = 'value', along = 'x', mark = {} } = reading;
+  const { shape, ...shared } = encoding;
+  const orient = along === 'x' ? 'vertical' : 'horizontal';
+  const answered = rows.filter(({ missing }) => missing === undefined);
+  return [
+    ...group(answered, shared, [
+      has(rows, 'low') && {
+        mark: { type: 'rule', strokeWidth: 3, opacity: 0.45 },
+        encoding: interval(along),
+      },
+      {
+        mark: { type: 'point', ...mark },
+        encoding: { [along]: { field: figure }, ...(shape !== undefined && { shape }) },
+      },
+      has(rows, 'theory') && {
+        mark: { type: 'tick', orient, size: 22 },
+        encoding: { [along]: { field: 'theory' }, color: { value: INK.text } },
+      },
+    ]),
+    ...arrows(rows, shared, { figure, along }),
+  ];
+}
+
+/** Layers over the same rows; empty without rows. */
+export function group(rows: readonly Row[], encoding: Spec, layers: readonly (Spec | false)[]): Spec[] {
+  const layer = layers.filter((each) => each !== false);
+  const data = { values: [...rows] };
+  if (rows.length === 0) return [];
+  if (layer.length > 1) return [{ data, encoding, layer }];
+  const own = Object.entries((layer[0]!.encoding ?? {}) as Spec).map(([channel, more]) => [
+    channel,
+    { ...(encoding[channel] as Spec), ...(more as Spec) },
+  ]);
+  return [{ data, ...layer[0], encoding: { ...encoding, ...Object.fromEntries(own) } }];
+}
+
+const interval = (along: 'x' | 'y'): Spec => ({
+  [along]: { field: 'low' },
+  [`${along}2`]: { field: 'high' },
+});
+
+export const has = (rows: readonly Row[], column: string): boolean => rows.some((row) => row[column] != null);
+
+/** All numbers that the scale must include. */
+export const figuresIn = (rows: readonly Row[], figure = 'value'): number[] =>
+  rows.flatMap((row) =>
+    [row[figure], row.low, row.high, row.theory].filter((each) => typeof each === 'number'),
+  );
+
+/** Explains the marks that are drawn, except intervals, which the text below the chart explains. */
+export const marksTold = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
+  bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
+  has(rows, 'theory') && `${theory}: theory, from a closed form.`,
+  has(rows, 'missing') && ARROWS_TOLD,
+];

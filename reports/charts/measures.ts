@@ -1,0 +1,89 @@
+/** The models' measures by group: distributions, and shares. */
+import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
+import { figureScale, highest, shareAxis, tidy } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { byName, runFrame } from './frame.js';
+import { dots, figuresIn } from './marks.js';
+import { OKABE_ITO, SERIES, WIDTH } from './theme.js';
+import { capital, quantity } from './words.js';
+
+export const measures: Chart = {
+  name: 'measures',
+  title: 'What the models measured',
+  question: 'How do the groups of nodes compare?',
+  howToRead: () =>
+    'A curve shows which share of the figures lies at or below each value: the further left, the smaller. Dots are shares, with the 95 % confidence interval over the runs.',
+  needs: 'measures of a model, or too few figures of them',
+  applies: (data) => data.measures.some((row) => row.quantile !== null || row.unit === 'ratio'),
+  spec,
+};
+
+function spec(data: ReportData): Spec {
+  const names = [...new Set(data.measures.map((row) => row.measure))];
+  const all = names.map((name) => data.measures.filter((row) => row.measure === name));
+  const panels = all.flatMap((rows) => {
+    if (rows[0]!.unit === 'ratio') return [shares(rows)];
+    const curve = rows.filter((row) => row.quantile !== null);
+    return curve.length === 0 ? [] : [distribution(curve)];
+  });
+  return runFrame(
+    data,
+    { title: 'What the models measured, by group of nodes', subtitle: all.map(finding) },
+    { vconcat: panels, resolve: { scale: { color: 'independent' } } },
+  );
+}
+
+/** The empirical distribution function of each group. */
+function distribution(rows: readonly MeasureRow[]): Spec {
+  const groups = [...new Set(rows.map((row) => row.of))].slice(0, SERIES.length);
+  const { measure, unit } = rows[0]!;
+  const title = `${measure}${unit === 'ms' ? ' (ms)' : ''}, log scale`;
+  return {
+    width: WIDTH,
+    height: 300,
+    data: {
+      values: rows
+        .filter((row) => groups.includes(row.of))
+        .map(({ of, quantile, value }) => ({ group: of, share: quantile, value })),
+    },
+    mark: { type: 'line', interpolate: 'step-after' },
+    encoding: {
+      x: {
+        field: 'value',
+        type: 'quantitative',
+        scale: { type: 'log', domain: logDomain(rows.map((row) => row.value)), nice: false, clamp: true },
+        axis: { title, tickCount: 10, format: '~g' },
+      },
+      y: { ...shareAxis('share at or below'), field: 'share' },
+      color: byName('group', groups, 'group'),
+      order: { field: 'share' },
+    },
+  };
+}
+
+/** One dot per group, with its interval. */
+function shares(rows: readonly MeasureRow[]): Spec {
+  const values = rows.map(({ of, value, ciLow, ciHigh }) => ({ group: of, value, low: ciLow, high: ciHigh }));
+  const { axis, ...y } = figureScale(figuresIn(values), rows[0]!.measure, false);
+  const encoding = {
+    x: { field: 'group', type: 'nominal', sort: null },
+    y: { ...y, axis: { ...(axis as Spec), format: '.0%' } },
+    color: { value: OKABE_ITO.blue },
+  };
+  return { width: WIDTH, height: 260, layer: dots(values, encoding, { along: 'y' }) };
+}
+
+/** `Median election time: db 180 ms, log 210 ms.` */
+function finding(rows: readonly MeasureRow[]): string | false {
+  const { measure, unit } = rows[0]!;
+  const typical = rows.filter(({ quantile }) => quantile === (unit === 'ratio' ? null : 0.5)).slice(0, 8);
+  const parts = typical.map(({ of, value }) => `${of} ${quantity(value, unit)}`).join(', ');
+  return typical.length > 0 && `${capital(unit === 'ratio' ? measure : `median ${measure}`)}: ${parts}.`;
+}
+
+/** The domain with padding, so that curves stay away from the frame. 0 is drawn at the edge. */
+function logDomain(values: readonly number[]): [number, number] {
+  const positive = values.filter((value) => value > 0);
+  if (positive.length === 0) return [0.1, 1];
+  return [tidy(Math.min(...positive) / 1.1, 3), tidy(highest(positive) * 1.1, 3)];
+}

@@ -1,0 +1,131 @@
+/** Miss-ratio curves: the share of requests or of bytes that miss, against the size of the cache, by policy. */
+
+import { formatBytes, formatCount, formatRatio } from '../../src/analysis/format.js';
+import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
+import { figuresUpTo, highest, sweptAxis } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { byName, frame, sentences, stacked } from './frame.js';
+import { curves, figuresIn, group, has } from './marks.js';
+import { SHAPES } from './swept-panel.js';
+import { SERIES, WIDTH } from './theme.js';
+
+/** The columns of a row that hold one figure. */
+export interface Figure {
+  readonly title: string;
+  readonly of: 'requests' | 'bytes';
+  readonly value: 'missRatio' | 'byteMissRatio';
+  readonly low: 'low' | 'byteLow';
+  readonly high: 'high' | 'byteHigh';
+}
+
+export const FIGURES: readonly Figure[] = [
+  { title: 'Miss ratio', of: 'requests', value: 'missRatio', low: 'low', high: 'high' },
+  { title: 'Byte miss ratio', of: 'bytes', value: 'byteMissRatio', low: 'byteLow', high: 'byteHigh' },
+];
+
+/** Bytes are shown only where they tell something new. */
+export const isShown = ({ of }: Figure, { rows }: CacheResult): boolean =>
+  of === 'requests' ||
+  rows.some(({ missRatio, byteMissRatio }) => Math.abs((byteMissRatio ?? missRatio) - missRatio) > 1e-5);
+
+export const CHE =
+  'Che’s approximation of a warm LRU cache, if each request were drawn independently by the popularity of its key';
+
+export const distinct = <K extends keyof CacheRow>(rows: readonly CacheRow[], column: K): CacheRow[K][] => [
+  ...new Set(rows.map((row) => row[column])),
+];
+
+export const sizeText = ({ unit }: CacheResult, size: number): string =>
+  unit === 'bytes' ? formatBytes(size) : formatCount(size);
+
+export const missRatioCharts = FIGURES.map(
+  (figure): Chart<CacheResult> => ({
+    name: figure.title.toLowerCase().replaceAll(' ', '-'),
+    title: figure.title,
+    question: `What share of the ${figure.of} goes past the cache, by policy and size?`,
+    howToRead: ({ rows }) =>
+      sentences(
+        'Lower is better. Where a curve is flat, more memory buys nothing. Only the marked sizes were simulated.',
+        figure.of === 'requests' &&
+          rows[0]!.che !== null &&
+          'Che’s line leaves out the first miss of each key, so for a short trace it can lie below all policies.',
+        rows.some(({ policy }) => policy === 'belady') &&
+          'Belady knows the future, so no real cache can follow it.',
+      ),
+    needs: 'requests of different sizes',
+    applies: (result) => isShown(figure, result),
+    finding: (result) => findingOf(result, figure),
+    spec: (result) => specOf(result, figure),
+  }),
+);
+
+/** The curve of the real policy that misses least over all sizes. */
+export function findingOf(result: CacheResult, { value, high, low, of }: Figure): string {
+  const sum = (curve: readonly CacheRow[], column: Figure['value' | 'low' | 'high']) =>
+    curve.reduce((total, row) => total + (row[column] ?? row[value]!), 0);
+  const [best, second] = distinct(result.rows, 'policy')
+    .filter((policy, _, all) => policy !== 'belady' || all.length === 1)
+    .map((policy) => result.rows.filter((row) => row.policy === policy))
+    .sort((a, b) => sum(a, value) - sum(b, value)) as [CacheRow[], CacheRow[]?];
+  const ends = [...new Set([best[0]!, best.at(-1)!])].map(
+    (row) => `${row.sample < 1 ? 'about ' : ''}${formatRatio(row[value]!)} at ${sizeText(result, row.size)}`,
+  );
+  const figures = `${ends.join(', ')}${result.unit === 'entries' ? ' entries' : ''}`;
+  const { policy } = best[0]!;
+  if (second === undefined) return `The share of ${of} that ${policy} misses is ${figures}`;
+  const tie = sum(best, high) >= sum(second, low) ? `, with no clear lead over ${second[0]!.policy}` : '';
+  const apart = result.rows.some((row) => row.policy === 'belady') ? 'Apart from belady, ' : '';
+  return `${apart}${policy} misses the fewest ${of}${best.length > 1 ? ' on average' : ''}${tie}: ${figures}`;
+}
+
+function specOf(result: CacheResult, figure: Figure): Spec {
+  const sampled = result.rows.some(({ sample }) => sample < 1);
+  const rows = result.rows.map((row) => ({
+    series: row.policy,
+    x: row.size,
+    value: row[figure.value],
+    ...(sampled && {
+      low: row[figure.low] ?? row[figure.value],
+      high: row[figure.high] ?? row[figure.value],
+    }),
+  }));
+  const sizes = distinct(result.rows, 'size');
+  const theory = result.rows
+    .slice(0, figure.of === 'requests' ? sizes.length : 0)
+    .flatMap(({ size, che }) => (che === null ? [] : [{ x: size, theory: che }]));
+  const x = sweptAxis(sizes, result.unit === 'bytes' ? 'size of the cache' : 'entries in the cache', null);
+  const labels = JSON.stringify(Object.fromEntries(sizes.map((size) => [size, sizeText(result, size)])));
+  const y = figuresUpTo(highest(figuresIn([...rows, ...theory])), null);
+  const axes = {
+    x: { ...x, axis: { ...(x.axis as Spec), values: sizes, labelExpr: `${labels}[datum.value]` } },
+    y: { ...y, axis: { title: `${figure.of} missed`, format: '~%', tickCount: 6 } },
+  };
+  const policies = distinct(result.rows, 'policy');
+  const panels = Array.from({ length: Math.ceil(policies.length / SERIES.length) }, (_, i) => {
+    const names = policies.slice(i * SERIES.length, (i + 1) * SERIES.length);
+    const own = rows.filter(({ series }) => names.includes(series));
+    const encoding = {
+      ...axes,
+      color: byName('series', names, null),
+      shape: byName('series', names, null, SHAPES),
+    };
+    const mark = sizes.length > 1 ? { type: 'line' } : { type: 'tick', orient: 'horizontal', size: 60 };
+    const layer = [
+      ...curves(own, encoding, { mark: { point: true } }),
+      ...group(theory, axes, [{ mark: { ...mark, style: 'theory' }, encoding: { y: { field: 'theory' } } }]),
+    ];
+    return { ...(i > 0 && names.length === 1 && { title: names }), width: WIDTH, height: 340, layer };
+  });
+  const requests = formatCount(result.requests, 'request');
+  const subtitle = [
+    result.stopped !== null && `Incomplete: only the first ${requests}.`,
+    theory.length > 0 && `${sizes.length > 1 ? 'Dashed' : 'Stroke'}: ${CHE}.`,
+    has(rows, 'low') && 'Bands: the 95 % confidence interval of the sample.',
+  ];
+  const source = {
+    scenario: result.trace,
+    seeds: `${requests}, seed ${result.seed}`,
+    version: result.version,
+  };
+  return frame(source, { title: findingOf(result, figure), subtitle }, stacked(panels));
+}

@@ -1,0 +1,193 @@
+/**
+ * Operations as a timeline: each operation of the failing window in a row of its own, and the surrounding ones in one
+ * lane per process. Without a failure, the lanes around the first fault.
+ */
+import type { OperationRow, ReportData } from '../../src/analysis/results/result.js';
+import type { Chart, Span, Spec } from './chart.js';
+import { timePanel } from './fault-bands.js';
+import { byName, runFrame } from './frame.js';
+import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
+import { group } from './marks.js';
+import { FAILING, INK, OUTCOMES, WIDTH } from './theme.js';
+import { operationText, processName, seconds, short, shortNames } from './words.js';
+
+const BARS_MAX = 400;
+/** Maximum number of operations in a failing window, which must be shown completely. */
+const BARS_OF_WINDOW_MAX = 1500;
+const LANES_MAX = 40;
+const FAILING_MAX = 30;
+const HALVINGS_MAX = 30;
+
+export const operations: Chart = {
+  name: 'operations',
+  title: 'Operations of each client',
+  question: 'Which operations ran when, and how did each end?',
+  howToRead: () =>
+    'Each bar is one operation, from its start to its answer (or its timeout). Bars that overlap in time may have taken effect in either order; a bar that ends before another begins took effect before it.',
+  needs: 'operations',
+  applies: (data) => data.detail.operations.length > 0,
+  spec,
+};
+
+function spec(data: ReportData): Spec {
+  const { operations: all, sampled, failure } = data.detail;
+  const failing = all.filter((row) => row.failing);
+  const shown = failing.slice(0, FAILING_MAX);
+  const span = operationSpan(data);
+  const inside = within(all, span);
+  const processes = [...new Set([...failing, ...inside].map(processName))];
+  const lanes = processes.slice(0, LANES_MAX).sort(byNumber);
+  const drawn = thinned(inside.filter((row) => lanes.includes(processName(row))));
+  const counts = KINDS.map((kind) => `${inside.filter((row) => kindOf(row) === kind).length} ${kind}`)
+    .filter((text) => text !== '0 no')
+    .join(', ');
+  const period = `${seconds(span[0])} to ${seconds(span[1])}`;
+  const top = timePanel(data, span, shown.length * 30, true, failingRows(shown, span));
+  const bottom = timePanel(
+    data,
+    span,
+    Math.max(60, lanes.length * 20),
+    shown.length === 0,
+    laneRows(drawn, lanes, span),
+  );
+  return runFrame(
+    data,
+    {
+      title:
+        failing.length > 0
+          ? `Operations that no order explains, ${period}`
+          : `Operations of each client process, ${period}`,
+      subtitle: [
+        failure !== undefined && `${failure.title}: its operations have red outlines.`,
+        shown.length < failing.length &&
+          `The first ${shown.length} of ${failing.length} failing operations have a row.`,
+        lanes.length < processes.length &&
+          `${lanes.length} of ${processes.length} client processes have a lane.`,
+        drawn.length < inside.length &&
+          lanes.length === processes.length &&
+          `${drawn.length} of the operations are drawn.`,
+        `In this part of the run: ${counts}${sampled ? ' (of a sample of the history)' : ''}.`,
+      ],
+      span,
+      oneRun: true,
+    },
+    { vconcat: shown.length > 0 ? [top, bottom] : [bottom], spacing: 26 },
+  );
+}
+
+const KINDS = ['ok', 'no', 'fail', 'info'] as const;
+/** The outcome for the client; `no` is not a failure. */
+const kindOf = ({ outcome, no }: OperationRow): (typeof KINDS)[number] => (no === true ? 'no' : outcome);
+
+/** All failing operations, and an evenly spaced selection of the others. */
+function thinned(rows: readonly OperationRow[]): OperationRow[] {
+  const every = Math.ceil(rows.length / BARS_OF_WINDOW_MAX);
+  return rows.filter((row, i) => row.failing || i % every === 0);
+}
+
+/** The part of the run to draw: the failing operations with their surroundings, or the time around the first fault. */
+export function operationSpan(data: ReportData): Span {
+  const { operations: all, faults, duration_s } = data.detail;
+  const failing = all.filter((row) => row.failing);
+  const end = all.reduce((max, row) => Math.max(max, row.to_s), duration_s);
+  if (failing.length > 0) {
+    const from = failing.reduce((min, row) => Math.min(min, row.from_s), end);
+    const to = failing.reduce((max, row) => Math.max(max, row.to_s), from);
+    const pad = Math.max(0.12 * (to - from), 0.002);
+    return clip([from - pad, to + pad], end);
+  }
+  const first = faults.reduce((min, fault) => Math.min(min, fault.from_s), Number.POSITIVE_INFINITY);
+  const anchor =
+    Number.isFinite(first) && within(all, [first, end]).length > 0 ? first : (all[0]?.from_s ?? 0);
+  let length = end;
+  for (let i = 0; i < HALVINGS_MAX && within(all, around(anchor, length, end)).length > BARS_MAX; i++)
+    length /= 2;
+  return around(anchor, length, end);
+}
+
+function around(anchor: number, length: number, end: number): Span {
+  return clip([anchor - 0.2 * length, anchor + 0.8 * length], end);
+}
+
+/** Clipped to the run, rounded to 0.1 ms, and never empty. */
+function clip([from, to]: Span, end: number): Span {
+  const low = Math.max(0, Math.floor(from * 1e4) / 1e4);
+  const high = Math.ceil(Math.min(end, to) * 1e4) / 1e4;
+  return [low, Math.max(high, low + 1e-4)];
+}
+
+function within(rows: readonly OperationRow[], [from, to]: Span): OperationRow[] {
+  return rows.filter((row) => row.to_s >= from && row.from_s <= to);
+}
+
+/** Compares names numerically: `app/2` before `app/10`. */
+function byNumber(a: string, b: string): number {
+  const [left, right] = [a, b].map((name) => /^(.*?)(\d*)$/s.exec(name)!);
+  const order =
+    (left![1]! < right![1]! ? -1 : left![1]! > right![1]! ? 1 : 0) || Number(left![2]) - Number(right![2]);
+  return order || (a < b ? -1 : a > b ? 1 : 0);
+}
+
+type Bar = LaneRow & { readonly outcome: string; readonly failing: boolean };
+
+function bar(row: OperationRow, lane: string, [from, to]: Span): Bar {
+  const time = `${seconds(row.from_s, 4)} to ${seconds(row.to_s, 4)}`;
+  const by = row.node === null ? '' : `, answered by ${row.node}`;
+  const why = row.error === null ? '' : ` (${row.error})`;
+  return {
+    lane,
+    from_s: Math.max(from, row.from_s),
+    to_s: Math.min(to, row.to_s),
+    outcome: OUTCOMES[kindOf(row)].label,
+    failing: row.failing,
+    what: `${processName(row)}: ${operationText(row)}${why}, ${time}${by}`,
+  };
+}
+
+function failingRows(rows: readonly OperationRow[], span: Span): Spec[] {
+  const texts = rows.map((row) => {
+    const by = row.node === null ? '' : ` (by ${shortNames([row.node], 16)[0]})`;
+    return `${processName(row)}: ${short(operationText(row), 34)}${by}`;
+  });
+  // Ids distinguish operations with the same text.
+  const lanes = texts.map((text, i) =>
+    texts.indexOf(text) === texts.lastIndexOf(text) ? text : `${text} #${rows[i]!.id}`,
+  );
+  const values = rows.map((row, i) => bar(row, lanes[i]!, span));
+  return bars(values, laneEncoding(span, lanes, null), 15);
+}
+
+/** Minimum height of a bar, so that its colour is visible. */
+const THINNEST_PX = 3;
+
+function laneRows(rows: readonly OperationRow[], lanes: readonly string[], span: Span): Spec[] {
+  const thinnest = ((span[1] - span[0]) * THINNEST_PX) / WIDTH;
+  const values = rows.map((row): Bar => {
+    const it = bar(row, processName(row), span);
+    return { ...it, to_s: Math.max(it.to_s, Math.min(span[1], it.from_s + thinnest)) };
+  });
+  return bars(values, laneEncoding(span, lanes, 'client process'), 13);
+}
+
+function bars(values: readonly Bar[], encoding: Spec, height: number): Spec[] {
+  const kinds = Object.values(OUTCOMES).filter(
+    (kind) => kind !== OUTCOMES.no || values.some(({ outcome }) => outcome === kind.label),
+  );
+  const color = byName(
+    'outcome',
+    kinds.map((kind) => kind.label),
+    'outcome',
+    kinds.map((kind) => kind.color),
+  );
+  const outline = laneBar(height, { filled: false, stroke: FAILING, strokeWidth: 3 });
+  return [
+    ...group(values, encoding, [
+      { mark: laneBar(height, { strokeWidth: 0.5, stroke: INK.soft }), encoding: { color } },
+    ]),
+    ...group(
+      values.filter((row) => row.failing),
+      encoding,
+      [{ mark: outline }],
+    ),
+  ];
+}

@@ -1,0 +1,132 @@
+/**
+ * Throughput against concurrency, with the Universal Scalability Law fitted to it.
+ *
+ * N. J. Gunther, "Guerrilla Capacity Planning" (2007), chapter 4: X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n -
+ * 1)), where sigma is the serial share of the work, and kappa the cost of coherence between each pair.
+ */
+import type { ScalabilityFit, SweepResult } from '../../src/analysis/results/sweep.js';
+import { figuresUpTo, highest, sweptAxis } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { frame, notDrawn, sentences, stacked } from './frame.js';
+import { dots, group, has, type Row } from './marks.js';
+import { parameterTitle } from './sweep-variants.js';
+import { ruleAt } from './swept-panel.js';
+import { INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
+import { number, quantity, short } from './words.js';
+
+const PANELS_MAX = 4;
+
+export const scalability: Chart<SweepResult> = {
+  name: 'scalability',
+  title: 'Scalability',
+  question: 'How does throughput grow with concurrency, and where does it peak?',
+  howToRead: (result) =>
+    sentences(
+      drawn(result).some(({ rows }) => has(rows, 'low'))
+        ? 'Points are simulated, with the 95 % confidence interval over the runs.'
+        : 'Points are simulated.',
+      'The line is the Universal Scalability Law fitted to them; dotted: throughput in proportion to the number at work. The gap between them is time spent waiting for what is shared and, beyond a peak, keeping each other informed.',
+    ),
+  needs: 'throughputs at three or more numbers of clients, to which the Universal Scalability Law was fitted',
+  applies: (result) => drawn(result).length > 0,
+  finding,
+  spec,
+};
+
+interface Drawing {
+  readonly fit: ScalabilityFit;
+  readonly parameter: SweepResult['parameters'][number];
+  readonly rows: readonly (Row & { readonly x: number; readonly value: number })[];
+}
+
+function drawn(result: SweepResult): readonly Drawing[] {
+  return result.scalability.flatMap((fit): Drawing[] => {
+    const index = result.parameters.findIndex(({ path }) => path === fit.parameter);
+    const parameter = result.parameters[index];
+    const rows = result.points.flatMap((point) => {
+      const x = parameter?.values[point.at[index] ?? -1]?.number;
+      const row = point.rows.find(
+        ({ metric, of, operation }) => metric === 'throughput' && of === fit.of && operation === 'all',
+      );
+      if (x == null || row === undefined || row.value === null) return [];
+      return [{ x, value: row.value, low: row.ciLow, high: row.ciHigh }];
+    });
+    return parameter === undefined || rows.length === 0 ? [] : [{ fit, parameter, rows }];
+  });
+}
+
+/** `Throughput of workers peaks at workers ≈ 49, near 13,900 per s: 3.1 % of the work is serial`. */
+function finding(result: SweepResult): string {
+  const { fit, parameter, rows } = drawn(result)[0]!;
+  const what = `Throughput of ${short(fit.of, 30)}`;
+  const reached = highest(rows.map(({ x }) => x));
+  const serial = `${quantity(Math.max(0, fit.sigma), 'ratio')} of the work is serial`;
+  if (fit.peak === null) {
+    const limit = fit.sigma > 0 ? `, at most ${number(fit.lambda_per_s / fit.sigma)} per s however many` : '';
+    return `${what} never falls as ${parameter.label} grows: ${serial}${limit}`;
+  }
+  const at = `${parameter.label} ≈ ${number(Math.round(fit.peak))}`;
+  if (fit.peak > reached)
+    return `${what} still grows at ${parameter.label} = ${number(reached)}; by the fit it peaks at ${at}`;
+  return `${what} peaks at ${at}, near ${number(highest(rows.map(({ value }) => value)))} per s: ${serial}`;
+}
+
+function spec(result: SweepResult): Spec {
+  const all = drawn(result);
+  const some = all.slice(0, PANELS_MAX);
+  return frame(
+    result,
+    {
+      title: finding(result),
+      subtitle: [
+        ...some.slice(0, 2).map(({ fit }) => laws(fit, some.length > 1)),
+        notDrawn(all.length - some.length, 'client group'),
+      ],
+    },
+    stacked(some.map((drawing, i) => panel(drawing, some.length, i === some.length - 1))),
+  );
+}
+
+/** Explains the fitted coefficients and the quality of the fit. */
+function laws({ of, sigma, kappa, lambda_per_s, rSquared }: ScalabilityFit, named: boolean): string {
+  const cost =
+    kappa > 0
+      ? `keeping in step costs ${number(100 * kappa)} % more for each pair (kappa ${number(kappa)})`
+      : 'keeping in step costs nothing (kappa 0)';
+  return `${named ? `${of}: alone` : 'Alone'}, one does ${number(lambda_per_s)} per s; ${quantity(Math.max(0, sigma), 'ratio')} of the work only one can do at a time (sigma ${number(sigma)}); ${cost}. The fit explains ${quantity(Math.max(0, rSquared), 'ratio')} of the spread (R²).`;
+}
+
+function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean): Spec {
+  const xs = [...new Set(rows.map(({ x }) => x))].sort((a, b) => a - b);
+  const [low, high] = [xs[0]!, xs.at(-1)!];
+  const curve = fit.curve
+    .filter(({ n }) => n >= low && n <= high)
+    .map(({ n, throughput_per_s }) => ({ x: n, value: throughput_per_s }));
+  const top = highest([...rows.map((row) => row.high ?? row.value), ...curve.map(({ value }) => value)]);
+  // Always linear, because that shows the shape of the law.
+  const x = sweptAxis(xs, last ? parameterTitle(parameter) : null, parameter.unit, true);
+  const y = figuresUpTo(top, 'operations per second', 1.12);
+  const encoding = { x, y: { ...y, field: 'value' } };
+  const reach = Math.min(high, (1.12 * top || 1) / fit.lambda_per_s);
+  const ideal = [low, reach].map((n) => ({ x: n, value: n * fit.lambda_per_s }));
+  const peak = curve.find(({ value }) => value === highest(curve.map((each) => each.value)));
+  const hasPeak = fit.peak !== null && fit.peak >= low && fit.peak <= high && peak !== undefined;
+  const label = `peak of the fit: ${number(Math.round(fit.peak ?? 0))}, ${number(peak?.value ?? 0)} per s`;
+  const room = ((fit.peak ?? 0) - low) / (high - low || 1) + textWidth(label, 11) / WIDTH;
+  return {
+    ...(count > 1 && { title: fit.of }),
+    width: WIDTH,
+    height: count > 1 ? 220 : 340,
+    layer: [
+      ...group(reach > low ? ideal : [], encoding, [
+        { mark: { type: 'line', style: 'helper', color: INK.line } },
+      ]),
+      ...(hasPeak ? ruleAt(fit.peak, label, x, room < 1 ? 'left' : 'right') : []),
+      ...group(curve, encoding, [{ mark: { type: 'line', color: OKABE_ITO.vermillion } }]),
+      ...dots(rows, { x, y, color: { value: OKABE_ITO.blue } }, { along: 'y' }),
+      ...group(hasPeak ? [{ x: fit.peak, value: peak.value }] : [], encoding, [
+        { mark: { type: 'point', style: 'ring' } },
+      ]),
+    ],
+  };
+}

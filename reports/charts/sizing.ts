@@ -1,0 +1,228 @@
+/** Sizing chart: the SLO's figure for every value tried, the bound, the chosen value and the next cheaper one. */
+import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
+import { figureScale, highest, spreadsWidely, sweptAxis } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { byName, frame, sentences } from './frame.js';
+import { dots, figuresIn, group } from './marks.js';
+import { parameterTitle, setting } from './sweep-variants.js';
+import { alignAt, INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
+import { ARROWS_TOLD, latencyOf, raised } from './unanswered.js';
+import { counted, listed, quantity, range, short } from './words.js';
+
+const VERDICTS = {
+  meets: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
+  fails: { label: 'fails', color: OKABE_ITO.vermillion, shape: 'cross' },
+  undecided: { label: 'undecided', color: INK.line, shape: 'diamond' },
+};
+
+export const sizing: Chart<Search> = {
+  name: 'sizing',
+  title: 'Sizing',
+  question: 'Which value meets the SLO, and by how much does the next cheaper one miss it?',
+  howToRead: (result) =>
+    sentences(
+      `Each mark is a value of ${result.parameter.label} that was tried, with the figure of the SLO${
+        result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
+      }.`,
+      `The line across is the bound. A value meets or fails the SLO only if that is at least ${quantity(result.confidence, 'ratio')} sure.`,
+      result.answer !== null && 'Ringed: the value chosen.',
+      lastSteps(result).some(isUnanswered) && ARROWS_TOLD,
+      lastSteps(result).some(isGrowing) && GROWING_TOLD,
+    ),
+  needs: 'values that were tried and measured',
+  applies: (result) => lastSteps(result).some(({ value }) => value !== null),
+  finding: sizingFinding,
+  spec,
+};
+
+const isUnanswered = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
+export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
+export const GROWING_TOLD = 'Arrows at the top: the backlog grows without end, and the figure with it.';
+
+/** `p99(users) < 90ms despite crash(api/1)`. */
+const sloText = ({ slo, surviving }: Search): string => `${slo}${survivingText(surviving)}`;
+
+export const survivingText = (faults: Search['surviving']): string =>
+  faults === undefined ? '' : ` despite ${listed(faults)}`;
+
+/** `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % sure`. */
+export function sizingFinding(result: Search): string {
+  const { answer, goal, parameter, unit } = result;
+  const slo = sloText(result);
+  if (answer !== null)
+    return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${figureOf(answer, unit)}, ${surenessText(answer.sureness)}`;
+  const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
+  const steps = lastSteps(result);
+  const [nearest] = steps.filter(({ value }) => value !== null).sort((a, b) => gap(a) - gap(b));
+  const near =
+    nearest === undefined
+      ? ''
+      : `; nearest to it is ${quantity(nearest.value, unit)} at ${setting(parameter, nearest.number)}`;
+  return `None of the ${counted(steps.length, 'value')} tried is sure to meet ${slo}${near}`;
+}
+
+/** Describes the next cheaper value: `3 fails: 95.3 ms, more than 99.9 % sure`; or says that there is none. */
+export function nextCheaperText(result: Search): string | undefined {
+  const { answer, nextCheaper, parameter, unit } = result;
+  if (answer === null) return undefined;
+  // When the largest value is sought, the next one beyond it is larger and not cheaper.
+  const next = result.goal === 'smallest' ? 'cheaper' : 'larger';
+  if (nextCheaper === null) return `No ${next} value lies in the range`;
+  const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
+  const figure = figureOf(nextCheaper, unit);
+  const fails = nextCheaper.verdict === 'fails';
+  const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is undecided'}: ${figure}`;
+  if (nextCheaper.sureness === null) return told;
+  const sure = surenessText(nextCheaper.sureness);
+  return fails ? `${told}, ${sure}` : `${told}, no more than ${sure} either way`;
+}
+
+/** The confidence, rounded down: `99.3 % sure`. */
+export function surenessText(sureness: number | null): string {
+  if (sureness === null) return 'with a sureness that cannot be told';
+  if (sureness >= 0.9999) return 'more than 99.99 % sure';
+  return `${Number((Math.floor(sureness * 10_000) / 100).toFixed(2))} % sure`;
+}
+
+function figureOf({ value, ciLow, ciHigh, observed }: SizingStep, unit: string): string {
+  if (value === null) return observed;
+  if (ciLow === null || ciHigh === null) return quantity(value, unit);
+  return `${quantity(value, unit)} (${range(ciLow, ciHigh, unit)})`;
+}
+
+/** Sorted by value; if a value was tried repeatedly, its last result. */
+export function lastSteps({ steps }: Search): readonly SizingStep[] {
+  const last = new Map(steps.map((step) => [step.number, step]));
+  return [...last.values()].sort((a, b) => a.number - b.number);
+}
+
+function spec(result: Search): Spec {
+  const { confidence } = result;
+  const all = lastSteps(result);
+  const next = nextCheaperText(result);
+  const untold = all
+    .filter((step) => latencyOf(step) === undefined && !isGrowing(step))
+    .map(({ text, observed }) => `${text} (${observed})`);
+  return frame(
+    result,
+    {
+      title: sizingFinding(result),
+      subtitle: [
+        next !== undefined && `${next}.`,
+        `Asked for: ${quantity(confidence, 'ratio')} sure.`,
+        all.some(isUnanswered) && ARROWS_TOLD,
+        all.some(isGrowing) && GROWING_TOLD,
+        untold.length > 0 && `Not drawn: ${short(listed(untold), 160)}.`,
+      ],
+    },
+    searchPanel(result, 340),
+  );
+}
+
+/** The SLO's figure for every value tried. */
+export function searchPanel(result: Search, height: number): Spec {
+  const { parameter, slo, answer } = result;
+  const all = lastSteps(result);
+  // Ratios are drawn in percent.
+  const by = result.unit === 'ratio' ? 100 : 1;
+  const place = (value: number | null) => (value === null ? null : by * value);
+  const measured = raised(
+    all.flatMap((step) => {
+      const latency = latencyOf(step);
+      if (latency === undefined) return [];
+      const interval = { low: place(step.ciLow), high: place(step.ciHigh) };
+      const { latency_ms, ...missing } = latency;
+      const verdict = VERDICTS[step.verdict].label;
+      return [{ x: step.number, y: by * latency_ms, ...interval, verdict, ...missing }];
+    }),
+    'y',
+  );
+  const bound = { y: by * result.bound, label: `SLO: ${short(result.deciding ?? slo, 60)}` };
+  const figures = [...figuresIn(measured, 'y'), bound.y];
+  const log = spreadsWidely(figures);
+  // High enough for a label between the arrows and the bound.
+  const top = (log ? 4 : 1.3) * highest(figures);
+  const growing = all
+    .filter(isGrowing)
+    .map((step) => ({ x: step.number, y: top, verdict: VERDICTS.fails.label, missing: 'growing' as const }));
+  const rows = [...measured, ...growing].sort((a, b) => a.x - b.x);
+  // Room for labels above the highest and below the lowest.
+  const roomy = [...figures, ...figuresIn(growing, 'y')].flatMap((value) =>
+    log ? [value / 1.6, 1.6 * value] : [1.12 * value],
+  );
+  const xs = rows.map((row) => row.x);
+  const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
+  const y = { ...figureScale(roomy, axisTitle(result), log), field: 'y' };
+  const kinds = Object.values(VERDICTS);
+  const byVerdict = (look: 'color' | 'shape') =>
+    byName(
+      'verdict',
+      kinds.map(({ label }) => label),
+      null,
+      kinds.map((kind) => kind[look]),
+    );
+  const layer = [
+    ...group([bound], { y }, [
+      { mark: { type: 'rule', strokeDash: [6, 4], strokeWidth: 1.5, color: INK.text } },
+      {
+        mark: { type: 'text', align: 'right', baseline: 'bottom', dy: -3, fontSize: 12 },
+        encoding: { x: { value: WIDTH - 4 }, text: { field: 'label' } },
+      },
+    ]),
+    ...group(measured, { x, y }, [{ mark: { type: 'line', strokeWidth: 1, color: INK.line, opacity: 0.7 } }]),
+    ...dots(
+      rows,
+      { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
+      { along: 'y', figure: 'y', mark: { size: 110 } },
+    ),
+    ...group(
+      rows.filter((row) => row.x === answer?.number),
+      { x, y },
+      [{ mark: { type: 'point', style: 'ring', size: 420 } }],
+    ),
+    ...labels(result, xs, { by, top }, { x, y }),
+  ];
+  return { width: WIDTH, height, layer };
+}
+
+/** The left side of the comparison with its unit: `p99(users) (ms)` for `p99(users) < 90ms`. */
+function axisTitle({ slo, deciding = slo, unit }: Search): string {
+  const name = short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
+  return unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
+}
+
+/** Of the chosen value and the next cheaper one, each on its own side of the bound, so that they do not collide. */
+function labels(
+  result: Search,
+  xs: readonly number[],
+  { by, top }: { readonly by: number; readonly top: number },
+  encoding: Spec,
+): Spec[] {
+  const { answer, nextCheaper, parameter, unit, bound } = result;
+  const [low, high] = [xs[0]!, xs.at(-1)!];
+  const isOver = (answer?.value ?? 0) > bound;
+  const said = [
+    { step: answer, word: 'chosen', above: isOver },
+    { step: nextCheaper, word: nextCheaper?.verdict === 'fails' ? 'fails' : 'undecided', above: !isOver },
+  ];
+  return said.flatMap(({ step, word, above }): Spec[] => {
+    if (step === null || (step.value === null && !isGrowing(step))) return [];
+    const figure = step.value === null ? 'the backlog grows' : quantity(step.value, unit);
+    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${word}: ${figure}`;
+    const share = high === low ? 0.5 : (step.number - low) / (high - low);
+    const side =
+      step.value === null
+        ? { baseline: 'top', dy: 24 }
+        : above
+          ? { baseline: 'bottom', dy: -14 }
+          : { baseline: 'top', dy: 14 };
+    const align = alignAt(share, textWidth(text, 12) / 2 / WIDTH);
+    const y = step.value === null ? top : by * ((above ? step.ciHigh : step.ciLow) ?? step.value);
+    return group([{ x: step.number, y, text }], encoding, [
+      {
+        mark: { type: 'text', align, ...side, fontSize: 12, fontWeight: 'bold' },
+        encoding: { text: { field: 'text' } },
+      },
+    ]);
+  });
+}

@@ -1,0 +1,107 @@
+/** Stations over time: busy servers and queue lengths, one line per station. */
+import type { ReportData } from '../../src/analysis/results/result.js';
+import { figureScale, shareAxis, tidy } from './axes.js';
+import type { Chart, Spec } from './chart.js';
+import { runFrame, sentences } from './frame.js';
+import { SERIES } from './theme.js';
+import { timelineOf, windowPanels, windowStep } from './windows.js';
+import { atMost, counted, number, quantity, seconds, short, shortNames } from './words.js';
+
+type Window = ReportData['stationsOverTime'][number];
+
+const NAME_LENGTH = 36;
+
+export const stationsOverTime: Chart = {
+  name: 'stations-over-time',
+  title: 'Stations over time',
+  question: 'When were the servers busy, and when did a queue build up?',
+  howToRead: (data) => {
+    const { stationsOverTime: windows } = data;
+    return sentences(
+      windows.some(isLimited) &&
+        'The first panel shows the share of its servers that a station had at work: at 100 % a queue grows.',
+      !windows.every(isLimited) &&
+        'Stations without a limit have a panel of their own, with the number at work: nobody waits there.',
+      'The last panel shows how many customers waited.',
+      'Figures are means over the runs, of all nodes of a group together; the warm-up is drawn too. Grey bands are faults.',
+    );
+  },
+  needs: 'stations whose queues were measured over time',
+  applies: (data) => data.stationsOverTime.length > 0,
+  finding,
+  spec,
+};
+
+const stationsOf = (data: ReportData): readonly string[] => [
+  ...new Set(data.stationsOverTime.map(({ station }) => station)),
+];
+
+/** Whether the station has a limited number of servers, so that a share of them is busy. */
+const isLimited = ({ utilisation }: Window): boolean => utilisation !== null;
+
+/** Describes the window with the longest queue, and the busiest node if it differs much from the others. */
+function finding({ stationsOverTime: windows, busiestNodes = [] }: ReportData): string {
+  const worst = windows.reduce((a, b) => (b.waiting > a.waiting ? b : a));
+  if (!(worst.waiting > 0)) return 'No customer waited at any station';
+  const own = windows.filter(({ station }) => station === worst.station);
+  const name = short(worst.station, 40);
+  const mean = (figure: 'busy' | 'utilisation') =>
+    own.reduce((sum, row) => sum + (row[figure] ?? 0), 0) / own.length;
+  const busy = isLimited(worst) ? `${share(mean('utilisation'))} busy` : `${number(mean('busy'))} at work`;
+  const uneven = busiestNodes.find(({ station }) => station === worst.station);
+  const about =
+    uneven === undefined || uneven.utilisation === null
+      ? `${name} was ${busy} on average; its queue`
+      : `${uneven.node ?? `The busiest node of ${name}`} was ${share(uneven.utilisation)} busy, ${name} as a whole ${share(mean('utilisation'))}; the queue`;
+  const end = tidy(worst.time_s + windowStep(windows), 12);
+  return `${about} was longest from ${seconds(worst.time_s)} to ${seconds(end)}: ${number(worst.waiting)} waiting`;
+}
+
+const share = (value: number): string => quantity(Number(value.toFixed(3)), 'ratio');
+
+function spec(data: ReportData): Spec {
+  const all = stationsOf(data);
+  const sums = new Map<string, number>();
+  for (const { station, waiting } of data.stationsOverTime)
+    sums.set(station, (sums.get(station) ?? 0) + waiting);
+  const stations = atMost(
+    all,
+    SERIES.length,
+    all.toSorted((a, b) => sums.get(b)! - sums.get(a)!),
+  );
+  const windows = data.stationsOverTime.filter(({ station }) => stations.includes(station));
+  const names = shortNames(stations, NAME_LENGTH);
+  const timeline = timelineOf(data, windows);
+  const rows = (some: readonly Window[], figure: 'busy' | 'utilisation' | 'waiting') =>
+    some.map((row) => ({
+      series: names[stations.indexOf(row.station)]!,
+      time_s: row.time_s,
+      value: row[figure],
+    }));
+  const shares = rows(windows.filter(isLimited), 'utilisation');
+  const numbers = rows(
+    windows.filter((row) => !isLimited(row)),
+    'busy',
+  );
+  const waiting = windows.map((row) => row.waiting);
+  // Starts at 0, because queues are usually empty at times; logarithmic only if no queue ever is.
+  const log = waiting.every((value) => value > 0) ? undefined : false;
+  const panels = [
+    { rows: shares, y: shareAxis('servers at work') },
+    { rows: numbers, y: figureScale([1], 'at work, no limit') },
+    { rows: rows(windows, 'waiting'), y: figureScale(waiting, 'customers waiting', log) },
+  ].filter((panel) => panel.rows.length > 0);
+  const left = all.length - stations.length;
+  return runFrame(
+    data,
+    {
+      title: finding(data),
+      subtitle: [
+        `In windows of ${seconds(timeline.step)}, means over ${counted(data.result.seeds.length, 'run')}.`,
+        left > 0 && `Not drawn: ${counted(left, 'more station')}, where fewer waited.`,
+      ],
+      span: timeline.span,
+    },
+    windowPanels(data, timeline, panels, { names, legend: 'station', figure: 'value', height: 170 }),
+  );
+}

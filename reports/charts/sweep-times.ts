@@ -1,0 +1,99 @@
+/** Which latencies charts of sweeps show: subjects and percentiles. */
+import type { Row } from '../../src/analysis/results/result.js';
+import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { latencyOf } from './unanswered.js';
+import { quantileName, short } from './words.js';
+
+/** From this utilisation on, servers count as saturated. */
+const SATURATED = 0.995;
+
+/** A latency: of a client group, or in a station. */
+export interface Subject {
+  readonly metric: 'latency' | 'sojourn';
+  readonly of: string;
+}
+
+/** A percentile, or `null` for the mean. */
+export type Level = number | null;
+
+/**
+ * The latencies worth showing, best first: those with theory, then client groups, then stations. Stations that only
+ * serve a client group are omitted, because they show the same; so are further resources without a limit, such as `front
+ * cores`, because nobody waits there.
+ */
+export function subjectsOf({ points }: SweepResult): readonly Subject[] {
+  const rows = points.flatMap((point) => point.rows).filter(({ operation }) => operation === 'all');
+  const limited = new Set(rows.flatMap(({ metric, of }) => (metric === 'utilisation' ? [of] : [])));
+  const found = new Map<string, Subject>();
+  for (const row of rows) {
+    const { metric, of, quantile } = row;
+    if (
+      (metric === 'latency' || (metric === 'sojourn' && (!of.includes(' ') || limited.has(of)))) &&
+      quantile !== undefined &&
+      latencyOf(row) !== undefined
+    )
+      found.set(JSON.stringify([metric, of]), { metric, of });
+  }
+  const all = [...found.values()];
+  const hasTheory = ({ metric, of }: Subject) =>
+    rows.some(
+      (row) =>
+        row.theory !== undefined &&
+        row.of === of &&
+        (row.metric === metric || (metric === 'latency' && row.metric === 'latency mean')),
+    );
+  const known = all.filter(hasTheory);
+  const clients = all.filter(({ metric }) => metric === 'latency');
+  const knownClients = known.filter(({ metric }) => metric === 'latency');
+  if (known.length === 0) return clients.length > 0 ? clients : all;
+  if (knownClients.length > 0) return knownClients;
+  // In a network of stations, the clients' latency comes first.
+  return known.length > 1 ? [...clients, ...known] : known;
+}
+
+/** The row of one figure, if the point has it. */
+export function rowAt(point: SweepPoint, { metric, of }: Subject, level: Level): Row | undefined {
+  const name = level === null && metric === 'latency' ? 'latency mean' : metric;
+  return point.rows.find(
+    (row) =>
+      row.metric === name &&
+      row.of === of &&
+      row.operation === 'all' &&
+      row.quantile === (level ?? undefined),
+  );
+}
+
+/** `latency of users`, `time in server`. */
+export const subjectName = ({ metric, of }: Subject): string =>
+  `${metric === 'latency' ? 'latency of' : 'time in'} ${short(of, 30)}`;
+
+/** `p99`, `mean`. */
+export const levelName = (level: Level): string => (level === null ? 'mean' : quantileName(level));
+
+/** The highest of p99, p90 and p50 that is a number at some point; p50 if there is none. */
+export function mainLevel(points: readonly SweepPoint[], subject: Subject): Level {
+  const told = (level: Level) => points.some((point) => rowAt(point, subject, level)?.value != null);
+  const unanswered = points.some((point) => latencyOf(rowAt(point, subject, 0.5)) !== undefined);
+  return [0.99, 0.9, 0.5].find(told) ?? (unanswered ? 0.5 : null);
+}
+
+/** Whether some point has theory for the mean but for no quantile, so that the mean should be drawn. */
+export const meanAloneHasTheory = (points: readonly SweepPoint[], subject: Subject): boolean =>
+  points.some((point) => {
+    const mean = rowAt(point, subject, null);
+    const quantiles = point.rows.filter(
+      ({ metric, of, operation, quantile }) =>
+        metric === subject.metric && of === subject.of && operation === 'all' && quantile !== undefined,
+    );
+    return (
+      mean?.theory !== undefined &&
+      mean.value !== null &&
+      !quantiles.some(({ theory }) => theory !== undefined)
+    );
+  });
+
+/** Whether the servers of some station were always busy, so that its queue may have grown without limit. */
+export const isSaturated = ({ rows }: SweepPoint): boolean =>
+  rows.some(
+    ({ metric, unit, value }) => metric === 'utilisation' && unit === 'ratio' && (value ?? 0) >= SATURATED,
+  );

@@ -1,0 +1,120 @@
+/** How the points of a sweep differ: the number on the axis, and the variants that are compared. */
+import type { SweepParameter, SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { quantity, shortNames } from './words.js';
+
+const NAME_LENGTH = 36;
+/** Titles wrap, so they cut only values such as whole lists of steps. */
+const TOLD_LENGTH = 100;
+
+/** A value of a parameter, by indices: `fifo`. */
+export const valueText = ({ parameters }: SweepResult, parameter: number, at: number | undefined): string =>
+  parameters[parameter]?.values[at ?? -1]?.text ?? '?';
+
+/** The value of a single parameter: `fifo`; of several, or if `labelled`: `discipline fifo, servers 4`. */
+export const settingsText = (
+  result: SweepResult,
+  parameters: readonly number[],
+  at: readonly number[],
+  labelled = parameters.length > 1,
+): string =>
+  parameters
+    .map((i) => `${labelled ? `${result.parameters[i]!.label} ` : ''}${valueText(result, i, at[i])}`)
+    .join(', ');
+
+/** Indices of the parameters that differ between completed points. */
+export const varyingParameters = ({ parameters, points }: SweepResult): readonly number[] =>
+  parameters.map((_, i) => i).filter((i) => new Set(points.map(({ at }) => at[i])).size > 1);
+
+export interface Axis {
+  /** Index in `SweepResult.parameters`. */
+  readonly index: number;
+  readonly parameter: SweepParameter;
+  /** In ascending order. */
+  readonly values: readonly number[];
+}
+
+/** The parameter for the axis: the numeric one with the most completed values. */
+export function axisOf(result: SweepResult): Axis | undefined {
+  const axes = result.parameters.map((parameter, index): Axis => {
+    const seen = new Set(result.points.map(({ at }) => parameter.values[at[index] ?? -1]?.number));
+    const values = [...seen].filter((value) => typeof value === 'number').sort((a, b) => a - b);
+    return { index, parameter, values };
+  });
+  return axes
+    .filter(({ values, parameter }) => values.length > 0 && parameter.unit !== null)
+    .sort((a, b) => b.values.length - a.values.length)[0];
+}
+
+/** Points that differ only in the number on the axis. */
+export interface Variant {
+  /** Values of the other parameters, empty if there are none: for legends with the title {@link variantTitle}. */
+  readonly name: string;
+  /** The same for use in a sentence: `discipline fifo`, `servers 4`. */
+  readonly told: string;
+  /** Sorted by the number on the axis. */
+  readonly points: readonly { readonly x: number; readonly point: SweepPoint }[];
+}
+
+/** Groups points by the values of all other parameters, in order of first appearance. */
+export function variantsOf(result: SweepResult, axis: Axis | undefined): readonly Variant[] {
+  const groups = new Map<string, { at: readonly number[]; points: { x: number; point: SweepPoint }[] }>();
+  const others = othersOf(result, axis);
+  for (const point of result.points) {
+    // Without a numeric parameter, all points have the same position.
+    const x = axis === undefined ? 0 : axis.parameter.values[point.at[axis.index] ?? -1]?.number;
+    if (x == null) continue;
+    const key = JSON.stringify(others.map((i) => point.at[i]));
+    const group = groups.get(key) ?? { at: point.at, points: [] };
+    groups.set(key, group);
+    group.points.push({ x, point });
+  }
+  const all = [...groups.values()];
+  const [names, told] = [undefined, true].map((labelled) =>
+    shortNames(
+      all.map(({ at }) => settingsText(result, others, at, labelled)),
+      labelled ? TOLD_LENGTH : NAME_LENGTH,
+    ),
+  );
+  return all.map(({ points }, i) => ({
+    name: names![i]!,
+    told: told![i]!,
+    points: points.toSorted((a, b) => a.x - b.x),
+  }));
+}
+
+/** Variants that differ only in words; empty if a number is swept too. */
+export function variantsAlone(result: SweepResult): readonly Variant[] {
+  const axis = axisOf(result);
+  return axis !== undefined && axis.values.length > 1 ? [] : variantsOf(result, axis);
+}
+
+/** Title of a legend with variants' names; `null` if the names include it. */
+export function variantTitle(result: SweepResult, axis: Axis | undefined): string | null {
+  const others = othersOf(result, axis);
+  return others.length === 1 ? result.parameters[others[0]!]!.label : null;
+}
+
+const othersOf = (result: SweepResult, axis: Axis | undefined): readonly number[] =>
+  varyingParameters(result).filter((i) => i !== axis?.index);
+
+type Named = Pick<SweepParameter, 'label' | 'unit'>;
+
+/** `users arrivals = 55 per s`. */
+export const setting = ({ label, unit }: Named, value: number): string =>
+  `${label} = ${quantity(value, unit ?? 'count')}`;
+
+/** An interpolated number: `≈ 54 per s`. */
+export function about({ unit }: Pick<SweepParameter, 'unit'>, value: number): string {
+  const rounded = unit === 'count' ? Math.round(value) : Number(value.toPrecision(2));
+  return `≈ ${quantity(rounded, unit ?? 'count')}`;
+}
+
+/** Title of an axis or column: `users arrivals (per s)`. */
+export function parameterTitle({ label, unit }: Named): string {
+  if (unit === null || unit === 'count' || unit === 'ratio') return label;
+  return `${label} (${unit === '1/s' ? 'per s' : unit})`;
+}
+
+/** Number of points that were run, listed or not. */
+export const pointsDone = ({ points, unlisted }: SweepResult): number =>
+  points.length + (unlisted?.points ?? 0);

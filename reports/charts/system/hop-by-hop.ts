@@ -1,0 +1,113 @@
+/** Single operations as waterfalls: a row for each call and each node that it reached, the critical path in colour. */
+
+import type { OperationTrace, SpanRow } from '../../../src/analysis/results/system.js';
+import { sumOf } from '../../../src/kernel/collect.js';
+import { figuresUpTo, highest } from '../axes.js';
+import type { Spec } from '../chart.js';
+import { frame, notDrawn } from '../frame.js';
+import { group } from '../marks.js';
+import { FAILING, INK } from '../theme.js';
+import { atMost, listed, type Source, seconds, short } from '../words.js';
+import { ms, PARTS, partColors } from './words.js';
+
+const PANELS_MAX = 8;
+const ROWS_MAX = 30;
+const [ROW_HEIGHT, BARS, NAMES, INDENT, DEPTH_MAX] = [18, 470, 290, 8, 12];
+
+interface Row {
+  readonly span: SpanRow;
+  readonly depth: number;
+  /** Its own periods on the critical path, and those of children without a row. */
+  readonly critical: SpanRow['critical'][number][];
+}
+
+export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Spec {
+  const traces = all.slice(0, PANELS_MAX);
+  const periods = traces.flatMap(({ spans }) => spans.flatMap(({ critical }) => critical));
+  const color = partColors(periods.map(({ part }) => ({ part: PARTS[part].label })));
+  return frame(
+    source,
+    {
+      title: 'Single operations, hop by hop',
+      subtitle: [
+        'Milliseconds since the start of each operation. In colour: the critical path.',
+        notDrawn(all.length - traces.length, 'more operation'),
+      ],
+    },
+    { vconcat: traces.map((trace) => panel(trace, color)) },
+  );
+}
+
+/** Steps, and the only attempt of a call, are drawn in the rows of their parents. */
+function rowsOf({ spans }: OperationTrace): readonly Row[] {
+  const rows: Row[] = [];
+  for (const span of spans) {
+    const above = span.parent === undefined ? undefined : rows[span.parent];
+    const isPlain =
+      span.kind === 'attempt' &&
+      above?.span.outcome === span.outcome &&
+      !spans.some((other) => other !== span && other.parent === span.parent);
+    const row =
+      above && (span.kind === 'step' || isPlain)
+        ? above
+        : { span, depth: (above?.depth ?? -1) + 1, critical: [] };
+    row.critical.push(...span.critical);
+    rows.push(row);
+  }
+  return [...new Set(rows)];
+}
+
+function panel(trace: OperationTrace, color: Spec): Spec {
+  const { client, operation, roles, start_s, spans } = trace;
+  const all = rowsOf(trace);
+  const weight = ({ critical }: Row) => sumOf(critical, ({ duration_ms }) => duration_ms);
+  const rows = atMost(all, ROWS_MAX, [all[0]!, ...all.toSorted((a, b) => weight(b) - weight(a))]);
+  const whole = spans[0]!.duration_ms;
+  // Abandoned work can take far longer than the operation.
+  const end = Math.min(1.5 * whole, highest(spans.map((span) => span.start_ms + span.duration_ms)));
+  const bar = ({ start_ms, duration_ms }: Pick<SpanRow, 'start_ms' | 'duration_ms'>, row: number) => ({
+    row,
+    from_ms: Math.min(start_ms, end),
+    to_ms: Math.min(start_ms + duration_ms, end),
+  });
+  const y = { field: 'row', type: 'ordinal', axis: null };
+  const between = { y, x: { ...figuresUpTo(end, null, 1), field: 'from_ms' }, x2: { field: 'to_ms' } };
+  const path = rows.flatMap(({ critical }, i) =>
+    critical.map((each) => ({ ...bar(each, i), part: PARTS[each.part].label })),
+  );
+  const texts = rows.flatMap(({ span, depth }, row) => [
+    {
+      row,
+      dx: INDENT * Math.min(depth, DEPTH_MAX) - NAMES,
+      text: short(nameOf(span), 44 - Math.min(depth, DEPTH_MAX)),
+      ink: INK.text,
+    },
+    { row, dx: BARS + 6, text: short(endOf(span), 50), ink: span.error === undefined ? INK.text : FAILING },
+  ]);
+  const cut = all.length > rows.length ? ` (${rows.length} of ${all.length} rows)` : '';
+  return {
+    title: {
+      text: `The ${listed(roles)}: ${client}.${operation} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
+      frame: 'bounds',
+    },
+    width: BARS,
+    height: ROW_HEIGHT * rows.length,
+    layer: [
+      ...group(
+        rows.map(({ span }, i) => bar(span, i)),
+        between,
+        [{ mark: { type: 'bar', color: '#d9dde1', height: 12 } }],
+      ),
+      ...group(path, { ...between, color }, [{ mark: { type: 'bar', height: 12 } }]),
+      ...group(texts, { y, x: { value: 0 }, text: { field: 'text' } }, [
+        { mark: { type: 'text', align: 'left', dx: { expr: 'datum.dx' }, color: { expr: 'datum.ink' } } },
+      ]),
+    ],
+  };
+}
+
+const nameOf = ({ kind, name, node, omitted }: SpanRow): string =>
+  `${kind === 'visit' ? `at ${node}` : name}${omitted === undefined ? '' : ` (${omitted} more calls)`}`;
+
+const endOf = ({ duration_ms, outcome, error }: SpanRow): string =>
+  `${ms(duration_ms)}${outcome === 'ok' ? '' : `, ${error ?? outcome}`}`;

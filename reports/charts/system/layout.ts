@@ -1,0 +1,137 @@
+/** The graph of a system as boxes and arrows with their texts and positions. The layout is dagre's. */
+import { Graph, layout } from '@dagrejs/dagre';
+import { edgeName } from '../../../src/analysis/format.js';
+import { firstToGive, OF_CLIENTS } from '../../../src/analysis/results/first-to-give.js';
+import type { EdgeFigures, NodeFigures, System } from '../../../src/analysis/results/system.js';
+import { LABEL_SIZE, textWidth, WIDTH } from '../theme.js';
+import { number, seconds, short } from '../words.js';
+import { ms, percent, percentileText } from './words.js';
+
+export const LINE_HEIGHT = 16;
+const NAME_MAX = 32;
+
+/** Pixels from the top left. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** A node, or the label of an edge; `x` and `y` are its centre. */
+export interface Box extends Point {
+  /** Of the group, or of the edge: `shop → payments`. */
+  readonly name: string;
+  readonly width: number;
+  readonly height: number;
+  readonly lines: readonly string[];
+  /** `affected`: the story mentions it; `first`: it gave first. */
+  readonly state: 'normal' | 'affected' | 'first';
+}
+
+type Group = Pick<NodeFigures, 'name' | 'count'>;
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  readonly nodes: readonly Box[];
+  readonly edges: readonly (Box & { readonly points: readonly Point[] })[];
+}
+
+/** From left to right if that fits the page or is narrower, else from top to bottom. */
+export function layoutOf(system: System): Layout {
+  const across = arranged(system, 'LR');
+  if (across.width <= 1.4 * WIDTH) return across;
+  const down = arranged(system, 'TB');
+  return down.width < across.width ? down : across;
+}
+
+/** @param groups node groups to show even if nobody calls them */
+export function arranged(
+  { nodes, edges, story, paths }: Pick<System, 'nodes' | 'edges' | 'story' | 'paths'>,
+  rankdir: 'LR' | 'TB',
+  groups: readonly Group[] = [],
+): Layout {
+  const first = firstToGive(story);
+  // Clients do not give way: their calls do.
+  const calls = first && OF_CLIENTS.includes(first.kind) && edges.find(({ from }) => from === first.at);
+  const slowest = paths.find(({ among }) => among === 'slowest');
+  const longest = slowest?.hops[0];
+  const box = (name: string, texts: readonly (string | false)[]) => {
+    const isFirst = first !== undefined && name === (calls ? edgeName(calls) : first.at);
+    const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
+    const lines = [
+      ...texts,
+      longest?.at === name && `${percent(longest.mean_ms / slowest!.mean_ms)} of tail latency`,
+      fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`,
+      isFirst && `gave first, at ${seconds(first.time_s, 2)}`,
+    ].filter((text) => text !== false);
+    const isAffected = fault !== undefined || story.some(({ at, kind }) => at === name && kind !== 'load');
+    return {
+      name,
+      lines,
+      state: isFirst ? 'first' : isAffected ? 'affected' : 'normal',
+      width: Math.max(...lines.map((line, i) => textWidth(line, LABEL_SIZE) * (i === 0 ? 1.05 : 0.92))) + 16,
+      height: lines.length * LINE_HEIGHT + 12,
+    };
+  };
+  const graph = new Graph().setGraph({ rankdir, nodesep: 24, ranksep: 30, marginx: 4, marginy: 4 });
+  const names = [
+    ...new Set([...edges.flatMap(({ from, to }) => [from, to]), ...groups.map(({ name }) => name)]),
+  ];
+  // dagre keeps nodes in plain objects, where a group named `constructor` would exist already.
+  const id = (name: string) => `n${names.indexOf(name)}`;
+  for (const name of names) {
+    const node = nodes.find((each) => each.name === name);
+    const idle = groups.find((each) => each.name === name);
+    graph.setNode(
+      id(name),
+      box(name, node ? nodeLines(node) : idle ? [titleOf(idle)] : [short(name, NAME_MAX), 'clients']),
+    );
+  }
+  for (const edge of edges)
+    graph.setEdge(id(edge.from), id(edge.to), { ...box(edgeName(edge), edgeLines(edge)), labelpos: 'c' });
+  layout(graph);
+  const { width, height } = graph.graph();
+  return {
+    width,
+    height,
+    nodes: names.map((name) => graph.node(id(name))),
+    edges: edges.map(({ from, to }) => graph.edge(id(from), id(to))),
+  };
+}
+
+const titleOf = ({ name, count }: Group) =>
+  `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`;
+
+const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }: NodeFigures) => [
+  titleOf({ name, count }),
+  working_ms > 0 && `works ${ms(working_ms)}`,
+  waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
+  ...resources.map(
+    (each) => each.size > 0 && `${short(each.name, NAME_MAX)} ${percent(each.utilisation)} busy`,
+  ),
+  ...resources.map(
+    (each) =>
+      each.queue >= 0.5 &&
+      `queue ${number(each.queue / count)}${count > 1 ? ' each' : ''}, max ${number(each.queueMax)}`,
+  ),
+  abandoned >= 0.01 && `${percent(abandoned)} of work wasted`,
+];
+
+function edgeLines(edge: EdgeFigures) {
+  const { rate_per_s, oneWay_per_s, failed, degraded, retriesPerCall, hedgesPerCall, breakerOpen_s, pool } =
+    edge;
+  const passed = oneWay_per_s > 0 && `${number(oneWay_per_s)}/s one way`;
+  if (rate_per_s === 0) return [passed || `${number(edge.attempts_per_s)} attempts/s`];
+  return [
+    `${number(rate_per_s)}/s`,
+    passed,
+    `p50 ${percentileText(edge.p50)}`,
+    `p99 ${percentileText(edge.p99)}`,
+    failed > 0 && `${percent(failed)} fail`,
+    degraded > 0 && `${percent(degraded)} fall back`,
+    retriesPerCall > 0 && `${number(retriesPerCall)} retries/call`,
+    hedgesPerCall > 0 && `${number(hedgesPerCall)} hedges/call`,
+    pool !== undefined && `pool ${percent(pool.utilisation)} busy`,
+    breakerOpen_s !== null && `breaker open ${seconds(breakerOpen_s, 1)}`,
+  ];
+}

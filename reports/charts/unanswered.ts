@@ -1,0 +1,75 @@
+/**
+ * Percentiles that fall on an unanswered operation, drawn as arrows in all charts.
+ *
+ * The arrow starts at the timeout. Refused operations count as infinitely slow, so their arrow is at the highest
+ * figure.
+ */
+import { formatMissing } from '../../src/analysis/format.js';
+import type { NoValue, Row, Unanswered } from '../../src/analysis/results/result.js';
+import type { Spec } from './chart.js';
+import { INK } from './theme.js';
+import { quantity } from './words.js';
+
+/** A latency to draw; a lower bound if it is `missing`. */
+export interface Latency {
+  readonly latency_ms: number;
+  readonly missing?: Unanswered;
+}
+
+/** Explanation below the title if there are arrows. */
+export const ARROWS_TOLD = 'Arrows: not answered (timed out or refused), so slower than any number.';
+
+/** The latency of a row of results; `undefined` if there is nothing to draw. */
+export function latencyOf(
+  row: Pick<Row, 'value' | 'missing' | 'at_least_ms'> | undefined,
+): Latency | undefined {
+  if (row === undefined) return undefined;
+  const { value, missing, at_least_ms } = row;
+  if (value !== null) return { latency_ms: value };
+  if (missing !== 'timeout' && missing !== 'not answered') return undefined;
+  return { latency_ms: at_least_ms ?? 0, missing };
+}
+
+/** `31.2 ms`, `over 1.00 s (timeout)`, `not answered`. */
+export const latencyText = ({ latency_ms, missing }: Latency): string =>
+  formatMissing({ ...(missing && { missing }), at_least_ms: latency_ms }) ?? quantity(latency_ms, 'ms');
+
+/** The same rows, with those that were refused as high as the highest of all. */
+export function raised<T extends { readonly missing?: NoValue }>(
+  rows: readonly T[],
+  figure = 'latency_ms',
+): readonly T[] {
+  const top = rows.reduce((most, row) => Math.max(most, Number((row as Spec)[figure] ?? 0)), 0) || 1;
+  return rows.map((row) => (row.missing === 'not answered' ? { ...row, [figure]: top } : row));
+}
+
+/** The points of a curve up to the first without an answer, because all later ones have none either. */
+export function upToUnanswered<T extends Latency>(curve: readonly T[]): readonly T[] {
+  const first = curve.findIndex(({ missing }) => missing !== undefined);
+  return first < 0 ? curve : curve.slice(0, first + 1);
+}
+
+/** Compares latencies, slowest first; unanswered operations count as slowest. */
+export const slower = (a: Latency, b: Latency): number =>
+  Number(b.missing !== undefined) - Number(a.missing !== undefined) || b.latency_ms - a.latency_ms;
+
+/** Half of an arrow's length in pixels, to place its tip. */
+const HALF = 9;
+
+/** Arrows for rows without an answer; where they overlap, the first is on top. */
+export function arrows(
+  rows: readonly Spec[],
+  encoding: Spec,
+  { figure, along }: { readonly figure: string; readonly along: 'x' | 'y' },
+): Spec[] {
+  const open = rows.filter(({ missing }) => missing !== undefined).reverse();
+  if (open.length === 0) return [];
+  const turned = along === 'x' ? { angle: 90, xOffset: -HALF } : { yOffset: HALF };
+  return [
+    {
+      data: { values: open },
+      mark: { type: 'point', shape: 'arrow', size: 340, stroke: INK.text, strokeWidth: 0.7, ...turned },
+      encoding: { ...encoding, [along]: { ...(encoding[along] as Spec), field: figure } },
+    },
+  ];
+}

@@ -1,0 +1,81 @@
+/** The page of `foretell cache`: the best policy, and miss ratios by size. */
+
+import { formatBytes, formatCount } from '../../src/analysis/format.js';
+import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
+import { CHE, distinct, FIGURES, type Figure, findingOf, isShown, sizeText } from '../charts/miss-ratio.js';
+import { type Block, chartBlocks, type Drawn, note, only, type Page, right, table, titled } from './page.js';
+import { printed } from './terminal.js';
+
+/** The width that a terminal has for the columns of policies. */
+const ROOM = 64;
+
+export function composeCache(result: CacheResult, drawn: Drawn): Page {
+  const { stopped, workingSet, columns } = result;
+  const figures = FIGURES.filter((figure) => isShown(figure, result));
+  const requests = formatCount(result.requests, 'request');
+  const bytes = workingSet.bytes === null ? '' : `, ${formatBytes(workingSet.bytes)}`;
+  const incomplete = stopped === null ? [] : [`Only the first ${requests}: ${stopped.message}`];
+  return {
+    title: result.trace,
+    blocks: [
+      { kind: 'answer', texts: [...incomplete, ...figures.map((figure) => findingOf(result, figure))] },
+      ...chartBlocks({ ...drawn, missing: [] }),
+      ...figures.flatMap((figure) => titled(figure.title, figure.of, tables(result, figure))),
+      ...(result.notes.length === 0 ? [] : [{ kind: 'warnings', texts: result.notes } as const]),
+      { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
+      ...only('pages', [{ kind: 'code', about: 'Run it again', text: result.rerun }]),
+      {
+        kind: 'facts',
+        facts: [
+          ['trace', `${requests}, ${result.format}${columns === null ? '' : ` (${columns})`}`],
+          ['keys', `${workingSet.exact ? '' : 'about '}${formatCount(workingSet.keys)}${bytes}`],
+          ['seed', `${result.seed}, foretell ${result.version}`],
+        ],
+        files: result.files,
+      },
+    ],
+  };
+}
+
+/** Terminal output of `foretell cache`. */
+export const cacheSummary = printed(composeCache);
+
+const percent = (ratio: number): string => (100 * ratio).toFixed(2);
+
+/** A row for each size and a column for each policy, in as many tables as the policies need. */
+function tables(result: CacheResult, { of, value, low, high }: Figure): Block[] {
+  const { rows } = result;
+  const sizes = distinct(rows, 'size');
+  const error = (row: CacheRow) => Math.max(row[high]! - row[value]!, row[value]! - row[low]!);
+  const cell = (row: CacheRow) =>
+    `${percent(row[value]!)}${row.sample < 1 ? ` ± ${percent(error(row))}` : ''}`;
+  const hasChe = of === 'requests' && rows[0]!.che !== null;
+  const columns = [
+    ...distinct(rows, 'policy').map((policy) => [
+      policy,
+      ...rows.filter((row) => row.policy === policy).map(cell),
+    ]),
+    ...(hasChe ? [['Che', ...sizes.map((_, i) => percent(rows[i]!.che!))]] : []),
+  ];
+  const parts: string[][][] = [];
+  let used = ROOM;
+  for (const column of columns) {
+    const width = 2 + Math.max(...column.map(({ length }) => length));
+    used = used + width > ROOM ? width : used + width;
+    if (used === width) parts.push([]);
+    parts.at(-1)!.push(column);
+  }
+  return [
+    note(`${of === 'bytes' ? 'Bytes' : 'Requests'} that miss, in percent.`),
+    ...parts.map((part) =>
+      table(
+        [right(result.unit === 'bytes' ? 'Size' : 'Entries'), ...part.map(([title]) => right(title!))],
+        sizes.map((size, i) => [sizeText(result, size), ...part.map((column) => column[i + 1]!)]),
+      ),
+    ),
+    ...(hasChe ? [note(`The last column is ${CHE}.`)] : []),
+    ...(rows.some(({ sample }) => sample < 1)
+      ? [note('±: the 95 % confidence interval of the sample.')]
+      : []),
+  ];
+}

@@ -1,0 +1,116 @@
+/** CI report of `foretell hunt`: a check for each claim, past failure and required condition, and one for all runs. */
+import { formatCount } from '../../../src/analysis/format.js';
+import type { FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
+import { conditionBlocks, faultBlocks, regressionBlocks } from '../hunt-tables.js';
+import { howOften, seedList, shrunkText, tallyText, unjudged, warningsOf } from '../hunt-words.js';
+import { type Check, lineOf, type Problem, type Suite, withVerdict } from './suite.js';
+
+/** @param source text of the scenario file, to find line numbers */
+export function suiteOfHunt(result: HuntResult, source?: string): Suite {
+  const { file, claims, failures, regressions, required, seeds } = result;
+  const plain = (verdict: Problem['verdict'], title: string, message: string): Problem => ({
+    ...{ verdict, title, message, story: [message], replay: undefined },
+    ...{ file, line: lineOf(source, title) },
+  });
+  const found = (groups: readonly FailureGroup[]) => groups.map((group) => ofFailure(group, result, source));
+  const strays = failures.filter(({ signature }) => !claims.some(({ claim }) => belongs(signature, claim)));
+  const JUDGED = 'every run is judged';
+  const checks: Check[] = [
+    ...claims.map(({ claim, judged }) => ({
+      name: claim,
+      problems:
+        judged === 0 && failures.length === 0
+          ? [plain('unknown', claim, 'there was nothing to judge')]
+          : found(failures.filter(({ signature }) => belongs(signature, claim))),
+    })),
+    ...strays.map((group) => ({ name: group.signature, problems: found([group]) })),
+    {
+      name: JUDGED,
+      problems: [
+        ...(seeds.done === 0 ? ['no seed was run'] : []),
+        ...unjudged(result).map(
+          ({ why, seeds: own }) =>
+            `${formatCount(own.length, 'run')} not judged: ${why} (seed ${seedList(own)})`,
+        ),
+      ].map((message) => plain('unknown', JUDGED, message)),
+    },
+    ...regressions.map(({ verdict, ...past }) => ({
+      name: `past failure: ${past.file}`,
+      problems: verdict === 'valid' ? [] : [ofRegression(past, verdict)],
+    })),
+    ...required.map(({ condition, seeds: reached }) => ({
+      name: `reached: ${condition}`,
+      problems:
+        reached > 0
+          ? []
+          : [plain('invalid', condition, `never reached in ${formatCount(seeds.done, 'run')}`)],
+    })),
+  ];
+  return withVerdict({ ...about(result), checks }, result.verdict, result.reasons);
+}
+
+function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
+  const { file, scenario, seeds, digest, version, source, rerun, shard } = result;
+  const tables = [
+    { summary: 'What was sometimes reached', blocks: conditionBlocks(result) },
+    { summary: 'Kinds of faults', blocks: faultBlocks(result) },
+    { summary: 'Past failures', blocks: regressionBlocks(result) },
+  ];
+  return {
+    file,
+    title: scenario,
+    tally: tallyText(result),
+    warnings: warningsOf(result),
+    properties: [
+      ['seed', seeds.first],
+      ['runs', String(seeds.done)],
+      ...(shard === null ? [] : [['shard', `${shard.index}/${shard.of}`] as const]),
+      ['digest', digest],
+      ['source', source],
+      ['foretell', version],
+      ['rerun', rerun],
+    ],
+    rerun,
+    details: tables.filter(({ blocks }) => blocks.length > 0),
+  };
+}
+
+/** Whether the failure violates the claim: `invariant(db): one-leader` violates `invariant(db)`. */
+const belongs = (signature: string, claim: string): boolean =>
+  signature === claim || signature.startsWith(`${claim}: `);
+
+function ofFailure(group: FailureGroup, { seeds, file }: HuntResult, source: string | undefined): Problem {
+  const { signature, minimal } = group;
+  const explanation = minimal?.explanation ?? group.explanation;
+  const often = howOften(group, seeds);
+  const smallest =
+    minimal === null
+      ? []
+      : [
+          `${shrunkText(minimal)}${minimal.faults.length > 0 ? ':' : ''}`,
+          ...minimal.faults.map((fault) => `- ${fault}`),
+        ];
+  return {
+    verdict: 'invalid',
+    title: signature,
+    message: `${often}: ${explanation}`,
+    story: [
+      explanation,
+      ...(minimal === null || minimal.context === '' ? [] : [minimal.context]),
+      group.seeds.length === 1 ? often : `${often} (${seedList(group.seeds)})`,
+      ...smallest,
+    ],
+    replay: minimal?.replay,
+    file,
+    line: lineOf(source, signature),
+  };
+}
+
+function ofRegression(
+  { file, reasons }: Pick<HuntResult['regressions'][number], 'file' | 'reasons'>,
+  verdict: Problem['verdict'],
+): Problem {
+  const title = verdict === 'invalid' ? 'a past failure is back' : 'a past failure could not be judged';
+  const [message = 'not valid'] = reasons;
+  return { verdict, title, message, story: reasons, replay: undefined, file, line: undefined };
+}

@@ -1,0 +1,69 @@
+/**
+ * The result of a command for CI systems: checks that passed, failed or were not possible, with explanations.
+ *
+ * JUnit files, annotations and step summaries are all derived from it, so that they agree. Plain data that depends only
+ * on the result.
+ */
+import { type Verdict, worst } from '../../../src/analysis/verdict.js';
+import type { Block } from '../page.js';
+
+export interface Suite {
+  /** Path of the scenario file. */
+  readonly file: string;
+  readonly title: string;
+  readonly verdict: Verdict;
+  /** Summary of the work and its outcome: `1,000 seeds, 213,452 operations, no failure`. */
+  readonly tally: string;
+  readonly checks: readonly Check[];
+  /** Reasons why the result may mean less than it seems. */
+  readonly warnings: readonly string[];
+  readonly properties: readonly (readonly [name: string, value: string])[];
+  /** The command that repeats it. */
+  readonly rerun: string;
+  /** Collapsed tables. */
+  readonly details: readonly { readonly summary: string; readonly blocks: readonly Block[] }[];
+}
+
+export interface Check {
+  readonly name: string;
+  /** Empty if the check passed. */
+  readonly problems: readonly Problem[];
+}
+
+export interface Problem {
+  readonly verdict: Exclude<Verdict, 'valid'>;
+  readonly title: string;
+  /** One line. */
+  readonly message: string;
+  /** The whole explanation, by lines. */
+  readonly story: readonly string[];
+  /** The command that reproduces this problem, if there is one. */
+  readonly replay: string | undefined;
+  readonly file: string;
+  /** Line number in the file, if known. */
+  readonly line: number | undefined;
+}
+
+export const verdictOf = ({ problems }: Check): Verdict => worst(problems.map(({ verdict }) => verdict));
+
+/** Adds a check for the verdict if no other one explains it. */
+export function withVerdict(
+  suite: Omit<Suite, 'verdict'>,
+  verdict: Verdict,
+  reasons: readonly string[],
+): Suite {
+  const explained = worst(suite.checks.map(verdictOf));
+  if (verdict === 'valid' || explained === verdict) return { ...suite, verdict };
+  const [message = `the verdict is ${verdict}`] = reasons;
+  const problem: Problem = {
+    ...{ verdict, title: 'verdict', message, story: reasons },
+    ...{ replay: undefined, file: suite.file, line: undefined },
+  };
+  return { ...suite, verdict, checks: [...suite.checks, { name: 'verdict', problems: [problem] }] };
+}
+
+/** Line number of the first occurrence of a text in a file. */
+export function lineOf(source: string | undefined, text: string): number | undefined {
+  const index = source?.split('\n').findIndex((line) => line.includes(text)) ?? -1;
+  return index < 0 ? undefined : index + 1;
+}

@@ -1,0 +1,134 @@
+/** Formats rows as CSV (RFC 4180, with LF line ends). */
+
+import type { DeliveryEvent } from '../../src/analysis/history/delivery-log.js';
+import { type CacheRow, cacheRow } from '../../src/analysis/results/curves.js';
+import { columnsOf } from '../../src/analysis/results/definition.js';
+import type { HuntResult } from '../../src/analysis/results/hunt.js';
+import { type Row, row } from '../../src/analysis/results/result.js';
+import {
+  type ComparedRow,
+  comparedRow,
+  type Search,
+  type SweepParameter,
+  type SweepPoint,
+  type SweepResult,
+  sizingStep,
+} from '../../src/analysis/results/sweep.js';
+
+const COLUMNS = columnsOf(row);
+
+/** One line per row, with these columns. */
+const csvOf =
+  <Row extends object>(columns: readonly (keyof Row & string)[]) =>
+  (rows: readonly Row[]): string =>
+    table(
+      columns,
+      rows.map((each) => columns.map((column) => each[column] as Field)),
+    );
+
+export const rowsCsv = csvOf<Row>(COLUMNS);
+export const cacheCsv = csvOf<CacheRow>(columnsOf(cacheRow));
+export const deliveriesCsv = csvOf<DeliveryEvent>([
+  'time_s',
+  'queue',
+  'consumers',
+  'message',
+  'key',
+  'event',
+  'node',
+  'redelivered',
+  'outcome',
+  'answered_s',
+]);
+export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
+
+/** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */
+export const sweepCsv = ({ parameters, points }: SweepResult): string =>
+  [...sweepLines(parameters, points)].join('');
+
+/** The same in parts, point by point, because the whole may not fit into memory. */
+export function* sweepLines(
+  parameters: readonly SweepParameter[],
+  points: Iterable<SweepPoint>,
+): Iterable<string> {
+  yield line([...parameters.map(columnOf), 'verdict', ...COLUMNS]);
+  for (const { at, verdict, rows } of points) {
+    const values = parameters
+      .map(({ values: all }, i) => all[at[i] ?? -1])
+      .map((it) => it?.number ?? it?.text);
+    yield rows.map((each) => line([...values, verdict, ...COLUMNS.map((column) => each[column])])).join('');
+  }
+}
+
+const JUDGED = ['claim', 'finding', 'seed', 'against', 'runs', 'judged', 'observed'] as const;
+
+/** Judged claims at every point; `against`: number of runs that violate it, or have no verdict. */
+export function* judgedLines(
+  parameters: readonly SweepParameter[],
+  points: Iterable<SweepPoint>,
+): Iterable<string> {
+  yield line([...parameters.map(columnOf), ...JUDGED]);
+  for (const { at, seeds: runs, judged } of points) {
+    const values = parameters.map(({ values: all }, i) => all[at[i] ?? -1]?.text);
+    for (const { text, finding, seeds, judged: count, observed } of judged)
+      yield line([...values, text, finding, seeds[0], seeds.length, runs.length, count, observed]);
+  }
+}
+
+/** The value itself is the first column, named after the parameter. */
+const TRIED = columnsOf(sizingStep).filter((key) => key !== 'text' && key !== 'number');
+
+/** One line per value tried. */
+export function sizingCsv({ parameter, steps }: Search): string {
+  return table(
+    [columnOf(parameter), ...TRIED],
+    steps.map((step) => [step.number, ...TRIED.map((column) => step[column])]),
+  );
+}
+
+const SUFFIX: ReadonlyMap<string, string> = new Map([
+  ['1/s', '_per_s'],
+  ['bytes/s', '_bytes_per_s'],
+  ['count', ''],
+]);
+
+/** `users_arrivals_per_s`. */
+function columnOf({ label, unit }: Pick<SweepParameter, 'label' | 'unit'>): string {
+  const suffix = unit === null ? '' : (SUFFIX.get(unit) ?? `_${unit}`);
+  return `${label.replaceAll(/[^\w]+/g, '_')}${suffix}`;
+}
+
+const COVERED = ['kind', 'name', 'during', 'runs', 'of'] as const;
+
+/** How many of the runs reached a condition, had a kind of fault, or failed. */
+export function huntCsv({ conditions, faults, failures, seeds }: HuntResult): string {
+  const drawn = new Map(faults.map(({ kind, drawn: runs }) => [kind, runs]));
+  return table(COVERED, [
+    ...failures.map((each) => ['failure', each.signature, '', each.seeds.length, seeds.done]),
+    ...conditions.flatMap(({ group, condition, seeds: runs, during }) => [
+      ['condition', `${group}: ${condition}`, '', runs, seeds.done],
+      ...during.map((each) => [
+        'condition',
+        `${group}: ${condition}`,
+        each.kind,
+        each.seeds,
+        drawn.get(each.kind),
+      ]),
+    ]),
+    ...faults.map(({ kind, hit, drawn: runs }) => ['fault hit', kind, '', hit, runs]),
+  ]);
+}
+
+type Field = string | number | boolean | null | undefined;
+
+function table(titles: readonly string[], lines: readonly (readonly Field[])[]): string {
+  return [titles, ...lines].map(line).join('');
+}
+
+const line = (fields: readonly Field[]): string => `${fields.map(field).join(',')}\n`;
+
+/** A cell, quoted if necessary. */
+function field(value: Field): string {
+  if (typeof value !== 'string') return String(value ?? '');
+  return /[",\n\r]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value;
+}

@@ -1,0 +1,170 @@
+/** Pages for comparisons and sizings: question, answer, charts, figures, and how to repeat them. */
+
+import { formatRatio } from '../../src/analysis/format.js';
+import type {
+  ComparedRow,
+  ComparedSide,
+  ComparisonResult,
+  Search,
+  SizingResult,
+  SizingStep,
+} from '../../src/analysis/results/sweep.js';
+import { comparedName, comparisonFinding, sideOf, signed, signedRange } from '../charts/comparison-words.js';
+import { nextCheaperText, sizingFinding, surenessText } from '../charts/sizing.js';
+import { quantity } from '../charts/words.js';
+import { measuredCell, withKey } from './figure-cells.js';
+import {
+  type Block,
+  type Cell,
+  chartBlocks,
+  type Drawn,
+  left,
+  note,
+  type Page,
+  question,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { reproduce } from './reproduce.js';
+import { sensitivityBlocks } from './sensitivity.js';
+import { systemVariants, variantsOfComparison } from './system-page.js';
+import { printed } from './terminal.js';
+
+const ROWS_MAX = 200;
+
+export function composeComparison(result: ComparisonResult, drawn: Drawn): Page {
+  const differing = result.rows.filter(({ verdict }) => verdict === 'lower' || verdict === 'higher').length;
+  return {
+    title: result.scenario,
+    blocks: [
+      ...question(result),
+      {
+        kind: 'answer',
+        texts: [
+          ...(result.notes ?? []),
+          comparisonFinding(result),
+          `A difference is shown in ${differing} of ${result.rows.length} figures.`,
+        ],
+      },
+      sides(result),
+      ...sensitivityBlocks(result.sensitivity),
+      ...chartBlocks(drawn),
+      ...systemVariants(variantsOfComparison(result), drawn),
+      ...comparedTable(result.rows),
+      ...reproduce(result, {
+        rerun: result.rerun,
+        digests: [
+          ['digest of A', result.a.digest],
+          ['digest of B', result.b.digest],
+        ],
+        files: result.files,
+      }),
+    ],
+  };
+}
+
+/** Terminal output of `foretell compare`. */
+export const comparisonSummary = printed(composeComparison);
+
+function sides({ a, b }: ComparisonResult): Block {
+  const line = (letter: string, { name, file, settings, verdict }: ComparedSide) => [
+    ...[letter, name, `${file}${settings.length === 0 ? '' : ` with ${settings.join(', ')}`}`],
+    verdictCell(verdict),
+  ];
+  return table(['', left('Design', 10), 'File', left('Verdict', 9)], [line('A', a), line('B', b)]);
+}
+
+function differenceCell({ difference, ciLow, ciHigh, unit: of }: ComparedRow): Cell {
+  // The unit of a rate is part of its name.
+  const unit = of === '1/s' ? 'count' : of;
+  return {
+    text: difference === null ? '–' : signed(difference, unit),
+    ...(ciLow !== null && ciHigh !== null && { interval: signedRange(ciLow, ciHigh, unit) }),
+  };
+}
+
+function comparedTable(rows: readonly ComparedRow[]): Block[] {
+  const body = rows.map((row) => [
+    comparedName(row),
+    measuredCell(sideOf(row, 'a')),
+    measuredCell(sideOf(row, 'b')),
+    differenceCell(row),
+    { text: row.verdict, ...(row.verdict === 'no difference shown' && { brief: '~' }) },
+  ]);
+  const difference = right('B − A', 9, { interval: '95 % interval' });
+  const columns = ['Figure', right('A', 10), right('B', 10), difference, left('B is', 8.5)];
+  return titled('Every figure', 'figures', [
+    ...withKey(table(columns, body), ROWS_MAX),
+    note(
+      'In parentheses below a difference: its 95 % confidence interval over pairs of runs with the same seed. More runs can show smaller differences.',
+      'pages',
+    ),
+  ]);
+}
+
+export function composeSizing(result: SizingResult, drawn: Drawn): Page {
+  const next = nextCheaperText(result);
+  return {
+    title: result.scenario,
+    blocks: [
+      ...question(result),
+      {
+        kind: 'answer',
+        texts: [...(result.notes ?? []), sizingFinding(result), ...(next === undefined ? [] : [next])],
+      },
+      ...sensitivityBlocks(result.sensitivity),
+      ...chartBlocks(drawn),
+      ...searchBlocks(result),
+      ...reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
+    ],
+  };
+}
+
+/** Terminal output of `foretell size`. */
+export const sizingSummary = printed(composeSizing);
+
+const VERDICTS = { meets: 'valid', fails: 'invalid', undecided: 'unknown' } as const;
+
+function surenessCell({ sureness }: SizingStep): Cell {
+  if (sureness === null) return { text: '–' };
+  const text = surenessText(sureness);
+  return { text, brief: text.replace(' sure', '').replace('more than', '>') };
+}
+
+/** Whether the reason for a missing figure fits in a cell. */
+const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
+  at_least_ms !== undefined || missing === 'growing' || missing === 'too short';
+
+/** The values that a search tried. */
+export function searchBlocks({ steps, unit, parameter, slo, confidence, answer }: Search): Block[] {
+  const chosen = steps.findLast((step) => step.number === answer?.number);
+  const rows = steps.map((step, i) => [
+    String(i + 1),
+    step.text,
+    step.value === null && !isBrief(step) ? step.observed : measuredCell({ ...step, unit }),
+    step.load === null ? '–' : formatRatio(step.load),
+    String(step.runs),
+    surenessCell(step),
+    verdictCell(VERDICTS[step.verdict], {
+      text: step.verdict,
+      ...(step === chosen && { small: '(chosen)' }),
+    }),
+  ]);
+  const columns = [
+    right('Try', 0),
+    parameter.label,
+    right('Figure', 10, { interval: '95 % interval' }),
+    right('Load', 4),
+    right('Runs', 3),
+    left('Sureness', 7),
+    left('Verdict', 9),
+  ];
+  return titled('The search', 'search', [
+    ...withKey(table(columns, rows), ROWS_MAX),
+    note(
+      `Every value that was tried, in this order, against ${slo}. A verdict needs ${quantity(confidence, 'ratio')} sureness.`,
+    ),
+  ]);
+}

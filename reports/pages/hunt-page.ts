@@ -1,0 +1,131 @@
+/** The page for a hunt: verdict, failures with explanations, coverage, and how to repeat it. */
+
+import { formatCount } from '../../src/analysis/format.js';
+import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
+import { findings, huntCharts } from '../charts/index.js';
+import { capital } from '../charts/words.js';
+import {
+  conditionBlocks,
+  faultBlocks,
+  regressionBlocks,
+  requiredBlocks,
+  unknownBlocks,
+} from './hunt-tables.js';
+import { howOften, regressionsText, seedsText, shrunkText, tallyText, warningsOf } from './hunt-words.js';
+import {
+  type Block,
+  capped,
+  type Drawn,
+  note,
+  only,
+  type Page,
+  paragraph,
+  question,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { allSeeds, reproduceHunt } from './reproduce.js';
+import { printed } from './terminal.js';
+
+/** Maximum number of failures on the page; the result has all. */
+const FAILURES_MAX = 50;
+const SEEDS_MAX = 200;
+
+export function composeHunt(result: HuntResult, drawn: Drawn): Page {
+  const shown = result.failures.slice(0, FAILURES_MAX);
+  const more = result.failures.length - shown.length;
+  const past = regressionsText(result);
+  const warnings = warningsOf(result);
+  return {
+    title: result.scenario,
+    blocks: [
+      ...question(result),
+      { kind: 'verdict', verdict: result.verdict, text: `${tallyText(result)}.`, reasons: result.reasons },
+      ...shown.flatMap((group, i) => failure(group, i + 1, result)),
+      ...(more > 0 ? [note(`${formatCount(more, 'more failure')} in result.json.`)] : []),
+      ...titled('Past failures', 'past', [
+        ...(past === undefined ? [] : [paragraph(`${past}.`)]),
+        ...only('pages', regressionBlocks(result)),
+      ]),
+      ...only('pages', titled('Runs without a verdict', 'unknown', unknownBlocks(result))),
+      { kind: 'heading', text: 'What was covered', id: 'covered' },
+      ...only(
+        'pages',
+        findings(huntCharts, result).map((text) => paragraph(`${text}.`)),
+      ),
+      ...(warnings.length === 0 ? [] : [{ kind: 'warnings', texts: warnings } as const]),
+      ...only('pages', [...drawn.charts, ...drawn.missing.map((text) => note(text))]),
+      ...conditionBlocks(result),
+      ...requiredBlocks(result),
+      ...faultBlocks(result),
+      ...only('pages', titled('What was judged', 'claims', claims(result))),
+      ...reproduceHunt(result, seedsText(result)),
+    ],
+  };
+}
+
+/** Terminal output of `foretell hunt` and `merge`. */
+export const huntSummary = printed(composeHunt);
+
+function failure(group: FailureGroup, ordinal: number, result: HuntResult): Block[] {
+  const { signature, seeds, minimal, explanation } = group;
+  return [
+    { kind: 'heading', text: `Failure ${ordinal}: ${signature}`, id: `failure-${ordinal}` },
+    ...(minimal === null || minimal.context === '' ? [] : [paragraph(minimal.context)]),
+    paragraph(minimal?.explanation ?? explanation),
+    note(`In ${howOften(group, result.seeds)}.`),
+    ...(minimal === null ? [] : smallest(minimal, result)),
+    ...allSeeds(`All ${formatCount(seeds.length)} seeds that fail in this way`, seeds, SEEDS_MAX),
+  ];
+}
+
+function smallest(minimal: Minimal, result: HuntResult): Block[] {
+  const { faults, before, after, replay } = minimal;
+  const links = ['report', 'scenario'].flatMap((what): Block[] => {
+    const path = minimal.files[what];
+    const text = what === 'report' ? 'Its own report, with charts' : 'Its scenario file';
+    return path === undefined ? [] : [{ kind: 'link', text, path: relativeTo(result.files.report, path) }];
+  });
+  const row = (name: string, of: (size: CaseSize) => string) => [name, of(before), of(after)];
+  const sizes = table(
+    ['Size', right('as found'), right('smallest')],
+    [
+      row('faults', (size) => formatCount(size.faults)),
+      row('operations', (size) => formatCount(size.operations)),
+      row('clients', (size) => formatCount(size.clients)),
+      row('nodes', (size) => formatCount(size.nodes)),
+      row('duration', (size) => `${Number(size.duration_s.toFixed(6))} s`),
+    ],
+  );
+  return [
+    paragraph(`${capital(shrunkText(minimal))}.`),
+    ...only('pages', [sizes]),
+    faults.length === 0
+      ? paragraph('It fails without any fault.')
+      : table(
+          ['Faults that it needs'],
+          faults.map((text) => [text]),
+        ),
+    { kind: 'code', about: 'Replay', text: replay },
+    ...links,
+  ];
+}
+
+function claims({ claims: all }: HuntResult): Block[] {
+  const rows = all.map(({ claim, judged }) => [
+    claim,
+    judged === 0 ? verdictCell('unknown', { text: 'nothing' }) : formatCount(judged),
+  ]);
+  return capped(table(['Claim', right('Operations or checks')], rows), Infinity);
+}
+
+/** A path relative to the page's folder; both are given relative to the working directory. */
+export function relativeTo(page: string | undefined, path: string): string {
+  const parts = (text: string) => text.replaceAll('\\', '/').split('/');
+  const [from, to] = [parts(page ?? '').slice(0, -1), parts(path)];
+  const differing = to.findIndex((part, i) => part !== from[i]);
+  const shared = Math.min(differing < 0 ? to.length - 1 : differing, to.length - 1);
+  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');
+}

@@ -1,0 +1,92 @@
+/** Tables for hunts: conditions, kinds of faults, past failures, runs without a verdict. For pages and CI. */
+import { conditionName, formatCount, formatRatio } from '../../src/analysis/format.js';
+import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
+import { hitText, lengthsText, lengthText, seedList, unjudged } from './hunt-words.js';
+import { type Block, type Cell, capped, left, only, paragraph, right, table, verdictCell } from './page.js';
+
+const ROWS_MAX = 200;
+
+/** Sorted by frequency, unreached conditions first. */
+export function conditionBlocks({ conditions, required, seeds }: HuntResult): Block[] {
+  if (conditions.length === 0) return [];
+  const needed = new Set(required.map(({ condition }) => condition));
+  const reached = conditions.filter((each) => each.seeds > 0).length;
+  const rows = conditions
+    .toSorted((a, b) => a.seeds - b.seeds)
+    .map((each) => {
+      const name = conditionName(each);
+      return [
+        { text: name, ...(needed.has(name) && { small: '(required)' }) },
+        each.seeds === 0
+          ? verdictCell(needed.has(name) ? 'invalid' : 'unknown', { text: 'never' })
+          : reachedCell(each.seeds, seeds.done),
+        each.first ?? '–',
+        { text: duringText(each, each.during.length), brief: duringText(each, DURING_MAX) },
+      ];
+    });
+  const all = table(
+    ['Condition', right('Reached in', 10), left('First seed', 0), 'While a fault was active'],
+    rows,
+  );
+  return [
+    ...only('pages', capped(all, ROWS_MAX)),
+    // The others are in the warnings.
+    ...only('terminal', [{ ...all, rows: all.rows.slice(rows.length - reached) }]),
+  ];
+}
+
+function reachedCell(runs: number, of: number): Cell {
+  const share = formatRatio(runs / of);
+  return { text: share, brief: share, small: `(${formatCount(runs, 'run')})` };
+}
+
+/** Maximum number of kinds of faults beside a condition on a terminal. */
+const DURING_MAX = 2;
+
+/** The most frequent kinds, and the number of others. */
+function duringText({ during }: ConditionCoverage, max: number): string {
+  const kinds = during
+    .toSorted((a, b) => b.seeds - a.seeds || (a.kind < b.kind ? -1 : 1))
+    .map(({ kind, seeds }) => `${kind} (${formatCount(seeds)})`);
+  const more = kinds.length - max;
+  return [...kinds.slice(0, max), ...(more > 0 ? [`${more} more`] : [])].join(', ') || '–';
+}
+
+/** Required conditions with a kind of fault, which are not in the table of conditions. */
+export function requiredBlocks({ required, conditions }: HuntResult): Block[] {
+  const known = new Set(conditions.map(conditionName));
+  const rows = required
+    .filter(({ condition }) => !known.has(condition))
+    .map(({ condition, seeds }) => [
+      condition,
+      seeds === 0 ? verdictCell('invalid', { text: 'never' }) : formatCount(seeds, 'run'),
+    ]);
+  return capped(table(['Required', right('Reached in')], rows), ROWS_MAX);
+}
+
+export function faultBlocks(result: HuntResult): Block[] {
+  const { faults } = result;
+  if (faults.length === 0) return [paragraph('No faults were injected.')];
+  const rows = faults.map((fault) => [
+    ...[fault.kind, formatCount(fault.count), lengthText(fault.longest_s)],
+    fault.hit === 0 ? verdictCell('unknown', { text: hitText(fault) }) : hitText(fault),
+  ]);
+  const numbers = ['Drawn', 'Up to', 'Hit a node in'].map((title) => right(title));
+  const lengths = lengthsText(result);
+  return [table(['Kind of fault', ...numbers], rows), ...(lengths === undefined ? [] : [paragraph(lengths)])];
+}
+
+export function regressionBlocks({ regressions }: HuntResult): Block[] {
+  const rows = regressions.map(({ file, verdict, reasons }) => [
+    file,
+    verdictCell(verdict),
+    reasons[0] ?? '',
+  ]);
+  return capped(table(['Past failure', 'Verdict', 'Why'], rows), ROWS_MAX);
+}
+
+/** One line per cause. */
+export function unknownBlocks(result: HuntResult): Block[] {
+  const rows = unjudged(result).map(({ why, seeds }) => [why, formatCount(seeds.length), seedList(seeds)]);
+  return capped(table(['Why they could not be judged', right('Runs'), 'Seeds'], rows), ROWS_MAX);
+}

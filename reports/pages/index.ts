@@ -1,0 +1,163 @@
+/**
+ * Renders reports of runs, sweeps, comparisons, sizings and hunts to files in memory. The caller writes them to disk.
+ *
+ * The same data gives the same bytes. Vega and the PNG renderer are loaded when the first chart is drawn.
+ */
+import type { Chart } from '../charts/chart.js';
+import {
+  type Choice,
+  choose,
+  chooseCharts,
+  comparisonCharts,
+  huntCharts,
+  limitCharts,
+  sizingCharts,
+  sweepCharts,
+} from '../charts/index.js';
+import { missRatioCharts } from '../charts/miss-ratio.js';
+import type { Variant } from '../charts/system/words.js';
+import type { Source } from '../charts/words.js';
+import { composeCache } from './cache-page.js';
+import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
+import { composeComparison, composeSizing } from './decision-pages.js';
+import { writeHtml } from './html.js';
+import { composeHunt } from './hunt-page.js';
+import { composeLimit } from './limit-page.js';
+import { writeMarkdown } from './markdown.js';
+import type { Block, ChartBlock, Drawn, Page } from './page.js';
+import { printable } from './printable.js';
+import { composePage } from './run-page.js';
+import { composeSweep } from './sweep-page.js';
+import { variantsOfComparison, variantsOfRun, variantsOfSweep } from './system-page.js';
+
+export interface ReportOptions {
+  /**
+   * Names of charts from `reports/charts/index.ts`; default all that are applicable. Charts of a failure are always included.
+   */
+  readonly charts?: readonly string[];
+  /** Also writes charts as PNG. */
+  readonly png?: boolean;
+  /** Blocks to show after the verdict. */
+  readonly more?: readonly Block[];
+}
+
+export interface Report {
+  /** Contents by path in the report's folder: `report.html`, `report.md`, `rows.csv`, `charts/…`. */
+  readonly files: Map<string, string | Uint8Array>;
+  /** Unknown names in `charts`; the report mentions them too. */
+  readonly unknownCharts: readonly string[];
+}
+
+type Files = Map<string, string | Uint8Array>;
+type Choose<Data> = (data: Data, asked: readonly string[] | undefined) => Choice<Data>;
+
+/** Renders the charts, pages and tables for one kind of result. Rejects only for bugs in a chart. */
+const reportOf =
+  <Data>(
+    chosen: Choose<Data>,
+    compose: (data: Data, drawn: Drawn) => Page,
+    csv: (data: Data) => string,
+    systems?: (data: Data) => readonly [Source, readonly Variant[]],
+  ) =>
+  async (result: Data, options: ReportOptions = {}): Promise<Report> => {
+    const data = printableData(result);
+    const choice = chosen(data, options.charts);
+    const files: Files = new Map();
+    const charts = await draw(data, choice, options, files);
+    const missing = [
+      ...choice.empty.map((chart) => `${chart.title}: not drawn, because there are no ${chart.needs}.`),
+      ...choice.unknown.map((name) => `There is no chart named ${name}.`),
+    ];
+    const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);
+    const { title, blocks } = compose(data, { charts, missing, system });
+    const page = {
+      title,
+      blocks: blocks.flatMap((block) =>
+        block.kind === 'verdict' ? [block, ...(options.more ?? [])] : [block],
+      ),
+    };
+    files.set('report.html', writeHtml(page));
+    files.set(
+      'report.md',
+      writeMarkdown(page, (name) => `charts/${name}.svg`),
+    );
+    files.set('rows.csv', csv(data));
+    return { files, unknownCharts: choice.unknown };
+  };
+
+const outOf =
+  <Data>(charts: readonly Chart<Data>[]): Choose<Data> =>
+  (data, asked) =>
+    choose(charts, data, asked);
+
+export const renderReport = reportOf(
+  chooseCharts,
+  composePage,
+  ({ result }) => rowsCsv(result.rows),
+  (data) => [data.result, variantsOfRun(data)],
+);
+export const renderSweep = reportOf(outOf(sweepCharts), composeSweep, sweepCsv, (result) => [
+  result,
+  variantsOfSweep(result),
+]);
+export const renderComparison = reportOf(
+  outOf(comparisonCharts),
+  composeComparison,
+  ({ rows }) => comparisonCsv(rows),
+  (result) => [result, variantsOfComparison(result)],
+);
+export const renderSizing = reportOf(outOf(sizingCharts), composeSizing, sizingCsv);
+export const renderLimit = reportOf(outOf(limitCharts), composeLimit, sizingCsv);
+export const renderCache = reportOf(outOf(missRatioCharts), composeCache, ({ rows }) => cacheCsv(rows));
+/** Each failure has its own report, which the hunt's report links to. */
+export const renderHunt = reportOf(outOf(huntCharts), composeHunt, huntCsv);
+
+/** Renders the chosen charts, as files and for the page. */
+async function draw<Data>(
+  data: Data,
+  { drawn }: Choice<Data>,
+  options: ReportOptions,
+  files: Files,
+): Promise<ChartBlock[]> {
+  if (drawn.length === 0) return [];
+  const { createRenderer } = await import('./render.js');
+  const renderer = await createRenderer();
+  const blocks: ChartBlock[] = [];
+  for (const chart of drawn) {
+    const spec = chart.spec(data);
+    const svg = await renderer.svg(chart.name, spec);
+    files.set(`charts/${chart.name}.vl.json`, `${JSON.stringify(spec, null, 1)}\n`);
+    files.set(`charts/${chart.name}.svg`, svg);
+    if (options.png) {
+      const { png } = await import('./png.js');
+      files.set(`charts/${chart.name}.png`, await png(svg));
+    }
+    const { name, title, question, howToRead } = chart;
+    blocks.push({ kind: 'chart', name, title, question, howToRead: howToRead(data), svg });
+  }
+  return blocks;
+}
+
+async function drawSystems(
+  { scenario, version }: Source,
+  variants: readonly Variant[],
+  options: ReportOptions,
+  files: Files,
+) {
+  if (variants.length === 0) return [];
+  const { systemCharts } = await import('../charts/system.js');
+  const source: Source = { scenario, version, seeds: [variants[0]!.system.seed] };
+  return draw(source, choose(systemCharts(variants), source, undefined), options, files);
+}
+
+/** Removes control characters, which neither XML nor HTML allows but names in a scenario may contain. */
+function printableData<Data>(data: Data): Data {
+  return walk(data) as Data;
+}
+
+function walk(value: unknown): unknown {
+  if (typeof value === 'string') return printable(value);
+  if (Array.isArray(value)) return value.map(walk);
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [printable(key), walk(inner)]));
+}

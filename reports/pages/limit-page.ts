@@ -1,0 +1,95 @@
+/** The page of `foretell limit`: the answer, resources, overloads, and the search. */
+
+import { formatCount, formatRatio } from '../../src/analysis/format.js';
+import type { LimitResult } from '../../src/analysis/results/limit.js';
+import {
+  afterText,
+  detailTexts,
+  limitFinding,
+  loadText,
+  resourceName,
+  timeText,
+} from '../charts/limit-words.js';
+import { searchBlocks } from './decision-pages.js';
+import { measuredCell, withKey } from './figure-cells.js';
+import {
+  type Block,
+  capped,
+  chartBlocks,
+  type Drawn,
+  left,
+  note,
+  type Page,
+  question,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { reproduce } from './reproduce.js';
+import { printed } from './terminal.js';
+
+export function composeLimit(result: LimitResult, drawn: Drawn): Page {
+  const { notes = [] } = result;
+  const texts = [limitFinding(result), ...detailTexts(result)];
+  return {
+    title: result.scenario,
+    blocks: [
+      ...question(result),
+      { kind: 'answer', texts },
+      ...resources(result),
+      ...overloads(result),
+      ...(notes.length === 0 ? [] : [{ kind: 'warnings', texts: notes } as const]),
+      ...chartBlocks(drawn),
+      ...searchBlocks(result),
+      ...reproduce(result, { rerun: result.rerun, digests: [], files: result.files }),
+    ],
+  };
+}
+
+/** Terminal output of `foretell limit`. */
+export const limitSummary = printed(composeLimit);
+
+function resources(result: LimitResult): Block[] {
+  if (result.resources.length === 0) return [];
+  const rows = result.resources.map((each) => [
+    resourceName(each),
+    formatCount(each.size),
+    formatRatio(each.utilisation),
+    each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),
+  ]);
+  return titled('What gives first', 'resources', [
+    ...capped(
+      table(['Resource', right('Per node'), right('Busy at the limit'), right('Full at about')], rows),
+    ),
+    note(
+      'Busy: the busiest node if nodes differ; for connections, the mean over the callers in one run. Full at: if use grows in proportion to the load. Threads and connections fill sooner when they wait for something else that is full.',
+      'pages',
+    ),
+  ]);
+}
+
+const VERDICTS = { recovers: 'valid', collapses: 'invalid', unknown: 'unknown' } as const;
+
+function overloads(result: LimitResult): Block[] {
+  const [first] = result.overloads;
+  if (first === undefined) return [];
+  const rows = result.overloads.map((each) => [
+    `${each.factor} ×`,
+    loadText(result, each.load),
+    measuredCell({ value: each.answered, unit: 'ratio' }),
+    measuredCell({ ...each.p99, unit: 'ms' }),
+    verdictCell(VERDICTS[each.after], { text: afterText(each) }),
+  ]);
+  return titled('Above the limit', 'overloads', [
+    ...withKey(
+      table(['Overload', right('Load'), right('Answered'), right('p99'), left('Afterwards', 9)], rows),
+    ),
+    note(
+      `Each overload lasts ${timeText(first.to_s - first.from_s)}, with ${loadText(result, first.usual)} before and after; ${formatCount(first.runs, 'run')}.`,
+    ),
+    ...result.overloads.flatMap(({ factor, within_s, why }) =>
+      why === null ? [] : [note(`${timeText(within_s)} after ${factor} ×: ${why}.`)],
+    ),
+  ]);
+}

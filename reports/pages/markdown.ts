@@ -1,0 +1,111 @@
+/**
+ * Writes a page as Markdown (CommonMark with tables) with charts as separate files. All text is escaped by {@link
+ * escapeMarkdown}.
+ */
+import { seconds } from '../charts/words.js';
+import { addressOf, type Block, type Cell, factTable, type Page, shownOn, type Table } from './page.js';
+import { printable } from './printable.js';
+
+/** `chartFile` returns the path of a chart's image, relative to the Markdown file. */
+export function writeMarkdown(page: Page, chartFile: (name: string) => string): string {
+  const parts = shownOn('pages', page.blocks).map((item) => block(item, chartFile));
+  return `${[`# ${escapeMarkdown(page.title)}`, ...parts].join('\n\n')}\n`;
+}
+
+/** Writes blocks without a page; they must not contain charts. */
+export const writeBlocks = (blocks: readonly Block[]): string =>
+  shownOn('pages', blocks)
+    .map((item) => block(item, () => ''))
+    .join('\n\n');
+
+/** Escapes a line of plain text, so that nothing is interpreted as markup or HTML. */
+export function escapeMarkdown(text: string): string {
+  return (
+    printable(text)
+      .replace(/\s+/g, ' ')
+      .trim()
+      .replace(/[\\`*_{}[\]#|~$]/g, '\\$&')
+      .replace(/&/g, '&amp;')
+      .replace(/</g, '&lt;')
+      .replace(/>/g, '&gt;')
+      .replace(/!(?=\\\[)/g, '\\!')
+      .replace(/^(\d+)([.)])(?=\s|$)/, '$1\\$2')
+      .replace(/^[-+=]/, '\\$&')
+      // GitHub turns plain addresses and @names into links.
+      .replace(/:\/\//g, ':&#47;&#47;')
+      .replace(/@/g, '&#64;')
+      .replace(/\bwww\./gi, '$&&#8203;')
+  );
+}
+
+function block(item: Block, chartFile: (name: string) => string): string {
+  switch (item.kind) {
+    case 'heading':
+      return `## ${escapeMarkdown(item.text)}`;
+    case 'question':
+    case 'note':
+      return `*${escapeMarkdown(item.text)}*`;
+    case 'paragraph':
+      return escapeMarkdown(item.text);
+    case 'list':
+      return item.texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
+    case 'verdict':
+      return box(item.verdict, item.text, item.reasons);
+    case 'answer':
+      return box('answer', item.texts[0]!, item.texts.slice(1));
+    case 'story':
+      return item.lines
+        .map((line) => `- **${seconds(line.time_s)}**: ${escapeMarkdown(line.text)}`)
+        .join('\n');
+    case 'warnings':
+      return item.texts.map((text) => `*Warning: ${escapeMarkdown(text)}.*`).join('\n\n');
+    case 'code':
+      return `${item.about === undefined ? '' : `${escapeMarkdown(item.about)}:\n\n`}${fenced(item.text)}`;
+    case 'facts':
+      return table(factTable(item));
+    case 'link':
+      return `[${escapeMarkdown(item.text)}](${addressOf(item.path)})`;
+    case 'table':
+      return table(item);
+    case 'chart': {
+      const title = escapeMarkdown(item.title);
+      return [
+        `### ${title}`,
+        escapeMarkdown(item.question),
+        `![${title}](${chartFile(item.name)})`,
+        `*How to read it.* ${escapeMarkdown(item.howToRead)}`,
+      ].join('\n\n');
+    }
+    case 'details':
+      return [
+        `**${escapeMarkdown(item.summary)}**`,
+        ...shownOn('pages', item.blocks).map((inner) => block(inner, chartFile)),
+      ].join('\n\n');
+  }
+}
+
+function box(word: string, text: string, more: readonly string[]): string {
+  const items = more.map((each) => `> - ${escapeMarkdown(each)}`);
+  const first = `> **${word.toUpperCase()}** ${escapeMarkdown(text)}`;
+  return [first, ...(items.length > 0 ? ['>', ...items] : [])].join('\n');
+}
+
+/** A fenced code block; its fence is longer than any run of backticks inside. */
+function fenced(text: string): string {
+  const longest = (text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
+  const fence = '`'.repeat(Math.max(3, longest + 1));
+  return `${fence}\n${printable(text)}\n${fence}`;
+}
+
+function table(item: Table): string {
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  const head = line(item.columns.map((column) => escapeMarkdown(column.title)));
+  const rule = line(item.columns.map((column) => (column.align === 'right' ? '---:' : '---')));
+  return [head, rule, ...item.rows.map((row) => line(row.map(tableCell)))].join('\n');
+}
+
+function tableCell(it: Cell): string {
+  const text = it.verdict === undefined ? escapeMarkdown(it.text) : `**${escapeMarkdown(it.text)}**`;
+  const beside = it.small ?? (it.interval && `(${it.interval})`);
+  return beside === undefined ? text : `${text} ${escapeMarkdown(beside)}`;
+}

@@ -1,0 +1,205 @@
+/**
+ * The content of a page as blocks, which are written as HTML, Markdown or terminal text.
+ *
+ * Texts are plain; each writer escapes them. Long content can be restricted to pages, or have a shorter form for
+ * terminals.
+ */
+import type { JudgedResult } from '../../src/analysis/results/result.js';
+import type { Verdict } from '../../src/analysis/verdict.js';
+import { printable } from './printable.js';
+
+export interface Page {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+export type Block = Content & {
+  /** Where it is shown; everywhere if omitted. */
+  readonly only?: Medium;
+};
+
+export type Medium = 'pages' | 'terminal';
+
+type Content =
+  | { readonly kind: 'heading'; readonly text: string; readonly id: string }
+  | { readonly kind: 'question'; readonly text: string }
+  | { readonly kind: 'paragraph'; readonly text: string }
+  | { readonly kind: 'note'; readonly text: string }
+  | { readonly kind: 'list'; readonly texts: readonly string[] }
+  | {
+      readonly kind: 'verdict';
+      readonly verdict: Verdict;
+      readonly text: string;
+      readonly reasons: readonly string[];
+    }
+  /** The answer to a question that is not about validity. */
+  | { readonly kind: 'answer'; readonly texts: readonly string[] }
+  | { readonly kind: 'story'; readonly lines: readonly StoryLine[] }
+  /** Reasons why the result may mean less than it seems. */
+  | { readonly kind: 'warnings'; readonly texts: readonly string[] }
+  /** Text to copy, which is never wrapped. */
+  | { readonly kind: 'code'; readonly about?: string; readonly text: string }
+  /** Names with values; files by their paths. */
+  | {
+      readonly kind: 'facts';
+      readonly facts: readonly (readonly [string, string])[];
+      readonly files: Readonly<Record<string, string>>;
+    }
+  /** A link to a file, by its path relative to the page. */
+  | { readonly kind: 'link'; readonly text: string; readonly path: string }
+  | Table
+  | ChartBlock
+  | { readonly kind: 'details'; readonly summary: string; readonly blocks: readonly Block[] };
+
+/** An event in seconds since the start. */
+export interface StoryLine {
+  readonly time_s: number;
+  readonly text: string;
+  readonly tone: 'plain' | 'fault' | 'failing';
+}
+
+export interface Table {
+  readonly kind: 'table';
+  readonly columns: readonly Column[];
+  readonly rows: readonly (readonly Cell[])[];
+}
+
+export interface Column {
+  readonly title: string;
+  readonly align: 'left' | 'right';
+  /**
+   * Priority: if space is limited, a terminal omits the columns with the lowest weight, and always those with 0. The
+   * first column is always shown.
+   */
+  readonly weight: number;
+  /** Title on a terminal. */
+  readonly brief?: string;
+  /** Title of an additional column for the cells' intervals on a terminal; without it, it has no intervals. */
+  readonly interval?: string;
+}
+
+export interface Cell {
+  readonly text: string;
+  /** Text on a terminal. */
+  readonly brief?: string;
+  /** Colours the cell by its verdict. */
+  readonly verdict?: Verdict;
+  /** A note in small type after the text. */
+  readonly small?: string;
+  /** The 95 % confidence interval, in small type below the text. */
+  readonly interval?: string;
+}
+
+export interface ChartBlock {
+  readonly kind: 'chart';
+  readonly name: string;
+  readonly title: string;
+  readonly question: string;
+  readonly howToRead: string;
+  readonly svg: string;
+}
+
+/** A table. Plain strings are allowed for columns and cells. */
+export const table = (
+  columns: readonly (Column | string)[],
+  rows: readonly (readonly (Cell | string)[])[],
+): Table => ({
+  kind: 'table',
+  columns: columns.map((column) => (typeof column === 'string' ? left(column) : column)),
+  rows: rows.map((row) => row.map((each) => (typeof each === 'string' ? { text: each } : each))),
+});
+
+/** A finding, in the colour of the corresponding verdict. */
+export function findingCell({ finding, seeds }: Pick<JudgedResult, 'finding' | 'seeds'>): Cell {
+  const verdicts = {
+    holds: 'valid',
+    violated: 'invalid',
+    unknown: 'unknown',
+    'not asked': 'unknown',
+  } as const;
+  const named = finding === 'violated' && seeds[0] !== undefined;
+  return { text: finding, verdict: verdicts[finding], ...(named && { small: `(seed ${seeds[0]})` }) };
+}
+
+/** Converts a path to a relative URL, even if it looks like an absolute one. */
+export const addressOf = (path: string): string => {
+  const address = path
+    .split('/')
+    .map((part) => encodeURIComponent(printable(part)).replace(/[()'*!]/g, escaped))
+    .join('/');
+  return address.startsWith('.') ? address : `./${address.replace(/^\/+/, '')}`;
+};
+
+const escaped = (character: string): string => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
+
+type More = Partial<Pick<Column, 'brief' | 'interval'>>;
+
+export const left = (title: string, weight = 5, more: More = {}): Column => ({
+  ...{ title, align: 'left', weight, ...more },
+});
+export const right = (title: string, weight = 5, more: More = {}): Column => ({
+  ...{ title, align: 'right', weight, ...more },
+});
+
+/** A verdict in its colour. */
+export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell => ({
+  ...{ text: verdict, verdict, ...more },
+});
+
+/** The question of a scenario, if it has one, and what was set beside what its file says. */
+export function question(
+  { question: asked }: { readonly question: string },
+  settings: readonly string[] = [],
+): Block[] {
+  const set = settings.length === 0 ? [] : [`Here with ${settings.join(', ')}.`];
+  const text = [asked, ...set].filter((said) => said !== '').join(' ');
+  return text === '' ? [] : [{ kind: 'question', text }];
+}
+
+export const note = (text: string, medium?: Medium): Block => ({
+  ...{ kind: 'note', text, ...(medium && { only: medium }) },
+});
+export const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
+
+export const facts = (all: readonly (readonly [string, string])[]): Block => ({
+  ...{ kind: 'facts', facts: all, files: {} },
+});
+
+/** Restricts blocks to one medium. */
+export const only = (medium: Medium, blocks: readonly Block[]): Block[] =>
+  blocks.map((block) => ({ ...block, only: medium }));
+
+export const shownOn = (medium: Medium, blocks: readonly Block[]): readonly Block[] =>
+  blocks.filter((block) => block.only === undefined || block.only === medium);
+
+/** Facts as a table. */
+export const factTable = ({ facts, files }: Extract<Content, { kind: 'facts' }>): Table =>
+  table(['What', 'Value'], [...facts, ...Object.entries(files)]);
+
+const ROWS_MAX = 60;
+
+/** The first rows of a table and the total number; empty if there are no rows. */
+export function capped(whole: Table, max: number = ROWS_MAX): Block[] {
+  const { length } = whole.rows;
+  if (length <= max) return length === 0 ? [] : [whole];
+  return [{ ...whole, rows: whole.rows.slice(0, max) }, note(`The first ${max} of ${length} lines.`)];
+}
+
+/** A heading with its blocks; empty if there are no blocks. */
+export const titled = (text: string, id: string, blocks: readonly Block[]): Block[] =>
+  blocks.length === 0 ? [] : [{ kind: 'heading', text, id }, ...blocks];
+
+export interface Drawn {
+  readonly charts: readonly ChartBlock[];
+  /** Pictures of a system, which have their own places on the page. */
+  readonly system?: readonly ChartBlock[];
+  /** Sentences about charts that are missing, with reasons. */
+  readonly missing: readonly string[];
+}
+
+export const chartBlocks = ({ charts, missing }: Drawn): Block[] =>
+  only('pages', [
+    { kind: 'heading', text: 'Charts', id: 'charts' },
+    ...charts,
+    ...missing.map((text) => note(text)),
+  ]);

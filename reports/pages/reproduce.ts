@@ -1,0 +1,64 @@
+/** The last section of every report: the command that repeats it, and the expected digests. */
+
+import { formatCount } from '../../src/analysis/format.js';
+import type { HuntResult } from '../../src/analysis/results/hunt.js';
+import type { Provenance } from '../../src/analysis/results/sweep.js';
+import { seedsText } from '../charts/words.js';
+import { type Block, only } from './page.js';
+
+const SEEDS_MAX = 2000;
+
+const SAME: Block = {
+  kind: 'note',
+  only: 'pages',
+  text: 'The same scenario, seeds and version give the same digest on any machine. Another digest means another scenario, seed or version.',
+};
+
+export interface Reproduction {
+  readonly rerun: string;
+  /** Digests with labels. */
+  readonly digests: readonly (readonly [string, string])[];
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export function reproduce({ version, seeds }: Provenance, { rerun, digests, files }: Reproduction): Block[] {
+  return [
+    { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
+    ...only('pages', [{ kind: 'code', about: 'Run it again', text: rerun }]),
+    { kind: 'facts', facts: [['runs', `${seedsText(seeds)}, foretell ${version}`], ...digests], files },
+    ...(digests.length === 0 ? [] : [SAME]),
+    ...allSeeds('All seeds', seeds, SEEDS_MAX),
+  ];
+}
+
+/** The seeds in a collapsed block, if there are several. */
+export function allSeeds(summary: string, seeds: readonly string[], max: number): Block[] {
+  const more = seeds.length > max ? ` … and ${seeds.length - max} more` : '';
+  const text = `${seeds.slice(0, max).join(' ')}${more}`;
+  return seeds.length < 2
+    ? []
+    : only('pages', [{ kind: 'details', summary, blocks: [{ kind: 'code', text }] }]);
+}
+
+/** The section for a hunt, whose seeds follow from the first one. */
+export function reproduceHunt(
+  { version, seeds, events, digest, source, files, rerun }: HuntResult,
+  seedsRun: string,
+): Block[] {
+  const again: Block = { kind: 'code', about: 'Hunt again', text: rerun };
+  return [
+    { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
+    ...only('pages', [again]),
+    {
+      kind: 'facts',
+      facts: [
+        ['runs', `${seedsRun} from ${seeds.first} on, ${formatCount(events, 'event')}, foretell ${version}`],
+        ['digest', digest],
+        ['options', source],
+      ],
+      files,
+    },
+    ...only('terminal', [again]),
+    SAME,
+  ];
+}

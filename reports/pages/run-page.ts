@@ -1,0 +1,259 @@
+/**
+ * The page for an experiment: from report data and rendered charts.
+ *
+ * It must explain what happened to readers who do not know the scenario.
+ */
+
+import { formatCount, formatPlural } from '../../src/analysis/format.js';
+import { groupRepeated } from '../../src/analysis/results/repeated.js';
+import type { ReportData } from '../../src/analysis/results/result.js';
+import { period } from '../charts/fault-bands.js';
+import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';
+import {
+  type Block,
+  type Cell,
+  chartBlocks,
+  type Drawn,
+  findingCell,
+  left,
+  note,
+  only,
+  type Page,
+  paragraph,
+  question,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { reproduce } from './reproduce.js';
+import { sensitivityBlocks } from './sensitivity.js';
+import { clientRates } from './stations.js';
+import { tellStory } from './story.js';
+import { summaryTables } from './summary.js';
+import { systemAtAGlance, systemInDetail } from './system-page.js';
+import { printed } from './terminal.js';
+import { yearlyBlocks } from './yearly.js';
+
+const FAILING_MAX = 50;
+/** Maximum number of occurrences of a repeated fault, or of nodes, that are listed. */
+const LISTED_MAX = 6;
+const FAULTS_MAX = 200;
+const OUTAGE_CLIENTS_MAX = 4;
+
+export function composePage(data: ReportData, drawn: Drawn): Page {
+  const { result, detail } = data;
+  return {
+    title: result.scenario,
+    blocks: [
+      ...question(result, result.settings),
+      verdict(data),
+      ...only('pages', outages(data)),
+      ...failure(data),
+      ...systemAtAGlance(data, drawn),
+      ...expectations(data),
+      ...judged(data),
+      ...deliveries(data),
+      ...sensitivityBlocks(result.sensitivity),
+      ...yearlyBlocks(result.yearly),
+      ...only('pages', whatHappened(data)),
+      ...systemInDetail(data, drawn),
+      { kind: 'heading', text: 'Summary', id: 'summary' },
+      ...steadiness(data),
+      ...summaryTables(data),
+      ...chartBlocks(drawn),
+      ...faults(data),
+      ...reproduce(result, {
+        rerun: detail.rerun,
+        digests: [['digest', result.digest]],
+        files: result.files,
+      }),
+    ],
+  };
+}
+
+/** Terminal output of `foretell run`. */
+export const summary = printed(composePage);
+
+function verdict({ result }: ReportData): Block {
+  const runs = formatCount(result.seeds.length, 'run');
+  const total = result.expectations.length;
+  const count = result.expectations.filter((row) => row.verdict === result.verdict).length;
+  const of = `${count} of ${total} expectations`;
+  const texts = {
+    valid:
+      total === 0
+        ? `No expectation is stated, and nothing failed in ${runs}.`
+        : `Every expectation held in ${runs}.`,
+    invalid: count === 0 ? `Something failed in ${runs}.` : `${of} did not hold in ${runs}.`,
+    unknown: count === 0 ? `There is no verdict after ${runs}.` : `No verdict on ${of} in ${runs}.`,
+  };
+  return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: result.reasons };
+}
+
+/** A note if the figures do not describe a steady state. */
+function steadiness({ result: { steadiness: found } }: ReportData): Block[] {
+  if (found.kind === 'steady') return [];
+  if (found.kind === 'changing') return [note(found.text)];
+  return [{ kind: 'warnings', texts: [found.text.replace(/\.$/, '')] }];
+}
+
+/** The longest outage of each client group. */
+function outages({ result }: ReportData): Block[] {
+  const clients = [...new Set(clientRates(result.rows).map((row) => row.of))];
+  const several = result.seeds.length > 1;
+  return clients.slice(0, OUTAGE_CLIENTS_MAX).flatMap((client): Block[] => {
+    const rows = result.rows.filter(({ of, value }) => of === client && value !== null);
+    const longest = rows.filter(({ metric }) => metric === 'longest outage');
+    const all = longest.find(({ operation }) => operation === 'all');
+    const worst = rows.find(({ metric, operation }) => metric === 'worst outage' && operation === 'all');
+    if (all === undefined || worst === undefined) return [];
+    const parts = longest
+      .filter(({ operation }) => operation !== 'all')
+      .map(({ operation, value }) => `${operation} ${quantity(value, 'ms')}`);
+    const who = clients.length > 1 ? ` of ${client}` : '';
+    const mean = several ? ` on average over the runs, ${quantity(worst.value, 'ms')} at worst` : '';
+    const each = parts.length < 2 ? '' : ` By operation${several ? ', on average' : ''}: ${listed(parts)}.`;
+    return [
+      paragraph(`Longest outage${who} (no operation answered): ${quantity(all.value, 'ms')}${mean}.${each}`),
+    ];
+  });
+}
+
+function failure({ result, detail }: ReportData): Block[] {
+  const story = detail.failure;
+  if (story === undefined) return [];
+  const wrong = result.verdict === 'invalid' ? 'What went wrong' : 'What was violated';
+  const rows = detail.operations.filter((row) => row.failing);
+  const operations = table(
+    ['Client process', 'Operation', right('Asked'), right('Answered'), 'Answered by', 'Outcome'],
+    rows
+      .slice(0, FAILING_MAX)
+      .map((row) => [
+        processName(row),
+        operationText(row),
+        seconds(row.from_s, 6),
+        seconds(row.to_s, 6),
+        row.node ?? '–',
+        { text: row.outcome, ...(row.error !== null && { small: row.error }) },
+      ]),
+  );
+  return [
+    { kind: 'heading', text: `${wrong}: ${story.title}`, id: 'failure' },
+    ...(story.context === '' ? [] : [paragraph(story.context)]),
+    // On a terminal, the reasons of an invalid run contain it.
+    ...(result.verdict === 'invalid'
+      ? only('pages', [paragraph(story.explanation)])
+      : [paragraph(story.explanation)]),
+    ...only('pages', [
+      ...(rows.length === 0
+        ? []
+        : [paragraph('No order of these operations explains their answers:'), operations]),
+      ...(rows.length > FAILING_MAX ? [note(`The first ${FAILING_MAX} of ${rows.length}.`)] : []),
+    ]),
+    ...(story.steps
+      ? [
+          table(
+            [right('Time'), 'Event'],
+            story.steps.map(({ time_s, text }) => [seconds(time_s, 6), text]),
+          ),
+        ]
+      : []),
+    { kind: 'code', about: 'See it again', text: story.replay },
+  ];
+}
+
+type Judged = Pick<ReportData['result']['judged'][number], 'text' | 'observed' | 'judged' | 'seeds'>;
+
+/** A row for a claim: name, finding, and what was observed. */
+const judgedRow = ({ text, observed, judged: count, seeds }: Judged, found: Cell): (Cell | string)[] => [
+  ...[text, found, observed, number(count)],
+  seeds.length === 0 ? '–' : seedsText(seeds),
+];
+
+function expectations({ result }: ReportData): Block[] {
+  if (result.expectations.length === 0) return [];
+  return titled('Expectations', 'expectations', [
+    table(
+      ['Expected', 'Verdict', 'Observed', right('Judged', 0), left('Not valid in', 0)],
+      result.expectations.map((row) => judgedRow(row, verdictCell(row.verdict))),
+    ),
+    note('Judged: how many operations or checks the verdict rests on, over all runs.', 'pages'),
+  ]);
+}
+
+function judged({ result }: ReportData): Block[] {
+  if (result.judged.length === 0) return [];
+  return titled('Judged, not demanded', 'judged', [
+    table(
+      ['Judged, not demanded', 'Finding', 'Observed', right('Judged', 0), left('Seeds', 0)],
+      result.judged.map((row) => judgedRow(row, findingCell(row))),
+    ),
+    note('These checks do not affect the verdict.', 'pages'),
+  ]);
+}
+
+const DELIVERY_TIMES_MAX = 12;
+
+function deliveries({ detail }: ReportData): Block[] {
+  if (detail.deliveries === undefined) return [];
+  const rows = detail.deliveries.orders.map(({ queue, of, count, order }) => [queue, of, `${count}`, order]);
+  const { first, count } = detail.deliveries;
+  const times =
+    count > 0 && count <= DELIVERY_TIMES_MAX
+      ? ` Delivered at ${first.map(({ time_s }) => time_s.toFixed(3)).join(', ')} s.`
+      : '';
+  return titled('Order of deliveries', 'delivery-order', [
+    table(['Queue', 'Messages', right('Count'), 'In this order'], rows),
+    note(`Seed ${detail.seed}. Numbered in the order of publishing; *: flagged as redelivered.${times}`),
+  ]);
+}
+
+function whatHappened(data: ReportData): Block[] {
+  const { lines, dropped } = tellStory(data);
+  if (lines.length === 0) return [];
+  const { seed, why } = data.detail;
+  const runs = data.result.seeds.length;
+  return titled('What happened', 'story', [
+    note(`The run with seed ${seed}${runs > 1 ? `: of ${runs} runs, ${why}` : ''}. Times are simulated.`),
+    { kind: 'story', lines },
+    ...(dropped > 0 ? [note(`And ${dropped} more.`)] : []),
+  ]);
+}
+
+function faults({ result, detail }: ReportData): Block[] {
+  const section = (blocks: readonly Block[]) => titled('Faults and what they touched', 'faults', blocks);
+  if (result.faults.length === 0) return only('pages', section([paragraph('No faults were injected.')]));
+  const here = groupRepeated(detail.faults.map((fault, i) => ({ ...fault, number: i + 1 })));
+  const rows = result.faults.slice(0, FAULTS_MAX).map((fault, i) => {
+    const occurrences = here[i]?.occurrences ?? [];
+    return [
+      listed(occurrences.map((each) => `${each.number}`)),
+      fault.text,
+      listed(occurrences.map(period)),
+      listed([...new Set(occurrences.flatMap((each) => each.nodes))]),
+      touchedCell(fault),
+    ];
+  });
+  const columns = [right('No.', 0), 'Fault', left('When', 0), left('Nodes hit', 0), 'Touched, all runs'];
+  const more = result.faults.length - rows.length;
+  const which = `When and which nodes: in the run with seed ${detail.seed}.`;
+  return section([
+    table(columns, rows),
+    note(more > 0 ? `${which} ${more} more faults are not listed.` : which, 'pages'),
+  ]);
+}
+
+/** What a fault affected; marked as invalid if it affected nothing in some run. */
+function touchedCell({ touched, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
+  const text = touched === 0 ? 'the run ended before' : formatPlural(touched, unit);
+  if (idleSeeds.length === 0) return { text };
+  const idle = `nothing with ${seedsText(idleSeeds)}`;
+  return { text: touched === 0 ? idle : `${text}, ${idle}`, verdict: 'invalid' };
+}
+
+/** The first few items, and the number of others. */
+function listed(items: readonly string[]): string {
+  const shown = items.slice(0, LISTED_MAX);
+  return [...shown, ...(items.length > shown.length ? ['…'] : [])].join(', ') || '–';
+}

@@ -1,0 +1,40 @@
+/** The section of `--sensitivity`: the three numbers of the file that matter most, and a table of all. */
+import { formatCount } from '../../src/analysis/format.js';
+import type { Answer, GuessEnd, Sensitivity } from '../../src/analysis/results/sensitivity.js';
+import { type Block, capped, note, only, paragraph, table, titled } from './page.js';
+
+const NAMED = 3;
+const ROWS_MAX = 400;
+
+const answerText = ({ text, verdict }: Answer): string =>
+  [text, verdict].filter((part) => part !== '').join(', ');
+
+export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
+  if (sensitivity === undefined) return [];
+  const { figure, base, guesses, notes } = sensitivity;
+  const differs = (end: GuessEnd) => end.shown || (end.value !== null && end.text !== base?.text);
+  const endText = (end: GuessEnd) => {
+    const text = end.verdict === base?.verdict ? end.text : answerText(end);
+    return differs(end) && !end.shown ? `${text} (may be chance)` : text;
+  };
+  const named = guesses.filter(({ ends }) => ends.some(differs)).slice(0, NAMED);
+  const varied = `Of ${formatCount(guesses.length, 'number')} varied, ${named.length === 0 ? 'none changes that.' : 'these matter most:'}`;
+  const rows = guesses.flatMap(({ label, path, ends }) =>
+    ends.map((end, i) => [i === 0 ? { text: label, small: path } : '', end.to, endText(end)]),
+  );
+  return titled('Which guess decides', 'sensitivity', [
+    ...(base === null
+      ? []
+      : [paragraph(`With the numbers as they are, ${figure} is ${answerText(base)}. ${varied}`)]),
+    ...named.map(({ label, ends }, i) =>
+      paragraph(`(${i + 1}) ${label}: ${ends.map((end) => `${end.to} gives ${endText(end)}`).join('; ')}.`),
+    ),
+    ...only('pages', [
+      ...capped(table(['Number', 'Changed to', figure], rows), ROWS_MAX),
+      note(
+        'Each number is changed alone, with the same seeds: by 20 % (a count by at least 1), or to the ends of its range under sweep or hunt.',
+      ),
+    ]),
+    ...notes.map((text) => note(`${text}.`)),
+  ]);
+}

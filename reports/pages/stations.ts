@@ -1,0 +1,86 @@
+/** Separates rows of stations from those of clients, and sorts the stations' figures for display. */
+
+import { formatCount } from '../../src/analysis/format.js';
+import { AT_PEAK, BUSIEST, NO_ROOM } from '../../src/analysis/metrics/metrics.js';
+import { UNEVEN } from '../../src/analysis/metrics/station.js';
+import type { Row } from '../../src/analysis/results/result.js';
+import { levelName } from '../charts/sweep-times.js';
+
+/** Metrics that only stations have. */
+const MARKS = ['utilisation', 'wait probability', 'wait', 'sojourn', 'queue length', 'in system'];
+const ORDER = [
+  'utilisation',
+  AT_PEAK,
+  'wait probability',
+  'wait',
+  'service',
+  'sojourn',
+  'queue length',
+  'in system',
+  BUSIEST,
+  'throughput',
+  NO_ROOM,
+];
+const QUANTILES: readonly (number | undefined)[] = [undefined, 0.5, 0.9, 0.99, 0.999];
+const CLASSES_MAX = 12;
+
+/** Throughput of client groups, per operation and in total. Rows of stations are excluded. */
+export function clientRates(rows: readonly Row[]): readonly Row[] {
+  const stations = new Set(stationNames(rows));
+  return rows.filter(({ metric, of }) => metric === 'throughput' && !stations.has(of));
+}
+
+export function stationNames(rows: readonly Row[]): readonly string[] {
+  return [...new Set(rows.filter(({ metric }) => MARKS.includes(metric)).map(({ of }) => of))];
+}
+
+/** Whether a row is a figure of a station, and not a model's counter of the same group. */
+export function isStationRow(row: Row, stations: ReadonlySet<string>): boolean {
+  return stations.has(row.of) && (ORDER.includes(row.metric) || row.metric.startsWith('dropped'));
+}
+
+export interface StationFigure {
+  readonly station: string;
+  /** Number of nodes in the group; figures are totals. */
+  readonly nodes: number;
+  /** `wait p99`, `wait mean`, `dropped: full`, `sojourn p99 (gold)`. */
+  readonly name: string;
+  readonly row: Row;
+}
+
+/** Figures of all stations, classes last. */
+export function stationFigures(rows: readonly Row[]): readonly StationFigure[] {
+  return stationNames(rows).flatMap((station) => {
+    const all = rows.filter(({ of }) => of === station);
+    // Omits further resources without a limit, because no request waits for them.
+    if (station.includes(' ') && !all.some(({ metric }) => metric === 'utilisation')) return [];
+    const nodes = figureOf(all, 'nodes') ?? 1;
+    const uneven = (figureOf(all, BUSIEST) ?? 0) * nodes > UNEVEN * (figureOf(all, 'in system') ?? 0);
+    const own = all.filter(({ metric }) => metric !== BUSIEST || uneven);
+    const classes = [...new Set(own.map(({ operation }) => operation))].filter((name) => name !== 'all');
+    return ['all', ...classes.slice(0, CLASSES_MAX)].flatMap((operation) =>
+      own
+        .filter((row) => row.operation === operation && rank(row) >= 0)
+        .sort((a, b) => rank(a) - rank(b) || (a.quantile ?? 0) - (b.quantile ?? 0))
+        .map((row) => ({ station, nodes, name: nameOf(row), row })),
+    );
+  });
+}
+
+const figureOf = (rows: readonly Row[], metric: string) => rows.find((row) => row.metric === metric)?.value;
+
+/** `api`, or `api (8 nodes, all together)`. */
+export const stationLabel = ({ station, nodes }: StationFigure): string =>
+  nodes > 1 ? `${station} (${formatCount(nodes)} nodes, all together)` : station;
+
+/** Sort position of the figure; negative if it is not one of a station. */
+function rank({ metric, quantile }: Row): number {
+  if (!QUANTILES.includes(quantile)) return -1;
+  if (metric.startsWith('dropped')) return ORDER.length;
+  return ORDER.indexOf(metric);
+}
+
+function nameOf({ metric, quantile, unit, operation }: Row): string {
+  const level = quantile !== undefined ? ` ${levelName(quantile)}` : unit === 'ms' ? ' mean' : '';
+  return `${metric}${level}${operation === 'all' ? '' : ` (${operation})`}`;
+}

@@ -1,0 +1,290 @@
+/**
+ * Tables of a result's figures: by client and operation, stations, the models' measures, and counters. `rows.csv` has
+ * all figures.
+ */
+
+import { formatExactness } from '../../src/analysis/format.js';
+import { AT_PEAK, ENDINGS, FAILURE_LATENCY } from '../../src/analysis/metrics/metrics.js';
+import type { MeasureRow, ReportData, Row } from '../../src/analysis/results/result.js';
+import { groupedBy } from '../../src/kernel/collect.js';
+import { listed, number, quantileName } from '../charts/words.js';
+import { figureText, measuredCell, withKey } from './figure-cells.js';
+import {
+  type Block,
+  type Cell,
+  capped,
+  left,
+  note,
+  only,
+  paragraph,
+  right,
+  type Table,
+  table,
+} from './page.js';
+import {
+  clientRates,
+  isStationRow,
+  type StationFigure,
+  stationFigures,
+  stationLabel,
+  stationNames,
+} from './stations.js';
+
+const FOLDED_MAX = 400;
+/** Maximum number of client groups whose failures are described. */
+const FAILURES_MAX = 5;
+const MEASURE_QUANTILES = [0.5, 0.9, 0.99];
+
+type Data = Pick<ReportData, 'measures' | 'theories'> & {
+  readonly result: Pick<ReportData['result'], 'rows' | 'seeds'>;
+};
+
+export function summaryTables(data: Data): Block[] {
+  const { rows, seeds } = data.result;
+  const tables = [
+    operations(rows),
+    stations(rows, data.theories),
+    measured(data.measures),
+    only('pages', counted(rows, data.measures)),
+  ].flat();
+  if (tables.length === 0) return [paragraph('No figures were measured.')];
+  const runs = seeds.length;
+  const interval =
+    runs > 1 ? ` In parentheses below a figure: its 95 % confidence interval over ${runs} runs.` : '';
+  return [...tables, note(`Every figure with its interval is in rows.csv.${interval}`, 'pages')];
+}
+
+interface Figure {
+  readonly metric: string;
+  readonly quantile?: number;
+}
+
+/** Columns: title, figure, and priority on a terminal. */
+const FIGURES: readonly (readonly [title: string, figure: Figure, weight: number])[] = [
+  ['per s', { metric: 'throughput' }, 10],
+  ['answered', { metric: 'availability' }, 9],
+  ['aborted', { metric: 'aborted' }, 6.8],
+  ['deadlocks', { metric: 'deadlocks' }, 6.2],
+  ['mean', { metric: 'latency mean' }, 1],
+  ['p50', { metric: 'latency', quantile: 0.5 }, 8],
+  ['p90', { metric: 'latency', quantile: 0.9 }, 2],
+  ['p99', { metric: 'latency', quantile: 0.99 }, 7],
+  ['p99.9', { metric: 'latency', quantile: 0.999 }, 5],
+  ['max', { metric: 'latency max' }, 4],
+  ['outage', { metric: 'longest outage' }, 6],
+  ['worst', { metric: 'worst outage' }, 3],
+];
+
+/** One line per client and operation, followed by theory. */
+function operations(rows: readonly Row[]): Block[] {
+  const rates = clientRates(rows);
+  const lines = rates.filter(
+    ({ of, operation }) => operation === 'all' || rates.filter((each) => each.of === of).length > 2,
+  );
+  if (lines.length === 0) return [];
+  const mayAbort = rows.some(
+    ({ metric, of }) => metric === 'aborted' && lines.some((line) => line.of === of),
+  );
+  const shown = FIGURES.filter(([title]) => mayAbort || (title !== 'aborted' && title !== 'deadlocks'));
+  const body = lines.flatMap(({ of, operation }) => {
+    const own = rows.filter((row) => row.of === of && row.operation === operation);
+    const find = ({ metric, quantile }: Figure) =>
+      own.find((row) => row.metric === metric && row.quantile === quantile);
+    const figures = shown.map(([, figure]) => find(figure));
+    const counts = ENDINGS.map((metric) => find({ metric })?.value);
+    const theory = figures.some((row) => row?.theory !== undefined);
+    return [
+      [
+        operation === 'all' ? of : `${of}.${operation}`,
+        ...figures.map(measuredCell),
+        counts.map((count) => (count == null ? '–' : number(count))).join(' / '),
+      ],
+      ...(theory ? [['in theory', ...figures.map(theoryCell), '']] : []),
+    ];
+  });
+  const hasTheory = body.some(([label]) => label === 'in theory');
+  const columns = [
+    'Clients',
+    // Theory is most often available for the mean.
+    ...shown.map(([title, , weight]) => right(title, title === 'mean' && hasTheory ? 8 : weight)),
+    right('ok / no / fail / info', 0),
+  ];
+  return [
+    ...withKey(table(columns, body)),
+    ...failures(rows),
+    note(
+      'Per s: answered operations. Outage: the longest time in which operations were asked and none was answered, on average over the runs; worst: in any run.',
+    ),
+    note(
+      'Percentiles are over all operations; those without an answer count as the slowest. The maximum is that of the answered ones. A no that the operation allows for (a compare-and-set that found another value) is an answer. Outcomes are counted per run.',
+      'pages',
+    ),
+  ];
+}
+
+/** How long clients waited for the error of operations without an answer. */
+function failures(rows: readonly Row[]): Block[] {
+  const all = rows.filter(({ metric, operation }) => metric === FAILURE_LATENCY && operation === 'all');
+  return [...groupedBy(all, ({ of }) => of)].slice(0, FAILURES_MAX).flatMap(([client, latencies]) => {
+    const told = latencies.flatMap(({ value, unit, quantile }) =>
+      value === null || quantile === undefined
+        ? []
+        : [`${figureText(value, unit)} (${quantileName(quantile)})`],
+    );
+    return told.length === 0
+      ? []
+      : [note(`Operations of ${client} without an answer ended after ${listed(told)}.`)];
+  });
+}
+
+/** The value according to a closed form. */
+const theoryCell = (row: Row | undefined): Cell =>
+  row?.theory === undefined ? { text: '' } : measuredCell({ value: row.theory, unit: row.unit });
+
+/** Maximum number of stations whose figures are not collapsed. */
+const STATIONS_OPEN = 3;
+const FILLING =
+  'in system, throughput: too short, since runs begin with an empty station and end before it has filled up; set a warm-up or a longer duration';
+/** Figures in the compact table, for many stations. */
+const BRIEF = [
+  'utilisation',
+  AT_PEAK,
+  'queue length',
+  'wait mean',
+  'wait p99',
+  'sojourn mean',
+  'sojourn p99',
+];
+
+function stations(rows: readonly Row[], theories: ReportData['theories']): Block[] {
+  const figures = stationFigures(rows);
+  if (figures.length === 0) return [];
+  const names = [...new Set(figures.map(({ station }) => station))];
+  const isMany = names.length > STATIONS_OPEN;
+  const sources = theories
+    .filter(({ of }) => !isMany || names.indexOf(of) < STATIONS_OPEN)
+    .map(
+      (theory) =>
+        `theory of ${theory.of}: ${theory.name}, ${formatExactness(theory)} (${theory.source.replace(/\.$/, '')})`,
+    );
+  const isFilling = figures.some(
+    ({ row: { metric, missing } }) => metric === 'throughput' && missing === 'too short',
+  );
+  const notes = [...sources, ...(isFilling ? [FILLING] : [])].map((text) => note(text));
+  if (!isMany) {
+    const brief = withoutZeros(figures);
+    const left = note('Figures that are 0 are left out.', 'terminal');
+    return [
+      ...only('pages', withKey(everyFigure(figures))),
+      ...only('terminal', withKey(everyFigure(brief))),
+      ...(brief.length < figures.length ? [left] : []),
+      ...notes,
+    ];
+  }
+  const all: Block = {
+    kind: 'details',
+    summary: `Figures of ${names.length} stations`,
+    blocks: capped(everyFigure(figures), FOLDED_MAX),
+  };
+  return [...withKey(lineEach(names, figures)), ...notes, ...only('pages', [all])];
+}
+
+/** Omits figures that are 0 in all runs and have no theory; of an idle station the first one stays. */
+function withoutZeros(figures: readonly StationFigure[]): readonly StationFigure[] {
+  const isZero = ({ row: { value, ciHigh, theory } }: StationFigure) =>
+    value === 0 && !ciHigh && theory === undefined;
+  const told = figures.filter((figure) => !isZero(figure));
+  const idle = (figure: StationFigure) => told.every(({ station }) => station !== figure.station);
+  return figures.filter(
+    (figure, i) => !isZero(figure) || (idle(figure) && figures[i - 1]?.station !== figure.station),
+  );
+}
+
+/** Reasons for missing figures that may apply to many at once. */
+const UNTOLD: readonly string[] = ['too short', 'growing', 'too few'];
+const UNTOLD_MIN = 3;
+
+/** Combines missing figures without theory into one line at the end of their station. */
+function joinMissing(figures: readonly StationFigure[]): readonly StationFigure[] {
+  const stations = [...new Set(figures.map(({ station }) => station))];
+  return stations.flatMap((station) => {
+    const own = figures.filter((figure) => figure.station === station);
+    const untold = own.filter(
+      ({ row: { missing = '', theory } }) => theory === undefined && UNTOLD.includes(missing),
+    );
+    if (untold.length < UNTOLD_MIN) return own;
+    // If runs are too short for a figure, it is also too rare.
+    const reason = untold.find(({ row }) => row.missing !== 'too few') ?? untold[0]!;
+    return [...own.filter((figure) => !untold.includes(figure)), { ...reason, name: 'all other figures' }];
+  });
+}
+
+/** One line per figure of each station, with theory. */
+function everyFigure(figures: readonly StationFigure[]): Table {
+  const theory = figures.some(({ row }) => row.theory !== undefined);
+  const rows = joinMissing(figures).map((figure) => [
+    ...[stationLabel(figure), figure.name, measuredCell(figure.row)],
+    ...(theory ? [theoryCell(figure.row)] : []),
+  ]);
+  const measuredColumn = right('measured', 9, { interval: '95 % interval' });
+  return table(
+    ['Station', left('Figure', 10), measuredColumn, ...(theory ? [right('theory', 8)] : [])],
+    rows,
+  );
+}
+
+function lineEach(stations: readonly string[], figures: readonly StationFigure[]): Table {
+  const find = (station: string, name: string) =>
+    figures.find((figure) => figure.station === station && figure.name === name)?.row;
+  const names = BRIEF.filter((name) => stations.some((station) => find(station, name) !== undefined));
+  const rows = stations.map((station) => [
+    stationLabel(figures.find((figure) => figure.station === station)!),
+    ...names.map((name) => measuredCell(find(station, name))),
+  ]);
+  return table(
+    ['Station', ...names.map((name, i) => right(name, 10 - i, name === AT_PEAK ? { brief: 'at peak' } : {}))],
+    rows,
+  );
+}
+
+/** One line per measure and group. */
+function measured(measures: readonly MeasureRow[]): Block[] {
+  const means = measures.filter(({ quantile: q }) => q === null);
+  if (means.length === 0) return [];
+  const at = (mean: MeasureRow, q: number | null) =>
+    measures.find((row) => row.measure === mean.measure && row.of === mean.of && row.quantile === q);
+  const some = MEASURE_QUANTILES.filter((q) => means.some((mean) => at(mean, q) !== undefined));
+  const names = [...new Set(means.map(({ measure }) => measure))];
+  const grouped = names.flatMap((name) => means.filter(({ measure }) => measure === name));
+  const rows = grouped.map((mean) => [
+    ...[mean.measure, mean.of, measuredCell(mean)],
+    ...some.map((q) => measuredCell(at(mean, q))),
+    number(mean.figures),
+  ]);
+  const columns = [
+    'Measured by the models',
+    left('Group', 10),
+    right('mean or share', 9),
+    ...some.map((q) => right(quantileName(q))),
+    right('Figures', 0),
+  ];
+  return capped(table(columns, rows));
+}
+
+/** Counters by node group, and events. */
+function counted(rows: readonly Row[], measures: readonly MeasureRow[]): Block[] {
+  const clients = new Set(clientRates(rows).map(({ of }) => of));
+  const names = new Set(stationNames(rows));
+  const outcomes: readonly string[] = ENDINGS;
+  const isMeasure = (row: Row) => measures.some(({ measure, of }) => measure === row.metric && of === row.of);
+  const body = rows
+    .filter((row) => row.unit === 'count' && row.quantile === undefined)
+    .filter(
+      (row) =>
+        !isStationRow(row, names) &&
+        !isMeasure(row) &&
+        !(clients.has(row.of) && outcomes.includes(row.metric)),
+    )
+    .map((row) => [row.metric, row.of, measuredCell(row)]);
+  return capped(table(['Counted', 'Of', right('per run')], body));
+}

@@ -1,0 +1,229 @@
+/** The page for a sweep: question, verdict, findings, charts, and one line per point. */
+
+import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import type { Verdict } from '../../src/analysis/verdict.js';
+import { findings, sweepCharts } from '../charts/index.js';
+import {
+  parameterTitle,
+  pointsDone,
+  settingsText,
+  valueText,
+  varyingParameters,
+} from '../charts/sweep-variants.js';
+import { counted } from '../charts/words.js';
+import { measuredCell, withKey } from './figure-cells.js';
+import { judgedTables } from './judged-tables.js';
+import {
+  type Block,
+  type Cell,
+  capped,
+  chartBlocks,
+  type Drawn,
+  left,
+  note,
+  only,
+  type Page,
+  paragraph,
+  question,
+  right,
+  table,
+  titled,
+  verdictCell,
+} from './page.js';
+import { reproduce } from './reproduce.js';
+import { busiestStations, type PointFigures, pointFigures, steadinessNotes } from './sweep-figures.js';
+import { systemVariants, variantsOfSweep } from './system-page.js';
+import { printed } from './terminal.js';
+
+/** Maximum number of points that are not collapsed. */
+const OPEN_MAX = 40;
+const POINTS_MAX = 1000;
+const LOST_MAX = 100;
+const REASONS_MAX = 6;
+/** Maximum number of failing points that are all named, each with its first reason. */
+const NAMED_MAX = 12;
+/** Maximum number of points named per reason. */
+const PLACES_MAX = 2;
+/** Maximum number of columns in a table of two parameters. */
+const ACROSS_MAX = 7;
+
+export function composeSweep(result: SweepResult, drawn: Drawn): Page {
+  const found = findings(sweepCharts, result);
+  const judged = judgedTables(result);
+  const points = pointTables(result);
+  return {
+    title: result.scenario,
+    blocks: [
+      ...question(result, fixedSettings(result)),
+      verdict(result),
+      ...(result.unlisted === undefined ? [] : [coarser(result)]),
+      ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
+      ...judged,
+      ...chartBlocks(drawn),
+      ...systemVariants(variantsOfSweep(result), drawn),
+      ...(judged.length > 0 ? only('pages', points) : points),
+      ...only('pages', lost(result)),
+      ...reproduce(result, {
+        rerun: result.rerun,
+        digests: [['digest', result.digest]],
+        files: result.files,
+      }),
+    ],
+  };
+}
+
+/** Terminal output of `foretell sweep`. */
+export const sweepSummary = printed(composeSweep);
+
+const coarser = ({ points }: SweepResult): Block =>
+  paragraph(
+    `Findings, charts and tables use a coarser grid of ${counted(points.length, 'point')}; rows.csv has all points.`,
+  );
+
+/** Settings that are the same at all points: `duration=10s`. */
+const fixedSettings = ({ parameters }: SweepResult): readonly string[] =>
+  parameters.flatMap(({ path, values }) => (values.length === 1 ? [`${path}=${values[0]!.text}`] : []));
+
+/** Indices of the parameters that distinguish points; all if there is only one point. */
+function namingParameters(result: SweepResult): readonly number[] {
+  const varying = varyingParameters(result);
+  return varying.length > 0 ? varying : result.parameters.map((_, i) => i);
+}
+
+function verdict(result: SweepResult): Block {
+  const { points, pointsAll, unlisted } = result;
+  const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
+  const done = `${counted(pointsDone(result), 'point')} of ${pointsAll}, ${counted(runs, 'run')}`;
+  const at = (verdict: Exclude<Verdict, 'valid'>) =>
+    points.filter((point) => point.verdict === verdict).length + (unlisted?.[verdict] ?? 0);
+  const unknown = `no verdict on ${counted(at('unknown'), 'point')}`;
+  const texts = {
+    valid: `No expectation failed at ${done}.`,
+    invalid: `Expectations failed at ${counted(at('invalid'), 'point')}${at('unknown') > 0 ? `; ${unknown}` : ''}; done: ${done}.`,
+    unknown: `There is ${unknown}; done: ${done}.`,
+  };
+  return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: reasons(result) };
+}
+
+/** All problems, including lost runs, each with the points where it occurred; the first of each point come first. */
+function reasons(result: SweepResult): readonly string[] {
+  const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter(
+    (point) => point.reasons.length > 0,
+  );
+  const firsts = new Set(failing.map((point) => point.reasons[0]!));
+  const all = new Set([...firsts, ...failing.flatMap((point) => point.reasons)]);
+  const [reasonsMax, placesMax] =
+    failing.length <= NAMED_MAX ? [Math.max(REASONS_MAX, firsts.size), NAMED_MAX] : [REASONS_MAX, PLACES_MAX];
+  const texts = [...all].slice(0, reasonsMax).map((reason) => {
+    const places = failing
+      .filter((point) => point.reasons.includes(reason))
+      .map(({ at }) => settingsText(result, namingParameters(result), at, true));
+    const and = result.unlisted === undefined ? 'and' : 'and at least';
+    const more =
+      places.length > placesMax ? `; ${and} ${counted(places.length - placesMax, 'more point')}` : '';
+    return `${reason}; at ${places.slice(0, placesMax).join('; ')}${more}`;
+  });
+  const more = all.size - texts.length;
+  const undone = result.pointsAll - pointsDone(result);
+  const were = undone === 1 ? 'was' : 'were';
+  return [
+    ...(undone > 0 ? [`${counted(undone, 'point')} of ${result.pointsAll} ${were} not done`] : []),
+    ...texts,
+    ...(more > 0 ? [`and ${counted(more, 'more reason')}`] : []),
+  ];
+}
+
+function pointTables(result: SweepResult): Block[] {
+  if (result.points.length === 0) return [paragraph('No point was done.')];
+  const figures = pointFigures(result);
+  const [grid, list] = [twoWays(result, figures), everyPoint(result, figures)];
+  return titled('Points', 'points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
+}
+
+/**
+ * One figure by two parameters, with a column for each value of the parameter that has fewer; empty if there are too
+ * many.
+ */
+function twoWays(result: SweepResult, { main, what }: PointFigures): Block[] {
+  const varying = varyingParameters(result);
+  if (varying.length !== 2 || main === undefined) return [];
+  const valuesOf = (i: number) => [...new Set(result.points.map(({ at }) => at[i]!))].sort((a, b) => a - b);
+  const [first, second] = varying as [number, number];
+  const [column, line] = valuesOf(first).length < valuesOf(second).length ? [first, second] : [second, first];
+  const across = valuesOf(column);
+  if (across.length > ACROSS_MAX) return [];
+  const rows = valuesOf(line).map((y) => [
+    valueText(result, line, y),
+    ...across.map((x) => {
+      const point = result.points.find(({ at }) => at[column] === x && at[line] === y);
+      return point === undefined ? 'not done' : figureCell(point, main.rowOf(point));
+    }),
+  ]);
+  const titles = across.map((x) => valueText(result, column, x));
+  // A terminal has room for more columns of `400/s` than of `poisson(400/s)`.
+  const rates = titles.map((text) => /^poisson\((.+)\)$/.exec(text)?.[1]);
+  const briefs = rates.includes(undefined) ? titles : rates;
+  const columns = [
+    result.parameters[line]!.label,
+    ...titles.map((text, i) => right(text, 5, { brief: briefs[i]! })),
+  ];
+  const title = `${main.title}${what === undefined ? '' : ` ${what}`}, across: ${result.parameters[column]!.label}`;
+  return [paragraph(title), ...withKey(table(columns, rows))];
+}
+
+function everyPoint(result: SweepResult, { figures, what, main }: PointFigures): Block[] {
+  const varying = namingParameters(result);
+  const columns = [
+    ...varying.map((i) => left(result.parameters[i]!.label, 20)),
+    ...figures.map((figure) =>
+      right(figure.title, figure.weight, figure === main ? { interval: `95 % of ${main.title}` } : {}),
+    ),
+    left('verdict', result.verdict === 'valid' ? 0 : 9.5),
+    right('runs', 0),
+  ];
+  const rows = result.points.map((point) => [
+    ...varying.map((i) => valueText(result, i, point.at[i])),
+    ...figures.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : measuredCell(rowOf(point)))),
+    verdictCell(
+      point.verdict,
+      point.reasons[0] === undefined ? {} : { small: point.reasons[0], brief: point.verdict },
+    ),
+    String(point.seeds.length),
+  ]);
+  const times = what === undefined ? '' : `Times: ${what}. `;
+  const busy = busiestStations(result.points);
+  const peak = figures.some(({ title }) => title === 'at peak')
+    ? '; at peak: in its busiest time window'
+    : '';
+  const notes = [
+    ...steadinessNotes(result.points).map((text) => note(text)),
+    note(
+      `${times}Per s: answered operations. Busy: utilisation of the busiest station${busy === '' ? '' : `, ${busy}`}${peak}.`,
+    ),
+    note(
+      'In parentheses below a figure: its 95 % confidence interval over the runs. Every figure is in rows.csv.',
+      'pages',
+    ),
+  ];
+  const points = table(columns, rows);
+  if (rows.length <= OPEN_MAX) return [...withKey(points), ...notes];
+  const summary = `All ${counted(rows.length, 'point')}`;
+  return [{ kind: 'details', summary, blocks: capped(points, POINTS_MAX) }, ...notes];
+}
+
+function lost(result: SweepResult): Block[] {
+  const varying = namingParameters(result);
+  const rows = result.points.flatMap((point) =>
+    point.lost.map(({ seed, why }) => [...varying.map((i) => valueText(result, i, point.at[i])), seed, why]),
+  );
+  const columns = [...varying.map((i) => parameterTitle(result.parameters[i]!)), 'seed', 'why'];
+  return titled('Runs that were lost', 'lost', capped(table(columns, rows), LOST_MAX));
+}
+
+/** A figure or the reason why it is missing; marked if the point's verdict is not valid. */
+function figureCell(point: SweepPoint, row: Parameters<typeof measuredCell>[0]): Cell {
+  if (row === undefined && point.lost.length > 0) return { text: 'lost' };
+  const cell = measuredCell(row);
+  if (point.verdict === 'valid' || row?.value == null) return cell;
+  return { ...cell, text: `${cell.text}!`, brief: `${cell.brief ?? cell.text}!` };
+}

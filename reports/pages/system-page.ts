@@ -1,0 +1,127 @@
+/** The sections of a page that show a system, or several variants of it. */
+
+import { firstToGive } from '../../src/analysis/results/first-to-give.js';
+import type { ReportData } from '../../src/analysis/results/result.js';
+import type { ComparisonResult, SweepResult } from '../../src/analysis/results/sweep.js';
+import type { StoryEvent, System } from '../../src/analysis/results/system.js';
+import { settingsText, varyingParameters } from '../charts/sweep-variants.js';
+import { longestHop, type Variant } from '../charts/system/words.js';
+import { seconds } from '../charts/words.js';
+import { type Block, type Drawn, left, note, only, type StoryLine, table, titled } from './page.js';
+import { edgeTable, nodeTable, resourceTable } from './system-tables.js';
+
+const STORY_MAX = 40;
+
+const followed = (name: string, system: System | undefined): Variant[] => (system ? [{ name, system }] : []);
+
+export const variantsOfRun = ({ result }: ReportData) => followed('', result.system);
+export const variantsOfComparison = ({ a, b }: ComparisonResult) => [
+  ...followed(`A (${a.name})`, a.system),
+  ...followed(`B (${b.name})`, b.system),
+];
+export const variantsOfSweep = (result: SweepResult) =>
+  result.points.flatMap(({ at, system }) =>
+    system
+      ? followed(settingsText(result, varyingParameters(result), at, true) || result.scenario, system)
+      : [],
+  );
+
+const picture = ({ system = [] }: Drawn, name: string): Block[] =>
+  system.filter((chart) => chart.name === name);
+
+/** The findings and the graph, for the top of a run's page. */
+export function systemAtAGlance({ result: { system, seeds } }: ReportData, drawn: Drawn): Block[] {
+  if (system === undefined || system.findings.length === 0) return [];
+  const which = seeds.length > 1 ? `, one of ${seeds.length}` : '';
+  return [
+    { kind: 'heading', text: `At a glance: the run with seed ${system.seed}${which}`, id: 'glance' },
+    { kind: 'list', texts: system.findings },
+    ...picture(drawn, 'system-graph'),
+  ];
+}
+
+export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn): Block[] {
+  if (system === undefined) return [];
+  const members = system.nodes.flatMap((node) => node.members);
+  const each = [
+    ...nodeTable(members),
+    ...resourceTable(members, []),
+    note('Of large groups, the nodes in which requests spent the most time.'),
+  ];
+  return [
+    ...titled('Where the time goes', 'time', [
+      ...picture(drawn, 'critical-path'),
+      ...picture(drawn, 'hop-by-hop'),
+    ]),
+    ...titled('Edges and nodes', 'edges', tables(system)),
+    ...only(
+      'pages',
+      members.length === 0 ? [] : [{ kind: 'details', summary: 'Node by node', blocks: each }],
+    ),
+  ];
+}
+
+/** One line for each variant, their critical paths, and the story and figures of each. */
+export function systemVariants(variants: readonly Variant[], drawn: Drawn): Block[] {
+  if (variants.length === 0) return [];
+  const rows = variants.map(({ name, system: { story, paths } }) => {
+    const first = firstToGive(story);
+    const end = story.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
+    const brief = first && `${seconds(first.time_s, 1)}: ${first.at} (${first.kind})`;
+    return [
+      name,
+      first && brief ? { text: `At ${seconds(first.time_s, 2)}: ${first.text}`, brief } : 'nothing',
+      end === undefined ? '–' : end.kind === 'recovered' ? `at ${seconds(end.time_s, 1)}` : 'no',
+      longestHop(paths.find(({ among }) => among === 'slowest')),
+    ];
+  });
+  const details = variants.map(
+    ({ name, system }, i): Block => ({
+      kind: 'details',
+      summary: `${name}: story, edges and nodes`,
+      blocks: [
+        { kind: 'story', lines: storyLines(system.story).slice(0, STORY_MAX) },
+        ...(system.story.length > STORY_MAX ? [note(`And ${system.story.length - STORY_MAX} more.`)] : []),
+        ...picture(drawn, `system-graph-${i + 1}`),
+        ...tables(system),
+      ],
+    }),
+  );
+  // A terminal has room either for what gave way, or for the hop.
+  const gave = Number(variants.some(({ system }) => firstToGive(system.story)));
+  return titled('What gave first, and where the time goes', 'system', [
+    table(
+      [
+        'Variant',
+        left('First to give', gave),
+        left('Back to normal', gave, { brief: 'Back' }),
+        left('Longest hop of the slowest 1 %', 1 - gave),
+      ],
+      rows,
+    ),
+    note(`One run of each variant, with seed ${variants[0]!.system.seed}.`),
+    ...only('pages', [...details, ...picture(drawn, 'critical-path')]),
+  ]);
+}
+
+export function storyLines(story: readonly StoryEvent[]): StoryLine[] {
+  const first = firstToGive(story);
+  return story.map((event) => {
+    const { time_s, until_s, kind, text } = event;
+    if (kind === 'fault' || kind === 'load') return { time_s, text, tone: 'fault' };
+    const until = until_s === undefined ? '' : ` Until ${seconds(until_s, 2)}.`;
+    const tone = event === first || kind === 'not recovered' ? 'failing' : 'plain';
+    return { time_s, text: `${event === first ? 'First to give: ' : ''}${text}${until}`, tone };
+  });
+}
+
+const tables = ({ seed, edges, nodes }: System): Block[] => [
+  ...edgeTable(edges),
+  ...only('pages', [
+    ...nodeTable(nodes),
+    ...resourceTable(nodes, edges),
+    note(
+      `The run with seed ${seed}, without its warm-up. An edge counts calls as the caller sees them; a node counts every request that reaches it. Waiting, working, calling and network are means that add up to the latency. The waiting of an edge includes its pool and backoff. Failures count as slowest in percentiles.`,
+    ),
+  ]),
+];

@@ -1,0 +1,128 @@
+/** Formats a table within a given width: wraps text, never figures, and omits the columns with the lowest weight. */
+import { formatCount } from '../../src/analysis/format.js';
+import type { Cell, Column, Table } from './page.js';
+import { printable } from './printable.js';
+import { type Paint, toneOf, verdictWord, wrap } from './terminal-text.js';
+
+const INDENT = '  ';
+const GAP = 2;
+const ROWS_MAX = 40;
+/** Text is wrapped to no less than this before a column is omitted, and never within a shorter word. */
+const TEXT_MIN = 20;
+const WORD_MAX = 32;
+/** Longer titles are wrapped too. */
+const TITLE_MAX = 15;
+/** Weight of the additional columns for intervals. */
+const INTERVAL_WEIGHT = 6;
+
+interface Printed {
+  readonly align: Column['align'];
+  readonly weight: number;
+  readonly title: string;
+  readonly texts: readonly string[];
+  readonly tones: readonly Cell['verdict'][];
+  readonly min: number;
+  readonly max: number;
+}
+
+/** `rest`: where to find the lines that are omitted. */
+export function tableLines(
+  { columns, rows }: Table,
+  width: number,
+  paint: Paint,
+  rest: string,
+): readonly string[] {
+  const shown = rows.slice(0, ROWS_MAX);
+  if (shown.length === 0) return [];
+  const withCells = columns.map((column, i) => ({ column, cells: shown.map((row) => row[i]!) }));
+  const all = withCells.filter(({ column }) => column.weight > 0).flatMap(printed);
+  const { kept, widths } = fitting(all, width - INDENT.length);
+  const line = (cells: readonly string[], tone: (column: Printed) => (text: string) => string) => {
+    const texts = cells.map((text, i) => wrap(text, widths[i]!));
+    const height = Math.max(...texts.map(({ length }) => length));
+    return Array.from({ length: height }, (_, y) =>
+      kept
+        .map((column, i) => {
+          const text = texts[i]![y] ?? '';
+          const pad = ' '.repeat(widths[i]! - text.length);
+          const painted = text === '' ? '' : tone(column)(text);
+          return column.align === 'left' ? painted + pad : pad + painted;
+        })
+        .join(' '.repeat(GAP)),
+    ).map((text) => (INDENT + text).trimEnd());
+  };
+  const more = rows.length - shown.length;
+  return [
+    ...line(
+      kept.map(({ title }) => title),
+      () => paint.bold,
+    ),
+    ...shown.flatMap((_, row) =>
+      line(
+        kept.map(({ texts }) => texts[row]!),
+        ({ tones }) => toneOf(tones[row], paint),
+      ),
+    ),
+    ...(more > 0 ? [paint.dim(`${INDENT}and ${formatCount(more, 'more line')}, in ${rest}`)] : []),
+  ];
+}
+
+/** The column, and one for its intervals if requested. */
+function printed(
+  { column, cells }: { readonly column: Column; readonly cells: readonly Cell[] },
+  place: number,
+): readonly Printed[] {
+  const { title, brief, align, interval } = column;
+  const weight = place === 0 ? Infinity : column.weight;
+  const texts = cells.map(textOf);
+  // Repeated texts are omitted.
+  const distinct = place === 0 ? texts.map((text, i) => (text === texts[i - 1] ? '' : text)) : texts;
+  const figures = measured({
+    title: brief ?? title,
+    align,
+    weight,
+    texts: distinct,
+    tones: cells.map((it) => it.verdict),
+  });
+  if (interval === undefined || cells.every((it) => it.interval === undefined)) return [figures];
+  const ends = cells.map((it) => it.interval ?? '');
+  return [figures, measured({ title: interval, align, weight: INTERVAL_WEIGHT, texts: ends, tones: [] })];
+}
+
+function textOf({ text, brief, verdict, small }: Cell): string {
+  const shown = brief ?? (text === verdict ? verdictWord(verdict) : text);
+  return printable(small === undefined || brief !== undefined ? shown : `${shown} ${small}`);
+}
+
+function measured(column: Omit<Printed, 'min' | 'max'>): Printed {
+  const { title, texts, align } = column;
+  const longest = (all: readonly string[]) => Math.max(1, ...all.map(({ length }) => length));
+  const [widest, head] = [
+    longest(texts),
+    title.length <= TITLE_MAX ? title.length : longest(title.split(' ')),
+  ];
+  const word = Math.min(WORD_MAX, longest(texts.flatMap((text) => text.split(' '))));
+  const least = align === 'left' ? Math.min(widest, Math.max(TEXT_MIN, word)) : widest;
+  return { ...column, min: Math.max(head, least), max: Math.max(widest, title.length) };
+}
+
+/** The columns that fit, with their widths: as wide as needed if possible. */
+function fitting(all: readonly Printed[], width: number) {
+  let kept = all;
+  const needed = () => kept.reduce((sum, { min }) => sum + min + GAP, -GAP);
+  while (kept.length > 1 && needed() > width) {
+    const lightest = kept.reduce((least, column) => (column.weight <= least.weight ? column : least));
+    kept = kept.filter((column) => column !== lightest);
+  }
+  const widths = kept.map(({ min }) => Math.min(min, width));
+  // The narrowest columns get their full width.
+  let room = Math.max(0, width - needed());
+  const lacks = kept
+    .map(({ min, max }, i) => ({ i, by: max - min }))
+    .sort((a, b) => a.by - b.by || a.i - b.i);
+  for (const { i, by } of lacks) {
+    widths[i]! += Math.min(by, room);
+    room -= Math.min(by, room);
+  }
+  return { kept, widths };
+}

@@ -1,0 +1,28 @@
+/** Wraps and colours text for a terminal. */
+import type { Verdict } from '../../src/analysis/verdict.js';
+
+export { short as clip, wrap } from '../charts/words.js';
+
+export interface Paint {
+  readonly bold: (text: string) => string;
+  readonly dim: (text: string) => string;
+  readonly red: (text: string) => string;
+  readonly green: (text: string) => string;
+  readonly yellow: (text: string) => string;
+}
+
+const ESCAPE = String.fromCharCode(27);
+
+/** Adds colours as ANSI escapes (ECMA-48 SGR), or leaves text unchanged. */
+export function painter(color: boolean): Paint {
+  const style = (code: number) => (text: string) => (color ? `${ESCAPE}[${code}m${text}${ESCAPE}[0m` : text);
+  return { bold: style(1), dim: style(2), red: style(31), green: style(32), yellow: style(33) };
+}
+
+/** The colour of a verdict. `INVALID` is in capitals, to stand out without colour too. */
+export const toneOf = (verdict: Verdict | undefined, paint: Paint): ((text: string) => string) =>
+  verdict === undefined
+    ? (text) => text
+    : { valid: paint.green, invalid: paint.red, unknown: paint.yellow }[verdict];
+
+export const verdictWord = (verdict: Verdict): string => (verdict === 'invalid' ? 'INVALID' : verdict);

@@ -1,0 +1,43 @@
+/** The section on faults that state how often they happen: minutes lost per year, fault by fault. */
+import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
+import type { Loss, Yearly } from '../../src/analysis/results/yearly.js';
+import { intervalOf } from './figure-cells.js';
+import { type Block, type Cell, note, right, table, titled } from './page.js';
+
+const MINUTES_PER_YEAR = 365 * 24 * 60;
+
+const cells = (loss: Loss): readonly Cell[] => [
+  {
+    text: `${loss.atLeast ? '≥ ' : ''}${formatNumber(loss.minutes)}`,
+    ...intervalOf({ ...loss, unit: 'count' }),
+  },
+  { text: formatNumber(loss.unanswered_minutes) },
+];
+
+export function yearlyBlocks(yearly: Yearly | undefined): Block[] {
+  if (yearly === undefined) return [];
+  const { faults, total } = yearly;
+  const columns = [
+    'Fault',
+    right('Times a year', 7, { brief: 'A year' }),
+    right('Loss each', 8),
+    right('Minutes lost a year', 10, { brief: 'Min/year', interval: '95 % interval' }),
+    right('Of them unanswered', 0),
+  ];
+  const rows = faults.map((fault) => [
+    fault.text,
+    formatNumber(fault.perYear),
+    formatDuration(fault.each_s * 1e9),
+    ...cells(fault),
+  ]);
+  const left = formatRatio(Math.max(0, 1 - total.minutes / MINUTES_PER_YEAR), 6);
+  return titled('Minutes lost per year', 'yearly', [
+    table(columns, [...rows, ['all', '', '', ...cells(total)]]),
+    note(
+      `These faults cost ${cells(total)[0]!.text} minutes a year, which leaves ${total.atLeast ? 'at most ' : ''}${left}. An operation is lost if it gets no answer within the expected latency bound; losing a third for a minute counts as 20 s.`,
+    ),
+    ...(total.atLeast
+      ? [note('≥: the loss begins in the warm-up or outlasts the run, so only a part was measured.')]
+      : []),
+  ]);
+}

@@ -1,0 +1,59 @@
+/**
+ * Causal consistency: each answer must be explained by the operations in its causal past.
+ *
+ * The causal order combines the order within sessions with which reads saw which writes (M. Ahamad et al., "Causal
+ * memory", 1995). A history is causally consistent if, for each answer, the operations in its past have an order that
+ * respects causality and explains the answer: CC of A. Bouajjani, C. Enea, R. Guerraoui and J. Hamza, "On verifying
+ * causal consistency", POPL 2017. It is the weakest of the three models there, so its violations violate the others too
+ * (causal memory and causal convergence). Real time does not matter.
+ *
+ * Exact for registers (read, write, cas) and lists (append, read) whose written values are unique; other operations are
+ * ignored, which can hide violations but never invents one. An operation without an answer took effect if a read saw
+ * its version. Time and memory: operations times sessions; beyond a limit the result is `unknown`.
+ */
+import type { Operation } from '../history/history.js';
+import type { Finding, NotFound } from './causes/finding.js';
+import { findInLists, listAnswersOf } from './causes/lists.js';
+import { findInRegisters, registersOf } from './causes/registers.js';
+import { type Causes, tellFinding } from './causes/tell.js';
+import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
+import { NONE, overlapping, readHistory, type SessionHistory } from './sessions/history.js';
+
+/** Judges operations, which must be sorted by invocation. */
+export function checkCausal(operations: readonly Operation[], options: GuaranteeOptions): SessionResult {
+  const { object, of = () => true } = options;
+  const isList = object === 'list-append';
+  const history = readHistory(operations, options);
+  if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
+  const isJudged = (i: number) => of(operations[i]!);
+  const { judged, found, causes } = isList
+    ? judgeLists(history, isJudged)
+    : judgeRegisters(history, isJudged, object);
+  if (found === 'too large')
+    return undecided(
+      `there are too many sessions for so many operations; nothing is said of ${judged} answers, of which none shows what nobody wrote`,
+    );
+  if (found === 'nothing') return { verdict: 'valid', judged };
+  return broken(judged, tellFinding(causes, found));
+}
+
+interface Judged {
+  readonly judged: number;
+  readonly found: Finding | NotFound;
+  readonly causes: Causes;
+}
+
+function judgeRegisters(history: SessionHistory, of: (operation: number) => boolean, object: string): Judged {
+  const registers = registersOf(history);
+  const judged = registers.seen.filter(({ read }) => of(read)).length;
+  return { judged, found: findInRegisters(registers, of), causes: { ...registers, object } };
+}
+
+function judgeLists(history: SessionHistory, of: (operation: number) => boolean): Judged {
+  const answers = listAnswersOf(history);
+  const { length, lists } = answers;
+  const beginnings = length.reduce((count, each, i) => count + (each !== NONE && of(i) ? 1 : 0), 0);
+  const judged = beginnings + lists.odd.filter(({ operation }) => of(operation)).length;
+  const { found, lanes, links } = findInLists(answers, of);
+  return { judged, found, causes: { history, object: 'list-append', lanes, links } };
+}

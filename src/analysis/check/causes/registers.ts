@@ -1,0 +1,119 @@
+/**
+ * Checks registers against the causal order, by the bad patterns for histories with unique values.
+ *
+ * A. Bouajjani, C. Enea, R. Guerraoui, J. Hamza, "On verifying causal consistency", POPL 2017, §5: with unique values,
+ * a history is causally consistent (CC) if and only if it has none of ThinAirRead, CyclicCO, WriteCOInitRead and
+ * WriteCORead. A compare-and-set also reads the value that it replaces.
+ */
+import { countHolding } from '../../../kernel/collect.js';
+import { NONE, type SessionHistory, seenBy } from '../sessions/history.js';
+import type { Finding, NotFound } from './finding.js';
+import { happenedIn, type Lanes, type Link, lanesOf } from './lanes.js';
+import { type Past, pastOf } from './past.js';
+import { countWithin, type Written, writtenIn } from './written.js';
+
+/** An operation that took effect, and the version that it saw. */
+export interface Seen {
+  readonly read: number;
+  readonly version: number;
+}
+
+export interface Registers {
+  readonly history: SessionHistory;
+  readonly lanes: Lanes;
+  readonly seen: readonly Seen[];
+  /** Links from each version to the operations that saw it. */
+  readonly links: readonly Link[];
+  readonly written: readonly (readonly Written[])[];
+}
+
+export function registersOf(history: SessionHistory): Registers {
+  const { operations, saw, replaces } = history;
+  const happened = happenedIn(history);
+  const lanes = lanesOf(history, happened);
+  const seen: Seen[] = [];
+  for (let read = 0; read < operations.length; read++) {
+    const version = saw[read] === NONE ? replaces[read]! : saw[read]!;
+    if (happened[read] === 1 && version !== NONE && version !== read) seen.push({ read, version });
+  }
+  const links = seen
+    .filter(({ version }) => version < operations.length)
+    .map(({ read, version }) => ({ from: version, to: read }));
+  return { history, lanes, seen, links, written: writtenIn(history, lanes) };
+}
+
+/** Checks the reads for which `of` is true. Cycles always count. */
+export function findInRegisters(
+  registers: Registers,
+  of: (operation: number) => boolean,
+): Finding | NotFound {
+  const { history, lanes, seen, links, written } = registers;
+  const unheard = unheardOf(history, of);
+  if (unheard !== NONE) return { kind: 'unheard of', read: unheard };
+  const past = pastOf(lanes, links);
+  if (past.kind !== 'past') return past.kind === 'circle' ? past : 'too large';
+  for (const { read, version } of seen) {
+    if (!of(read)) continue;
+    const by = overwriterOf(read, version, { history, past, written });
+    if (by !== NONE) return { kind: 'overwritten', read, version, by };
+  }
+  return 'nothing';
+}
+
+/** A read of a value that was never written; {@link NONE} if there is none. */
+export function unheardOf(history: SessionHistory, of: (operation: number) => boolean): number {
+  const { operations, key } = history;
+  return operations.findIndex((operation, i) => {
+    const shown = key[i] === NONE ? undefined : seenBy(operation);
+    return shown !== undefined && history.isUnheardOf(key[i]!, shown) && of(i);
+  });
+}
+
+interface Known {
+  readonly history: SessionHistory;
+  readonly past: Past;
+  readonly written: readonly (readonly Written[])[];
+}
+
+/**
+ * A write in the past of the read that comes after the version it saw. Checking the last one of each lane is enough.
+ */
+function overwriterOf(read: number, version: number, { history, past, written }: Known): number {
+  const isFirst = version >= history.operations.length;
+  for (const own of written[history.key[read]!]!) {
+    const count = countWithin(own, past.reach(read, own.lane));
+    if (count === 0) continue;
+    const last = own.operations[count - 1]!;
+    if (last === version || (!isFirst && past.cannotBeBefore(version, last))) continue;
+    if (isFirst || past.before(version, last)) return last;
+  }
+  return NONE;
+}
+
+/**
+ * Further links that a single order of all operations must have: writes in the past of a read come before the version
+ * that it saw, and writes after that version come after the read (P. Gibbons and E. Korach, "Testing shared memories",
+ * 1997, §4.2). Returns only new ones.
+ */
+export function forcedBy({ history, seen, written }: Registers, past: Past): Link[] {
+  const forced: Link[] = [];
+  for (const { read, version } of seen) {
+    const isFirst = version >= history.operations.length;
+    for (const { lane, operations, places } of written[history.key[read]!]!) {
+      const count = countWithin({ lane, operations, places }, past.reach(read, lane));
+      const last = count === 0 ? version : operations[count - 1]!;
+      if (!isFirst && last !== version && !past.before(last, version))
+        forced.push({ from: last, to: version, forced: true });
+      const earlier = isFirst
+        ? 0
+        : countHolding(
+            operations.length,
+            (i) => operations[i] === version || !past.before(version, operations[i]!),
+          );
+      const next = operations[earlier] === read ? operations[earlier + 1] : operations[earlier];
+      if (next !== undefined && next !== read && !past.before(read, next))
+        forced.push({ from: read, to: next, forced: true });
+    }
+  }
+  return forced;
+}

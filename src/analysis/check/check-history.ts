@@ -1,0 +1,229 @@
+/**
+ * Judges recorded histories, given as text, for `foretell check`.
+ *
+ * Also reports how failed and incomplete operations were treated.
+ */
+
+import {
+  type ConsistencyName,
+  GUARANTEE_OBJECTS,
+  type GuaranteeName,
+  type StalenessBound,
+} from '../history/guarantee-names.js';
+import type { HistoryEvent, Json, Operation } from '../history/history.js';
+import { isObjectName, OBJECT_NAMES } from '../history/object-names.js';
+import { type FailedMeaning, type PairedHistory, pairOperations } from '../history/pair.js';
+import { type HistoryProblem, PROBLEMS_MAX } from '../history/problem.js';
+import { type ReadHistory, type ReadOptions, readHistory } from '../history/read-history.js';
+import type { HistorySummary } from '../results/check-result.js';
+import type { Verdict } from '../verdict.js';
+import { heldBefore, heldBeforeAs } from './check-history/held-before.js';
+import { isKeyed } from './check-history/keyed.js';
+import { misfits, oneOfEach } from './check-history/misfits.js';
+import { isUnknownRead, type NullReads, nullReadsOf } from './check-history/null-reads.js';
+import { notesOn, notesOnFirst } from './check-history/summary.js';
+import { whyUnwritten } from './check-history/unwritten.js';
+import { checkConsistency, checkStaleness } from './consistency.js';
+import type { SessionResult } from './guarantee.js';
+import {
+  checkLinearizable,
+  type LinearizabilityBudget,
+  type LinearizabilityResult,
+} from './linearizability.js';
+import { specificationOf } from './objects/index.js';
+import { ILLEGAL, type Specification } from './objects/specification.js';
+import { isList, jsonKey } from './objects/value.js';
+import { serversIn } from './recorded-faults.js';
+import { checkSessionGuarantee } from './session-guarantees.js';
+
+export interface CheckHistoryOptions extends ReadOptions {
+  /** One of {@link OBJECT_NAMES}. */
+  readonly model: string;
+  /** The initial state, of every key. */
+  readonly initial?: Json;
+  /** Whether the initial state is unknown; see `check-history/held-before.ts`. */
+  readonly initialUnknown?: boolean;
+  readonly failed?: FailedMeaning;
+  /**
+   * Whether values are `[key, value]`. `auto`: always for `kv`; for others if every client's value is tagged
+   * `#jepsen.independent/tuple`, every event has a field `key`, or all values are pairs and reads are invoked as `[key,
+   * null]`. Never for `multi-register`.
+   */
+  readonly keyed?: boolean | 'auto';
+  readonly nullReads?: NullReads;
+  readonly budget?: Partial<LinearizabilityBudget>;
+}
+
+export type CheckedHistory = Checked<LinearizabilityResult>;
+
+/** A history with events that could not be parsed. */
+export interface Rejected {
+  readonly kind: 'rejected';
+  readonly problems: readonly HistoryProblem[];
+}
+
+type Checked<R> =
+  | Rejected
+  | {
+      readonly kind: 'checked';
+      readonly result: R;
+      readonly summary: HistorySummary;
+    };
+
+interface Judged {
+  readonly verdict: Verdict;
+  readonly reason?: string | undefined;
+}
+
+/**
+ * Judges a history, given as text or already parsed. Rejects it if any event is invalid, because a verdict on the rest
+ * would be about another history. Never throws because of the text or the options.
+ */
+export function checkHistory(text: string | ReadHistory, options: CheckHistoryOptions): CheckedHistory {
+  return readAndJudge(text, options, (spec, history) => {
+    const { initial, budget } = options;
+    return checkLinearizable(history, spec, {
+      failed: options.failed ?? 'dropped',
+      ...(initial === undefined ? {} : { initial }),
+      ...(budget === undefined ? {} : { budget }),
+    });
+  });
+}
+
+/** Other consistency guarantees; all except `sequential` are only for {@link GUARANTEE_OBJECTS}. */
+export type Guarantee =
+  | { readonly kind: 'session'; readonly name: GuaranteeName }
+  | { readonly kind: 'consistency'; readonly name: ConsistencyName }
+  | { readonly kind: 'staleness'; readonly bound: StalenessBound };
+
+export type GuaranteeResult = SessionResult & {
+  readonly observed?: string;
+  /** Why it holds although no operation tested it. */
+  readonly idle?: string;
+};
+
+/** Judges whether the history has a guarantee. */
+export function checkHistoryGuarantee(
+  text: string | ReadHistory,
+  guarantee: Guarantee,
+  options: Omit<CheckHistoryOptions, 'failed' | 'budget'>,
+): Checked<GuaranteeResult> {
+  const { model: object } = options;
+  // Session guarantees assume empty lists, so initial elements are added as appends.
+  const elements = object === 'list-append' && isList(options.initial) ? options.initial : undefined;
+  const initial = elements === undefined ? options.initial : undefined;
+  const how = { object, ...(initial === undefined ? {} : { initial }) };
+  return readAndJudge(text, options, (_, operations, events): GuaranteeResult => {
+    const history =
+      elements === undefined ? operations : [...heldBeforeAs(elements, operations), ...operations];
+    switch (guarantee.kind) {
+      case 'session': {
+        const server = serversIn(events);
+        const result = checkSessionGuarantee(history, guarantee.name, { ...how, server });
+        const { verdict, judged } = result;
+        const idle = verdict === 'valid' && judged === 0 && isUsed(history);
+        return idle
+          ? { ...result, idle: `no session did anything of which ${guarantee.name} demands something` }
+          : result;
+      }
+      case 'consistency':
+        return checkConsistency(history, guarantee.name, how);
+      case 'staleness':
+        return checkStaleness(history, guarantee.bound, how);
+    }
+  });
+}
+
+/** Whether there are both reads and writes. */
+const isUsed = (history: readonly Operation[]): boolean =>
+  [true, false].every((reads) =>
+    history.some(({ f, outcome }) => outcome === 'ok' && ['read', 'r'].includes(f) === reads),
+  );
+
+type Judge<R> = (spec: Specification, history: readonly Operation[], events: readonly HistoryEvent[]) => R;
+
+/** Parses a history, and judges it if all events are valid. */
+function readAndJudge<R extends Judged>(
+  text: string | ReadHistory,
+  options: CheckHistoryOptions,
+  judge: Judge<R>,
+): Checked<R> {
+  const { model: name } = options;
+  if (!isObjectName(name)) return rejected(`one of the models ${OBJECT_NAMES.join(', ')}`, name);
+  const read = typeof text === 'string' ? readHistory(text, options) : text;
+  const nullReads = nullReadsOf(read.events, options);
+  const spec = specificationOf(name, nullReads);
+  const failed = options.failed ?? 'dropped';
+  const keyed = isKeyed(name, read, options.keyed ?? 'auto');
+  const paired = pairOperations(read.events, { keyed, failed: 'observed' });
+  const problems = [...read.problems, ...oneOfEach(paired.problems)];
+  const counted = paired.operations.filter(({ outcome }) => failed === 'observed' || outcome !== 'fail');
+  const all = problems.length > 0 ? problems : misfits(spec, counted);
+  if (all.length > 0) return { kind: 'rejected', problems: all.slice(0, PROBLEMS_MAX) };
+  if (spec.initial(options.initial) === ILLEGAL) {
+    const what = FIRST_STATES[name] ?? 'a list, such as [1, 2]';
+    const received = JSON.stringify(options.initial ?? null);
+    return rejected(`what ${name} held at first to be ${what}`, received, '--initial');
+  }
+  const told = paired.operations.filter((operation) => !isUnknownRead(operation, nullReads));
+  const failObserved = told.filter(
+    (one) => one.outcome === 'fail' && failed === 'observed' && spec.tellsWhenFailed?.(one) === true,
+  );
+  const tells = new Set(failObserved);
+  const tellSomething = told.filter((one) => one.outcome !== 'fail' || tells.has(one));
+  const isOpenBefore =
+    options.initialUnknown === true || (paired.beginsInTheMiddle && options.initial === undefined);
+  const tellsWhatWas = GUARANTEE_OBJECTS.some((each) => each === name);
+  const before = isOpenBefore && tellsWhatWas ? heldBefore(name, told) : [];
+  const judged = judge(spec, before.length === 0 ? told : [...before, ...told], read.events);
+  const reason = doubtsOf(judged, { spec, told, paired, isOpenBefore: isOpenBefore && !tellsWhatWas });
+  const counts = {
+    format: read.format,
+    events: read.events.length,
+    operations: paired.counts.ok + paired.counts.fail + paired.counts.info,
+    ...paired.counts,
+    failObserved: failObserved.length,
+    keyed,
+    keys: keyed ? new Set(tellSomething.map(({ key }) => jsonKey(key ?? null))).size : 0,
+    unknownReads: paired.operations.length - told.length,
+  };
+  const notes = [...read.notes, ...paired.notes, ...notesOnFirst(isOpenBefore, before), ...notesOn(counts)];
+  return { kind: 'checked', result: { ...judged, ...reason }, summary: { ...counts, notes } };
+}
+
+const rejected = (expected: string, received: string, hint = '') =>
+  ({ kind: 'rejected', problems: [{ expected, received, hint }] }) as const;
+
+interface Doubtful {
+  readonly spec: Specification;
+  readonly told: readonly Operation[];
+  readonly paired: PairedHistory;
+  /** Whether the initial state is unknown. */
+  readonly isOpenBefore: boolean;
+}
+
+/** Warnings about a verdict that may mean less than it seems, or that is probably caused by the recorder. */
+function doubtsOf(
+  { verdict }: Judged,
+  { spec, told, paired, isOpenBefore }: Doubtful,
+): Partial<Pick<Judged, 'verdict' | 'reason'>> {
+  const counted = told.filter(({ outcome }) => outcome !== 'fail');
+  if (verdict === 'valid' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
+    return { verdict: 'unknown', reason: NOTHING_WRITTEN };
+  if (verdict !== 'invalid') return {};
+  if (isOpenBefore) return { verdict: 'unknown', reason: BEGINS_IN_THE_MIDDLE };
+  const reason = whyUnwritten(paired.operations);
+  return reason === undefined ? {} : { reason };
+}
+
+export const NOTHING_WRITTEN = 'nothing was ever written, so that there is nothing to judge';
+
+const BEGINS_IN_THE_MIDDLE =
+  'an operation was under way when the file begins, so that nobody knows the state it begins with: no order explains the answers from an empty one; --initial says another';
+
+/** Initial states of objects that do not accept any value. */
+const FIRST_STATES: { readonly [object: string]: string } = {
+  'multi-register': 'a map from keys to values, such as {"x": 7}',
+  counter: 'a number',
+  mutex: 'true if it was held, or false',
+};

@@ -1,0 +1,87 @@
+/**
+ * Reports operations that an object does not support, or whose values are invalid for it: once per kind, with a
+ * suggestion for the right object.
+ */
+import { formatCount } from '../../format.js';
+import type { Json, Operation } from '../../history/history.js';
+import { OBJECT_NAMES } from '../../history/object-names.js';
+import type { HistoryProblem } from '../../history/problem.js';
+import { specificationOf } from '../objects/index.js';
+import type { Specification } from '../objects/specification.js';
+import { isList, showJson } from '../objects/value.js';
+
+export function misfits(spec: Specification, operations: readonly Operation[]): HistoryProblem[] {
+  const strangers = operations.filter(({ f }) => !spec.functions.includes(f));
+  const [stranger] = strangers;
+  if (stranger !== undefined) {
+    const names = [...new Set(strangers.map(({ f }) => f))].join(', ');
+    const count = strangers.length === 1 ? '' : ` (${formatCount(strangers.length)} times)`;
+    const [fitting, ...others] = fittingModels(operations);
+    const or = others.length === 0 ? '' : ` (or ${others.join(', ')})`;
+    return [
+      {
+        index: stranger.start,
+        expected: `operations of ${spec.name}: ${spec.functions.join(', ')}`,
+        received: `${names}${count}`,
+        hint:
+          fitting === undefined
+            ? 'no model has all of them'
+            : `the history looks like --model ${fitting}${or}`,
+      },
+    ];
+  }
+  return oneOfEach(malformed(operations, (each) => spec.malformed?.(each), 'model'));
+}
+
+/** Operations whose values are invalid for a model or a checker. */
+export const malformed = (
+  operations: readonly Operation[],
+  wantedOf: (operation: Operation) => string | undefined,
+  judge: 'model' | 'checker',
+): HistoryProblem[] =>
+  operations.flatMap((operation): HistoryProblem[] => {
+    const wanted = wantedOf(operation);
+    if (wanted === undefined) return [];
+    const { f, start, input, output } = operation;
+    const hint = `is the history keyed, or for another ${judge}?`;
+    return [{ index: start, expected: `${f} to have ${wanted}`, received: showJson([input, output]), hint }];
+  });
+
+/** Combines problems with the same expectation into the first, with the number of others. */
+export function oneOfEach(problems: readonly HistoryProblem[]): HistoryProblem[] {
+  const first = new Map<string, { readonly problem: HistoryProblem; others: number }>();
+  for (const problem of problems) {
+    const known = first.get(problem.expected);
+    if (known === undefined) first.set(problem.expected, { problem, others: 0 });
+    else known.others++;
+  }
+  return [...first.values()].map(({ problem, others }) =>
+    others === 0
+      ? problem
+      : { ...problem, received: `${problem.received}, and ${formatCount(others, 'event')} like it` },
+  );
+}
+
+/** Object types for which all operations of the history are valid. */
+function fittingModels(operations: readonly Operation[]): readonly string[] {
+  if (operations.every(({ f }) => f === 'txn')) return [modelOfTransactions(operations)];
+  return OBJECT_NAMES.filter((name) => {
+    const { functions, malformed } = specificationOf(name);
+    return operations.every((each) => functions.includes(each.f) && malformed?.(each) === undefined);
+  });
+}
+
+/** Infers the type of transactions from the names of their operations or, if they only read, from the values. */
+function modelOfTransactions(operations: readonly Pick<Operation, 'input' | 'output'>[]): string {
+  for (const { input, output } of operations) {
+    for (const value of [output, input]) {
+      for (const step of isList(value) ? value : []) {
+        const [f, , seen] = isList(step) ? step : ([] as readonly Json[]);
+        if (f === 'append' || (f === 'r' && isList(seen))) return 'list-append';
+        if (f === 'w') return 'rw-register';
+        if (f === 'read' || f === 'write') return 'multi-register';
+      }
+    }
+  }
+  return 'rw-register';
+}

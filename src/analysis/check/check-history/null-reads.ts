@@ -1,0 +1,30 @@
+/** Interprets reads whose answer is `null`: the value `null`, or an unknown one. */
+import type { HistoryEvent, Json, Operation } from '../../history/history.js';
+import { isRead } from '../sessions/history.js';
+
+/**
+ * `value`: the read returned `null`; `unknown`: its result is not known, as in Jepsen's models. `auto`: `value`, unless
+ * the initial state is given as something else and `null` is never written, because then it cannot be a state.
+ */
+export type NullReads = 'value' | 'unknown' | 'auto';
+
+export interface NullReadsOptions {
+  readonly model: string;
+  readonly initial?: Json;
+  readonly nullReads?: NullReads;
+}
+
+export function nullReadsOf(events: readonly HistoryEvent[], options: NullReadsOptions): 'value' | 'unknown' {
+  const { model, initial, nullReads = 'auto' } = options;
+  if (nullReads !== 'auto') return nullReads;
+  if (initial === undefined || initial === null) return 'value';
+  if (model === 'multi-register') return 'unknown';
+  if (model !== 'register' && model !== 'cas-register') return 'value';
+  const writesNull = ({ type, f, value }: HistoryEvent) =>
+    type === 'invoke' && !isRead(f) && (value === null || (Array.isArray(value) && value.includes(null)));
+  return events.some(writesNull) ? 'value' : 'unknown';
+}
+
+export function isUnknownRead({ f, outcome, output }: Operation, nullReads: 'value' | 'unknown'): boolean {
+  return nullReads === 'unknown' && isRead(f) && outcome === 'ok' && output === null;
+}

@@ -1,0 +1,44 @@
+/** Summarises how a history was interpreted: counts, and notes. */
+
+import { formatCount } from '../../format.js';
+import type { Operation } from '../../history/history.js';
+import type { HistorySummary } from '../../results/check-result.js';
+
+/** Notes on the initial state, if it was not given. */
+export function notesOnFirst(isOpenBefore: boolean, before: readonly Operation[]): string[] {
+  if (!isOpenBefore) return [];
+  const values = before
+    .slice(0, 3)
+    .map(({ key, input }) => JSON.stringify(key === undefined ? input : [key, input]));
+  const more = before.length > 3 ? ', …' : '';
+  return [
+    before.length === 0
+      ? 'nobody knows what the store held at first'
+      : `what the store held at first was taken from the first answers: ${values.join(', ')}${more}`,
+  ];
+}
+
+export function notesOn(counts: Omit<HistorySummary, 'notes'>): string[] {
+  const { info, fail, failObserved, skippedEvents, unknownReads } = counts;
+  const notes: string[] = [];
+  const were = (count: number, noun: string) => `${formatCount(count, noun)} ${count === 1 ? 'was' : 'were'}`;
+  if (info > 0) {
+    const each = info === 1 ? 'it' : 'each';
+    notes.push(
+      `${formatCount(info, 'operation')} never completed (info): ${each} may have taken effect at any time since, or not at all`,
+    );
+  }
+  if (failObserved > 0)
+    notes.push(`${were(failObserved, 'failed operation')} taken for an observation of the state`);
+  if (fail > failObserved)
+    notes.push(
+      `${formatCount(fail - failObserved, 'failed operation')} did not happen and ${fail - failObserved === 1 ? 'was' : 'were'} dropped`,
+    );
+  if (unknownReads > 0)
+    notes.push(
+      `${were(unknownReads, 'read')} answered null, which is neither the first value nor ever written: not judged`,
+    );
+  if (skippedEvents > 0)
+    notes.push(`${were(skippedEvents, 'event')} of processes that are no clients, and skipped`);
+  return notes;
+}

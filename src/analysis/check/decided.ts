@@ -1,0 +1,87 @@
+/**
+ * Explains violations that an object found without a search: the earliest completion without an explanation, found by
+ * judging prefixes of the history; the contradiction; and an order that explains the rest.
+ */
+import { byStart } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+import type { Operation } from '../history/history.js';
+import { explainContradiction } from './explain.js';
+import { tellFailedEffect } from './failed-effects.js';
+import type { LinearizabilityFailure } from './linearizability.js';
+import type { Decision, Illegal, Specification, State } from './objects/specification.js';
+import type { Partition } from './partition.js';
+import { cutAt } from './search/earliest.js';
+
+/** Maximum number of operations shown at the end of a legal order. */
+const ORDER_SHOWN = 256;
+
+type Legal = Extract<Decision, { kind: 'legal' }>;
+
+/** The failure of a history that the specification found to be illegal. */
+export function decidedFailure(
+  spec: Specification,
+  initial: State,
+  { key, operations }: Pick<Partition, 'key' | 'operations'>,
+  whole: Illegal,
+  failed: readonly Operation[],
+): LinearizabilityFailure {
+  const { stuckAt, illegal, legal } = earliest(spec, initial, operations, whole);
+  const { state, ...prefix } = longestPrefix(spec, initial, legal);
+  const unexplained = { states: [state], answer: stuckAt, operations, failed };
+  const told = tellFailedEffect(spec, unexplained) ?? illegal.tell(operations, stuckAt);
+  const ids = new Set(told.window.map(({ id }) => id).concat(stuckAt.id));
+  return {
+    key,
+    stuckAt,
+    window: [...operations, ...failed].filter(({ id }) => ids.has(id)).sort(byStart),
+    explanation: explainContradiction(spec, key, operations, stuckAt, told),
+    ...prefix,
+  };
+}
+
+/** Bisects the completions to find the first one for which the history up to there is illegal. */
+function earliest(spec: Specification, initial: State, operations: readonly Operation[], whole: Illegal) {
+  if (whole.latest !== undefined) return { stuckAt: whole.latest, illegal: whole, legal: undefined };
+  const ends = operations.filter(({ end }) => end !== Infinity).sort((a, b) => a.end - b.end);
+  let illegal = whole;
+  let legal: Legal | undefined;
+  let low = -1;
+  let high = ends.length - 1;
+  /** `undefined` if the specification cannot judge this prefix; then the current result stands. */
+  const judge = (index: number): Decision['kind'] | undefined => {
+    const decision = spec.decide?.(cutAt(operations, ends[index]!.end), initial);
+    if (decision?.kind === 'legal') {
+      low = index;
+      legal = decision;
+    } else if (decision?.kind === 'illegal') {
+      high = index;
+      illegal = decision;
+    }
+    return decision?.kind;
+  };
+  // Starts with the last completion among the operations that contradict each other, which is the most likely one.
+  const final = ends[high]!;
+  const shown = whole
+    .tell(operations, final)
+    .window.filter(({ id, end }) => id !== final.id && end !== Infinity);
+  const last = shown.reduce((latest, { end }) => Math.max(latest, end), -Infinity);
+  let index = ends.findIndex(({ end }) => end >= last);
+  for (let distance = 1; low < index && index < high; distance *= 4) {
+    const kind = judge(index);
+    if (kind === undefined) break;
+    index += kind === 'legal' ? distance : -distance;
+  }
+  while (high - low > 1 && judge((low + high) >> 1) !== undefined);
+  const stuckAt = ends[high];
+  invariant(stuckAt !== undefined, 'a history without completions must be legal');
+  return { stuckAt, illegal, legal };
+}
+
+function longestPrefix(spec: Specification, initial: State, legal: Legal | undefined) {
+  // If the first completion is already wrong, there is nothing before it to explain.
+  const before = legal?.order(ORDER_SHOWN) ?? { since: 0, from: initial, operations: [], state: initial };
+  const { since, from, operations, state } = before;
+  const order = operations.map(({ id }) => id);
+  const prefix = { from: spec.describeState(from), order, state: spec.describeState(state) };
+  return { since, longestPrefixes: [prefix], state };
+}

@@ -1,0 +1,53 @@
+/** The interface of the delivery checkers, and the phrases that they share. */
+import type { MessageHistory, Moment, Transfer } from '../../history/deliveries.js';
+import { showJson } from '../objects/value.js';
+
+/** What differs between a simulated run and a history from elsewhere. */
+export interface Setting {
+  /** `at 1.2 s`, or `at event 17`. */
+  when(moment: Moment): string;
+  /** The fault between two moments that most likely hit these nodes. */
+  fault(from: Moment, to: Moment | undefined, nodes: readonly string[]): string | undefined;
+  /** The earliest position at which an acknowledged delivery may have taken effect. */
+  earliest(delivery: Transfer): number;
+}
+
+export interface Violation {
+  /** The offending message first. */
+  readonly messages: readonly MessageHistory[];
+  readonly moment: Moment;
+  /** For a loss, whose time is unknown: where to look for the fault. */
+  readonly suspects?: Parameters<Setting['fault']> | undefined;
+  explain(): string;
+}
+
+export interface Findings {
+  /** Number of messages that could have violated the claim. */
+  readonly judged: number;
+  readonly violations: readonly Violation[];
+  /** Replaces that of the checker. */
+  readonly offence?: string;
+}
+
+export interface DeliveryChecker {
+  /** Completes "3 of 100 messages …". */
+  readonly offence: string;
+  /** Why nothing was judged. */
+  readonly nothing: string;
+  check(messages: readonly MessageHistory[], setting: Setting): Findings;
+}
+
+/** `message 17 of key 3`. */
+export const nameOf = ({ key, value }: MessageHistory): string =>
+  `${value == null ? 'a message' : `message ${showJson(value)}`}${key == null ? '' : ` of key ${showJson(key)}`}`;
+
+export const faultSentence = (fault: string | undefined): string =>
+  fault === undefined ? '' : ` The likely cause: ${fault}.`;
+
+/** What became of a delivery, after the consumer's name. */
+export function outcomeOf({ receipts, status, answered, error }: Transfer, { when }: Setting): string {
+  if (receipts === 0) return error === undefined ? 'never got it' : `never got it (${error})`;
+  if (answered === undefined) return 'got it and never answered';
+  if (status === 'ok') return `acknowledged it ${when(answered)}`;
+  return `${status === 'no' ? 'rejected it' : 'failed'} ${when(answered)}${error ? ` (${error})` : ''}`;
+}

@@ -1,0 +1,71 @@
+/**
+ * `at-least-once`: no confirmed message is lost, and only published ones are delivered. These are the rules of Jepsen's
+ * `total-queue`, with what the broker still holds in the place of the final drain.
+ */
+import { fateOf, firstOk, type MessageHistory } from '../../history/deliveries.js';
+import {
+  type DeliveryChecker,
+  faultSentence,
+  nameOf,
+  outcomeOf,
+  type Setting,
+  type Violation,
+} from './checker.js';
+
+export const atLeastOnce: DeliveryChecker = {
+  offence: 'lost',
+  nothing: 'no confirmed message has left the queue',
+  check(messages, setting) {
+    const confirmed = messages.filter(
+      (each) => firstOk(each.publishes) !== undefined && fateOf(each) !== 'held',
+    );
+    const lost = confirmed.filter((each) => ['missing', 'dropped'].includes(fateOf(each)));
+    const unexpected = messages.filter((each) => each.publishes.length === 0 && each.deliveries.length > 0);
+    return {
+      judged: confirmed.length + unexpected.length,
+      ...(unexpected.length > 0 && { offence: 'lost or never published' }),
+      violations: [
+        ...lost.map((each) => loss(each, setting)),
+        ...unexpected.map((each) => stranger(each, setting)),
+      ],
+    };
+  },
+};
+
+function loss(message: MessageHistory, setting: Setting): Violation {
+  const { publishes, deliveries, onward, unpublished } = message;
+  const { dropped } = onward ?? message;
+  const { from: producer, to: broker, answered } = firstOk(publishes)!;
+  const last = onward?.last ?? deliveries.at(-1) ?? unpublished?.at(-1);
+  const moment = dropped ?? last?.sent ?? answered!;
+  const isReturned = !unpublished && !onward && last?.answered !== undefined;
+  const nodes =
+    last === undefined ? [unpublished ? producer : broker] : isReturned ? [last.from] : [last.to, last.from];
+  // A broker may lose a message long after a consumer has returned it; a producer loses it when it gives up.
+  const suspects: Violation['suspects'] = dropped
+    ? undefined
+    : [moment, unpublished && last?.answered, nodes];
+  const cause = () => {
+    if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
+    if (onward !== undefined)
+      return `it went to ${onward.last.to} as a dead letter ${setting.when(moment)}, and no broker holds it`;
+    if (last === undefined)
+      return unpublished
+        ? 'it was never published'
+        : 'it was never delivered, and the broker no longer holds it';
+    return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker holds it`;
+  };
+  const explain = () =>
+    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(answered!)}, but ${cause()}.` +
+    faultSentence(suspects && setting.fault(...suspects));
+  return { messages: [message], moment, suspects, explain };
+}
+
+function stranger(message: MessageHistory, { when }: Setting): Violation {
+  const { to, sent } = message.deliveries[0]!;
+  return {
+    messages: [message],
+    moment: sent,
+    explain: () => `${nameOf(message)} was delivered to ${to} ${when(sent)}, but never published.`,
+  };
+}

@@ -1,0 +1,87 @@
+/**
+ * `in-order`: if a message was confirmed before another one of its key was published, it is acknowledged first.
+ * Concurrent publishes have no order. Only the first acknowledgement counts; repeats and losses have their own checkers.
+ */
+import { groupedBy } from '../../../kernel/collect.js';
+import { firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
+import { jsonKey } from '../objects/value.js';
+import {
+  type DeliveryChecker,
+  faultSentence,
+  nameOf,
+  outcomeOf,
+  type Setting,
+  type Violation,
+} from './checker.js';
+
+/** An acknowledged message, with the positions of its events. */
+interface Done {
+  readonly message: MessageHistory;
+  readonly ack: Transfer;
+  readonly published: number;
+  readonly confirmed: number;
+  readonly earliest: number;
+  readonly latest: number;
+}
+
+export const inOrder: DeliveryChecker = {
+  offence: 'overtaken',
+  nothing: 'no two messages of one key were published one after the other and acknowledged',
+  check(messages, setting) {
+    const all = messages.flatMap((message) => doneOf(message, setting));
+    const violations: Violation[] = [];
+    let judged = 0;
+    for (const own of groupedBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
+      const later = own.toSorted((a, b) => a.published - b.published);
+      // Goes back in time. Of the messages published after a confirmation, `fastest` was acknowledged first.
+      let fastest: Done | undefined;
+      for (const one of own.toSorted((a, b) => b.confirmed - a.confirmed)) {
+        while (later.length > 0 && later.at(-1)!.published > one.confirmed) {
+          const next = later.pop()!;
+          if (fastest === undefined || next.latest < fastest.latest) fastest = next;
+        }
+        if (fastest === undefined) continue;
+        judged++;
+        if (fastest.latest < one.earliest) violations.push(overtaken(one, fastest, setting));
+      }
+    }
+    return { judged, violations };
+  },
+};
+
+function doneOf(message: MessageHistory, setting: Setting): Done[] {
+  const { publishes, deliveries } = message;
+  const ack = firstOk(deliveries);
+  if (ack === undefined || publishes.length === 0) return [];
+  const acks = deliveries.filter(({ status }) => status === 'ok');
+  return [
+    {
+      message,
+      ack,
+      published: publishes[0]!.sent.position,
+      confirmed: firstOk(publishes)?.answered?.position ?? Number.MAX_SAFE_INTEGER,
+      earliest: acks.reduce((least, each) => Math.min(least, setting.earliest(each)), Infinity),
+      latest: ack.answered!.position,
+    },
+  ];
+}
+
+function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violation {
+  const { when } = setting;
+  const explain = () => {
+    const first = message.deliveries[0]!;
+    const confirmed = firstOk(message.publishes)!.answered!;
+    const overlap =
+      ack.sent.position < by.latest ? 'Both were in progress at once' : 'The broker sent them in that order';
+    const cause =
+      first === ack
+        ? overlap
+        : `The earlier one was first sent to ${first.to}, which ${outcomeOf(first, setting)}`;
+    return (
+      `${nameOf(message)} was confirmed ${when(confirmed)}, before ${nameOf(by.message)} was published. But ` +
+      `${by.ack.to} acknowledged the later one ${when(by.ack.answered!)}, and ${ack.to} the earlier one ${when(ack.answered!)}. ` +
+      `${cause}.${faultSentence(setting.fault(confirmed, ack.answered, [first.to, first.from]))}`
+    );
+  };
+  return { messages: [message, by.message], moment: ack.answered!, explain };
+}

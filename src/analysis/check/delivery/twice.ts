@@ -1,0 +1,116 @@
+/** Messages that come twice: received twice (as in Jepsen's `queue`), processed twice, or without the flag `redelivered`. */
+import { sumOf } from '../../../kernel/collect.js';
+import type { MessageHistory, Transfer } from '../../history/deliveries.js';
+import { type DeliveryChecker, faultSentence, nameOf, outcomeOf, type Setting } from './checker.js';
+
+/** Two deliveries of a message; the same one twice if the network duplicated it. */
+interface Repeat {
+  readonly first: Transfer;
+  readonly second: Transfer;
+  /** Continues the sentence about the second. */
+  readonly detail?: string;
+}
+
+export const atMostOnce: DeliveryChecker = {
+  offence: 'received twice',
+  nothing: 'no consumer received a message',
+  check: repeats(
+    (received) => received.length > 0,
+    ([first, second]) =>
+      first!.receipts > 1 ? { first: first!, second: first! } : second && { first: first!, second },
+  ),
+};
+
+const ACK = ['an acknowledgement'];
+
+/** A consumer that calls no other group to change something has processed a message when it acknowledges it. */
+const effectsOf = ({ effects, status }: Transfer) => effects ?? (status === 'ok' ? ACK : []);
+
+export const noDuplicates: DeliveryChecker = {
+  offence: 'processed twice',
+  nothing: 'no consumer processed a message',
+  check: repeats(
+    (received) => received.some((each) => effectsOf(each).length > 0),
+    (received) => {
+      const done = new Map<string, Transfer>();
+      for (const second of received)
+        for (const effect of effectsOf(second)) {
+          const first = second.receipts > 1 && second.effects === undefined ? second : done.get(effect);
+          if (first !== undefined) return { first, second, detail: `, and both led to ${effect}` };
+          done.set(effect, second);
+        }
+      return undefined;
+    },
+  ),
+};
+
+export const duplicatesFlagged: DeliveryChecker = {
+  offence: 'repeated without the flag redelivered',
+  nothing: 'no message was delivered twice, except for copies that were published again',
+  check: repeats(
+    ([, ...later], { publishes }) =>
+      later.length >= Math.max(1, copiesIn(publishes)) || later.some(({ redelivered }) => redelivered),
+    ([first, ...later], { publishes }) => {
+      // Each copy that a producer has published is new to the broker.
+      const second = later.filter(({ redelivered }) => !redelivered)[Math.max(1, copiesIn(publishes)) - 1];
+      return second && { first: first!, second, detail: ' as a new message' };
+    },
+  ),
+};
+
+/** Number of publishes that may have taken effect. */
+const copiesIn = (publishes: readonly Transfer[]): number =>
+  sumOf(publishes, ({ status = 'unknown', receipts }) =>
+    status === 'ok' || status === 'unknown' ? receipts : 0,
+  );
+
+function repeats(
+  isJudged: (received: readonly Transfer[], message: MessageHistory) => boolean,
+  find: (received: readonly Transfer[], message: MessageHistory) => Repeat | undefined,
+): DeliveryChecker['check'] {
+  return (messages, setting) => {
+    let judged = 0;
+    const violations = messages.flatMap((message) => {
+      const received = message.deliveries.filter(({ receipts }) => receipts > 0);
+      if (!isJudged(received, message)) return [];
+      judged++;
+      const repeat = find(received, message);
+      if (repeat === undefined) return [];
+      const moment = repeat.second.answered ?? repeat.second.sent;
+      return [{ messages: [message], moment, explain: () => explain(message, repeat, setting) }];
+    });
+    return { judged, violations };
+  };
+}
+
+function explain(message: MessageHistory, repeat: Repeat, setting: Setting): string {
+  const { first, second, detail = '' } = repeat;
+  const once = `${nameOf(message)} was sent to ${first.to} ${setting.when(first.sent)}`;
+  if (first === second) return `${once}, and the network duplicated it.`;
+  return `${once} and again to ${second.to} ${setting.when(second.sent)}${detail}. ${causeOf(message, repeat, setting)}`;
+}
+
+function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat, setting: Setting): string {
+  const [one, again] = publishes.filter((each) => copiesIn([each]) > 0);
+  if (
+    !second.redelivered &&
+    dead !== undefined &&
+    first.sent.position < dead.position &&
+    dead.position < second.sent.position
+  )
+    return `It had become a dead letter ${setting.when(dead)}, and came back.`;
+  if (!second.redelivered && one !== undefined && one.receipts > 1)
+    return 'The network had duplicated its publish.';
+  if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position) {
+    const fault = setting.fault(one!.sent, again.sent, [one!.from, one!.to]);
+    return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', as after a timeout' : ''}.${faultSentence(fault)}`;
+  }
+  const fault = faultSentence(
+    setting.fault(first.sent, second.answered ?? second.sent, [first.to, first.from]),
+  );
+  const outcome = `The first time, ${first.to} ${outcomeOf(first, setting)}`;
+  const isLate = (first.answered?.position ?? Infinity) > second.sent.position;
+  if (fault !== '') return `${outcome}.${fault}`;
+  if (isLate) return `${outcome}: the broker did not wait that long (a timeout).`;
+  return first.status === 'ok' ? `${outcome}; that was lost, or arrived after a timeout.` : `${outcome}.`;
+}

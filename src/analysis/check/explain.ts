@@ -1,0 +1,197 @@
+/** Turns a failed linearizability search into an explanation with the relevant operations. */
+import { byStart } from '../../kernel/collect.js';
+import type { Json, Operation } from '../history/history.js';
+import { tellFailedEffect } from './failed-effects.js';
+import type { Explanation } from './judgement.js';
+import {
+  type Call,
+  type Contradiction,
+  ILLEGAL,
+  type Specification,
+  type State,
+} from './objects/specification.js';
+import { showJson } from './objects/value.js';
+import type { Partition } from './partition.js';
+import type { Prefix, Stuck } from './search/prefix.js';
+
+/** Maximum number of state changes shown per order. */
+const CHANGES_SHOWN = 3;
+const STATES_SHOWN = 4;
+
+export function explainStuck(
+  spec: Specification,
+  { key, operations, refuted }: Pick<Partition, 'key' | 'operations' | 'refuted'>,
+  stuck: Stuck,
+  failed: readonly Operation[],
+): Explanation {
+  const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
+  const best = stuck.prefixes[0];
+  const answer = stuck.operation;
+  const missed = best === undefined ? undefined : lastChance(spec, best, answer);
+  // If the answer was legal in an earlier state, failed operations are not needed to explain it.
+  const isKnown = spec.needs !== undefined || stuck.since <= (operations[0]?.start ?? 0);
+  const states = isKnown ? stuck.prefixes.map(({ state }) => state) : [];
+  const own =
+    spec.tell?.(operations, answer) ??
+    (missed === undefined ? tellFailedEffect(spec, { states, answer, operations, failed }) : undefined) ??
+    (refuted?.latest?.id === answer.id ? refuted.tell(operations, answer) : undefined);
+  if (own !== undefined) {
+    const window = [...new Set([...own.window, answer])].sort(byStart);
+    return { window, explanation: explainContradiction(spec, key, operations, answer, own) };
+  }
+  const shown = new Set<Operation>([stuck.operation, ...stuck.open.filter((open) => !isIdle(spec, open))]);
+  for (const { from, steps } of stuck.prefixes) {
+    for (const operation of lastChanges(spec, from, steps)) shown.add(operation);
+  }
+  if (missed?.ended !== undefined) shown.add(missed.ended);
+  if (missed?.made !== undefined) shown.add(missed.made);
+  // Orders may contain operations in the state known at that time; shows the final ones.
+  const ids = new Set([...shown].map(({ id }) => id));
+  const window = operations.filter(({ id }) => ids.has(id));
+  const sentences = [
+    opening(spec, key, stuck.operation, timed),
+    statesSentence(spec, stuck),
+    chanceSentence(spec, operations, stuck, missed, timed),
+    openSentence(spec, operations, stuck, timed),
+  ];
+  return { window, explanation: sentences.filter((sentence) => sentence !== '').join(' ') };
+}
+
+/** Explains a contradiction that the specification found itself. */
+export function explainContradiction(
+  spec: Specification,
+  key: Json | undefined,
+  operations: readonly Operation[],
+  stuckAt: Operation,
+  { because, whole }: Contradiction,
+): string {
+  const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
+  const text = because.map((word) => {
+    if (typeof word === 'string') return word;
+    if ('nameOf' in word) return nameOf(spec, word.nameOf);
+    if ('invocationOf' in word) return when(word.invocationOf.invokedAt, word.invocationOf.start, timed);
+    return when(word.completionOf.completedAt, word.completionOf.end, timed);
+  });
+  // Avoids "from at 3 s", because times are formatted as "at 3 s".
+  const story = text.join('').replace(/\b(from|to|since|and) at /g, '$1 ');
+  const first = opening(spec, key, stuckAt, timed);
+  if (!whole) return `${first} ${story}`;
+  const isNamed = because.some(
+    (word) => typeof word !== 'string' && Object.values(word).some(({ id }: Operation) => id === stuckAt.id),
+  );
+  return isNamed ? story : `${story} ${first}`;
+}
+
+/** The last operations of an order that changed the state. */
+function lastChanges(spec: Specification, from: State, steps: Prefix['steps']): Operation[] {
+  const changes: Operation[] = [];
+  for (let at = steps.length - 1; at >= 0 && changes.length < CHANGES_SHOWN; at--) {
+    const before = at === 0 ? from : steps[at - 1]!.state;
+    const step = steps[at] as Prefix['steps'][number];
+    if (spec.key(before) !== spec.key(step.state)) changes.push(step.operation);
+  }
+  return changes;
+}
+
+interface Chance {
+  /** The operation that led to the last state in which the call was legal; absent if the order starts there. */
+  readonly made: Operation | undefined;
+  /** The operation that ended that state. */
+  readonly ended: Operation | undefined;
+  /** Whether the call and that operation exclude each other: neither is legal after the other. */
+  readonly excluded: boolean;
+}
+
+/** The last point of an order at which the call would have been legal. */
+function lastChance(spec: Specification, prefix: Prefix, call: Call): Chance | undefined {
+  for (let at = prefix.steps.length - 1; at >= -1; at--) {
+    const state = at === -1 ? prefix.from : prefix.steps[at]!.state;
+    if (spec.step(state, call) === ILLEGAL) continue;
+    const ended = prefix.steps[at + 1]?.operation;
+    const after = spec.step(state, call);
+    const excluded = ended !== undefined && after !== ILLEGAL && spec.step(after, ended) === ILLEGAL;
+    return { made: prefix.steps[at]?.operation, ended, excluded };
+  }
+  return undefined;
+}
+
+function opening(spec: Specification, key: Json | undefined, operation: Operation, timed: boolean): string {
+  const where = key === undefined ? '' : ` on key ${showJson(key)}`;
+  const by = operation.node === undefined ? '' : `, answered by ${operation.node},`;
+  return `No order of the operations${where} explains ${nameOf(spec, operation)}${by} which completed ${when(operation.completedAt, operation.end, timed)}.`;
+}
+
+function statesSentence(spec: Specification, { prefixes, operation }: Stuck): string {
+  if (prefixes.length === 0) return '';
+  const differences = prefixes.flatMap(({ state }) => spec.difference?.(state, operation) ?? []);
+  const [nearest] = differences.sort((a, b) => a.size - b.size);
+  const compared =
+    nearest === undefined
+      ? ''
+      : ` Compared with ${prefixes.length === 1 ? 'that' : 'the nearest of them'}, this answer ${nearest.text}.`;
+  const states = prefixes.slice(0, STATES_SHOWN).map(({ state }) => spec.describeState(state));
+  const more = prefixes.length > STATES_SHOWN ? ' or another' : '';
+  return `Every order that explains all that completed before leaves the ${spec.name} as ${states.join(' or ')}${more}.${compared}`;
+}
+
+function chanceSentence(
+  spec: Specification,
+  operations: readonly Operation[],
+  { operation, since }: Stuck,
+  missed: Chance | undefined,
+  timed: boolean,
+): string {
+  if (missed === undefined) {
+    const all = operations[0] !== undefined && since <= operations[0].start;
+    return all ? 'It would not have been legal at any point of the longest of them.' : '';
+  }
+  if (missed.ended === undefined) return '';
+  const { ended, excluded } = missed;
+  const after = missed.made === undefined ? '' : ` after ${nameOf(spec, missed.made)}`;
+  const over =
+    ended.end < operation.start
+      ? `, which completed ${when(ended.completedAt, ended.end, timed)}, before this one was even invoked (${when(operation.invokedAt, operation.start, timed)})`
+      : excluded
+        ? ', which went on at the same time: whichever of the two came first, the other cannot have succeeded'
+        : ', which went on at the same time';
+  return `In the longest of them it would last have been legal${after}, until ${nameOf(spec, ended)}${over}.`;
+}
+
+/** Whether it is a read without an answer, which needs no explanation. */
+const isIdle = (spec: Specification, operation: Operation): boolean =>
+  operation.outcome === 'info' && spec.isRead?.(operation) === true;
+
+function openSentence(
+  spec: Specification,
+  operations: readonly Operation[],
+  { operation, open }: Stuck,
+  timed: boolean,
+): string {
+  const beside = open.filter((other) => other !== operation);
+  if (beside.length === 0) {
+    const isBeside = ({ id, start, end }: Operation) =>
+      id !== operation.id && start < operation.end && end > operation.start;
+    return operations.some(isBeside) ? '' : 'Nothing else was going on at that time.';
+  }
+  const others = beside.filter((other) => !isIdle(spec, other));
+  if (others.length === 0) return 'Nothing else was open at that time but reads that were never answered.';
+  const unfinished = others.filter(({ outcome }) => outcome === 'info');
+  const shown = others.slice(0, STATES_SHOWN).map((other) => {
+    const since = `since ${when(other.invokedAt, other.start, timed).replace(/^at /, '')}`;
+    return `${nameOf(spec, other)} (${other.outcome === 'info' ? 'never completed, ' : ''}${since})`;
+  });
+  const more = others.length > STATES_SHOWN ? ` and ${others.length - STATES_SHOWN} more` : '';
+  const count = unfinished.length > 0 ? `, ${unfinished.length} of them unfinished for ever` : '';
+  return `Open beside it: ${shown.join(', ')}${more}${count}; none of them helps.`;
+}
+
+/** An operation in a sentence: `"read 3" of process 5 (event 12)`. */
+export function nameOf(spec: Pick<Specification, 'describeCall'>, operation: Operation): string {
+  return `"${spec.describeCall(operation)}" of process ${operation.process} (event ${operation.start})`;
+}
+
+/** The time in seconds if the history has times, else the position. */
+export function when(time: number | undefined, position: number, timed: boolean): string {
+  if (!timed || time === undefined) return `at event ${position}`;
+  return `at ${(Math.round(time / 1e3) / 1e6).toString()} s`;
+}

@@ -1,0 +1,63 @@
+/**
+ * Explains answers that are possible only if an operation that was reported as failed took effect: either its effect
+ * was seen and then undone (a dirty read), or it should have been recorded as `info`.
+ */
+import { byStart } from '../../kernel/collect.js';
+import type { Operation } from '../history/history.js';
+import { type Contradiction, ILLEGAL, type Specification, type State } from './objects/specification.js';
+import { jsonKey } from './objects/value.js';
+
+/** Maximum number of failed operations to try, the last ones first. */
+const TRIED_MAX = 1000;
+
+interface Unexplained {
+  /** Possible states after everything that completed before. */
+  readonly states: readonly State[];
+  readonly answer: Operation;
+  /** Operations that did not fail. */
+  readonly operations: readonly Operation[];
+  readonly failed: readonly Operation[];
+}
+
+/** `undefined` if no single failed operation explains the answer, or another explanation is possible. */
+export function tellFailedEffect(spec: Specification, all: Unexplained): Contradiction | undefined {
+  const { answer, operations } = all;
+  const needed = spec.needs?.(answer);
+  if (needed !== undefined && operations.some((one) => one !== answer && spec.leaves?.(one) === needed))
+    return undefined;
+  const cause = failedBehind(spec, all);
+  if (cause === undefined) return undefined;
+  const isUndone = cause.end > answer.end;
+  const because = isUndone
+    ? [', which failed ', { completionOf: cause }, ': a dirty read.']
+    : [
+        ', which had been reported as failed ',
+        { completionOf: cause },
+        '. So it did happen: what may have happened has to be recorded as info, not as fail.',
+      ];
+  return {
+    window: [cause, answer].sort(byStart),
+    because: ['It shows the effect of ', { nameOf: cause }, ...because],
+  };
+}
+
+function failedBehind(
+  spec: Specification,
+  { states, answer, operations, failed }: Unexplained,
+): Operation | undefined {
+  const key = keyOf(answer);
+  const begun = failed.filter((one) => one.start < answer.end && keyOf(one) === key).slice(-TRIED_MAX);
+  const explains = (each: Operation) =>
+    states.some((state) => {
+      const after = spec.step(state, { ...each, outcome: 'info' });
+      return after !== ILLEGAL && spec.step(after, answer) !== ILLEGAL;
+    });
+  const found = begun.findLast(explains);
+  if (found !== undefined || answer.output === null) return found;
+  // Elements that come out of a queue were added long before.
+  const shown = jsonKey(answer.output);
+  const isShown = ({ input }: Operation) => input !== null && jsonKey(input) === shown;
+  return operations.some((one) => one !== answer && isShown(one)) ? undefined : begun.findLast(isShown);
+}
+
+const keyOf = ({ key }: Operation) => (key === undefined ? undefined : jsonKey(key));

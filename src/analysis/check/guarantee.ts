@@ -1,0 +1,30 @@
+/** Options and results of all checkers of guarantees. */
+import type { Json, Operation } from '../history/history.js';
+import type { Verdict } from '../verdict.js';
+import type { Explanation } from './judgement.js';
+
+export interface GuaranteeOptions {
+  /** `register`, `cas-register` or `list-append`. */
+  readonly object: string;
+  /** Initial value of all registers; default `null`. */
+  readonly initial?: Json;
+  /** Selects the operations to judge; default all. The others still count as part of the history. */
+  readonly of?: (operation: Operation) => boolean;
+}
+
+export interface SessionResult {
+  readonly verdict: Verdict;
+  /** Why the verdict is `unknown`, or why nothing was judged. */
+  readonly reason?: string;
+  /** Number of operations that the guarantee applies to and whose answers can show a violation. */
+  readonly judged: number;
+  readonly failure?: Explanation;
+}
+
+export const undecided = (reason: string): SessionResult => ({ verdict: 'unknown', reason, judged: 0 });
+
+export const broken = (judged: number, failure: Explanation): SessionResult => ({
+  verdict: 'invalid',
+  judged: Math.max(1, judged),
+  failure,
+});

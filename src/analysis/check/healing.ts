@@ -1,0 +1,27 @@
+/**
+ * When a run was without faults again: the end of the last fault that ended, and of the messages and syncs that it
+ * delayed. Faults that last until the end of the run are ignored, because only a minority has them.
+ */
+import type { Instant } from '../../kernel/time.js';
+import type { FaultRecord, RunRecord } from '../run-record.js';
+
+export interface Healing {
+  readonly at: Instant;
+  /** The fault that ended last, as in the scenario; `undefined` if there was none, and then `at` is the start. */
+  readonly last: string | undefined;
+}
+
+export function healingOf({ faults, endedAt }: Pick<RunRecord, 'faults' | 'endedAt'>): Healing {
+  let healed: Healing = { at: 0, last: undefined };
+  for (const fault of faults) {
+    const at = calmAt(fault);
+    if (fault.nodes.length > 0 && overAt(fault) < endedAt && at >= healed.at)
+      healed = { at, last: fault.text };
+  }
+  return healed;
+}
+
+export const overAt = ({ to, settledAt = to }: FaultRecord): Instant => Math.max(to, settledAt);
+
+/** When the fault is over, and the syncs that it slowed are complete. */
+export const calmAt = (fault: FaultRecord): Instant => Math.max(overAt(fault), fault.syncedAt ?? 0);

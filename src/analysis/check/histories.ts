@@ -1,0 +1,230 @@
+/**
+ * Judges claims about the histories of one run: linearizability, consistency, session guarantees, staleness, and
+ * counted objects.
+ *
+ * All claims consider every operation on the objects that a client group uses. The linearizability checker is an
+ * argument; if a checker crashes, the result is `unknown`.
+ */
+
+import { filtered, mapped, pushTo } from '../../kernel/collect.js';
+import { formatCount } from '../format.js';
+import type { ConsistencyName, GuaranteeName, StalenessBound } from '../history/guarantee-names.js';
+import type { Operation } from '../history/history.js';
+import type { ClaimedTally } from '../history/tally-names.js';
+import { orderedVersions } from '../history/version-order.js';
+import type { RunRecord } from '../run-record.js';
+import { checkConsistency, checkStaleness } from './consistency.js';
+import type { SessionResult } from './guarantee.js';
+import {
+  type JudgedClients,
+  type Judgement,
+  judgedNothing,
+  judgement,
+  type LinearizabilityCheck,
+  type LinearizabilityOutcome,
+  type OperationRef,
+} from './judgement.js';
+import { heldAtEnd } from './lost-updates/held.js';
+import { jsonKey } from './objects/value.js';
+import { checkSessionGuarantee } from './session-guarantees.js';
+import type { KnownOrder } from './sessions/order.js';
+import { tellStalest } from './staleness/tell.js';
+import { checkTally } from './tallies.js';
+
+export interface HistoryEvidence {
+  readonly scenario: { readonly clients: readonly JudgedClients[] };
+  readonly record: Pick<RunRecord, 'clients' | 'faults' | 'contents' | 'orders'>;
+}
+
+export function judgeLinearizable(
+  client: string,
+  evidence: HistoryEvidence,
+  linearizable: LinearizabilityCheck,
+): Judgement {
+  return judgeHistory(client, evidence, ({ object }, history) =>
+    linearizable(
+      mapped(history, ({ operation }, id) => (operation.id === id ? operation : { ...operation, id })),
+      object,
+    ),
+  );
+}
+
+/** Judges the sessions of this group; operations of others on its objects count as part of the history. */
+export function judgeSessions(
+  guarantee: GuaranteeName,
+  client: string,
+  evidence: HistoryEvidence,
+): Judgement {
+  return judgeSome(client, evidence, (operations, { object }, of) =>
+    checkSessionGuarantee(operations, guarantee, {
+      ...{ object, of, server: incarnations(evidence.record.faults) },
+    }),
+  );
+}
+
+/** Judges the operations of this group; those of others on its objects count as part of the history. */
+export function judgeConsistency(
+  name: ConsistencyName,
+  client: string,
+  evidence: HistoryEvidence,
+): Judgement {
+  return judgeSome(client, evidence, (operations, { object, target }, of) => {
+    const held = heldAtEnd(evidence.record.contents.find(({ group }) => group === target));
+    return checkConsistency(operations, name, { object, of, ...(held !== undefined && { held }) });
+  });
+}
+
+/** Judges the reads of this group. */
+export function judgeStaleness(bound: StalenessBound, client: string, evidence: HistoryEvidence): Judgement {
+  return judgeSome(client, evidence, (operations, { object, target }, of) => {
+    const order = orderOf(evidence.record, target);
+    return checkStaleness(operations, bound, { object, of, ...(order !== undefined && { order }) });
+  });
+}
+
+type Judge = (
+  operations: readonly Operation[],
+  group: JudgedClients,
+  of: (operation: Operation) => boolean,
+) => SessionResult & Partial<Pick<Judgement, 'observed' | 'value'>>;
+
+function judgeSome(client: string, evidence: HistoryEvidence, judge: Judge): Judgement {
+  return judgeHistory(client, evidence, (group, history) => {
+    const owners = new Map(history.map(({ operation, client: owner }) => [operation, owner]));
+    const operations = history.map(operationOf);
+    const result = judge(operations, group, (operation) => owners.get(operation) === client);
+    return { ...withPlaces(result, operations), observed: result.observed, value: result.value };
+  });
+}
+
+/** Judges all elements, amounts or ids of the objects that this group uses. */
+export function judgeTally(checker: ClaimedTally, client: string, evidence: HistoryEvidence): Judgement {
+  return judgeHistory(client, evidence, (_, history): LinearizabilityOutcome => {
+    const operations = checker === 'pn-counter' ? withFinal(history, client) : history.map(operationOf);
+    const tally = checkTally(operations, checker);
+    const [failure] = tally.failures;
+    return withPlaces({ ...tally, ...(failure !== undefined && { failure }) }, operations);
+  });
+}
+
+/** An explanation with references to the operations in the run's history. */
+function withPlaces(
+  { verdict, judged, reason = '', failure }: SessionResult,
+  operations: readonly Operation[],
+): LinearizabilityOutcome {
+  const places = new Map(operations.map((operation, i) => [operation, i]));
+  const window = failure?.window.map((operation) => places.get(operation)!) ?? [];
+  return { verdict, judged, explanation: failure?.explanation ?? reason, window };
+}
+
+const operationOf = ({ operation }: Owned): Operation => operation;
+
+/** Marks the group's reads that began after everything else had been answered as final reads. */
+function withFinal(history: readonly Owned[], client: string): readonly Operation[] {
+  const changes = history.filter(({ operation: { f, end } }) => f !== 'read' && Number.isFinite(end));
+  const settled = changes.reduce((latest, { operation: { end } }) => Math.max(latest, end), -1);
+  return history.map(({ operation, client: owner }) =>
+    owner === client && operation.f === 'read' && operation.start > settled
+      ? { ...operation, final: true }
+      : operation,
+  );
+}
+
+/** The order in which the versions of a key took effect, as reported by the nodes. */
+function orderOf({ orders }: Pick<RunRecord, 'orders'>, target: string): KnownOrder | undefined {
+  const stores = orders.filter(({ reports }) => reports.length > 0);
+  const hits = orders.flatMap((each) => each.hits ?? []);
+  // Caches have the versions of their store, unless they acknowledge writes themselves.
+  const isCached = stores.length === 1 && hits.length > 0 && hits.every(({ f }) => f !== 'write');
+  const own = isCached ? stores[0] : orders.find(({ group }) => group === target);
+  if (own === undefined) return undefined;
+  const byKey = new Map(orderedVersions(own).map(({ key, values }) => [jsonKey(key), values]));
+  return (key) => byKey.get(jsonKey(key ?? null));
+}
+
+/** Names each node's incarnation, because a node need not have what it lost in a crash. */
+function incarnations(faults: RunRecord['faults']): (operation: Operation) => string | undefined {
+  const crashes = new Map<string, number[]>();
+  for (const { kind, from, nodes } of faults) {
+    if (kind !== 'crash') continue;
+    for (const node of nodes) pushTo(crashes, node, from);
+  }
+  return ({ node, completedAt = 0 }) => {
+    const before = node === undefined ? undefined : crashes.get(node);
+    return before === undefined ? node : `${node} ${before.filter((at) => at <= completedAt).length}`;
+  };
+}
+
+type Outcome = LinearizabilityOutcome & {
+  readonly observed?: string | undefined;
+  readonly value?: number | undefined;
+};
+
+interface Owned {
+  readonly client: string;
+  readonly operation: Operation;
+}
+
+function judgeHistory(
+  client: string,
+  { scenario, record }: HistoryEvidence,
+  check: (group: JudgedClients, history: readonly Owned[]) => Outcome,
+): Judgement {
+  const group = scenario.clients.find(({ name }) => name === client);
+  const own = record.clients.find(({ name }) => name === client);
+  if (group === undefined || own === undefined) return judgedNothing(`there are no clients ${client}`);
+  if (own.operations.length === 0) return judgedNothing(`${client} did no operation`);
+  const history = sharedHistory(group, { scenario, record });
+  try {
+    const outcome = check(group, history);
+    if (outcome.judged === 0 && outcome.verdict === 'valid')
+      return judgedNothing(outcome.explanation || `no operation of ${client} could be judged`);
+    // Without answers, any order explains the history.
+    if (outcome.verdict === 'valid' && !history.some(({ operation }) => operation.outcome === 'ok'))
+      return judgedNothing(`no operation of ${client} was answered ok`);
+    const window = outcome.window.map((id): OperationRef => {
+      const { client: owner, operation } = history[id]!;
+      return { client: owner, id: operation.id };
+    });
+    const seen = outcome.observed ?? formatCount(outcome.judged, 'operation');
+    const figure = outcome.value === undefined ? {} : { value: outcome.value };
+    if (outcome.verdict === 'valid') return judgement('valid', seen, outcome.judged, figure);
+    const suspects = outcome.window.map((id) => history[id]!.operation);
+    const stale =
+      outcome.verdict === 'invalid'
+        ? tellStalest(
+            suspects,
+            history.map(({ operation }) => operation),
+            {
+              object: group.object,
+              // Only the claim `staleness` has a figure.
+              isTold: outcome.value !== undefined,
+              faults: record.faults,
+              order: orderOf(record, group.target),
+              hits: record.orders.flatMap(({ hits = [] }) => hits),
+            },
+          )
+        : '';
+    const reason = `${outcome.explanation}${stale === '' ? '' : ` ${stale}`}`;
+    return judgement(outcome.verdict, seen, outcome.judged, { reason, window, ...figure });
+  } catch (error) {
+    const reason = `the checker crashed: ${error instanceof Error ? error.message : String(error)}`;
+    return judgement('unknown', reason, 0, { reason });
+  }
+}
+
+/**
+ * All operations on the client's objects, sorted by invocation. Includes other groups with the same target, because
+ * without their writes a correct history would look wrong.
+ */
+function sharedHistory({ target }: JudgedClients, { scenario, record }: HistoryEvidence): Owned[] {
+  const sharing = filtered(record.clients, ({ name }) =>
+    scenario.clients.some((each) => each.name === name && each.target === target),
+  );
+  const histories = mapped(sharing, ({ name, operations }) =>
+    mapped(operations, (operation): Owned => ({ client: name, operation })),
+  );
+  return histories.length === 1
+    ? histories[0]!
+    : histories.flat().sort((a, b) => a.operation.start - b.operation.start);
+}

@@ -1,0 +1,121 @@
+/** Judges the transactions of a run by an isolation level, or by one anomaly. */
+import { formatCount } from '../format.js';
+import { type MicroOp, plainReads, type Transaction } from '../history/transaction.js';
+import { type Judgement, judgedNothing, judgement } from './judgement.js';
+import { show } from './transactions/findings.js';
+import { checkByLevels } from './transactions/implied.js';
+import type { IsolationLevel } from './transactions/levels.js';
+import {
+  judgeSent,
+  malformed,
+  refOf,
+  type Sent,
+  stepsOf,
+  type TransactionEvidence,
+} from './transactions/of-run.js';
+import { withSettledReads } from './transactions/settled.js';
+import type { Anomaly, TransactionOptions } from './transactions.js';
+
+/** Maximum number of transactions that an explanation lists. */
+const LISTED_MAX = 6;
+
+export const judgeLevel = (level: IsolationLevel, client: string, evidence: TransactionEvidence): Judgement =>
+  judge(client, evidence, { levels: [level] });
+
+/** Invalid if the anomaly or a special case of it occurs. A write is assumed to follow its transaction's read of the key. */
+export const judgeAbsence = (anomaly: string, client: string, evidence: TransactionEvidence): Judgement =>
+  anomaly === 'write-skew'
+    ? judge(client, evidence, { anomalies: ['G2-item'], assume: ['wfr-keys'] }, isWriteSkew)
+    : judge(client, evidence, { anomalies: [anomaly], assume: ['wfr-keys'] });
+
+const isWriteSkew = ({ type, cycle = [] }: Anomaly): boolean =>
+  type === 'G2-item' && new Set(cycle.filter(({ kind }) => kind === 'rw').map(({ key }) => key)).size > 1;
+
+function judge(
+  client: string,
+  evidence: TransactionEvidence,
+  options: Omit<TransactionOptions, 'model'>,
+  counts: (anomaly: Anomaly) => boolean = () => true,
+): Judgement {
+  const target = evidence.scenario.clients.find(({ name }) => name === client)?.target;
+  return judgeSent(target, evidence, (sent) => {
+    // Adya's repeatable read and the anomalies named `-item` ignore predicates.
+    const onItems =
+      options.levels?.[0] === 'repeatable-read' || options.anomalies?.[0]?.includes('-item') === true;
+    const transactions = sent.map((each, id) => transactionOf(each, id, onItems));
+    const lists = transactions.some(({ steps }) => steps.some((step) => step[0] === 'append'));
+    const odd = lists ? transactions.find(({ steps }) => steps.some(readsNoList)) : undefined;
+    if (odd !== undefined) return malformed(sent[odd.id]!, 'a list or null as the value of a read');
+    const mayBeDirty =
+      options.levels?.[0]?.endsWith('read-uncommitted') ?? options.anomalies?.[0]?.startsWith('G0');
+    const trusted = lists && mayBeDirty ? withSettledReads(transactions) : transactions;
+    const model = lists ? 'list-append' : 'rw-register';
+    const { verdict, reason, types, anomalies, judged } = checkByLevels(trusted, {
+      ...options,
+      model,
+      initial: null,
+    });
+    const seen = formatCount(judged, 'transaction');
+    if (verdict === 'unknown')
+      return types.includes('empty-transaction-graph')
+        ? judgedNothing('no transaction depends on another')
+        : judgement('unknown', seen, judged, { reason });
+    const found = anomalies
+      .filter((each) => types.includes(each.type) && counts(each))
+      .map((each) => (onItems ? each : namedByPredicates(each, sent)));
+    const [first] = found;
+    if (first === undefined) return judgement('valid', seen, judged);
+    const involved = first.transactions.map((id) => sent[id]!);
+    const names = [...new Set(found.map(({ type }) => type))].join(', ');
+    return judgement('invalid', `${names} among ${seen}`, judged, {
+      reason: explain(first, involved),
+      window: involved.map(refOf),
+    });
+  });
+}
+
+/** A cycle through a row that a scan missed is a phantom: G2, not G2-item. */
+function namedByPredicates(anomaly: Anomaly, sent: readonly Sent[]): Anomaly {
+  const isPhantom = anomaly.cycle?.some(
+    ({ kind, from, key }) =>
+      kind === 'rw' && stepsOf(sent[from]!.operation).some((step) => step[0] === 'scan' && step[1] === key),
+  );
+  return isPhantom ? { ...anomaly, type: anomaly.type.replace('-item', '') } : anomaly;
+}
+
+const readsNoList = (step: MicroOp): boolean => step[0] === 'r' && step[2] != null && !Array.isArray(step[2]);
+
+function transactionOf({ operation }: Sent, id: number, onItems: boolean): Transaction {
+  const { process, outcome, start, end } = operation;
+  return {
+    id,
+    process,
+    outcome,
+    start,
+    end,
+    index: start,
+    steps: plainReads(
+      onItems ? stepsOf(operation).filter(([f]) => f !== 'scan') : stepsOf(operation),
+    ) as readonly MicroOp[],
+  };
+}
+
+function explain({ type, cycle, explanation }: Anomaly, involved: readonly Sent[]): string {
+  const listed = involved.slice(0, LISTED_MAX).map(({ client, operation }, i) => {
+    const steps = stepsOf(operation).map(([f, key, value]) => `${f}(${key}, ${show(value)})`);
+    return ` T${i + 1} (${client}#${operation.process}, ${operation.outcome}): ${steps.join(' ')}.`;
+  });
+  const text = `${type}${cycle === undefined ? ' in T1' : ''}: ${explanation}.${listed.join('')}`;
+  return text.replace(/\bT(\d+)\b/g, (name, number) => nameInScript(involved, number - 1) ?? name);
+}
+
+/** The name of the connection, with a prime for each earlier transaction of it; `T0` for lines that name none. */
+function nameInScript(involved: readonly Sent[], place: number): string | undefined {
+  const own = involved[place]?.operation;
+  if (own === undefined || involved.some(({ operation }) => operation.connection === undefined))
+    return undefined;
+  const earlier = involved.filter(
+    ({ operation }) => operation.connection === own.connection && operation.start < own.start,
+  );
+  return (own.connection || 'T0') + '′'.repeat(earlier.length);
+}

@@ -1,0 +1,255 @@
+/**
+ * Linearizability: whether there is an order in which each operation takes effect at one instant between its invocation
+ * and its completion (M. Herlihy and J. Wing, 1990).
+ *
+ * Histories over several keys are judged by key, which is equivalent (locality, ibid. §3.3). The searches take turns
+ * and share a budget, so that a difficult key does not hide a simple violation. If a specification throws, the verdict
+ * is `unknown`.
+ */
+import { filtered } from '../../kernel/collect.js';
+import { InvariantViolation } from '../../kernel/invariant.js';
+import type { Json, Operation } from '../history/history.js';
+import type { ModelAnswer } from '../results/check-result.js';
+import type { Verdict } from '../verdict.js';
+import { decidedFailure } from './decided.js';
+import { explainStuck } from './explain.js';
+import { ILLEGAL, type Specification, type State } from './objects/specification.js';
+import { showJson } from './objects/value.js';
+import { type Partition, type PartitionOptions, partition } from './partition.js';
+import { earliestStuck } from './search/earliest.js';
+import {
+  createSearch,
+  type Progress,
+  SEARCH_DEFAULTS,
+  type Search,
+  type SearchOptions,
+} from './search/search.js';
+import { fitsInZones } from './zones.js';
+
+export interface LinearizabilityBudget {
+  /** Maximum number of steps of the specification, over all keys. */
+  readonly steps: number;
+  /** Maximum number of configurations and states in memory, over all keys. */
+  readonly entries: number;
+}
+
+/** About ten seconds and some hundred megabytes. */
+export const BUDGET_DEFAULTS: LinearizabilityBudget = { steps: 20_000_000, entries: 1_000_000 };
+
+export interface LinearizabilityOptions extends PartitionOptions {
+  readonly budget?: Partial<LinearizabilityBudget>;
+  /** Initial state of every key; default that of the specification. */
+  readonly initial?: Json;
+  readonly search?: SearchOptions;
+}
+
+export type PartitionResult = NonNullable<ModelAnswer['partitions']>[number];
+export type LegalPrefix = NonNullable<NonNullable<ModelAnswer['failure']>['longestPrefixes']>[number];
+
+export interface LinearizabilityFailure {
+  readonly key: Json | undefined;
+  /** The operation with the earliest completion that has no explanation. */
+  readonly stuckAt: Operation;
+  /** The operations that show the contradiction, sorted by invocation. */
+  readonly window: readonly Operation[];
+  /** Position in the history at which the prefixes begin. */
+  readonly since: number;
+  /** The longest orders that explain everything before, one for each state that they lead to, longest first. */
+  readonly longestPrefixes: readonly LegalPrefix[];
+  /** One paragraph. */
+  readonly explanation: string;
+}
+
+export interface LinearizabilityResult {
+  readonly verdict: Verdict;
+  /** Why the verdict is `unknown`. */
+  readonly reason?: string;
+  /** Number of operations judged: all that may have taken effect. Zero if there was nothing to judge. */
+  readonly judged: number;
+  /** Number of operations ignored, because they failed and give no information. */
+  readonly skipped: number;
+  readonly partitions: readonly PartitionResult[];
+  readonly failure?: LinearizabilityFailure;
+  readonly steps: number;
+}
+
+/** Maximum number of steps for finding the earliest completion without an explanation. */
+const EXPLAIN_STEPS_MAX = 3_000_000;
+
+/** Number of steps of a key before the next one's turn; doubles in every round. */
+const SLICE = 10_000;
+
+/**
+ * Judges operations, which must be sorted by invocation. Failed ones are considered only with `failed: 'observed'`, and
+ * if the specification uses them.
+ */
+export function checkLinearizable(
+  operations: readonly Operation[],
+  spec: Specification,
+  options: LinearizabilityOptions = {},
+): LinearizabilityResult {
+  const counts = (one: Operation) =>
+    one.outcome !== 'fail' || (options.failed === 'observed' && spec.tellsWhenFailed?.(one) === true);
+  const failed = operations.filter((one) => !counts(one));
+  const progress: Progressing = { judged: 0, skipped: 0, partitions: [], steps: 0, entries: 0, failed };
+  try {
+    progress.partitions = partition(filtered(operations, counts), options.partition);
+    progress.judged = progress.partitions.reduce((sum, { operations: { length } }) => sum + length, 0);
+    progress.skipped = operations.length - progress.judged;
+    return searchAll(spec, progress, options);
+  } catch (error) {
+    if (error instanceof InvariantViolation) throw error;
+    const message = error instanceof Error ? error.message : String(error);
+    return result(progress, 'unknown', { reason: `the model ${spec.name} failed: ${message}` });
+  }
+}
+
+interface Progressing {
+  judged: number;
+  skipped: number;
+  partitions: readonly Partition[];
+  steps: number;
+  /** Memory used by all active searches. */
+  entries: number;
+  /** Failed operations, which are not judged. */
+  readonly failed: readonly Operation[];
+}
+
+function searchAll(
+  spec: Specification,
+  progress: Progressing,
+  options: LinearizabilityOptions,
+): LinearizabilityResult {
+  const initial = spec.initial(options.initial);
+  if (initial === ILLEGAL) {
+    const reason = `${showJson(options.initial ?? null)} cannot be the first state of a ${spec.name}`;
+    return result(progress, 'unknown', { reason });
+  }
+  const decided = decideAll(spec, initial, progress);
+  if (decided !== undefined) return result(progress, 'invalid', { failure: decided });
+  const budget = { ...BUDGET_DEFAULTS, ...options.budget };
+  let waiting: readonly Partition[] = progress.partitions.filter(({ verdict }) => verdict === 'unknown');
+  for (let slice = SLICE; waiting.length > 0; slice *= 2) {
+    const still: Partition[] = [];
+    for (const [index, part] of waiting.entries()) {
+      part.search ??= createSearch(spec, initial, part.operations, options.search ?? SEARCH_DEFAULTS);
+      const outcome = takeTurn(
+        part,
+        part.search,
+        Math.min(slice, budget.steps - progress.steps + 1),
+        progress,
+      );
+      if (outcome === 'exhausted') {
+        const failure = failureOf(spec, initial, part, part.search, progress.failed, options);
+        part.verdict = 'invalid';
+        return result(progress, 'invalid', { failure });
+      }
+      if (part.refuted !== undefined) {
+        part.verdict = 'invalid';
+        const failure = decidedFailure(spec, initial, part, part.refuted, progress.failed);
+        return result(progress, 'invalid', { failure });
+      }
+      if (outcome === 'found') {
+        part.verdict = 'valid';
+        part.search = undefined;
+      } else still.push(part);
+      const undecided = still.length + waiting.length - index - 1;
+      const spent = spentBudget(progress, budget);
+      if (undecided > 0 && spent !== undefined) {
+        return result(progress, 'unknown', {
+          reason: ranOut(progress, spent, undecided, still.at(-1) ?? part),
+        });
+      }
+    }
+    waiting = still;
+  }
+  return result(progress, 'valid', {});
+}
+
+/** Judges what it can without a search. Stops at the first violation. */
+function decideAll(
+  spec: Specification,
+  initial: State,
+  { partitions, failed }: Progressing,
+): LinearizabilityFailure | undefined {
+  for (const part of partitions) {
+    if (fitsInZones(spec, initial, part.operations)) part.verdict = 'valid';
+    const decision = spec.decide?.(part.operations, initial);
+    if (decision === undefined) continue;
+    if (decision.kind === 'illegal' && decision.latest !== undefined) {
+      part.refuted = decision;
+      continue;
+    }
+    part.verdict = decision.kind === 'legal' ? 'valid' : 'invalid';
+    if (decision.kind === 'illegal') {
+      return decidedFailure(spec, initial, part, decision, failed);
+    }
+  }
+  return undefined;
+}
+
+/** Runs a search for one slice, and updates the totals. */
+function takeTurn(part: Partition, search: Search, slice: number, progress: Progressing): Progress {
+  const before = search.steps();
+  const outcome = search.run(slice);
+  part.steps = search.steps();
+  progress.steps += part.steps - before;
+  progress.entries += outcome === 'running' ? search.entries() - part.entries : -part.entries;
+  part.entries = outcome === 'running' ? search.entries() : 0;
+  return outcome;
+}
+
+function spentBudget({ steps, entries }: Progressing, budget: LinearizabilityBudget): string | undefined {
+  if (steps > budget.steps) return `${budget.steps} steps`;
+  return entries > budget.entries ? `${budget.entries} entries` : undefined;
+}
+
+function ranOut({ partitions }: Progressing, spent: string, undecided: number, part: Partition): string {
+  const where = part.key === undefined ? '' : ` on key ${showJson(part.key)}`;
+  const reached = part.search?.explained();
+  const far = reached === undefined ? '' : `: explained ${reached.events} of ${reached.of} events${where}`;
+  const others = partitions.length > 1 ? `, ${undecided} of ${partitions.length} keys undecided` : '';
+  return `the budget of ${spent} ran out${far}${others}; nothing wrong was found so far`;
+}
+
+function failureOf(
+  spec: Specification,
+  initial: State,
+  part: Partition,
+  search: Search,
+  failed: readonly Operation[],
+  options: LinearizabilityOptions,
+): LinearizabilityFailure {
+  const found = search.stuck();
+  const stepsMax = Math.min(EXPLAIN_STEPS_MAX, options.budget?.steps ?? BUDGET_DEFAULTS.steps);
+  const how = options.search ?? SEARCH_DEFAULTS;
+  const stuck = earliestStuck(spec, initial, part.operations, found, how, stepsMax);
+  const { window, explanation } = explainStuck(spec, part, stuck, failed);
+  return {
+    key: part.key,
+    stuckAt: stuck.operation,
+    window,
+    since: stuck.since,
+    longestPrefixes: stuck.prefixes.map(({ from, steps, state }) => ({
+      from: spec.describeState(from),
+      order: steps.map(({ operation }) => operation.id),
+      state: spec.describeState(state),
+    })),
+    explanation,
+  };
+}
+
+function result(
+  { judged, skipped, partitions }: Progressing,
+  verdict: Verdict,
+  more: { reason?: string; failure?: LinearizabilityFailure },
+): LinearizabilityResult {
+  const shown = partitions.map(({ key, verdict: own, operations: { length }, steps }) => ({
+    key,
+    verdict: own,
+    operations: length,
+    steps,
+  }));
+  const steps = partitions.reduce((sum, each) => sum + each.steps, 0);
+  return { verdict, judged, skipped, partitions: shown, steps, ...more };
+}

@@ -1,0 +1,38 @@
+/** Checks linearizability of built-in object types, for expectations. */
+import type { Operation } from '../history/history.js';
+import { isObjectName, OBJECT_NAMES } from '../history/object-names.js';
+import type { LinearizabilityCheck, LinearizabilityOutcome } from './judgement.js';
+import { checkLinearizable } from './linearizability.js';
+import { specificationOf } from './objects/index.js';
+
+/** Judges operations by key, sorted by invocation, for the object type with that name. */
+export const linearizableObject: LinearizabilityCheck = (operations, object) => {
+  if (!isObjectName(object)) return unknown(`there is no object "${object}"`);
+  const spec = specificationOf(object);
+  const stranger = operations.find(({ f }) => !spec.functions.includes(f));
+  if (stranger !== undefined) {
+    const known = spec.functions.join(', ');
+    return unknown(`a ${object} has no operation ${stranger.f}, only ${known}${fitting(operations)}`);
+  }
+  const { verdict, judged, reason, failure } = checkLinearizable(operations, spec);
+  const window = failure?.window.map(({ id }) => id) ?? [];
+  return { verdict, judged, explanation: failure?.explanation ?? reason ?? '', window };
+};
+
+/** Object types that support all of these operations. */
+function fitting(operations: readonly Operation[]): string {
+  const asked = new Set(operations.map(({ f }) => f));
+  const fit = OBJECT_NAMES.filter((name) =>
+    [...asked].every((f) => specificationOf(name).functions.includes(f)),
+  );
+  return fit.length === 0
+    ? ''
+    : `; clients say which it is: ${fit.map((name) => `object: ${name}`).join(' or ')}`;
+}
+
+const unknown = (explanation: string): LinearizabilityOutcome => ({
+  verdict: 'unknown',
+  judged: 0,
+  explanation,
+  window: [],
+});

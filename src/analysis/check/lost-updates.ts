@@ -1,0 +1,115 @@
+/**
+ * Lost updates: acknowledged writes that are missing in all later states.
+ *
+ * - Two compare-and-sets replaced the same version, so one overwrote the other without having seen it (H. Berenson et
+ *   al., "A critique of ANSI SQL isolation levels", SIGMOD 1995, P4; here for single objects).
+ * - A write that nothing can have overwritten, or an append, is missing at the end. The end is the contents of the
+ *   replicas if they were recorded (`held`); else all reads that began after every write of their key was answered. In
+ *   the second case, a lagging replica looks the same.
+ *
+ * For registers (read, write, cas) and lists (append, read) whose written values are unique. Sound: linearizable
+ * histories have no lost updates. If a write of a key was never answered, it may take effect late, so that no other one
+ * counts as the last. Linear time.
+ */
+import { formatCount } from '../format.js';
+import type { Json, Operation } from '../history/history.js';
+import { broken, type GuaranteeOptions, type SessionResult } from './guarantee.js';
+import type { Explanation } from './judgement.js';
+import { lastWrites, readsAfterAll } from './lost-updates/last.js';
+import { isList } from './objects/value.js';
+import { isRead, NONE, readHistory, type SessionHistory, writtenBy } from './sessions/history.js';
+import { capital, told, type Words, wordsFor } from './sessions/tell.js';
+
+export interface LostUpdatesOptions extends GuaranteeOptions {
+  /** Whether a node has the value at the end, if contents were recorded. */
+  readonly held?: (value: Json) => boolean;
+}
+
+export function checkLostUpdates(
+  operations: readonly Operation[],
+  options: LostUpdatesOptions,
+): SessionResult {
+  const { object, of = () => true, held } = options;
+  const isOfLists = object === 'list-append';
+  const history = readHistory(operations, options);
+  const judging: Judging = {
+    history,
+    words: wordsFor({ history, object }),
+    of: (i) => history.writes[i] === 1 && operations[i]!.outcome === 'ok' && of(operations[i]!),
+  };
+  const last = isOfLists ? operations.map((_, i) => i) : lastWrites(history);
+  const lost = [
+    ...replacedTwice(judging),
+    ...(held === undefined ? goneFromAnswers(last, judging) : goneForGood(last, held, judging)),
+  ];
+  const judged = operations.filter((_, i) => judging.of(i)).length;
+  const [first] = lost;
+  if (first === undefined) return { verdict: 'valid', judged };
+  const more =
+    lost.length === 1
+      ? ''
+      : ` So ${lost.length === 2 ? 'is' : 'are'} ${formatCount(lost.length - 1, 'more update')}.`;
+  return broken(judged, { ...first, explanation: `${first.explanation}${more}` });
+}
+
+interface Judging {
+  readonly history: SessionHistory;
+  readonly words: Words;
+  /** Whether the operation is an acknowledged write to be judged. */
+  of(operation: number): boolean;
+}
+
+function replacedTwice({ history, words, of }: Judging): Explanation[] {
+  const { operations, writes, replaces } = history;
+  const by = new Map<number, number>();
+  const lost: Explanation[] = [];
+  for (let i = 0; i < operations.length; i++) {
+    const version = replaces[i]!;
+    if (writes[i] === 0 || version === NONE || version === i || operations[i]!.outcome !== 'ok') continue;
+    const other = by.get(version);
+    if (other === undefined) by.set(version, i);
+    else if (of(i) || of(other)) {
+      const text =
+        `${words.answered(i)} and ${words.answered(other)} both took the place of ${words.value(version)}: ` +
+        'the one that came first is lost, for the other had not seen it.';
+      lost.push(told({ history }, capital(text), [version, other, i]));
+    }
+  }
+  return lost;
+}
+
+/** Values that no replica has at the end. */
+function goneForGood(
+  last: readonly number[],
+  held: (value: Json) => boolean,
+  judging: Judging,
+): Explanation[] {
+  const { history, words, of } = judging;
+  return last
+    .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
+    .map((i) => {
+      const text = `${words.answered(i)} is lost: nothing can have overwritten it, and nobody holds it at the end.`;
+      return told({ history }, capital(text), [i]);
+    });
+}
+
+/** Values missing in all reads that began after all writes of their key. */
+function goneFromAnswers(last: readonly number[], { history, words, of }: Judging): Explanation[] {
+  const { operations, key } = history;
+  const answers = readsAfterAll(history, ({ f }) => isRead(f));
+  const shown = answers.map(
+    (reads) => new Set(reads.flatMap((read) => shownBy(operations[read]!)).map((v) => JSON.stringify(v))),
+  );
+  return last
+    .filter((i) => of(i) && (answers[key[i]!]?.length ?? 0) > 0)
+    .filter((i) => !shown[key[i]!]!.has(JSON.stringify(writtenBy(operations[i]!))))
+    .map((i) => {
+      const read = answers[key[i]!]!.at(-1)!;
+      const text =
+        `${words.answered(i)} is lost: nothing can have overwritten it, and no answer shows it that was asked for ` +
+        `after all writes${words.on(i)}, the last being ${words.answered(read).replace(/,$/, '')}.`;
+      return told({ history }, capital(text), [i, read]);
+    });
+}
+
+const shownBy = ({ output }: Operation): readonly Json[] => (isList(output) ? output : [output]);

@@ -1,0 +1,27 @@
+/** Describes how an answer differs from the expected state, for objects with many values. */
+import type { Json } from '../../history/history.js';
+import { jsonKey, listed, showJson } from './value.js';
+
+export interface Difference {
+  /** Number of values that differ. */
+  readonly size: number;
+  /** Description of the difference, such as `lacks 3 and 7`. */
+  readonly text: string;
+}
+
+/** For lists, and for sets (`ordered` false). */
+export function differenceOf(state: readonly Json[], answer: readonly Json[], ordered: boolean): Difference {
+  const [held, shown] = [new Set(state.map(jsonKey)), new Set(answer.map(jsonKey))];
+  const lacking = state.filter((value) => !shown.has(jsonKey(value)));
+  const strange = answer.filter((value) => !held.has(jsonKey(value)));
+  const parts = [
+    ...(lacking.length > 0 ? [`lacks ${listed(lacking)}`] : []),
+    ...(strange.length > 0 ? [`shows ${listed(strange)} beyond that`] : []),
+  ];
+  const size = lacking.length + strange.length;
+  if (size > 0 || !ordered) return { size, text: parts.join(' and ') };
+  const at = answer.findIndex((value, i) => state[i] === undefined || jsonKey(value) !== jsonKey(state[i]));
+  if (at === -1) return { size: 1, text: 'is shorter' };
+  const instead = state[at] === undefined ? 'the end' : showJson(state[at]);
+  return { size: 1, text: `has ${showJson(answer[at]!)} where ${instead} comes` };
+}

@@ -1,0 +1,75 @@
+/** Helpers for specifications that use later operations to prune the search. */
+import { countHolding } from '../../../kernel/collect.js';
+import type { Operation } from '../../history/history.js';
+import type { Foresight } from './specification.js';
+import type { ValueCodes } from './value.js';
+
+/** Represents all states that no later operation can observe. */
+export const LOST = '\uffff';
+
+/** Index of the first operation that starts after a position; operations are sorted by start. */
+export const firstAfter = (operations: readonly Operation[], position: number): number =>
+  countHolding(operations.length, (i) => operations[i]!.start <= position);
+
+/** For each operation, the latest end of it and all before it. */
+export function latestEndsOf(operations: readonly Operation[]): Float64Array {
+  const ends = new Float64Array(operations.length);
+  let latest = -1;
+  for (const [index, { end }] of operations.entries()) {
+    latest = Math.max(latest, end);
+    ends[index] = latest;
+  }
+  return ends;
+}
+
+/** Index of the first of these ends that is not before a position. */
+export const firstEndingAfter = (latestEnds: Float64Array, position: number): number =>
+  countHolding(latestEnds.length, (i) => latestEnds[i]! < position);
+
+/** For each element (two characters), the latest end of a read that contains it. */
+function seenUntil(
+  answers: readonly { readonly text: string; readonly end: number }[],
+): ReadonlyMap<string, number> {
+  const until = new Map<string, number>();
+  let longest = '';
+  for (const { text, end } of [...answers].sort((a, b) => b.end - a.end)) {
+    // Reads mostly share a prefix, which need not be scanned again.
+    if (longest.startsWith(text)) continue;
+    for (let at = 0; at < text.length; at += 2) {
+      const element = text.slice(at, at + 2);
+      if (!until.has(element)) until.set(element, end);
+    }
+    if (text.length > longest.length) longest = text;
+  }
+  return until;
+}
+
+/**
+ * For objects that only grow: every later read contains everything that is there now.
+ *
+ * @param reads answered reads, sorted by invocation
+ * @param has whether the state of one read can follow another state
+ */
+export function foreseeGrowth(
+  reads: readonly Operation[],
+  codes: ValueCodes,
+  answer: (read: Operation) => string,
+  has: (seen: string, state: string) => boolean,
+): Required<Pick<Foresight<string>, 'viable' | 'fade' | 'matters'>> {
+  const until = seenUntil(reads.map((read) => ({ text: answer(read), end: read.end })));
+  const latestEnds = latestEndsOf(reads);
+  return {
+    viable(state, position) {
+      const next = reads[firstAfter(reads, position)];
+      return next === undefined || has(answer(next), state);
+    },
+    fade(state, position) {
+      if (firstAfter(reads, position) < reads.length) return state;
+      for (let index = firstEndingAfter(latestEnds, position); index < reads.length; index++) {
+        if (has(answer(reads[index]!), state)) return state;
+      }
+      return LOST;
+    },
+    matters: (call) => until.get(codes.code(call.input)) ?? -1,
+  };
+}

@@ -1,0 +1,68 @@
+/** A mutex: `acquire` if it is free, `release` if it is held, by any process. As in Knossos' model. */
+import { byStart } from '../../../kernel/collect.js';
+import type { Operation } from '../../history/history.js';
+import { type Contradiction, ILLEGAL, type Specification } from './specification.js';
+import { showJson } from './value.js';
+
+/** Initially free; held if the option is `true`. */
+export function mutex(): Specification<boolean> {
+  return {
+    name: 'mutex',
+    functions: ['acquire', 'release'],
+    initial: (option) => (option === undefined || typeof option === 'boolean' ? option === true : ILLEGAL),
+    step(held, call) {
+      // A failed `acquire` found it held, a failed `release` found it free.
+      if (call.outcome === 'fail') return held === (call.f === 'acquire') ? held : ILLEGAL;
+      return held === (call.f === 'release') ? !held : ILLEGAL;
+    },
+    key: (held) => (held ? 1 : 0),
+    describeState: (held) => (held ? 'held' : 'free'),
+    describeCall: (call) => `${call.f}${call.outcome === 'fail' ? ' (refused)' : ''}`,
+    tell: tellBothHeld,
+    tellsWhenFailed: (call) => call.f === 'acquire',
+    isRead: (call) => call.outcome === 'fail',
+  };
+}
+
+/** The time in which a process certainly held the mutex. */
+interface Hold {
+  readonly acquire: Operation;
+  /** Its next release, with any outcome; `undefined` if there is none. */
+  release: Operation | undefined;
+}
+
+/** The last two processes that held it at the same time before the completion without an explanation. */
+function tellBothHeld(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
+  const last = new Map<Operation['process'], Hold>();
+  const holds: Hold[] = [];
+  for (const operation of operations) {
+    const own = last.get(operation.process);
+    if (operation.f === 'release' && own !== undefined) own.release ??= operation;
+    if (operation.f !== 'acquire' || operation.outcome !== 'ok' || operation.end > stuckAt.end) continue;
+    const hold = { acquire: operation, release: undefined };
+    last.set(operation.process, hold);
+    holds.push(hold);
+  }
+  const until = ({ release }: Hold) => release?.start ?? Infinity;
+  let both: readonly [Hold, Hold] | undefined;
+  /** The process that has held it for the longest time so far. */
+  let longest: Hold | undefined;
+  for (const hold of holds.sort((a, b) => a.acquire.end - b.acquire.end)) {
+    if (longest !== undefined && until(longest) > hold.acquire.end) both = [longest, hold];
+    if (longest === undefined || until(hold) > until(longest)) longest = hold;
+  }
+  return both === undefined ? undefined : tell(both);
+}
+
+function tell([one, other]: readonly [Hold, Hold]): Contradiction {
+  const releases = [one.release, other.release].filter((release) => release !== undefined);
+  const first = releases.sort(byStart)[0];
+  const { key, process } = other.acquire;
+  const what = `Process ${one.acquire.process} and process ${process} both held the lock${key === undefined ? '' : ` ${showJson(key)}`}, `;
+  const until = first === undefined ? [' on; neither released it'] : [' to ', { invocationOf: first }];
+  return {
+    window: [one.acquire, other.acquire, ...releases].sort(byStart),
+    because: [what, 'from ', { completionOf: other.acquire }, ...until, '.'],
+    whole: true,
+  };
+}

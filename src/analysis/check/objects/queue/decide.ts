@@ -1,0 +1,75 @@
+/**
+ * Judges a queue without a search, if each `dequeue` can be paired with its `enqueue`.
+ *
+ * Combines the pairs (pairing.ts), the violations (patterns.ts), a valid order (order.ts), and the explanations
+ * (tell.ts).
+ */
+import type { Json, Operation } from '../../../history/history.js';
+import type { Decision, Illegal, LegalEnd } from '../specification.js';
+import { orderValues, type Placed } from './order.js';
+import { type Item, type Pairing, pairValues } from './pairing.js';
+import { overtaken, type Pattern, tooOften } from './patterns.js';
+import { tellTooOften, tellViolation } from './tell.js';
+
+/**
+ * Judges operations, which must be sorted by invocation; `undefined` if a search is necessary.
+ *
+ * @param patterns violations of a FIFO or of an unordered queue
+ * @param stateOf the state of a queue with these values, oldest first
+ */
+export function decideQueue<S>(
+  operations: readonly Operation[],
+  initial: readonly Json[],
+  patterns: readonly Pattern[],
+  stateOf: (values: readonly Json[]) => S,
+): Decision<S> | undefined {
+  const pairing = pairValues(operations, initial);
+  const isFifo = patterns.includes(overtaken);
+  // Equal values matter only for the order, and for what was left when the queue was empty.
+  if (!pairing.clear && (isFifo || pairing.empties.length > 0)) return refute(pairing);
+  for (const pattern of patterns) {
+    const violation = pattern(pairing);
+    if (violation === undefined) continue;
+    return {
+      kind: 'illegal',
+      tell: (history, stuckAt) => tellViolation(violation, pairing, history, stuckAt),
+    };
+  }
+  return { kind: 'legal', order: (last) => endOfOrder(pairing, isFifo, stateOf, last) };
+}
+
+/**
+ * Finds values that were dequeued too often, which violates any discipline, including a stack. Everything else needs a
+ * search.
+ */
+export function refute(pairing: Pairing): Illegal<never> | undefined {
+  const violation = tooOften(pairing);
+  if (violation === undefined) return undefined;
+  const { dequeue } = violation;
+  return { kind: 'illegal', latest: dequeue, tell: (history) => tellTooOften(dequeue, pairing, history) };
+}
+
+function endOfOrder<S>(
+  pairing: Pairing,
+  isFifo: boolean,
+  stateOf: (values: readonly Json[]) => S,
+  last: number,
+): LegalEnd<S> {
+  const order = orderValues(pairing, isFifo);
+  const fromStart = order.findIndex(({ operation }) => operation !== undefined);
+  const begin = Math.max(fromStart === -1 ? order.length : fromStart, order.length - last);
+  const inside = new Set<Item>();
+  const stateAfter = (steps: readonly Placed[]) => {
+    for (const { kind, item } of steps) {
+      if (kind === 'enqueue') inside.add(item!);
+      if (kind === 'dequeue') inside.delete(item!);
+    }
+    return stateOf([...inside].map(({ value }) => value));
+  };
+  return {
+    since: order[begin]?.at ?? 0,
+    from: stateAfter(order.slice(0, begin)),
+    operations: order.slice(begin).flatMap(({ operation }) => operation ?? []),
+    state: stateAfter(order.slice(begin)),
+  };
+}

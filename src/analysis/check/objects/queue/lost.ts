@@ -1,0 +1,47 @@
+/** Finds values that a queue lost: acknowledged, and never dequeued, although later ones were. */
+import { byStart } from '../../../../kernel/collect.js';
+import type { Operation } from '../../../history/history.js';
+import { whatTheyShare } from '../../shared.js';
+import type { Contradiction } from '../specification.js';
+import { jsonKey, showJson } from '../value.js';
+
+/** Explains the loss with the given `dequeue` if possible; `undefined` if nothing was lost. */
+export function tellLost(history: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
+  const taken = new Map<string | number, Operation>();
+  for (const one of history)
+    if (one.f === 'dequeue' && one.outcome === 'ok' && one.output !== null)
+      taken.set(jsonKey(one.output), one);
+  const puts = history.filter(({ f }) => f === 'enqueue');
+  const isTaken = ({ input }: Operation) => taken.has(jsonKey(input));
+  const last = puts.findLast(isTaken);
+  if (last === undefined) return undefined;
+  const lost = puts
+    .filter((put) => put.outcome === 'ok' && put.end < last.start && !isTaken(put))
+    .sort((a, b) => a.end - b.end);
+  // Incomplete dequeues may have taken this many.
+  const unanswered = history.filter(({ f, outcome }) => f === 'dequeue' && outcome === 'info').length;
+  const [first] = lost;
+  if (first === undefined || lost.length <= unanswered) return undefined;
+  const isBehind = (put: Operation) => put.start > first.end && isTaken(put);
+  const stuck = puts.find((put) => isBehind(put) && taken.get(jsonKey(put.input))!.id === stuckAt.id);
+  const behind = stuck ?? puts.find(isBehind)!;
+  const by = taken.get(jsonKey(behind.input))!;
+  const many = lost.length > 1;
+  const count = many ? `${lost.length} values were` : `${showJson(first.input)} was`;
+  const maybe =
+    unanswered === 0 ? '' : ` (dequeues that were never answered can have taken ${unanswered} of them)`;
+  return {
+    window: [first, behind, by].sort(byStart),
+    because: [
+      `${count} confirmed and never seen again${maybe}, ${whatTheyShare(lost, [])}. `,
+      many ? 'The first is of ' : 'It is of ',
+      { nameOf: first },
+      `; ${showJson(behind.input)}, which was enqueued after it, came out by `,
+      { nameOf: by },
+      ' ',
+      { completionOf: by },
+      '.',
+    ],
+    whole: true,
+  };
+}

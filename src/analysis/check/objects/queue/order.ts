@@ -1,0 +1,149 @@
+/**
+ * Constructs a valid order of a queue's operations, which exists unless patterns.ts finds a violation.
+ *
+ * Each `dequeue` that found nothing is placed at a moment at which the queue can be empty. Values that were certainly
+ * enqueued before that moment are enqueued and dequeued before it, all others after it. For an unordered queue this is
+ * sufficient.
+ *
+ * In a FIFO queue, between two such moments, value `a` must precede `b` if its enqueue or dequeue ended before that of
+ * `b` began. If span `p` is before `q` and `r` before `s`, then `p` is before `s` or `r` before `q` (real time is an
+ * interval order), so any cycle contains a cycle of two values, which is an overtaking. With the values in such an
+ * order, each enqueue and dequeue takes place as early as the previous ones allow.
+ */
+import { invariant } from '../../../../kernel/invariant.js';
+import type { Operation } from '../../../history/history.js';
+import type { Item, Pairing } from './pairing.js';
+import { occupiedSpans } from './patterns.js';
+
+/** An operation with the position at which it takes effect. */
+export interface Placed {
+  readonly at: number;
+  readonly kind: 'enqueue' | 'dequeue' | 'empty';
+  /** Number of the section between empty moments. */
+  readonly section: number;
+  readonly item: Item | undefined;
+  /** `undefined` if the value was there initially. */
+  readonly operation: Operation | undefined;
+}
+
+const RANK = { enqueue: 0, dequeue: 1, empty: 2 };
+
+/** All completed operations, and incomplete ones whose effect was observed. Only for histories without violations. */
+export function orderValues({ items, empties }: Pairing, isFifo: boolean): readonly Placed[] {
+  const placed = placeEmpties(items, empties);
+  const moments: number[] = [];
+  for (const { at, section } of placed) moments[section] = at;
+  const sections = sectionsOf(items, moments);
+  let enqueued = -Infinity;
+  let dequeued = -Infinity;
+  for (const index of isFifo ? lineUp(items, sections, moments.length) : items.keys()) {
+    const [item, section] = [items[index]!, sections[index]!];
+    if (!isFifo) enqueued = dequeued = -Infinity;
+    enqueued = Math.max(enqueued, item.enqueueStart, moments[section - 1] ?? -Infinity);
+    dequeued = Math.max(dequeued, enqueued, item.dequeueStart);
+    // The value is unknown; taking it as late as possible keeps the number of possibilities small.
+    if (!isFifo && item.dequeue?.outcome === 'info') dequeued = moments[section] ?? Infinity;
+    invariant(enqueued <= item.enqueueEnd && dequeued <= item.dequeueEnd, 'each must happen in its span');
+    placed.push({ at: enqueued, kind: 'enqueue', section, item, operation: item.enqueue });
+    if (dequeued === Infinity) continue;
+    placed.push({ at: dequeued, kind: 'dequeue', section, item, operation: item.dequeue });
+  }
+  // A stable sort keeps the order of operations at the same position.
+  return placed.sort((a, b) => a.at - b.at || a.section - b.section || RANK[a.kind] - RANK[b.kind]);
+}
+
+/** The empty moments, each as early as possible, in order. */
+function placeEmpties(items: readonly Item[], empties: readonly Operation[]): Placed[] {
+  const spans = occupiedSpans(items);
+  let next = 0;
+  const moments = empties.map((operation) => {
+    while (next < spans.length && spans[next]!.to <= operation.start) next++;
+    const span = spans[next];
+    const at = span === undefined || span.from >= operation.start ? operation.start : span.to;
+    invariant(at <= operation.end, 'an empty queue must have had a moment to be empty');
+    return { at, operation };
+  });
+  moments.sort((a, b) => a.at - b.at);
+  let section = -1;
+  let last = -Infinity;
+  return moments.map(({ at, operation }) => {
+    if (at > last) section++;
+    last = at;
+    return { at, kind: 'empty', section, item: undefined, operation };
+  });
+}
+
+/** For each value, the first empty moment by which it must have been dequeued. */
+function sectionsOf(items: readonly Item[], moments: readonly number[]): readonly number[] {
+  let section = 0;
+  return items.map(({ enqueueEnd }) => {
+    while ((moments[section] ?? Infinity) <= enqueueEnd) section++;
+    return section;
+  });
+}
+
+/** Indices of the values in an order that respects real time. */
+function lineUp(items: readonly Item[], sections: readonly number[], moments: number): readonly number[] {
+  /** For each section, values that no remaining value must precede. */
+  const ready: number[][] = Array.from({ length: moments + 1 }, () => []);
+  const waitsFor = new Uint8Array(items.length).fill(2);
+  const gone = new Uint8Array(items.length);
+  const release = (index: number) => {
+    waitsFor[index] = waitsFor[index]! - 1;
+    if (waitsFor[index] === 0) (ready[sections[index]!] as number[]).push(index);
+  };
+  const gates = [
+    createGate(
+      items,
+      gone,
+      release,
+      ({ enqueueStart }) => enqueueStart,
+      ({ enqueueEnd }) => enqueueEnd,
+    ),
+    createGate(
+      items,
+      gone,
+      release,
+      ({ dequeueStart }) => dequeueStart,
+      ({ dequeueEnd }) => dequeueEnd,
+    ),
+  ];
+  const line: number[] = [];
+  for (let section = 0; line.length < items.length; ) {
+    for (const gate of gates) gate();
+    while (ready[section]?.length === 0) section++;
+    const index = ready[section]?.pop();
+    invariant(index !== undefined, 'one of the values must be free to go next');
+    gone[index] = 1;
+    line.push(index);
+  }
+  return line;
+}
+
+/** Releases values whose span begins before all spans of the remaining values have ended. */
+function createGate(
+  items: readonly Item[],
+  gone: Uint8Array,
+  release: (index: number) => void,
+  start: (item: Item) => number,
+  end: (item: Item) => number,
+): () => void {
+  const sorted = (key: (item: Item) => number) => {
+    const keys = Float64Array.from(items, key);
+    return Array.from(items.keys()).sort((a, b) => compare(keys[a]!, keys[b]!));
+  };
+  const byStart = sorted(start);
+  const byEnd = sorted(end);
+  let started = 0;
+  let ended = 0;
+  return () => {
+    while (gone[byEnd[ended]!] === 1) ended++;
+    const first = end(items[byEnd[ended]!]!);
+    while (started < byStart.length && start(items[byStart[started]!]!) <= first) {
+      release(byStart[started++]!);
+    }
+  };
+}
+
+/** Compares numbers that may be infinite. */
+const compare = (a: number, b: number) => (a < b ? -1 : a > b ? 1 : 0);

@@ -1,0 +1,96 @@
+/**
+ * The violations of a queue with unique values; a history without any is linearizable. In an unordered queue,
+ * overtaking is no violation.
+ *
+ * The violations are those of T. Henzinger, A. Sezgin and V. Vafeiadis, "Aspect-Oriented Linearizability Proofs"
+ * (CONCUR 2013: VFresh and VRepet combined, VOrd, VWit), in the form of A. Bouajjani, M. Emmi, C. Enea and J. Hamza,
+ * "On Reducing Linearizability to State Reachability" (ICALP 2015), where VWit means that the spans in which values are
+ * certainly in the queue cover the `dequeue`. order.ts shows that these are sufficient, by constructing an order if
+ * there are none. O(n log n) in total.
+ */
+import { greatest, joined, type Span } from '../../../../kernel/collect.js';
+import { invariant } from '../../../../kernel/invariant.js';
+import type { Operation } from '../../../history/history.js';
+import type { Item, Pairing } from './pairing.js';
+
+export type Violation =
+  /** When this `dequeue` was answered, all enqueues of its value that had begun were already paired. */
+  | { readonly kind: 'too often'; readonly dequeue: Operation }
+  /** `first` was in the queue before `second`, and still was when `second` had left. */
+  | { readonly kind: 'overtaken'; readonly first: Item; readonly second: Item }
+  /** At every moment of the `dequeue`, at least one of these values was in the queue. */
+  | { readonly kind: 'never empty'; readonly dequeue: Operation; readonly held: readonly Item[] };
+
+export type Pattern = (pairing: Pairing) => Violation | undefined;
+
+export const FIFO: readonly Pattern[] = [tooOften, overtaken, neverEmpty];
+export const UNORDERED: readonly Pattern[] = [tooOften, neverEmpty];
+
+/** The first one by completion. Also valid for equal values, and for stacks. */
+export function tooOften({ items, strays }: Pairing) {
+  const early = items.filter(({ enqueueStart, dequeueEnd }) => dequeueEnd < enqueueStart);
+  const dequeue = greatest([...strays, ...early.map((item) => item.dequeue!)], ({ end }) => -end);
+  return dequeue && ({ kind: 'too often', dequeue } as const);
+}
+
+export function overtaken({ items }: Pairing): Violation | undefined {
+  const byStart = [...items].sort((a, b) => a.enqueueStart - b.enqueueStart);
+  let before = 0;
+  let latest = -Infinity;
+  for (const second of byStart) {
+    for (; isBefore(items[before], second); before++) {
+      latest = Math.max(latest, items[before]!.dequeueStart);
+    }
+    if (second.dequeueEnd >= latest) continue;
+    const first = items.find((item) => second.dequeueEnd < item.dequeueStart);
+    invariant(first !== undefined && isBefore(first, second), 'the first one left behind must be in front');
+    return { kind: 'overtaken', first, second };
+  }
+  return undefined;
+}
+
+const isBefore = (first: Item | undefined, second: Item) =>
+  first !== undefined && first.enqueueEnd < second.enqueueStart;
+
+function neverEmpty({ items, empties }: Pairing): Violation | undefined {
+  const spans = occupiedSpans(items);
+  let at = 0;
+  for (const dequeue of empties) {
+    while (at < spans.length && spans[at]!.to <= dequeue.start) at++;
+    const span = spans[at];
+    if (span === undefined || span.from >= dequeue.start || span.to <= dequeue.end) continue;
+    return { kind: 'never empty', dequeue, held: coverOf(dequeue, items) };
+  }
+  return undefined;
+}
+
+/**
+ * Disjoint spans, ends excluded, in which the queue is not empty in any order. Items must be sorted by completion of
+ * their enqueues.
+ */
+export function occupiedSpans(items: readonly Item[]): readonly Span[] {
+  const spans = items.map(({ enqueueEnd, dequeueStart }): Span => ({ from: enqueueEnd, to: dequeueStart }));
+  return joined(
+    spans.filter(({ from, to }) => to > from),
+    (to, from) => from < to,
+  );
+}
+
+/** The smallest set of values that cover the whole `dequeue`. */
+function coverOf({ start, end }: Operation, items: readonly Item[]): readonly Item[] {
+  const held: Item[] = [];
+  let until = start;
+  for (let at = 0; held.length === 0 || until <= end; ) {
+    let best: Item | undefined;
+    for (; at < items.length && items[at]!.enqueueEnd < until; at++) {
+      const item = items[at]!;
+      const reached = best?.dequeueStart ?? until;
+      // Beyond the end of the `dequeue`, longer is not better, so the first one is taken.
+      if (item.dequeueStart > reached && (best === undefined || reached <= end)) best = item;
+    }
+    invariant(best !== undefined, 'spans that overlap must lead on');
+    held.push(best);
+    until = best.dequeueStart;
+  }
+  return held;
+}

@@ -1,0 +1,141 @@
+/**
+ * A set: `add` and `remove` take an element, `contains` returns whether it is there (its value is `[element, answer]`,
+ * or only the answer if the invocation has the element), `read` returns all elements.
+ */
+import { countHolding } from '../../../kernel/collect.js';
+import type { Json, Operation } from '../../history/history.js';
+import { differenceOf } from './difference.js';
+import { foreseeGrowth, LOST } from './foresight.js';
+import { isMalformedRead } from './list-append.js';
+import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
+import {
+  bothEnds,
+  compareJson,
+  createValueCodes,
+  isList,
+  listOf,
+  showJson,
+  type ValueCodes,
+} from './value.js';
+
+/** Initially empty by default. A read that returns `null` saw the empty set. */
+export function set(): Specification<string> {
+  const codes = createValueCodes();
+  const answers = new WeakMap<readonly Json[], string>();
+  /** The state: sorted codes of the elements. */
+  const setOf = (list: Json): string => {
+    if (!isList(list)) return '';
+    let text = answers.get(list);
+    if (text === undefined) {
+      text = [...new Set(list.map(codes.code))].sort().join('');
+      answers.set(list, text);
+    }
+    return text;
+  };
+  return {
+    name: 'set',
+    functions: ['add', 'remove', 'contains', 'read'],
+    initial: (option) => (option === undefined || isList(option) ? setOf(option ?? []) : ILLEGAL),
+    step: (state, call) => step(state, call, codes, setOf),
+    key: (state) => state,
+    describeState: (state) =>
+      state === LOST
+        ? 'a set that nobody reads any more'
+        : `{${bothEnds(codes.values(state).sort(compareJson), ', ')}}`,
+    describeCall,
+    difference: (state, call) =>
+      call.f === 'read' && state !== LOST
+        ? differenceOf(codes.values(state).sort(compareJson), listOf(call.output), false)
+        : undefined,
+    malformed: (call) => (isMalformedRead(call) ? 'a list of elements as the answer of a read' : undefined),
+    isRead: (call) => call.f === 'read' || call.f === 'contains',
+    foresee: (operations) => foresee(operations, codes, setOf),
+  };
+}
+
+function step(
+  state: string,
+  call: Call,
+  codes: ValueCodes,
+  setOf: (list: Json) => string,
+): string | typeof ILLEGAL {
+  if (call.f === 'read') return call.outcome !== 'ok' || setOf(call.output) === state ? state : ILLEGAL;
+  if (call.f === 'contains') {
+    if (call.outcome !== 'ok') return state;
+    const answer = isList(call.output) ? call.output[1] : call.output;
+    const element = isList(call.input) && isList(call.output) ? (call.input[0] as Json) : call.input;
+    return isThere(state, codes.code(element)) === (answer === true) ? state : ILLEGAL;
+  }
+  if (state === LOST) return LOST;
+  const element = codes.code(call.input);
+  const at = placeOf(state, element);
+  const there = state.startsWith(element, at);
+  if (call.f === 'add') return there ? state : state.slice(0, at) + element + state.slice(at);
+  return there ? state.slice(0, at) + state.slice(at + 2) : state;
+}
+
+const isThere = (state: string, element: string) => state.startsWith(element, placeOf(state, element));
+
+/** Position of an element, or where it would be inserted. */
+const placeOf = (state: string, element: string): number =>
+  2 * countHolding(state.length / 2, (i) => state.slice(2 * i, 2 * i + 2) < element);
+
+function describeCall(call: Call): string {
+  if (call.f === 'read') return call.outcome === 'ok' ? `read ${showJson(call.output)}` : 'read';
+  const answer = call.f === 'contains' && call.outcome === 'ok' ? `: ${showJson(call.output)}` : '';
+  return `${call.f} ${showJson(call.input)}${answer}`;
+}
+
+/** Without removals, every later read contains all current elements. */
+function foresee(
+  operations: readonly Operation[],
+  codes: ValueCodes,
+  setOf: (list: Json) => string,
+): Foresight<string> {
+  if (operations.some((call) => call.f === 'remove' || call.f === 'contains')) return {};
+  const reads = operations.filter((call) => call.f === 'read' && call.outcome === 'ok');
+  const answer = (read: Operation) => setOf(read.output);
+  return {
+    ...foreseeGrowth(reads, codes, answer, (seen, state) => missing(state, seen) !== undefined),
+    reach(state, read, open) {
+      const goal = setOf(read.output);
+      const elements = state === LOST ? undefined : missing(state, goal);
+      if (elements === undefined || elements.length === 0 || elements.length > open.length) return undefined;
+      const added = open.map((call) => codes.code(call.input));
+      const way: number[] = [];
+      for (const element of elements) {
+        const index = soonest(open, added, element);
+        if (index === -1) return undefined;
+        way.push(index);
+      }
+      return way;
+    },
+  };
+}
+
+/** Of the calls that add an element, the one that completes first, or -1. */
+function soonest(calls: readonly Operation[], added: readonly string[], element: string): number {
+  let found = -1;
+  for (const [index, call] of calls.entries()) {
+    if (added[index] !== element) continue;
+    if (found === -1 || call.end < calls[found]!.end) found = index;
+  }
+  return found;
+}
+
+/** Elements of the large set that the small one lacks; `undefined` if the small one has others. */
+function missing(small: string, large: string): string[] | undefined {
+  if (small.length > large.length) return undefined;
+  const found: string[] = [];
+  let from = 0;
+  for (let at = 0; at < large.length; at += 2) {
+    const same =
+      large.charCodeAt(at) === small.charCodeAt(from) &&
+      large.charCodeAt(at + 1) === small.charCodeAt(from + 1);
+    if (same) from += 2;
+    else found.push(large.slice(at, at + 2));
+    // The small set has elements that the large one lacks.
+    if (small.length - from > large.length - at - 2) return undefined;
+  }
+  return found;
+}

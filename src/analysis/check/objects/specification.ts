@@ -1,0 +1,128 @@
+/**
+ * The interface of object specifications: the behaviour of an object for a single sequential client.
+ *
+ * The linearizability search uses it; users can implement it for their own objects. Must be pure: `step` never modifies
+ * the state.
+ */
+import type { Json, Operation } from '../../history/history.js';
+import type { Difference } from './difference.js';
+
+/** The state of an object, opaque to the search. */
+export type State = unknown;
+
+/** Returned by `step` if the call is impossible in that state. */
+export const ILLEGAL: unique symbol = Symbol('illegal');
+
+/**
+ * A call as the object sees it. With outcome `ok`, the output is the client's answer; with `info` any output is
+ * possible; with `fail` the object refused the call, which must agree with the state.
+ */
+export type Call = Pick<Operation, 'f' | 'input' | 'output' | 'outcome'>;
+
+export interface Specification<S = State> {
+  readonly name: string;
+  /** Names of all supported operations. */
+  readonly functions: readonly string[];
+  /** The initial state; `ILLEGAL` if the option is invalid. `undefined`: the default. */
+  initial(option: Json | undefined): S | typeof ILLEGAL;
+  /** The state after a call, or `ILLEGAL` if the call cannot have had this outcome in this state. */
+  step(state: S, call: Call): S | typeof ILLEGAL;
+  /** A key that is equal exactly for equal states. */
+  key(state: S): string | number;
+  describeState(state: S): string;
+  describeCall(call: Call): string;
+  /** Describes the difference between an illegal answer and the expected one, if these are long. */
+  difference?(state: S, call: Call): Difference | undefined;
+  /** Explains why a completion is impossible, in terms of the object; `undefined` for the general explanation. */
+  tell?(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined;
+  /** What is wrong with an invalid value; `undefined` if it is valid. */
+  malformed?(call: Call): string | undefined;
+  /** Whether a failed call gives information about the state (`--failed observed`). Default never. */
+  tellsWhenFailed?(call: Call): boolean;
+  /** Whether the call never changes a state; such calls take effect as soon as they are legal. */
+  isRead?(call: Call): boolean;
+  /** Whether the call is legal in every state, and the new state depends only on the call. */
+  isBlind?(call: Call): boolean;
+  /** Whether the call is legal in every state; true for all blind ones. */
+  isTotal?(call: Call): boolean;
+  /**
+   * For objects whose state is a single value: the key of the only state in which a call is legal (the value of a read,
+   * the expected value of a `cas`). Requires {@link leaves}.
+   */
+  needs?(call: Call): string | number | undefined;
+  /** The key of the state after a legal call; `undefined` if it depends on the state before. */
+  leaves?(call: Call): string | number | undefined;
+  /** Analyses all calls in advance, to prune the search. */
+  foresee?(operations: readonly Operation[]): Foresight<S>;
+  /**
+   * Judges all operations at once if that is possible exactly and without a search; else `undefined`. It must then be
+   * able to judge every prefix of the history too, with later completions treated as incomplete. Operations are sorted
+   * by invocation.
+   */
+  decide?(operations: readonly Operation[], initial: S): Decision<S> | undefined;
+}
+
+export type Decision<S = State> =
+  | { readonly kind: 'legal'; order(last: number): LegalEnd<S> }
+  | {
+      readonly kind: 'illegal';
+      /**
+       * Explains the contradiction. `history`: the whole history, of which a prefix was judged; `stuckAt`: the
+       * completion that causes the contradiction.
+       */
+      tell(history: readonly Operation[], stuckAt: Operation): Contradiction;
+      /**
+       * If prefixes cannot be judged: a completion at which the history is certainly wrong. A short search may find an
+       * earlier one.
+       */
+      readonly latest?: Operation;
+    };
+
+export type Illegal<S = State> = Extract<Decision<S>, { kind: 'illegal' }>;
+
+/** The last operations of a legal order. */
+export interface LegalEnd<S = State> {
+  /** Position in the history where they begin. */
+  readonly since: number;
+  readonly from: S;
+  readonly operations: readonly Operation[];
+  /** The state after them. */
+  readonly state: S;
+}
+
+export interface Contradiction {
+  /** The operations that contradict each other. */
+  readonly window: readonly Operation[];
+  /** Sentences, without the first one, which names the operation and its completion. */
+  readonly because: readonly Word[];
+  /** Whether they are complete without that first sentence. */
+  readonly whole?: true;
+}
+
+/** Text, or an operation to be shown by its name or by the time of one of its events. */
+export type Word =
+  | string
+  | { readonly nameOf: Operation }
+  | { readonly invocationOf: Operation }
+  | { readonly completionOf: Operation };
+
+/** Information from later operations. Every part is optional. */
+export interface Foresight<S = State> {
+  /** Whether operations that start after `position` may still be possible from `state`. */
+  viable?(state: S, position: number): boolean;
+  /**
+   * Replaces the state by one that is equivalent for all operations after `position`, to merge states that nobody can
+   * distinguish.
+   */
+  fade?(state: S, position: number): S;
+  /**
+   * For objects whose changes commute: the indices of the open calls that are necessary to make an open read legal;
+   * `undefined` if that is impossible. There must be no other way.
+   */
+  reach?(state: S, read: Call, open: readonly Operation[]): readonly number[] | undefined;
+  /**
+   * The last position at which an operation can observe whether this `info` operation took effect; -1 if none ever can.
+   * After that, it can be omitted.
+   */
+  matters?(operation: Operation): number;
+}

@@ -1,0 +1,40 @@
+/** Splits a history by key, because each key is an independent object. */
+import { groupedBy, mapped } from '../../kernel/collect.js';
+import type { Json, Operation } from '../history/history.js';
+import type { FailedMeaning } from '../history/pair.js';
+import type { Verdict } from '../verdict.js';
+import type { Illegal } from './objects/specification.js';
+import { jsonKey } from './objects/value.js';
+import type { Search } from './search/search.js';
+
+export interface PartitionOptions {
+  /** Whether to judge by key; default if operations have keys. */
+  readonly partition?: boolean;
+  /** Meaning of failed operations: they had no effect (the default), or they give information about the state. */
+  readonly failed?: FailedMeaning;
+}
+
+/** The operations of one key, with the state of their check. */
+export interface Partition {
+  readonly key: Json | undefined;
+  readonly operations: Operation[];
+  search: Search | undefined;
+  verdict: Verdict;
+  steps: number;
+  entries: number;
+  /** Set if it is certainly wrong, possibly at an earlier completion than found so far. */
+  refuted?: Illegal;
+}
+
+/** Partitions in order of each key's first operation. */
+export function partition(operations: readonly Operation[], byKey = true): Partition[] {
+  const nameOf = ({ key }: Operation) => (byKey && key !== undefined ? jsonKey(key) : undefined);
+  return mapped([...groupedBy(operations, nameOf).values()], (own) => ({
+    key: byKey ? own[0]!.key : undefined,
+    operations: own,
+    search: undefined,
+    verdict: 'unknown',
+    steps: 0,
+    entries: 0,
+  }));
+}

@@ -1,0 +1,102 @@
+/**
+ * Recovery: after its last fault or load peak, a run performs as well as the same run without any.
+ *
+ * Compares the operations that should have started some time after it, until the end of the run. The run has recovered
+ * if the share of answered operations is as large, and the share that exceeds 1.5 times the other run's p99 is not
+ * larger (unanswered ones exceed everything); both except for differences that chance explains, see `stats/shares.ts`.
+ *
+ * With fewer than 500 operations on either side there is no p99, so that a run can only be found to be worse.
+ */
+import type { Duration, Instant } from '../../kernel/time.js';
+import { formatCount, formatDuration, formatRatio } from '../format.js';
+import { isAnswered } from '../history/history.js';
+import type { RunRecord } from '../run-record.js';
+import { hasMore } from '../stats/shares.js';
+import { type Judgement, judgement } from './judgement.js';
+
+/** The last fault or load peak of a run, and the same run without any. */
+export interface Trouble {
+  /** Description: `the last fault (crash db/1 at 10s, over at 20 s)`. */
+  readonly what: string;
+  /** When the last change ended. */
+  readonly over: Instant;
+  /** Simulates the run without them, when first called. */
+  without(): Pick<RunRecord, 'clients' | 'stopped'>;
+}
+
+export interface RecoveryEvidence {
+  readonly scenario: { readonly duration: Instant; readonly warmUp: Instant };
+  readonly record: Pick<RunRecord, 'clients' | 'stopped'>;
+  /** `undefined` if there was none. */
+  readonly trouble?: Trouble | undefined;
+}
+
+/** The minimum for a p99. */
+const OPERATIONS_MIN = 500;
+const SLOWER = 1.5;
+
+export function judgeRecovery(
+  { client, within }: { readonly client: string; readonly within: Duration },
+  { scenario, record, trouble }: RecoveryEvidence,
+): Judgement {
+  if (trouble === undefined)
+    return untold('nothing to judge', 'no fault and no peak of load, so nothing to recover from');
+  const { duration, warmUp } = scenario;
+  const from = Math.max(trouble.over + within, warmUp);
+  const later = `${formatDuration(within)} after ${trouble.what}`;
+  const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
+  const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would tell` : '';
+  if (from >= duration) return untold('too short', `the run ends sooner than ${later}${longer}`);
+  const without = trouble.without();
+  const stopped = record.stopped ?? without.stopped;
+  if (stopped !== undefined) return judgement('unknown', stopped, 0, { reason: stopped });
+  const now = latenciesOf(record, client, from, duration);
+  const usual = latenciesOf(without, client, from, duration);
+  const observed = `${answeredText(now)} answered, p99 ${p99Text(now)}`;
+  if (isWorse(now, usual)) {
+    const reason =
+      `${later} and later, ${answeredText(now)} of the operations of ${client} were answered, ` +
+      `${answeredText(usual)} without it; p99 ${p99Text(now)} instead of ${p99Text(usual)}`;
+    return judgement('invalid', observed, now.length, { reason });
+  }
+  const count = Math.min(now.length, usual.length);
+  if (count >= OPERATIONS_MIN) return judgement('valid', observed, now.length);
+  return untold('too short', `only ${formatCount(count, 'operation')} ${later} and later${longer}`);
+}
+
+/** The judgement if there is no evidence in either direction. */
+const untold = (idle: Judgement['idle'] & string, reason: string): Judgement =>
+  judgement('unknown', reason, 0, { reason, idle });
+
+/** Latencies of the operations that should have started in that time, in order; `Infinity` without an answer. */
+function latenciesOf(
+  { clients }: Pick<RunRecord, 'clients'>,
+  client: string,
+  from: Instant,
+  to: Instant,
+): readonly Duration[] {
+  const operations = clients.find(({ name }) => name === client)?.operations ?? [];
+  return operations.flatMap((each) => {
+    const { invokedAt, intendedAt = invokedAt, completedAt = Infinity } = each;
+    if (intendedAt < from || intendedAt >= to || each.restarted) return [];
+    return [isAnswered(each) ? completedAt - intendedAt : Infinity];
+  });
+}
+
+function isWorse(now: readonly Duration[], usual: readonly Duration[]): boolean {
+  const beyond = (all: readonly Duration[], limit: Duration) => all.map((latency) => latency > limit);
+  if (hasMore(beyond(now, Number.MAX_VALUE), beyond(usual, Number.MAX_VALUE))) return true;
+  const p99 = p99Of(usual);
+  return usual.length >= OPERATIONS_MIN && hasMore(beyond(now, SLOWER * p99), beyond(usual, p99));
+}
+
+const answeredText = (latencies: readonly Duration[]): string =>
+  formatRatio(latencies.filter((latency) => latency < Infinity).length / latencies.length);
+
+const p99Of = (latencies: readonly Duration[]): Duration =>
+  latencies.toSorted((a, b) => a - b)[Math.ceil(0.99 * latencies.length) - 1] ?? Infinity;
+
+function p99Text(latencies: readonly Duration[]): string {
+  const p99 = p99Of(latencies);
+  return p99 < Infinity ? formatDuration(p99) : 'not answered';
+}

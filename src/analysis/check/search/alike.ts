@@ -1,0 +1,32 @@
+/** Detects equal calls, which are interchangeable in the search. */
+import type { Operation } from '../../history/history.js';
+import { jsonKey } from '../objects/value.js';
+import type { Values } from './values.js';
+
+type Alikeness = (a: number, b: number) => boolean;
+
+/** Tells whether two operations that change the state are the same call. */
+export function createAlikeness(operations: readonly Operation[], values: Values | undefined): Alikeness {
+  return values === undefined ? byWhatTheySay(operations) : byValues(operations, values);
+}
+
+/** Where states are values, nothing else about a change counts than what it needs and leaves. */
+function byValues(operations: readonly Operation[], { need, leave }: Values): Alikeness {
+  return (a, b) =>
+    leave[a] === leave[b] && need[a] === need[b] && operations[a]!.outcome === operations[b]!.outcome;
+}
+
+/** Keys are made when first asked for. */
+function byWhatTheySay(operations: readonly Operation[]): Alikeness {
+  const keys = new Map<number, string | number>();
+  const keyOf = (index: number): string | number => {
+    let key = keys.get(index);
+    if (key === undefined) {
+      const { f, input, output, outcome } = operations[index]!;
+      key = jsonKey([f, outcome, input, outcome === 'ok' ? output : null]);
+      keys.set(index, key);
+    }
+    return key;
+  };
+  return (a, b) => operations[a]!.f === operations[b]!.f && keyOf(a) === keyOf(b);
+}

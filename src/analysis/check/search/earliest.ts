@@ -1,0 +1,80 @@
+/**
+ * Finds the earliest completion without an explanation, ignoring later events.
+ *
+ * The search uses later events, and may fail long before the contradiction shows. This cuts the history at that point
+ * and then bisects, to find the shortest prefix without an explanation.
+ */
+import type { Operation } from '../../history/history.js';
+import type { Specification, State } from '../objects/specification.js';
+import type { Stuck } from './prefix.js';
+import { createSearch, openAt, type Search, type SearchOptions } from './search.js';
+
+/** Uses at most about `stepsMax` steps; after that, the best result so far is returned. */
+export function earliestStuck(
+  spec: Specification,
+  initial: State,
+  operations: readonly Operation[],
+  first: Stuck,
+  options: SearchOptions,
+  stepsMax: number,
+): Stuck {
+  const ends = operations
+    .filter(({ end }) => end >= first.operation.end && end !== Infinity)
+    .sort((a, b) => a.end - b.end);
+  let left = stepsMax;
+  let explained: Search | undefined;
+  // The history up to `low` can be explained, the one up to `high` cannot.
+  let low = -1;
+  let high = ends.length - 1;
+  const isSettledAt = (index: number): boolean => {
+    if (index <= low || index >= high) return true;
+    const known = cutAt(operations, ends[index]!.end);
+    // The orders are told, so they have to be written down: attempts do not do that.
+    const search = createSearch(spec, initial, known, { ...options, attemptFrom: Infinity });
+    const outcome = search.run(left);
+    left -= search.steps();
+    if (outcome === 'found') {
+      low = index;
+      explained = search;
+    } else if (outcome === 'exhausted') high = index;
+    return outcome !== 'running';
+  };
+  narrow();
+  // The orders that explain everything up to an earlier completion, and the operations open then.
+  if (explained === undefined) return first;
+  const operation = ends[high]!;
+  return { ...first, operation, ...explained.prefixes(), open: openAt(operations, operation.end) };
+
+  /** Bisects between `low` and `high`, as long as there are steps left. */
+  function narrow(): void {
+    for (let index = 0, distance = 1; index < high; index += distance, distance *= 4) {
+      // Without suspects, it is probably close.
+      if (!isSettledAt(index)) return;
+      if (first.suspects.length > 0) break;
+    }
+    const suspects = first.suspects.map(({ id }) => ends.findIndex((one) => one.id === id));
+    for (let from = 0, to = suspects.length; from < to; ) {
+      const middle = (from + to) >> 1;
+      const index = suspects[middle]!;
+      if (!isSettledAt(index)) return;
+      if (index <= low) from = middle + 1;
+      else to = middle;
+    }
+    if (suspects.includes(high) && !isSettledAt(high - 1)) return;
+    while (high - low > 1) if (!isSettledAt((low + high) >> 1)) return;
+  }
+}
+
+/** The history as known at a position, without later completions. */
+export function cutAt(operations: readonly Operation[], position: number): Operation[] {
+  const known: Operation[] = [];
+  for (const operation of operations) {
+    if (operation.start > position) break;
+    if (operation.end <= position || operation.outcome === 'info') known.push(operation);
+    // Operations that fail later have no effect, and can be omitted.
+    else if (operation.outcome === 'ok') {
+      known.push({ ...operation, outcome: 'info', output: null, end: Infinity });
+    }
+  }
+  return known;
+}

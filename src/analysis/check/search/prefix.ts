@@ -1,0 +1,84 @@
+/**
+ * Prepares explanations after a failed search: the operation without an explanation, and the orders that explain
+ * everything before it.
+ */
+import { invariant } from '../../../kernel/invariant.js';
+import type { Operation } from '../../history/history.js';
+import { ILLEGAL, type Specification, type State } from '../objects/specification.js';
+import type { Configuration, Path } from './configuration.js';
+
+export interface Prefix {
+  /** The state at position `since`. */
+  readonly from: State;
+  /** The operations since then in order, each with the resulting state. */
+  readonly steps: readonly { readonly operation: Operation; readonly state: State }[];
+  readonly state: State;
+}
+
+/** Why no order explains the history, for the earliest completion without an explanation. */
+export interface Stuck {
+  /** The operation with that completion. */
+  readonly operation: Operation;
+  /** Position in the history at which the orders begin. */
+  readonly since: number;
+  /** The longest orders that explain everything before, one for each resulting state. */
+  readonly prefixes: readonly Prefix[];
+  /** Later operations that may be impossible and made the search fail, sorted by completion. */
+  readonly suspects: readonly Operation[];
+  /** Operations that were open at the completion, including it. */
+  readonly open: readonly Operation[];
+}
+
+/** Maximum number of orders. */
+const PREFIXES_MAX = 8;
+
+/** The longest order for each state of the given configurations. */
+export function prefixesOf(
+  spec: Specification,
+  operations: readonly Operation[],
+  begins: readonly State[],
+  configurations: readonly Configuration[],
+): Prefix[] {
+  const prefixes = new Map<string | number, Prefix>();
+  for (const configuration of configurations) {
+    const prefix = prefixOf(spec, operations, begins, configuration);
+    const key = spec.key(prefix.state);
+    const known = prefixes.get(key);
+    if (known !== undefined ? known.steps.length < prefix.steps.length : prefixes.size < PREFIXES_MAX) {
+      prefixes.set(key, prefix);
+    }
+  }
+  return [...prefixes.values()].sort((a, b) => b.steps.length - a.steps.length);
+}
+
+/** Expands a path from its start, inserts hidden operations, and replays it. */
+function prefixOf(
+  spec: Specification,
+  operations: readonly Operation[],
+  begins: readonly State[],
+  configuration: Configuration,
+): Prefix {
+  const path: Path[] = [];
+  for (let node = configuration.path; node !== undefined; node = node.before) path.push(node);
+  const root = path.pop();
+  invariant(root !== undefined && root.operation < 0, 'a recorded path must have a beginning');
+  const order: Operation[] = [];
+  for (const node of path.reverse()) {
+    const operation = operations[node.operation]!;
+    if (!node.hidden) order.push(operation);
+    else {
+      const cover = order.findLastIndex((other) => spec.isBlind?.(other) === true);
+      // Hidden before the start of the path, so it is not shown.
+      if (cover !== -1) order.splice(cover, 0, operation);
+    }
+  }
+  const from = begins[-1 - root.operation];
+  let state = from;
+  const steps = order.map((operation) => {
+    const next = spec.step(state, operation);
+    invariant(next !== ILLEGAL, 'an order that was found must be legal');
+    state = next;
+    return { operation, state };
+  });
+  return { from, steps, state };
+}

@@ -1,0 +1,135 @@
+/**
+ * Searches for an order of one partition's operations that explains all answers.
+ *
+ * Processes the history event by event with all possible configurations (W. Wing and C. Gong 1993; G. Lowe 2017), so
+ * that memory depends on the concurrency and not on the length. If there are too many, switches to depth-first search
+ * (dive.ts). Runs in slices, so that partitions can share a budget.
+ */
+import type { Operation } from '../../history/history.js';
+import type { Foresight, Specification, State } from '../objects/specification.js';
+import { createAttempts } from './attempts.js';
+import { createDive, type DeadEnds, type Dive } from './dive.js';
+import { type Prefix, prefixesOf, type Stuck } from './prefix.js';
+import { scheduleOf } from './schedule.js';
+import { type Space, suspectsIn } from './space.js';
+import { CHECKPOINT_EVERY, type Checkpoint, createWalk } from './walk.js';
+
+export interface SearchOptions {
+  /** Maximum number of configurations per event before switching to depth-first search. */
+  readonly frontMax: number;
+  /** More than this, and a quick attempt to find an order is worth it. */
+  readonly attemptFrom: number;
+}
+
+export const SEARCH_DEFAULTS: SearchOptions = { frontMax: 1024, attemptFrom: 32 };
+
+export type Progress = 'running' | 'found' | 'exhausted';
+
+export interface Search {
+  /** Continues for about `steps` steps of the specification. */
+  run(steps: number): Progress;
+  /** Number of steps so far. */
+  steps(): number;
+  /** Number of configurations and states in memory. */
+  entries(): number;
+  /** Number of events explained so far and in total, and the position in the history. */
+  explained(): { readonly events: number; readonly of: number; readonly position: number };
+  /** The longest orders found, and the position at which they begin. */
+  prefixes(): { readonly since: number; readonly prefixes: readonly Prefix[] };
+  /** Why no order explains the history. Only after `run` returned `exhausted`. */
+  stuck(): Stuck;
+}
+
+export function createSearch(
+  spec: Specification,
+  initial: State,
+  operations: readonly Operation[],
+  options: SearchOptions = SEARCH_DEFAULTS,
+): Search {
+  const foresight: Foresight = spec.foresee?.(operations) ?? {};
+  const mattersUntil = (operation: Operation) => foresight.matters?.(operation) ?? Infinity;
+  const relevant = operations.filter((operation) => isRelevant(spec, operation, mattersUntil));
+  const schedule = scheduleOf(relevant, mattersUntil);
+  const walk = createWalk(spec, relevant, schedule, foresight, options, false);
+  walk.begin({ at: 0, configurations: [{ state: initial, bits: new Int32Array(2 * walk.words) }] });
+  let checkpoints: readonly [Checkpoint, Checkpoint] = [walk.checkpoint(), walk.checkpoint()];
+  let dive: Dive | undefined;
+  const attempts = createAttempts(walk.space, schedule, options.attemptFrom);
+
+  function run(slice: number): Progress {
+    const until = walk.steps() + slice;
+    while (dive === undefined) {
+      if (walk.steps() >= until) return 'running';
+      const attempt = attempts.run(walk.at(), walk.front());
+      if (attempt === 'found') return 'found';
+      if (attempt === 'running') continue;
+      const outcome = walk.advance();
+      if (outcome === 'end') return 'found';
+      if (outcome === 'stuck') return 'exhausted';
+      if (outcome === 'crowded') dive = createDive(walk.space, schedule, walk.at(), walk.front());
+      else if (walk.at() - checkpoints[1].at >= CHECKPOINT_EVERY) {
+        walk.compact();
+        checkpoints = [checkpoints[1], walk.checkpoint()];
+      }
+    }
+    return dive.run(until - walk.steps());
+  }
+
+  /** Repeats the search from the last checkpoint but one, recording paths. */
+  function lastConfigurations(): { since: number; begins: readonly State[]; ends: DeadEnds; space: Space } {
+    if (dive !== undefined) {
+      return { since: dive.since, begins: dive.begins, ends: dive.deepest(), space: walk.space };
+    }
+    const again = createWalk(spec, relevant, schedule, foresight, options, true);
+    const { at, configurations } = checkpoints[0];
+    again.begin({ at, configurations });
+    let outcome = again.advance();
+    while (outcome === 'on') outcome = again.advance();
+    const ends = outcome === 'end' ? again.front() : again.deadEnds();
+    const begins = configurations.map(({ state }) => state);
+    return { since: at, begins, ends: { at: again.at(), configurations: ends }, space: again.space };
+  }
+
+  function prefixes(): { since: number; prefixes: readonly Prefix[] } {
+    const { since, begins, ends } = lastConfigurations();
+    return {
+      since: schedule.position[since] ?? 0,
+      prefixes: prefixesOf(spec, relevant, begins, ends.configurations),
+    };
+  }
+
+  function stuck(): Stuck {
+    const { ends, space } = lastConfigurations();
+    const operation = relevant[schedule.operation[ends.at]!]!;
+    const suspects = suspectsIn(space, ends.configurations, schedule.position[ends.at]!);
+    return { operation, suspects, ...prefixes(), open: openAt(operations, operation.end) };
+  }
+
+  return {
+    run,
+    steps: walk.steps,
+    entries: () => walk.entries() + attempts.entries() + (dive?.entries() ?? 0),
+    explained() {
+      const events = dive?.deepest().at ?? attempts.reached() ?? walk.at();
+      const position = schedule.position[Math.min(events, schedule.length - 1)] ?? 0;
+      return { events, of: schedule.length, position };
+    },
+    prefixes,
+    stuck,
+  };
+}
+
+/** Operations that are open just before a position. */
+export function openAt(operations: readonly Operation[], position: number): readonly Operation[] {
+  return operations.filter(({ start, end }) => start <= position && end >= position);
+}
+
+/** Ignores incomplete reads, and incomplete writes that no operation can have observed. */
+function isRelevant(
+  spec: Specification,
+  operation: Operation,
+  mattersUntil: (operation: Operation) => number,
+): boolean {
+  if (operation.outcome !== 'info') return true;
+  return spec.isRead?.(operation) !== true && mattersUntil(operation) >= operation.start;
+}

@@ -1,0 +1,64 @@
+/** Numbers the states found by a search, so that configurations are small and fast to compare. */
+import type { Operation } from '../../history/history.js';
+import { type Foresight, ILLEGAL, type Specification, type State } from '../objects/specification.js';
+import type { Values } from './values.js';
+
+export interface States {
+  at(id: number): State;
+  idOf(state: State): number;
+  /** Number of its value, if states are single values; else -1. */
+  valueOf(id: number): number;
+  /** The state after an operation, or -1 if that is illegal. */
+  after(id: number, operation: Operation): number;
+  /** The equivalent state for operations after a position; see `Foresight.fade`. */
+  faded(id: number, position: number): number;
+  /** Number of steps of the specification so far. */
+  steps(): number;
+  /** Memory used, in units of a configuration. */
+  weight(): number;
+  /** Removes all other states; returns the new numbers of these. */
+  keep(ids: readonly number[]): readonly number[];
+}
+
+/** Number of characters in state keys that use as much memory as a configuration. */
+const CHARACTERS_PER_ENTRY = 64;
+
+export function createStates(spec: Specification, foresight: Foresight, values: Values | undefined): States {
+  let states: State[] = [];
+  let ids = new Map<string | number, number>();
+  let ownValues: number[] = [];
+  let weight = 0;
+  let steps = 0;
+  const idOf = (state: State): number => {
+    const key = spec.key(state);
+    let id = ids.get(key);
+    if (id === undefined) {
+      id = states.push(state) - 1;
+      ids.set(key, id);
+      ownValues.push(values === undefined ? -1 : values.idOf(key));
+      weight += 1 + (typeof key === 'string' ? key.length / CHARACTERS_PER_ENTRY : 0);
+    }
+    return id;
+  };
+  return {
+    at: (id) => states[id],
+    idOf,
+    valueOf: (id) => ownValues[id]!,
+    after(id, operation) {
+      steps++;
+      const next = spec.step(states[id], operation);
+      return next === ILLEGAL ? -1 : idOf(next);
+    },
+    faded: (id, position) => (foresight.fade === undefined ? id : idOf(foresight.fade(states[id], position))),
+    steps: () => steps,
+    weight: () => weight,
+    keep(kept) {
+      const known = kept.map((id) => states[id]);
+      states = [];
+      ids = new Map();
+      ownValues = [];
+      weight = 0;
+      return known.map(idOf);
+    },
+  };
+}

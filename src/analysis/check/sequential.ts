@@ -1,0 +1,169 @@
+/**
+ * Sequential consistency: a single order of all operations that respects each session's order explains every answer;
+ * real time does not matter (L. Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
+ * programs", 1979).
+ *
+ * All keys must be judged together, because it is not local: the orders of two keys may exclude a common one. Deciding
+ * it is NP-complete (P. Gibbons and E. Korach, 1997), so:
+ *
+ * 1. linearizable histories are sequentially consistent;
+ * 2. if values are unique, constraints that follow from the reads are added until there is a contradiction or nothing
+ * new (ibid. §4.2; for lists this is a decision);
+ * 3. otherwise an order is searched within a budget; beyond it, the result is `unknown`.
+ *
+ * Works for all objects. An operation without an answer may have taken effect at any time after its invocation, or not
+ * at all; a failed one did not.
+ */
+import { InvariantViolation } from '../../kernel/invariant.js';
+import type { Operation } from '../history/history.js';
+import { isObjectName, type ObjectName } from '../history/object-names.js';
+import { type Link, lanesOf } from './causes/lanes.js';
+import { listAnswersOf, wrongElements } from './causes/lists.js';
+import { circleIn, pastOf } from './causes/past.js';
+import { findInRegisters, forcedBy, type Registers, registersOf } from './causes/registers.js';
+import { tellFinding } from './causes/tell.js';
+import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
+import type { Explanation } from './judgement.js';
+import { checkLinearizable } from './linearizability.js';
+import { specificationOf } from './objects/index.js';
+import { ILLEGAL, type Specification } from './objects/specification.js';
+import { showJson } from './objects/value.js';
+import { growingStep } from './sequential/growing.js';
+import { linksOfLists } from './sequential/lists.js';
+import { searchOrder } from './sequential/search.js';
+import { tellDeadEnd } from './sequential/tell.js';
+import { overlapping, readHistory, type SessionHistory } from './sessions/history.js';
+
+/** For all object types. All sessions must share one order, so `of` only affects the count. */
+export interface SequentialOptions extends GuaranteeOptions {
+  /** Maximum number of steps of the search. */
+  readonly stepsMax?: number;
+}
+
+/** A few seconds. */
+const STEPS_MAX = 2_000_000;
+/** Maximum number of steps of the linearizability check. */
+const LINEARIZABLE_STEPS = 2_000_000;
+/** Maximum number of rounds for adding constraints. */
+const ROUNDS_MAX = 16;
+
+/** Judges operations, which must be sorted by invocation. */
+export function checkSequential(operations: readonly Operation[], options: SequentialOptions): SessionResult {
+  const { object } = options;
+  if (!isObjectName(object)) return undecided(`there is no object "${object}"`);
+  const { of = () => true } = options;
+  const judged = operations.filter((each) => each.outcome !== 'fail' && of(each)).length;
+  try {
+    return judge(operations, specificationOf(object), { ...options, object, judged });
+  } catch (error) {
+    if (error instanceof InvariantViolation) throw error;
+    return undecided(`the model ${object} failed: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+interface Judging extends SequentialOptions {
+  readonly object: ObjectName;
+  readonly judged: number;
+}
+
+function judge(operations: readonly Operation[], spec: Specification, options: Judging): SessionResult {
+  const { object, judged, initial } = options;
+  const first = spec.initial(initial);
+  if (first === ILLEGAL)
+    return undecided(`${showJson(initial ?? null)} cannot be the first value of a ${object}`);
+  const isList = object === 'list-append';
+  const stranger = operations.find(({ f }) => !spec.functions.includes(f));
+  if (stranger !== undefined)
+    return undecided(`a ${object} has no operation ${stranger.f}, only ${spec.functions.join(', ')}`);
+  const history = readHistory(operations, options);
+  if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
+  const seen = isList && initial === undefined ? judgeLists(history) : undefined;
+  if (seen === 'valid') return { verdict: 'valid', judged };
+  if (seen !== undefined) return broken(judged, seen);
+  const linearizable = checkLinearizable(operations, spec, {
+    budget: { steps: LINEARIZABLE_STEPS },
+    ...(initial === undefined ? {} : { initial }),
+  });
+  if (linearizable.verdict === 'valid') return { verdict: 'valid', judged };
+  const known = REGISTERS.includes(object) ? judgeRegisters(history, object) : [];
+  if ('explanation' in known) return broken(judged, known);
+  const ordering = {
+    ...{ operations, spec, initial: first, key: history.key, keys: history.keys, links: known },
+    lanes: lanesOf(history, wantedIn(operations, spec)),
+    step: isList ? growingStep(operations, spec, first) : spec.step,
+  };
+  const found = searchOrder(ordering, options.stepsMax ?? STEPS_MAX);
+  if (found.kind === 'found') return { verdict: 'valid', judged };
+  const { deadEnd } = found;
+  if (found.kind === 'none') return broken(judged, tellDeadEnd(deadEnd, ordering));
+  const what = known.length > 0 ? ', and nothing that follows from who saw what contradicts itself' : '';
+  return undecided(
+    `the budget of ${options.stepsMax ?? STEPS_MAX} steps ran out: the longest order explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
+  );
+}
+
+/** Objects whose reads can be matched with writes. */
+const REGISTERS: readonly string[] = ['register', 'cas-register'];
+
+/** All constraints that follow from the reads; or the contradiction. */
+function judgeRegisters(history: SessionHistory, object: string): readonly Link[] | Explanation {
+  const registers = registersOf(history);
+  let links: readonly Link[] = registers.links;
+  for (let round = 0; round < ROUNDS_MAX; round++) {
+    const now: Registers = { ...registers, links };
+    const found = findInRegisters(now, () => true);
+    if (found === 'too large') break;
+    if (found !== 'nothing') return tellFinding({ ...now, object }, found);
+    const past = pastOf(registers.lanes, links);
+    if (past.kind !== 'past') break;
+    const forced = forcedBy(now, past);
+    if (forced.length === 0) break;
+    links = [...links, ...forced];
+  }
+  return links;
+}
+
+/** Decides for lists; `undefined` if values are not unique. */
+function judgeLists(history: SessionHistory): 'valid' | Explanation | undefined {
+  const answers = listAnswersOf(history);
+  const object = 'list-append';
+  const { lists, lanes } = answers;
+  const wrong = wrongElements(answers, () => true);
+  if (wrong !== undefined) return tellFinding({ history, object, lanes, links: [] }, wrong);
+  const [odd] = lists.odd;
+  if (odd !== undefined) {
+    const other = lists.longest[history.key[odd.operation]!]!.operation;
+    return tellFinding({ history, object, lanes, links: [] }, { kind: 'apart', read: odd.operation, other });
+  }
+  const known = linksOfLists(answers);
+  if (known === undefined) return undefined;
+  const circle = circleIn(known.lanes, known.links);
+  if (circle === undefined) return 'valid';
+  const nodes = circle.filter((node) => node < history.operations.length);
+  return tellFinding({ history, object, ...known }, { kind: 'circle', nodes });
+}
+
+/** Operations that must be in the order, and optional ones: unanswered operations whose effect another one needs. */
+function wantedIn(operations: readonly Operation[], spec: Specification): Uint8Array {
+  const { needs, leaves } = spec;
+  const wanted = new Uint8Array(operations.length);
+  const open: number[] = [];
+  const named = new Set<string | number>();
+  const want = (i: number) => {
+    wanted[i] = 1;
+    const value = needs?.(operations[i]!);
+    if (value !== undefined) named.add(value);
+  };
+  operations.forEach((operation, i) => {
+    if (operation.outcome === 'ok') want(i);
+    else if (operation.outcome === 'info' && spec.isRead?.(operation) !== true) open.push(i);
+  });
+  for (let before = -1; before !== named.size; ) {
+    before = named.size;
+    for (const i of open) {
+      const left = leaves?.(operations[i]!);
+      if (wanted[i] === 0 && (left === undefined || named.has(left))) want(i);
+    }
+  }
+  return wanted;
+}

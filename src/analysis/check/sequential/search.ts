@@ -1,0 +1,150 @@
+/**
+ * Searches for a single order of all operations that is valid for the object and satisfies the constraints.
+ *
+ * Depth-first, with a memory of failed positions and states (W. Wing and C. Gong, 1993; G. Lowe, 2017). Operations
+ * without side effects are taken as soon as they are legal; unobserved writes as soon as the value that they replace is
+ * no longer needed; a value that is still needed is not overwritten.
+ */
+import type { Operation } from '../../history/history.js';
+import type { Lanes, Link } from '../causes/lanes.js';
+import { ILLEGAL, type Specification, type State } from '../objects/specification.js';
+import { createNeeds } from './needs.js';
+import { createProgress } from './progress.js';
+
+export interface Ordering {
+  readonly operations: readonly Operation[];
+  readonly spec: Specification;
+  /** The specification's step, or a stricter one that rejects hopeless operations. */
+  readonly step: (state: State, call: Operation) => unknown;
+  readonly initial: State;
+  /** Key of each operation by number, and the number of keys. */
+  readonly key: Int32Array;
+  readonly keys: number;
+  /** Required and optional operations: those without an answer may be omitted. */
+  readonly lanes: Lanes;
+  readonly links: readonly Link[];
+}
+
+/** The end of the longest order found. */
+export interface DeadEnd {
+  readonly explained: number;
+  readonly of: number;
+  /** The next required operation of each lane. */
+  readonly next: readonly number[];
+  readonly states: readonly State[];
+}
+
+export type Found =
+  | { readonly kind: 'found' }
+  | { readonly kind: 'none'; readonly deadEnd: DeadEnd }
+  | { readonly kind: 'ran out'; readonly deadEnd: DeadEnd };
+
+/** Maximum number of characters for remembering failures. */
+const REMEMBERED_MAX = 100_000_000;
+/** Number of lanes or keys that can be examined in the time of one step of a specification. */
+const LOOKS_PER_STEP = 16;
+
+interface Choice {
+  /** Number of operations taken before it. */
+  readonly taken: number;
+  readonly candidates: readonly number[];
+  next: number;
+}
+
+export function searchOrder(ordering: Ordering, stepsMax: number): Found {
+  const { operations, spec, key, keys, lanes } = ordering;
+  const progress = createProgress(lanes, ordering.links, (i) => operations[i]!.outcome === 'ok');
+  const needs = createNeeds(ordering);
+  const states: State[] = Array.from({ length: keys }, () => ordering.initial);
+  const isRead = operations.map((operation) => spec.isRead?.(operation) === true);
+  const trail: { readonly node: number; readonly before: State }[] = [];
+  const failed = new Set<string>();
+  const rest = (lanes.lanes.length + keys) / LOOKS_PER_STEP;
+  let remembered = 0;
+  let steps = 0;
+  let deadEnd = deadEndNow();
+
+  function deadEndNow(): DeadEnd {
+    return {
+      explained: trail.length,
+      of: trail.length + progress.left(),
+      next: progress.heads().filter((node) => operations[node]!.outcome === 'ok'),
+      states: [...states],
+    };
+  }
+
+  function stateAfter(node: number): State {
+    steps++;
+    return needs?.isRefused(node) === true ? ILLEGAL : ordering.step(states[key[node]!]!, operations[node]!);
+  }
+
+  function take(node: number, state: State): void {
+    trail.push({ node, before: states[key[node]!]! });
+    states[key[node]!] = state;
+    progress.take(node);
+    needs?.take(node);
+  }
+
+  function undoTo(length: number): void {
+    while (trail.length > length) {
+      const { node, before } = trail.pop()!;
+      states[key[node]!] = before;
+      progress.undo(node);
+      needs?.undo(node);
+    }
+  }
+
+  /** Takes legal reads and unobserved writes, which never block others. */
+  function takeFree(): void {
+    for (let changed = true; changed; ) {
+      changed = false;
+      steps += rest;
+      for (const node of progress.heads()) {
+        if (!(isRead[node] || needs?.isUnseen(node) === true)) continue;
+        const state = stateAfter(node);
+        if (state === ILLEGAL) continue;
+        take(node, state);
+        changed = true;
+      }
+    }
+  }
+
+  /** Possible next operations, the most likely first: in the order of answers, with unanswered ones last. */
+  function candidatesNow(): number[] {
+    return progress
+      .heads()
+      .filter((node) => !isRead[node] && needs?.isWasteful(node) !== true && stateAfter(node) !== ILLEGAL)
+      .sort((a, b) => order(operations[a]!, operations[b]!));
+  }
+
+  const keyNow = () => `${progress.key()}|${states.map((state) => spec.key(state)).join('|')}`;
+  const choices: Choice[] = [];
+  takeFree();
+  while (progress.left() > 0) {
+    if (trail.length > deadEnd.explained) deadEnd = deadEndNow();
+    steps += rest;
+    const seen = failed.size > 0 && failed.has(keyNow());
+    choices.push({ taken: trail.length, candidates: seen ? [] : candidatesNow(), next: 0 });
+    for (;;) {
+      const choice = choices.at(-1);
+      if (choice === undefined) return { kind: 'none', deadEnd };
+      undoTo(choice.taken);
+      const node = choice.candidates[choice.next++];
+      if (node !== undefined) {
+        take(node, stateAfter(node));
+        takeFree();
+        break;
+      }
+      choices.pop();
+      if (choice.candidates.length === 0 || remembered > REMEMBERED_MAX) continue;
+      const name = keyNow();
+      failed.add(name);
+      remembered += name.length;
+    }
+    if (steps > stepsMax) return { kind: 'ran out', deadEnd };
+  }
+  return { kind: 'found' };
+}
+
+const order = (a: Operation, b: Operation): number =>
+  a.end === b.end ? a.start - b.start : a.end < b.end ? -1 : 1;

@@ -1,0 +1,58 @@
+/**
+ * Compares the reads of each list with the longest one.
+ *
+ * As long as every read is a prefix of the longest one, its last element determines it, and a list can be judged like a
+ * register. Other reads (from a replica that merged differently) are kept with all their elements.
+ */
+import type { Json } from '../../history/history.js';
+import { isList, sameJson } from '../objects/value.js';
+import { isRead, NONE, type SessionHistory } from './history.js';
+
+/** A read that is not a prefix of the longest one: its elements as versions, {@link NONE} if unknown. */
+export interface Odd {
+  readonly operation: number;
+  readonly elements: readonly number[];
+}
+
+export interface Lists {
+  /** By key: the elements of the longest read, and its operation. */
+  readonly longest: readonly (Odd | undefined)[];
+  /** Sorted by invocation. */
+  readonly odd: readonly Odd[];
+}
+
+/** Finds the longest reads, and records the version that each other read saw. */
+export function readLists(history: SessionHistory): Lists {
+  const { operations, key, saw, seen } = history;
+  const raw: ({ readonly operation: number; readonly list: readonly Json[] } | undefined)[] = [];
+  const answers: { readonly operation: number; readonly list: readonly Json[] }[] = [];
+  operations.forEach(({ f, outcome, output }, operation) => {
+    if (!isRead(f) || outcome !== 'ok') return;
+    const list = isList(output) ? output : [];
+    answers.push({ operation, list });
+    if (list.length > (raw[key[operation]!]?.list.length ?? -1)) raw[key[operation]!] = { operation, list };
+  });
+  const versions = (operation: number, list: readonly Json[]): Odd => {
+    const elements = list.map((value) => history.find(key[operation]!, value));
+    for (const element of elements) if (element !== NONE) seen[element] = 1;
+    return { operation, elements };
+  };
+  const longest = raw.map((each) => each && versions(each.operation, each.list));
+  const odd: Odd[] = [];
+  for (const { operation, list } of answers) {
+    const k = key[operation]!;
+    if (!begins(raw[k]!.list, list)) odd.push(versions(operation, list));
+    else saw[operation] = list.length === 0 ? history.first(k) : longest[k]!.elements[list.length - 1]!;
+  }
+  return { longest, odd };
+}
+
+const begins = (whole: readonly Json[], part: readonly Json[]): boolean =>
+  whole === part || part.every((item, i) => item === whole[i] || sameJson(item, whole[i]!));
+
+/** A prefix of the longest read, as versions. */
+export function beginning({ operations, key }: SessionHistory, { longest }: Lists, answer: number): Odd {
+  const { output } = operations[answer]!;
+  const length = isList(output) ? output.length : 0;
+  return { operation: answer, elements: longest[key[answer]!]?.elements.slice(0, length) ?? [] };
+}

@@ -1,0 +1,118 @@
+/**
+ * Finds elements that are missing in reads of lists.
+ *
+ * A read must contain everything that its session had written or seen and, for each of its elements, everything that
+ * the element's session had written or seen before. `order.ts` handles prefixes of the longest read; this file handles
+ * the other reads, and elements missing in the longest ones.
+ */
+import type { GuaranteeName } from '../../history/guarantee-names.js';
+import { isRead, NONE, type SessionHistory } from './history.js';
+import { beginning, type Lists, type Odd } from './lists.js';
+
+/** An element that is missing in a read, or is at the wrong position. */
+export interface Missing {
+  readonly answer: number;
+  /** The version of that element. */
+  readonly version: number;
+  /** Why it is required: the operation that saw it, or the element that must follow it. */
+  readonly because: number;
+  /** Whether it is in the read, but too late. */
+  readonly late: boolean;
+}
+
+/** Maximum number of elements to examine, because it is slow if hardly any read is a prefix of another. */
+const VISITS_MAX = 30_000_000;
+
+/** A required element: because of another element, or of an earlier operation of the session. */
+interface Need {
+  readonly version: number;
+  readonly because: number;
+}
+
+interface Needs {
+  /** Reads with their required elements. */
+  readonly answers: (readonly [answer: number, needs: readonly Need[]])[];
+  /** Elements with those that must precede them. `odd`: not in the longest read. */
+  readonly elements: Map<number, { readonly odd: boolean; needs(): readonly Need[] }>;
+}
+
+/** The first read that lacks something; `of` selects the sessions to judge. */
+export function findMissing(
+  history: SessionHistory,
+  lists: Lists,
+  guarantee: GuaranteeName,
+  of: (operation: number) => boolean,
+): Missing | 'nothing' | 'ran out' {
+  const odd = new Map(lists.odd.map((each) => [each.operation, each]));
+  const { answers, elements } = needsOf(history, lists, odd, guarantee);
+  let visits = 0;
+  for (const [answer, needs] of answers) {
+    if (!of(answer)) continue;
+    const shown = new Set((odd.get(answer) ?? beginning(history, lists, answer)).elements);
+    visits += shown.size + needs.length;
+    if (visits > VISITS_MAX) return 'ran out';
+    const lacking = needs.find(({ version }) => version !== NONE && !shown.has(version));
+    if (lacking !== undefined) return { answer, ...lacking, late: false };
+  }
+  if (elements.size === 0) return 'nothing';
+  for (const answer of [...lists.odd, ...lists.longest]) {
+    if (answer === undefined) continue;
+    const places = new Map(answer.elements.map((version, place) => [version, place]));
+    visits += places.size;
+    for (const [place, element] of answer.elements.entries()) {
+      const own = elements.get(element);
+      if (own === undefined || !of(element) || !(own.odd || odd.has(answer.operation))) continue;
+      const needs = own.needs();
+      visits += needs.length;
+      if (visits > VISITS_MAX) return 'ran out';
+      const isThere = ({ version }: Need) => version === NONE || (places.get(version) ?? Infinity) <= place;
+      const lacking = needs.find((each) => !isThere(each));
+      if (lacking === undefined) continue;
+      const late = places.has(lacking.version);
+      return { answer: answer.operation, version: lacking.version, because: element, late };
+    }
+  }
+  return 'nothing';
+}
+
+function needsOf(
+  history: SessionHistory,
+  lists: Lists,
+  odd: ReadonlyMap<number, Odd>,
+  guarantee: GuaranteeName,
+): Needs {
+  const { operations, slot, writes } = history;
+  const needs: Needs = { answers: [], elements: new Map() };
+  if (odd.size === 0 && guarantee !== 'monotonic-writes') return needs;
+  /** By session and key: its appends, the elements it has seen, and its last read. */
+  const appends = new Map<number, number[]>();
+  const answers = new Map<number, number>();
+  const shownBy = (answer: number): Need[] =>
+    (odd.get(answer) ?? beginning(history, lists, answer)).elements.map((version) => ({
+      version,
+      because: answer,
+    }));
+  for (const [i, { f, outcome }] of operations.entries()) {
+    const at = slot[i]!;
+    if (at === NONE) continue;
+    const own = appends.get(at) ?? [];
+    const answered = answers.get(at);
+    if (writes[i] === 1) {
+      const previous = own.at(-1);
+      if (guarantee === 'monotonic-writes' && previous !== undefined)
+        needs.elements.set(i, { odd: true, needs: () => [{ version: previous, because: previous }] });
+      if (guarantee === 'writes-follow-reads' && answered !== undefined)
+        needs.elements.set(i, { odd: odd.has(answered), needs: () => shownBy(answered) });
+      if (outcome !== 'ok') continue;
+      own.push(i);
+      appends.set(at, own);
+    } else if (isRead(f) && outcome === 'ok') {
+      if (guarantee === 'read-your-writes' && odd.has(i))
+        needs.answers.push([i, own.map((version) => ({ version, because: version }))]);
+      if (guarantee === 'monotonic-reads' && answered !== undefined && (odd.has(i) || odd.has(answered)))
+        needs.answers.push([i, shownBy(answered)]);
+      answers.set(at, i);
+    }
+  }
+  return needs;
+}

@@ -1,0 +1,193 @@
+/**
+ * Finds servers that show a write without an earlier one that they must have.
+ *
+ * For monotonic writes and writes-follow-reads, a server that has a write must also have the earlier writes that its
+ * session had written or seen (Terry et al., §3.3 and §3.4). An answer shows one key, so this needs two answers of the
+ * same server to one session: the first shows the later write, the second, for any key, a version from before the
+ * earlier write. Answers without the name of the server are ignored, because a session may move to a lagging replica,
+ * which only violates monotonic reads.
+ */
+import type { GuaranteeName } from '../../history/guarantee-names.js';
+import { NONE, pairsOf, type SessionHistory } from './history.js';
+import type { VersionOrder } from './order.js';
+
+/** Two answers of one server, and the write that the second one lacks. */
+export interface Gap {
+  /** The answer that shows the later write. */
+  readonly showed: number;
+  /** The answer that lacks the earlier one. */
+  readonly lacked: number;
+  /** The earlier write. */
+  readonly earlier: number;
+  /** The read by which the later write's session had seen it; the earlier write itself if the session wrote it. */
+  readonly because: number;
+}
+
+/** Maximum number of later versions to examine, and of sessions that wrote or read one of them. */
+const LATER_MAX = 32;
+const SESSIONS_MAX = 32;
+
+/**
+ * Finds the first gap. `server`: name of the server that an answer comes from, if known; `of`: selects the sessions to
+ * judge.
+ */
+export function gapOfServer(
+  history: SessionHistory,
+  order: VersionOrder,
+  guarantee: GuaranteeName,
+  { server, of }: { server(operation: number): string | undefined; of(operation: number): boolean },
+): Gap | undefined {
+  const { operations, session, sessions, key, keys, saw } = history;
+  const links = linksOf(history, guarantee);
+  const known: Known = { links, order, history, of };
+  const observer = observersOf(history, server);
+  const { slot, slots } = pairsOf(observer, key, keys);
+  /** By server and observing session, and by writing session: the answer that shows its latest write. */
+  const showed = new Map<number, number>();
+  /** By server and observing session: the latest write that it showed. */
+  const latest = new Int32Array(operations.length).fill(NONE);
+  /** …and by key: the previous answer. */
+  const before = new Int32Array(slots).fill(NONE);
+  for (let i = 0; i < operations.length; i++) {
+    const told = saw[i]!;
+    const who = observer[i]!;
+    if (who === NONE) continue;
+    const gap =
+      sameKey(i, before[slot[i]!]!, known) ??
+      otherKey(i, latest[who]!, (writer) => showed.get(who * sessions + writer), known);
+    if (gap !== undefined) return gap;
+    before[slot[i]!] = i;
+    if (told >= operations.length) continue;
+    const place = who * sessions + session[told]!;
+    const shown = showed.get(place);
+    if (shown === undefined || saw[shown]! < told) showed.set(place, i);
+    latest[who] = Math.max(latest[who]!, told);
+  }
+  return undefined;
+}
+
+/** By answer: the pair of server and observing session, numbered by first appearance; {@link NONE} if unknown. */
+function observersOf(
+  { operations, session, sessions, saw }: SessionHistory,
+  server: (operation: number) => string | undefined,
+): Int32Array {
+  const names = new Map<string, number>();
+  const numbers = new Map<number, number>();
+  const observer = new Int32Array(operations.length).fill(NONE);
+  for (let i = 0; i < operations.length; i++) {
+    // Writes that a server has undone need not be shown again.
+    const isUndone = operations[saw[i]!]?.outcome === 'fail';
+    const name = saw[i] === NONE || isUndone ? undefined : server(i);
+    if (name === undefined) continue;
+    const named = names.get(name) ?? names.size;
+    names.set(name, named);
+    const pair = named * sessions + session[i]!;
+    const number = numbers.get(pair) ?? numbers.size;
+    numbers.set(pair, number);
+    observer[i] = number;
+  }
+  return observer;
+}
+
+/** Which writes must come before others. */
+interface Links {
+  /** By write: the operation of its session that wrote or saw the previous version of the same key. */
+  readonly before: Int32Array;
+  /** The first operations of each session after which its writes come after this version. */
+  because(version: number): readonly number[];
+  /** The same for all versions after the initial one of a key. */
+  fromAny(first: number): readonly number[];
+  /** The version that such an operation wrote or saw. */
+  earlierBy(because: number): number;
+}
+
+function linksOf(history: SessionHistory, guarantee: GuaranteeName): Links {
+  const { operations, session, key, slot, slots, writes, saw } = history;
+  const before = new Int32Array(operations.length).fill(NONE);
+  const from = new Map<number, number[]>();
+  const fromAny = new Map<number, number[]>();
+  const last = new Int32Array(slots).fill(NONE);
+  const earlierBy = (i: number) =>
+    guarantee === 'writes-follow-reads' ? saw[i]! : writes[i] === 1 ? i : NONE;
+  const link = (lists: Map<number, number[]>, version: number, i: number) => {
+    const list = lists.get(version);
+    if (list === undefined) lists.set(version, [i]);
+    else if (list.length < SESSIONS_MAX && !list.some((other) => session[other] === session[i])) list.push(i);
+  };
+  for (let i = 0; i < operations.length; i++) {
+    const at = slot[i]!;
+    if (at === NONE) continue;
+    if (writes[i] === 1) before[i] = last[at]!;
+    if (operations[i]!.outcome !== 'ok') continue;
+    const version = earlierBy(i);
+    // The initial value requires nothing of other answers.
+    if (version === NONE || version >= operations.length) continue;
+    // Only a session's own write links to itself.
+    if (version !== i) link(from, version, i);
+    if (last[at] === NONE) link(fromAny, history.first(key[i]!), i);
+    last[at] = i;
+  }
+  const because = (version: number): readonly number[] => {
+    if (guarantee === 'writes-follow-reads') return from.get(version) ?? [];
+    return operations[version]!.outcome === 'ok' ? [version] : [];
+  };
+  return { before, because, fromAny: (first) => fromAny.get(first) ?? [], earlierBy };
+}
+
+interface Known {
+  readonly links: Links;
+  readonly order: VersionOrder;
+  readonly history: SessionHistory;
+  of(operation: number): boolean;
+}
+
+/** The server showed a write to this key, and now a version that must come before it. */
+function sameKey(
+  i: number,
+  earlierAnswer: number,
+  { links, order: { rank }, history: { saw }, of }: Known,
+): Gap | undefined {
+  if (earlierAnswer === NONE) return undefined;
+  const later = saw[earlierAnswer]!;
+  const because = later < links.before.length ? links.before[later]! : NONE;
+  if (because === NONE) return undefined;
+  const earlier = links.earlierBy(because);
+  if (earlier !== saw[i] || !of(later)) return undefined;
+  // If the order is known to be right, the server has lost the later write.
+  if (rank[later]! > rank[earlier]!) return undefined;
+  return { showed: earlierAnswer, lacked: i, earlier, because };
+}
+
+/**
+ * The server showed a write of a session that had seen a later version of this key. `latest`: the last write that it
+ * showed; later invocations cannot come before it.
+ */
+function otherKey(
+  i: number,
+  latest: number,
+  showedOf: (writer: number) => number | undefined,
+  { links, order, history, of }: Known,
+): Gap | undefined {
+  const { session, saw, operations } = history;
+  const told = saw[i]!;
+  const search = (candidates: readonly number[]): Gap | undefined => {
+    for (const because of candidates) {
+      if (because >= latest) continue;
+      const showed = showedOf(session[because]!);
+      if (showed === undefined || saw[showed]! <= because || !of(saw[showed]!)) continue;
+      return { showed, lacked: i, earlier: links.earlierBy(because), because };
+    }
+    return undefined;
+  };
+  if (told >= operations.length) return search(links.fromAny(told));
+  const later: number[] = [];
+  order.addAfter(told, later);
+  for (let at = 0; at < later.length && at < LATER_MAX; at++) {
+    const version = later[at]!;
+    if (version >= latest) continue;
+    const gap = search(links.because(version));
+    if (gap !== undefined) return gap;
+    order.addAfter(version, later);
+  }
+  return undefined;
+}

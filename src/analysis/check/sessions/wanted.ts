@@ -1,0 +1,126 @@
+/**
+ * Adds the order that each guarantee requires (D. Terry et al., "Session Guarantees for Weakly Consistent Replicated
+ * Data", PDIS 1994, §3; as relations: P. Viotti and M. Vukolić, "Consistency in Non-Transactional Distributed Storage
+ * Systems", 2016, §3.2.2).
+ *
+ * A read returns the latest version that its server has. So a write that it must have seen is that version, or comes
+ * before it. Adds this to the graph, and counts the operations that it applies to.
+ */
+import type { GuaranteeName } from '../../history/guarantee-names.js';
+import type { Graph } from './graph.js';
+import { NONE, type SessionHistory } from './history.js';
+import type { Odd } from './lists.js';
+import type { VersionOrder } from './order.js';
+
+export interface Wanting {
+  readonly history: SessionHistory;
+  readonly order: VersionOrder;
+  readonly graph: Graph;
+  /** Reads that their last element does not determine. */
+  readonly odd: readonly Odd[];
+  /** Whether the operation's session is to be judged. */
+  of(operation: number): boolean;
+}
+
+/** Number of nodes for versions; nodes for reads, which writes-follow-reads needs, follow. */
+export const versionsOf = ({ operations, keys }: SessionHistory): number => operations.length + keys;
+
+/** Adds the required edges; returns the number of operations judged. */
+export function wantOrder(guarantee: GuaranteeName, wanting: Wanting): number {
+  switch (guarantee) {
+    case 'read-your-writes':
+      return wantOwnWrites(wanting);
+    case 'monotonic-reads':
+      return wantEarlierReads(wanting);
+    case 'monotonic-writes':
+      return wantWritesInOrder(wanting);
+    case 'writes-follow-reads':
+      return wantReadsBeforeWrites(wanting);
+  }
+}
+
+/** `earlier` is the version that was read, or comes before it. */
+function want({ graph, history }: Wanting, earlier: number, told: number, by: number): void {
+  if (earlier === told) return;
+  graph.add(earlier, told, 'wanted', by);
+  if (told >= history.operations.length) graph.add(told, earlier, 'first', by);
+}
+
+/** A read sees the earlier acknowledged writes of its session. */
+function wantOwnWrites(wanting: Wanting): number {
+  const { history, order, of } = wanting;
+  const { operations, slot, writes, saw } = history;
+  const own = new Int32Array(history.slots).fill(NONE);
+  let judged = 0;
+  for (let i = 0; i < slot.length; i++) {
+    const at = slot[i]!;
+    if (at === NONE || operations[i]!.outcome !== 'ok') continue;
+    const written = own[at]!;
+    if (written !== NONE && saw[i] !== NONE && of(i)) {
+      judged++;
+      want(wanting, written, saw[i]!, i);
+    }
+    // With a known order the last write in it counts, else the last write of the session.
+    if (writes[i] === 1 && (written === NONE || order.rank[i]! >= order.rank[written]!)) own[at] = i;
+  }
+  return judged;
+}
+
+/** A read sees what its session has seen before. */
+function wantEarlierReads(wanting: Wanting): number {
+  const { history, of } = wanting;
+  const { slot, saw } = history;
+  const last = new Int32Array(history.slots).fill(NONE);
+  let judged = 0;
+  for (let i = 0; i < slot.length; i++) {
+    if (saw[i] === NONE) continue;
+    const before = last[slot[i]!]!;
+    if (before !== NONE && of(i)) {
+      judged++;
+      want(wanting, before, saw[i]!, i);
+    }
+    last[slot[i]!] = saw[i]!;
+  }
+  return judged;
+}
+
+/** The writes of one session, to any keys, take effect in its order. */
+function wantWritesInOrder({ history, graph, of }: Wanting): number {
+  const { operations, session, writes, seen } = history;
+  const last = new Int32Array(history.sessions).fill(NONE);
+  let judged = 0;
+  for (let i = 0; i < operations.length; i++) {
+    if (writes[i] === 0) continue;
+    const before = last[session[i]!]!;
+    if (before !== NONE && of(i)) {
+      graph.add(before, i, 'wanted', i);
+      if (seen[i] === 1) judged++;
+    }
+    if (operations[i]!.outcome === 'ok') last[session[i]!] = i;
+  }
+  return judged;
+}
+
+/** A write takes effect after all versions that its session had seen, of any keys. */
+function wantReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
+  const { operations, session, writes, saw, seen } = history;
+  const reads = versionsOf(history);
+  const last = new Int32Array(history.sessions).fill(NONE);
+  const elements = new Map(odd.map((each) => [each.operation, each.elements]));
+  let judged = 0;
+  for (let i = 0; i < operations.length; i++) {
+    const before = last[session[i]!]!;
+    if (writes[i] === 1 && before !== NONE && of(i)) {
+      graph.add(reads + before, i, 'wanted', i);
+      if (seen[i] === 1) judged++;
+    }
+    const told = elements.get(i);
+    if (operations[i]!.outcome !== 'ok' || (saw[i] === NONE && told === undefined)) continue;
+    if (saw[i] !== NONE) graph.add(saw[i]!, reads + i, 'saw before writing', i);
+    for (const version of told ?? [])
+      if (version !== NONE) graph.add(version, reads + i, 'saw before writing', i);
+    if (before !== NONE) graph.add(reads + before, reads + i, 'saw before writing', i);
+    last[session[i]!] = i;
+  }
+  return judged;
+}

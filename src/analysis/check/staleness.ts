@@ -1,0 +1,83 @@
+/**
+ * Measures the staleness of reads, in time and in versions.
+ *
+ * A read is stale by every version that is newer than its result and was acknowledged before it began (P. Bailis et
+ * al., "Probabilistically bounded staleness", VLDB 2012, §2: k-staleness and t-visibility; bounded staleness: D. Terry,
+ * "Replicated data consistency explained through baseball", 2013). The time counts from the first of those
+ * acknowledgements to the start of the read.
+ *
+ * The order of versions is known if it was recorded (`order`); for lists, each answer shows it; otherwise it is
+ * inferred from real time: a write that began after a version was in place is newer. So recorded histories give a lower
+ * bound, and linearizable ones are never stale. For registers and lists whose written values are unique. Time:
+ * operations times the logarithm of those per key.
+ */
+import type { Duration } from '../../kernel/time.js';
+import type { Operation } from '../history/history.js';
+import type { GuaranteeOptions } from './guarantee.js';
+import { NONE, readHistory, type SessionHistory } from './sessions/history.js';
+import { readLists } from './sessions/lists.js';
+import type { KnownOrder } from './sessions/order.js';
+import { countLater, createLater, type Later } from './staleness/later.js';
+import { placesOf } from './staleness/places.js';
+
+export interface StalenessOptions extends GuaranteeOptions {
+  /** The order in which the writes of a key took effect, if known. */
+  readonly order?: KnownOrder;
+}
+
+export interface StaleRead {
+  readonly read: Operation;
+  /** The first acknowledged write that it missed. */
+  readonly missed: Operation;
+  readonly time: Duration;
+  readonly versions: number;
+}
+
+export interface Staleness {
+  /** Number of reads whose staleness can be determined. */
+  readonly judged: number;
+  /** Whether any of them began after a write of its key was acknowledged. */
+  readonly couldBeStale: boolean;
+  /** Stale reads, sorted by invocation. */
+  readonly stale: readonly StaleRead[];
+}
+
+/** Judges operations, which must be sorted by invocation. */
+export function measureStaleness(operations: readonly Operation[], options: StalenessOptions): Staleness {
+  const { object, of = () => true, order } = options;
+  const isList = object === 'list-append';
+  const history = readHistory(operations, options);
+  const places = placesOf(history, isList ? readLists(history) : undefined, order);
+  const later = laterOf(history, places.write);
+  const late: { read: number; missed: number; after: number }[] = [];
+  let judged = 0;
+  let couldBeStale = false;
+  operations.forEach((operation, read) => {
+    const after = places.shown[read]!;
+    if (Number.isNaN(after) || operation.outcome !== 'ok' || !of(operation)) return;
+    judged++;
+    const own = later[history.key[read]!];
+    if (own === undefined) return;
+    couldBeStale ||= operations[own.writes[0]!]!.end < operation.start;
+    const missed = own.firstAfter(after);
+    if (missed !== NONE && operations[missed]!.end < operation.start) late.push({ read, missed, after });
+  });
+  const versions = countLater(late, history, later);
+  const stale = late.map(({ read, missed }, i): StaleRead => {
+    const [one, other] = [operations[read]!, operations[missed]!];
+    const time = Math.max(0, one.invokedAt - (other.completedAt ?? one.invokedAt));
+    return { read: one, missed: other, time, versions: versions[i]! };
+  });
+  return { judged, couldBeStale, stale };
+}
+
+/** By key: its acknowledged writes with known positions. */
+function laterOf(
+  { operations, key, keys, writes }: SessionHistory,
+  place: Float64Array,
+): readonly (Later | undefined)[] {
+  const own: number[][] = Array.from({ length: keys }, () => []);
+  for (let i = 0; i < operations.length; i++)
+    if (writes[i] === 1 && operations[i]!.outcome === 'ok' && !Number.isNaN(place[i]!)) own[key[i]!]!.push(i);
+  return own.map((each) => (each.length === 0 ? undefined : createLater(each, place, operations)));
+}

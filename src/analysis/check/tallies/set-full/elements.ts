@@ -1,0 +1,143 @@
+/**
+ * For every element of a set: when it was known, and the last reads with and without it.
+ *
+ * The last read is the one that began last. Reads are scanned backwards: an element that was in all of them so far and
+ * is not in the next was last missing there. So the time is linear in the total size of the reads.
+ */
+import type { Json, Operation } from '../../../history/history.js';
+import { compareJson, listOf } from '../../objects/value.js';
+import { createNumbering, type Numbering } from '../numbering.js';
+
+export interface Element {
+  readonly value: Json;
+  /** The last attempt to add it, because a retry starts again. */
+  readonly add: Operation;
+  /** The acknowledgement, or the first read that contains it. */
+  readonly known: Operation | undefined;
+  readonly lastWith: Operation | undefined;
+  readonly lastWithout: Operation | undefined;
+}
+
+export interface Duplicate {
+  readonly value: Json;
+  /** Maximum number of occurrences in one read. */
+  readonly count: number;
+  readonly read: Operation;
+}
+
+/** The state of an element during the scan. */
+interface Draft extends Element {
+  known: Operation | undefined;
+  lastWith: Operation | undefined;
+  lastWithout: Operation | undefined;
+  /** Number of consecutive reads, from the last one back, that contain it. */
+  streak: number;
+}
+
+/** An element with duplicates in a read: its occurrences in the current read, and the worst read. */
+interface Again {
+  readonly value: Json;
+  count: number;
+  read: Operation;
+  rank: number;
+  times: number;
+}
+
+export interface LookedUp {
+  readonly elements: readonly Element[];
+  readonly duplicated: readonly Duplicate[];
+}
+
+export function lookUp(operations: readonly Operation[]): LookedUp {
+  const numbering = createNumbering();
+  const drafts = draftsOf(operations, numbering);
+  const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').reverse();
+  /** By element: the rank of the read in which it was found last. */
+  const metIn: number[] = [];
+  const again = new Map<number, Again>();
+  for (const [rank, read] of reads.entries()) {
+    for (const value of listOf(read.output)) {
+      const number = numbering.of(value);
+      if (metIn[number] === rank) {
+        noteAgain(again, number, value, rank, read);
+        continue;
+      }
+      metIn[number] = rank;
+      const draft = drafts[number];
+      if (draft === undefined || read.end < draft.add.start) continue;
+      if (draft.streak === rank) draft.streak++;
+      draft.lastWith ??= read;
+      if (draft.known === undefined || read.end < draft.known.end) draft.known = read;
+    }
+  }
+  const longest = reads.filter(outlasting());
+  for (const draft of drafts) draft.lastWithout = lastWithout(draft, reads, longest);
+  return { elements: drafts, duplicated: [...again.values()].sort((a, b) => compareJson(a.value, b.value)) };
+}
+
+const NOTHING = { known: undefined, lastWith: undefined, lastWithout: undefined, streak: 0 };
+
+function draftsOf(operations: readonly Operation[], numbering: Numbering): Draft[] {
+  const drafts: Draft[] = [];
+  const adds = operations.filter(({ f }) => f === 'add');
+  for (const add of adds) {
+    const { input: value } = add;
+    drafts[numbering.of(value)] = { value, add, ...NOTHING };
+  }
+  for (const add of adds) {
+    if (add.outcome !== 'ok') continue;
+    const draft = drafts[numbering.find(add.input)]!;
+    if (add.end < draft.add.start) continue;
+    if (draft.known === undefined || add.end < draft.known.end) draft.known = add;
+  }
+  return drafts;
+}
+
+/** Records a duplicate in the current read. */
+function noteAgain(
+  again: Map<number, Again>,
+  number: number,
+  value: Json,
+  rank: number,
+  read: Operation,
+): void {
+  let noted = again.get(number);
+  if (noted === undefined) {
+    noted = { value, count: 1, read, rank, times: 1 };
+    again.set(number, noted);
+  }
+  noted.times = (noted.rank === rank ? noted.times : 1) + 1;
+  noted.rank = rank;
+  if (noted.times > noted.count) {
+    noted.count = noted.times;
+    noted.read = read;
+  }
+}
+
+/** Detects reads that ended after all that began later; reads must be passed from the last one back. */
+function outlasting(): (read: Operation) => boolean {
+  let latest = -1;
+  return ({ end }) => {
+    if (end <= latest) return false;
+    latest = end;
+    return true;
+  };
+}
+
+/**
+ * The last read without the element, among those that had not ended when it was first added. That is the read before
+ * the consecutive ones that contain it, unless it had ended by then; in that case the element was never missing since.
+ * An element without consecutive reads can only have been seen by reads that overlap its `add`, of which the last one
+ * counts.
+ */
+function lastWithout(
+  { streak, add, lastWith }: Draft,
+  reads: readonly Operation[],
+  longest: readonly Operation[],
+): Operation | undefined {
+  const next = reads[streak];
+  if (next === undefined || next.end >= add.start) return next;
+  if (streak > 0) return undefined;
+  const beside = longest.find(({ end }) => end >= add.start);
+  return beside === lastWith ? undefined : beside;
+}

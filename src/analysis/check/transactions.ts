@@ -1,0 +1,214 @@
+/**
+ * Finds anomalies of transactions over lists or registers that violate isolation levels.
+ *
+ * Looks for cycles of dependencies as defined by Adya (1999), which are inferred from reads as in Elle (Kingsbury and
+ * Alvaro, VLDB 2020). Sound but not complete: reported anomalies are real, but a history may not show all. Whether a
+ * cycle exists is decided in linear time; only the search for short examples has a budget.
+ */
+import type { Json } from '../history/history.js';
+import type { Transaction } from '../history/transaction.js';
+import type { Verdict } from '../verdict.js';
+import { forbiddenBy, implying, ruledOutBy, UNKNOWNS } from './transactions/anomalies.js';
+import { type CycleStep, explainCycle, explainSteps } from './transactions/explain.js';
+import {
+  type Analysis,
+  createFindings,
+  EXAMPLES_MAX,
+  type Finding,
+  type FindingCollector,
+} from './transactions/findings.js';
+import { firstStates } from './transactions/first-states.js';
+import {
+  buildGraph,
+  createEdgeCollector,
+  type EdgeCollector,
+  type Edges,
+  PROCESS,
+  REALTIME,
+  RW,
+  WR,
+  WW,
+} from './transactions/graph.js';
+import { type IsolationLevel, LEVELS, weakest, withWeaker } from './transactions/levels.js';
+import { analyseListAppend } from './transactions/list-append.js';
+import { analyseRwRegister } from './transactions/rw-register.js';
+import { cyclicParts, existingCycles, searchCycles } from './transactions/search.js';
+import { linkProcesses, linkRealTime } from './transactions/time.js';
+import type { Assumption } from './transactions/versions.js';
+
+export const TRANSACTION_MODELS = ['list-append', 'rw-register'] as const;
+export type TransactionModel = (typeof TRANSACTION_MODELS)[number];
+
+export interface TransactionOptions {
+  readonly model: TransactionModel;
+  /** Levels that must hold; default strict serializability, unless anomalies are given. */
+  readonly levels?: readonly IsolationLevel[];
+  /** Forbidden anomalies; special cases of them are forbidden too. */
+  readonly anomalies?: readonly string[];
+  /** Assumptions about registers, to infer more of the order of their versions. */
+  readonly assume?: readonly Assumption[];
+  /**
+   * Initial value of every key, or a map from keys to initial values; `null` for none. If omitted, it is unknown, and
+   * reads of values that were never written are not judged, as in Elle.
+   */
+  readonly initial?: Json;
+  /** Maximum number of edges examined for examples. */
+  readonly steps?: number;
+}
+
+/** For a cycle, the transactions are in its order, named T1, T2, … in the explanation. */
+export interface Anomaly extends Finding {
+  readonly cycle?: readonly CycleStep[];
+}
+
+export interface TransactionResult {
+  readonly verdict: Verdict;
+  /** Why it is not `valid`. */
+  readonly reason: string | undefined;
+  readonly levels: readonly IsolationLevel[];
+  /** Types that are forbidden and were found, and reasons for an unknown verdict; sorted. */
+  readonly types: readonly string[];
+  /** Everything found, forbidden or not: a few examples of each type. */
+  readonly anomalies: readonly Anomaly[];
+  /** Number of anomalies by type. */
+  readonly counts: Readonly<Record<string, number>>;
+  /** The weakest levels that are violated, weakest first. */
+  readonly ruledOut: readonly IsolationLevel[];
+  /** Stronger levels, which are therefore violated too. */
+  readonly alsoRuledOut: readonly IsolationLevel[];
+  readonly judged: number;
+  readonly dependencies: number;
+  /** Number of strongly connected components with cycles. */
+  readonly components: number;
+  /** Searches that exceeded the budget. */
+  readonly notSearched: readonly string[];
+}
+
+const STEPS = 50_000_000;
+
+export function checkTransactions(
+  transactions: readonly Transaction[],
+  options: TransactionOptions,
+): TransactionResult {
+  const levels = options.levels ?? (options.anomalies === undefined ? ['strong-serializable' as const] : []);
+  const forbidden = new Set([...forbiddenBy(levels), ...implying(options.anomalies ?? [])]);
+  const findings = createFindings();
+  const edgeCollector = createEdgeCollector();
+  const analysis = analyse(transactions, options, forbidden, edgeCollector, findings);
+  const nodes = linkOrders(transactions, forbidden, edgeCollector);
+  const edges = edgeCollector.finish();
+  const lists = options.model === 'list-append';
+  const graph = buildGraph(
+    nodes,
+    edges,
+    lists ? [WW, WR, RW, PROCESS, REALTIME] : [WR, WW, RW, PROCESS, REALTIME],
+  );
+  const parts = cyclicParts(graph);
+  const budget = { steps: options.steps ?? STEPS };
+  const search = searchCycles(parts, transactions.length, budget);
+  const named = new Set([...findings.counts.keys(), ...search.cycles.map(({ type }) => type)]);
+  const existing = existingCycles(parts, transactions.length, ruledOutBy(named), budget);
+  const cycles = [...search.cycles, ...existing];
+  const history = { transactions, edges, index: analysis.index, lists };
+  const counts = new Map(findings.counts);
+  const anomalies: Anomaly[] = [...findings.findings];
+  for (const cycle of cycles.toSorted((a, b) => a.links.length - b.links.length)) {
+    const count = (counts.get(cycle.type) ?? 0) + 1;
+    counts.set(cycle.type, count);
+    if (count > EXAMPLES_MAX) continue;
+    const steps = explainSteps(cycle, history);
+    const ids = steps.map(({ from }) => from);
+    anomalies.push({
+      type: cycle.type,
+      transactions: ids,
+      cycle: steps,
+      explanation: explainCycle(cycle, steps),
+    });
+  }
+  const out = ruledOutBy(counts.keys());
+  const first = weakest(out);
+  const unknowns = whatIsUnknown(edges, analysis, search.notSearched, levels, out);
+  const bad = [...counts.keys()].filter((type) => forbidden.has(type));
+  const verdict = bad.length > 0 ? 'invalid' : unknowns.length > 0 ? 'unknown' : 'valid';
+  return {
+    verdict,
+    reason: reasonOf(verdict, bad, unknowns, levels, anomalies),
+    levels,
+    types: [...bad, ...unknowns].sort(),
+    anomalies,
+    counts: Object.fromEntries(counts),
+    ruledOut: first,
+    alsoRuledOut: LEVELS.filter((level) => out.has(level) && !first.includes(level)),
+    judged: transactions.filter(({ outcome }) => outcome === 'ok').length,
+    dependencies: edges.length,
+    components: search.components,
+    notSearched: search.notSearched,
+  };
+}
+
+function analyse(
+  transactions: readonly Transaction[],
+  { model, assume = [], initial }: TransactionOptions,
+  forbidden: ReadonlySet<string>,
+  edges: EdgeCollector,
+  findings: FindingCollector,
+): Analysis {
+  const first = firstStates(initial);
+  const mayBeDirty = [...forbidden].every((type) => type.startsWith('G0') || !type.startsWith('G'));
+  return model === 'list-append'
+    ? analyseListAppend(transactions, { first, mayBeDirty }, edges, findings)
+    : analyseRwRegister(transactions, { first, assume }, edges, findings);
+}
+
+/** Adds real-time and process order if a requested level needs them; returns the number of nodes. */
+function linkOrders(
+  transactions: readonly Transaction[],
+  forbidden: ReadonlySet<string>,
+  edges: EdgeCollector,
+): number {
+  const asksFor = (variant: string) => [...forbidden].some((each) => each.endsWith(variant));
+  if (asksFor('-realtime')) return linkRealTime(transactions, edges);
+  if (asksFor('-process')) linkProcesses(transactions, edges);
+  return transactions.length;
+}
+
+/** An incomplete search matters only if a requested level may still be violated. */
+function whatIsUnknown(
+  { length, omitted }: Edges,
+  { duplicateWrites }: Analysis,
+  notSearched: readonly string[],
+  levels: readonly IsolationLevel[],
+  out: ReadonlySet<IsolationLevel>,
+): string[] {
+  const decided = levels.length > 0 && ![...withWeaker(levels)].some((level) => out.has(level));
+  const unknowns: string[] = [];
+  if (length === 0) unknowns.push('empty-transaction-graph');
+  if (duplicateWrites) unknowns.push('duplicate-writes');
+  if (omitted > 0) unknowns.push('dependencies-omitted');
+  if (notSearched.length > 0 && !decided) unknowns.push('cycle-search-timeout');
+  return unknowns.filter((each) => UNKNOWNS.has(each));
+}
+
+const BECAUSE: Readonly<Record<string, string>> = {
+  'empty-transaction-graph': 'no transaction depends on another, so nothing could be judged',
+  'duplicate-writes': 'a value was written more than once to a key, so its reads tell nothing',
+  'dependencies-omitted': 'there were too many anti-dependencies to keep them all',
+  'cycle-search-timeout': 'the budget did not suffice to look for all kinds of cycles',
+};
+
+function reasonOf(
+  verdict: Verdict,
+  bad: readonly string[],
+  unknowns: readonly string[],
+  levels: readonly IsolationLevel[],
+  anomalies: readonly Anomaly[],
+): string | undefined {
+  if (verdict === 'valid') return undefined;
+  if (verdict === 'unknown') return unknowns.map((each) => BECAUSE[each] ?? each).join('; ');
+  const worst = anomalies.find(({ type }) => bad.includes(type));
+  const broken =
+    levels.length === 0
+      ? ''
+      : `, which ${levels.join(' and ')} ${levels.length === 1 ? 'forbids' : 'forbid'}`;
+  return `${worst?.type ?? bad[0]}${broken}: ${worst?.explanation ?? ''}`;
+}

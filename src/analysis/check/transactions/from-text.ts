@@ -1,0 +1,65 @@
+/** Judges a recorded history of transactions, for `foretell check`. Rejects a text with invalid events. */
+import type { HistoryText } from '../../history/event-fields.js';
+import { findClients } from '../../history/pair-events.js';
+import { pairTransactions, type Transaction } from '../../history/transaction.js';
+import { oneOfEach } from '../check-history/misfits.js';
+import { NOTHING_WRITTEN, type Rejected } from '../check-history.js';
+import type { TransactionOptions, TransactionResult } from '../transactions.js';
+import { checkByLevels } from './implied.js';
+
+export interface TransactionHistoryOptions extends TransactionOptions {
+  /** Whether the initial state is unknown. Otherwise it is empty, or as in `initial`. */
+  readonly initialUnknown?: boolean;
+}
+
+export type CheckedTransactions =
+  | Rejected
+  | {
+      readonly kind: 'checked';
+      readonly result: TransactionResult;
+      readonly transactions: readonly Transaction[];
+      readonly skippedEvents: number;
+      /** Notes on doubtful events and how they were interpreted. */
+      readonly notes: readonly string[];
+    };
+
+/** Whether all client operations of a history are transactions (`txn` in Jepsen). */
+export function isOfTransactions({ events }: HistoryText): boolean {
+  const isClient = findClients(events);
+  const clients = events.filter(({ process }) => isClient(process));
+  return clients.length > 0 && clients.every(({ f }) => f === 'txn');
+}
+
+export function checkTransactionHistory(
+  history: HistoryText,
+  options: TransactionHistoryOptions,
+): CheckedTransactions {
+  const writes = options.model === 'list-append' ? 'append' : 'w';
+  const { transactions, problems, notes, skippedEvents, beginsInTheMiddle } = pairTransactions(
+    history.events,
+    writes,
+  );
+  const all = [...history.problems, ...oneOfEach(problems)];
+  if (all.length > 0) return { kind: 'rejected', problems: all };
+  // If the recording starts in the middle, the earlier state is unknown.
+  const { initial = beginsInTheMiddle ? undefined : null, initialUnknown = false, ...asked } = options;
+  const isKnown = !initialUnknown && initial !== undefined;
+  const judged = checkByLevels(transactions, { ...asked, ...(isKnown && { initial }) });
+  const isWritten = transactions.some(({ steps }) => steps.some(([f]) => f !== 'r'));
+  const isEmpty = !isWritten && judged.verdict !== 'invalid';
+  const result = isEmpty ? { ...judged, verdict: 'unknown' as const, reason: NOTHING_WRITTEN } : judged;
+  const first = isKnown
+    ? []
+    : ['nobody knows what the store held at first: values that were never written may have been there'];
+  const refused = 'G1a' in result.counts ? [FAILED_BUT_SEEN] : [];
+  return {
+    kind: 'checked',
+    result,
+    transactions,
+    skippedEvents,
+    notes: [...history.notes, ...notes, ...first, ...refused],
+  };
+}
+
+const FAILED_BUT_SEEN =
+  'what a failed transaction wrote was read: where a client cannot know whether it happened, as after a timeout, the history must say info, not fail';

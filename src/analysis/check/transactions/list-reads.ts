@@ -1,0 +1,133 @@
+/**
+ * Finds reads that cannot be of committed versions, or not of a single append-only list; and committed versions that
+ * follow failed ones.
+ */
+import type { Json } from '../../history/history.js';
+import { type FindingCollector, isSure, readReporter, show } from './findings.js';
+import { type Identity, identityOf, type KeyWrites, type Write } from './writes.js';
+
+export interface Read {
+  readonly transaction: number;
+  readonly list: readonly Json[];
+}
+
+/** A version of a list: its last element and, if known, the transaction that appended it. */
+export interface Version {
+  readonly value: Json;
+  readonly write: Write | undefined;
+}
+
+/** The longest read of a key, and its initial elements. */
+interface Frame {
+  readonly longest: Read | undefined;
+  /** The initial list; `null`: none; `undefined`: unknown. */
+  readonly first: Json | undefined;
+}
+
+export function inspectReads(
+  written: KeyWrites,
+  reads: readonly Read[],
+  { longest, first }: Frame,
+  out: FindingCollector,
+): void {
+  const held = Array.isArray(first) ? (first as readonly Json[]) : [];
+  /** From this index on, elements must have been appended. */
+  const since = first === undefined ? Infinity : held.length;
+  if (held.length > 0) inspectBeginnings(written, reads, held, out);
+  if (longest === undefined) return;
+  const sound = soundLength(longest.list, written, since);
+  for (const read of reads) {
+    const { transaction, list } = read;
+    if (list.length === 0) continue;
+    const last = written.writes.get(identityOf(list.at(-1)!));
+    if (isSure(last) && last.intermediate && last.transaction !== transaction) {
+      const why = `up to ${show(last.value)}, after which the transaction that appended it appended more`;
+      readReporter(out, { transaction, key: written.key, seen: list })('G1b', why, last.transaction);
+    }
+    // Nearly every read is a prefix of the longest one, which is examined only once.
+    if (list.length > sound || list.some((value, at) => value !== longest.list[at]))
+      inspectElements(read, longest, written, since, out);
+  }
+}
+
+/** Reads that lack initial elements. */
+function inspectBeginnings(
+  { key }: KeyWrites,
+  reads: readonly Read[],
+  held: readonly Json[],
+  out: FindingCollector,
+): void {
+  for (const { transaction, list } of reads) {
+    if (held.every((value, at) => at < list.length && identityOf(value) === identityOf(list[at]!))) continue;
+    out.add('incompatible-order', () => ({
+      ...{ transactions: [transaction], key, seen: list, expected: held },
+      explanation: `it read ${show(key)} as ${show(list)}, though it held ${show(held)} from the first`,
+    }));
+  }
+}
+
+/** Number of elements before the first that failed, is a duplicate, or was never appended. */
+function soundLength(list: readonly Json[], { writes }: KeyWrites, since: number): number {
+  const seen = new Set<Identity>();
+  const at = list.findIndex((value, place) => {
+    const identity = identityOf(value);
+    const write = writes.get(identity);
+    if (write === undefined && place >= since) return true;
+    const fails = isSure(write) && write.outcome === 'fail';
+    return fails || seen.size === seen.add(identity).size;
+  });
+  return at === -1 ? list.length : at;
+}
+
+function inspectElements(
+  { transaction, list }: Read,
+  longest: Read,
+  { key, writes }: KeyWrites,
+  since: number,
+  out: FindingCollector,
+): void {
+  const report = readReporter(out, { transaction, key, seen: list });
+  const seen = new Set<Identity>();
+  let incompatible = false;
+  let repeated: Json | undefined;
+  for (const [at, value] of list.entries()) {
+    const identity = identityOf(value);
+    const write = writes.get(identity);
+    if (isSure(write) && write.outcome === 'fail')
+      report('G1a', `with ${show(value)}, whose transaction failed`, write.transaction);
+    if (write === undefined && at >= since)
+      report('garbage-read', `with ${show(value)}, which nobody ever appended`);
+    if (identity !== identityOf(longest.list[at]!)) incompatible = true;
+    if (seen.has(identity) && write?.ambiguous !== true) repeated = value;
+    seen.add(identity);
+  }
+  if (repeated !== undefined)
+    report('duplicate-elements', `with ${show(repeated)} more than once, though it was appended once`);
+  if (!incompatible) return;
+  out.add('incompatible-order', () => ({
+    ...{ transactions: [transaction, longest.transaction], key, seen: list, expected: longest.list },
+    explanation: `${show(key)} was read as ${show(list)} and as ${show(longest.list)}: neither is the beginning of the other`,
+  }));
+}
+
+/** Committed versions that follow failed ones. */
+export function inspectOrder(
+  { key }: KeyWrites,
+  order: ReadonlyMap<Identity, Version>,
+  out: FindingCollector,
+): void {
+  let aborted: Write | undefined;
+  for (const { write } of order.values()) {
+    if (write === undefined) continue;
+    if (write.outcome === 'fail') aborted ??= write;
+    if (write.outcome !== 'ok') continue;
+    if (aborted !== undefined) {
+      const below = aborted;
+      out.add('dirty-update', () => ({
+        ...{ transactions: [write.transaction, below.transaction], key },
+        explanation: `it appended ${show(write.value)} to ${show(key)} on top of ${show(below.value)}, whose transaction failed`,
+      }));
+    }
+    aborted = undefined;
+  }
+}

@@ -1,0 +1,27 @@
+/**
+ * The part of each list that shows the order of commits even if reads are dirty.
+ *
+ * A dirty read may end in appends that were rolled back without their client's knowledge. Taken for committed, they can
+ * form a write cycle (G0) that never was.
+ */
+import type { MicroOp, Transaction } from '../../history/transaction.js';
+import { identityOf, indexWrites } from './writes.js';
+
+/** Cuts each read after the last append that was acknowledged before the reader began, or that nobody made. */
+export function withSettledReads(transactions: readonly Transaction[]): readonly Transaction[] {
+  const index = indexWrites(transactions, true);
+  const settled = (step: MicroOp, start: number): MicroOp => {
+    const [f, key, list] = step;
+    if (f !== 'r' || !Array.isArray(list)) return step;
+    const last = list.findLastIndex((value, at) => {
+      if (list.indexOf(value) < at) return false; // a second execution, which may yet roll back
+      const write = index.keyOf(key).writes.get(identityOf(value));
+      return write === undefined || (write.outcome === 'ok' && transactions[write.transaction]!.end < start);
+    });
+    return [f, key, list.slice(0, last + 1)];
+  };
+  return transactions.map((each) => ({
+    ...each,
+    steps: each.steps.map((step) => settled(step, each.start)),
+  }));
+}

@@ -1,0 +1,107 @@
+/** The history of messages: their publishes and deliveries, as producers and consumers saw them. Instants in ns. */
+import type { Json } from '../../kernel/json.js';
+import type { Instant } from '../../kernel/time.js';
+
+/** Positions define the order, also within an instant. */
+export interface Moment {
+  readonly at: Instant;
+  readonly position: number;
+}
+
+/** One attempt to publish or deliver a message. */
+export interface Transfer {
+  /** Names of the sender and the receiver. */
+  readonly from: string;
+  readonly to: string;
+  readonly sent: Moment;
+  /** How often the receiver got it: 0 if it was lost or refused, 2 if the network duplicated it. */
+  readonly receipts: number;
+  /** When the receiver answered. The answer itself may have been lost. */
+  readonly answered: Moment | undefined;
+  readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect' | undefined;
+  readonly error: string | undefined;
+  readonly redelivered: boolean;
+  /** The changes that a consumer made for it, such as `db.write`; `undefined` if it attempted none. */
+  readonly effects: readonly string[] | undefined;
+}
+
+export interface Drop extends Moment {
+  readonly node: string;
+  readonly why: string;
+}
+
+/** What became of a dead letter: it was lost further on, or it is `held` in a cycle that leads back to its consumers. */
+export interface Onward {
+  readonly fate: 'held' | 'dropped' | 'missing';
+  /** Its last move between queues. */
+  readonly last: Transfer;
+  readonly dropped?: Drop;
+}
+
+/** One message in one subscription. Transfers are in the order of sending. */
+export interface MessageHistory {
+  readonly key: Json | undefined;
+  readonly value: Json | undefined;
+  /** Identifies the client's operation that caused it, across queues. */
+  readonly origin?: number;
+  readonly publishes: readonly Transfer[];
+  readonly deliveries: readonly Transfer[];
+  /** When it became a dead letter that a queue holds or has confirmed. */
+  readonly dead: Moment | undefined;
+  /** Its confirmed publishes as a dead letter, if there were any. */
+  readonly moves?: readonly Transfer[] | undefined;
+  readonly onward?: Onward | undefined;
+  readonly dropped: Drop | undefined;
+  /** Whether a broker still held it at the end, or a request for it was in progress. */
+  readonly held: boolean;
+  /** With a source: the attempts to publish a write, if no broker confirmed one. */
+  readonly unpublished?: readonly Transfer[];
+}
+
+/** The messages of one subscription. */
+export interface Flow {
+  readonly broker: string;
+  /** Groups of the competing consumers. */
+  readonly consumers: readonly string[];
+  /** The group whose writes stand in the place of the publishes, as in `at-least-once(billing) from db`. */
+  readonly source: string | undefined;
+  readonly messages: readonly MessageHistory[];
+  /** A broker node that was down at the end, so that its contents are unknown. */
+  readonly down: string | undefined;
+}
+
+/** The transfer that was answered `ok` first. */
+export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
+  let first: Transfer | undefined;
+  for (const each of transfers)
+    if (each.status === 'ok' && (first === undefined || each.answered!.position < first.answered!.position))
+      first = each;
+  return first;
+}
+
+export type Fate = 'acknowledged' | 'dead' | 'held' | 'rejected' | 'dropped' | 'missing';
+
+/** What had become of a message at the end. `rejected`: dropped at the wish of a consumer. */
+export function fateOf({ deliveries, dead, onward, held, dropped }: MessageHistory): Fate {
+  if (firstOk(deliveries) !== undefined) return 'acknowledged';
+  if (dead !== undefined) return onward?.fate ?? 'dead';
+  if (held) return 'held';
+  if (dropped === undefined) return 'missing';
+  return deliveries.some(({ status }) => status === 'no') ? 'rejected' : 'dropped';
+}
+
+/** The time of a message in the backlog; `to` is `Infinity` if it was still there at the end. */
+export interface Wait {
+  readonly message: MessageHistory;
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+/** The waits of confirmed messages. Missing ones have none, because the time of a loss is unknown. */
+export const waitsOf = (messages: readonly MessageHistory[]): readonly Wait[] =>
+  messages.flatMap((message) => {
+    const { publishes, deliveries, dead, dropped } = message;
+    const from = firstOk(publishes)?.sent.at;
+    const to = fateOf(message) === 'held' ? Infinity : (firstOk(deliveries)?.answered ?? dead ?? dropped)?.at;
+    return from === undefined || to === undefined ? [] : [{ message, from, to: Math.max(from, to) }];
+  });

@@ -1,0 +1,92 @@
+/**
+ * Histories: the operations of clients and their results, as Jepsen records them.
+ *
+ * `fail` means that the operation did not take effect; `info` that its outcome is unknown, and that it may take effect
+ * at any time after its invocation.
+ */
+import type { Json } from '../../kernel/json.js';
+import type { Instant } from '../../kernel/time.js';
+
+export type { Json };
+
+export type Outcome = 'ok' | 'fail' | 'info';
+
+/**
+ * What a client was told: an outcome; `no`, a negative answer that the operation provides for and that is recorded as
+ * `fail`; or `degraded`, a substitute for the real answer that is recorded as `info`. `restarted`: a transaction
+ * was aborted and is tried again; recorded as `fail`.
+ */
+export type Told = Outcome | 'no' | 'degraded' | 'restarted';
+
+/** Error of an operation whose client stopped waiting. */
+export const TIMEOUT = 'timeout';
+
+/** Start of the error of a transaction that concurrency control rolled back. */
+export const ABORTED = 'aborted: ';
+
+export const isAbort = (error: Json | undefined): error is string =>
+  typeof error === 'string' && error.startsWith(ABORTED);
+
+/** One line of a Jepsen history. */
+export interface HistoryEvent {
+  /** Position in the history. Positions define the real-time order, times do not. */
+  readonly index: number;
+  readonly type: 'invoke' | Outcome;
+  readonly process: number | string;
+  /** Name of the operation: `read`, `write`, `cas`, `append`, `get`, `put`, … */
+  readonly f: string;
+  readonly value: Json;
+  /** Nanoseconds since the start. */
+  readonly time: Instant;
+  readonly error?: Json;
+  /** Other fields of the line, preserved when the history is written. */
+  readonly extra?: Readonly<Record<string, Json>>;
+}
+
+/** An invocation and its completion. */
+export interface Operation {
+  /** Number of its invocation among all invocations of the history, from 0. */
+  readonly id: number;
+  readonly process: number | string;
+  readonly f: string;
+  /** The key, in histories over several keys; `undefined` if there is only one object. */
+  readonly key: Json | undefined;
+  /** The invocation's value (without the key). */
+  readonly input: Json;
+  /** The completion's value (without the key); `null` unless `ok`. */
+  readonly output: Json;
+  readonly outcome: Outcome;
+  /**
+   * Whether it ended as `fail` because of a negative answer that the operation provides for, such as a failed
+   * compare-and-set.
+   */
+  readonly no?: true;
+  /** Whether it ended as `info` because the client received a substitute for the answer. */
+  readonly degraded?: true;
+  /** Whether it is an aborted transaction that a later operation continues. Only that one counts in latencies. */
+  readonly restarted?: true;
+  /** For a transaction of a script: its connection, such as `T1`, or `''`. */
+  readonly connection?: string;
+  /** Position of the invocation in the history. */
+  readonly start: number;
+  /** Position of the completion; `Infinity` for `info`, because it may still take effect. */
+  readonly end: number;
+  readonly invokedAt: Instant;
+  /** When it should have started, if known; latency counts from here. Before `invokedAt` if it had to wait. */
+  readonly intendedAt?: Instant;
+  /** When the client received the answer (for `info`: gave up); `undefined` if the history ends first. */
+  readonly completedAt: Instant | undefined;
+  readonly error?: Json;
+  /** Name of the node that answered, if known. */
+  readonly node?: string | undefined;
+  /** Whether it was meant as a final read, after all faults had ended (Jepsen's `final?`). */
+  readonly final?: true;
+}
+
+/** Whether the client received an answer, including `no` and `degraded`. */
+export const isAnswered = ({
+  outcome,
+  no,
+  degraded,
+}: Pick<Operation, 'outcome' | 'no' | 'degraded'>): boolean =>
+  outcome === 'ok' || no === true || degraded === true;

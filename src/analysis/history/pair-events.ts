@@ -1,0 +1,222 @@
+/**
+ * Pairs invocations with completions in recorded histories, where answers may be late, duplicated or without an
+ * invocation.
+ *
+ * A completion belongs to the open invocation of its process with the same operation. Otherwise it is the late answer
+ * to an `info` operation, a duplicate answer, or its invocation is missing. In the last case the operation may have
+ * begun at any time since the process's previous completion, so that a missing line never leads to a false violation.
+ * In a history of completions only, each event is both.
+ */
+import { byStart } from '../../kernel/collect.js';
+import type { HistoryEvent, Json } from './history.js';
+import { createDoubts, type Doubts } from './history-notes.js';
+import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
+
+export interface Pair {
+  /** `undefined` if it is not in the history. */
+  readonly invocation: HistoryEvent | undefined;
+  /** `undefined` if the history ends first. */
+  readonly completion: HistoryEvent | undefined;
+  readonly start: number;
+  /** `Infinity` unless the completion is `ok` or `fail`. */
+  readonly end: number;
+}
+
+export interface PairedEvents {
+  /** Sorted by start. */
+  readonly pairs: readonly Pair[];
+  readonly problems: readonly HistoryProblem[];
+  /** Notes on doubtful events. */
+  readonly notes: readonly string[];
+  /** Number of events of processes that are not clients. */
+  readonly skippedEvents: number;
+  /** Whether the history contains only completions. */
+  readonly completionsOnly: boolean;
+  /** Whether an operation was in progress when the recording began, so that the initial state is unknown. */
+  readonly beginsInTheMiddle: boolean;
+}
+
+interface Draft {
+  readonly invocation: HistoryEvent | undefined;
+  completion: HistoryEvent | undefined;
+  start: number;
+  end: number;
+}
+
+interface Session {
+  readonly open: Draft[];
+  /** Operations that ended as `info`. */
+  readonly unknown: Draft[];
+  last: HistoryEvent | undefined;
+}
+
+/**
+ * Clients are numbered processes, and named ones with an `invoke`, `ok` or `fail`. `nemesis`, and names with only
+ * `info` events (such as Jepsen's nemesis), are not clients.
+ */
+export function findClients(events: readonly HistoryEvent[]): (process: number | string) => boolean {
+  const active = new Set<string>();
+  for (const { process, type } of events) {
+    if (typeof process === 'string' && type !== 'info' && process !== 'nemesis') active.add(process);
+  }
+  return (process) => typeof process === 'number' || active.has(process);
+}
+
+/** Pairs all events. Never throws; events that cannot be paired are problems. */
+export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
+  const isClient = findClients(events);
+  const own = events.filter(({ process }) => isClient(process));
+  const skippedEvents = events.length - own.length;
+  if (own.every(({ type }) => type !== 'invoke')) {
+    const pairs = own.map((event) => ({
+      invocation: undefined,
+      completion: event,
+      start: event.index,
+      end: endOf(event),
+    }));
+    return { pairs, problems: [], notes: [], skippedEvents, completionsOnly: true, beginsInTheMiddle: false };
+  }
+  const problems: HistoryProblem[] = [];
+  const doubts = createDoubts();
+  const pairs: Draft[] = [];
+  const sessions = new Map<number | string, Session>();
+  const answered: HistoryEvent[] = [];
+  const isRepeated = createRepeated(answered);
+  let beginsInTheMiddle = false;
+  for (const event of own) {
+    const session = sessions.get(event.process) ?? { open: [], unknown: [], last: undefined };
+    sessions.set(event.process, session);
+    if (event.type === 'invoke') {
+      const pair = invoke(event, session, doubts);
+      if (pair !== undefined) pairs.push(pair);
+      continue;
+    }
+    const asked = takeAsked(session, event, doubts);
+    if (asked === undefined && isRepeated(session, event)) {
+      doubts.add('repeated answer', event);
+      continue;
+    }
+    const pair = asked ?? takeAlike(session, event, doubts);
+    if (pair !== undefined) {
+      pair.completion = event;
+      pair.end = endOf(event);
+      if (event.type === 'info') session.unknown.push(pair);
+      // A duplicate answer has the same value, or belongs to the same request.
+      if (pair.invocation !== undefined) answered.push(pair.invocation);
+      if (asked !== undefined) answered.push(event);
+    } else if (session.open.length > 0) {
+      if (problems.length < PROBLEMS_MAX) problems.push(otherOperation(event, session.open[0]!));
+    } else {
+      doubts.add('no invocation', event);
+      if (session.last === undefined) beginsInTheMiddle = true;
+      // Places it between the process's last event and the next event of any process.
+      const start = session.last === undefined ? own[0]!.index : session.last.index + 0.5;
+      pairs.push({ invocation: undefined, completion: event, start, end: endOf(event) });
+    }
+    session.last = event;
+  }
+  pairs.sort(byStart);
+  return {
+    pairs,
+    problems,
+    notes: doubts.sentences(),
+    skippedEvents,
+    completionsOnly: false,
+    beginsInTheMiddle,
+  };
+}
+
+const endOf = ({ type, index }: HistoryEvent): number => (type === 'info' ? Infinity : index);
+
+/** `undefined` for a duplicate line. */
+function invoke(event: HistoryEvent, { open, last }: Session, doubts: Doubts): Draft | undefined {
+  if (open.some(({ invocation }) => isSameLine(invocation!, event))) {
+    doubts.add('repeated invocation', event);
+    return undefined;
+  }
+  if (open.length > 0) doubts.add('several open', event);
+  else if (last?.type === 'info') doubts.add('went on after info', event);
+  const pair = { invocation: event, completion: undefined, start: event.index, end: Infinity };
+  open.push(pair);
+  return pair;
+}
+
+/** With equal or missing times, only a written value distinguishes two operations. */
+const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
+  one.time === other.time &&
+  one.f === other.f &&
+  isSame(one.value, other.value) &&
+  (one.time !== 0 || !JSON.stringify(one.value).includes('null'));
+
+/** Removes and returns the operation that an event completes; `undefined` if there is none. */
+function takeAsked({ open, unknown }: Session, event: HistoryEvent, doubts: Doubts): Draft | undefined {
+  const asked = (pair: Draft) =>
+    pair.invocation?.f === event.f && answers(pair.invocation.value, event.value);
+  const at = open.findIndex(asked);
+  if (at !== -1) {
+    const [pair] = open.splice(at, 1) as [Draft];
+    // If several equal invocations are open, the answer may belong to any, so the earliest start is used.
+    for (const other of open) if (asked(other)) other.start = pair.start;
+    return pair;
+  }
+  const late = event.type === 'info' ? -1 : unknown.findLastIndex(asked);
+  if (late !== -1) {
+    doubts.add('late answer', event);
+    return unknown.splice(late, 1)[0];
+  }
+  return undefined;
+}
+
+/** Removes and returns an operation of the same name with another value. */
+function takeAlike({ open }: Session, event: HistoryEvent, doubts: Doubts): Draft | undefined {
+  const at = open.findIndex(({ invocation }) => invocation?.f === event.f);
+  if (at === -1) return undefined;
+  const [pair] = open.splice(at, 1) as [Draft];
+  const show = (value: Json) => `${event.f} ${excerptOf(value)}`;
+  doubts.add('other answer', event, `asked ${show(pair.invocation!.value)}, answered ${show(event.value)}`);
+  return pair;
+}
+
+const excerptOf = (value: Json): string => {
+  const text = JSON.stringify(value);
+  return text.length > 60 ? `${text.slice(0, 57)}…` : text;
+};
+
+/** Whether a completion's value is compatible with the invocation's: `null` in the latter stands for any value. */
+function answers(asked: Json, told: Json): boolean {
+  if (asked === null || told === null || asked === told) return true;
+  if (typeof asked !== 'object' || typeof told !== 'object') return false;
+  if (Array.isArray(asked) && Array.isArray(told) && asked.length > told.length) return false;
+  const answer = told as { readonly [key: string]: Json };
+  return Object.entries(asked).every(([name, each]) => answers(each as Json, answer[name] ?? null));
+}
+
+const isSame = (a: Json, b: Json): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
+
+/**
+ * Whether a process has already given the same answer. Without a value, only its last answer counts, because it may
+ * have done the same operation several times.
+ */
+function createRepeated(
+  answered: readonly HistoryEvent[],
+): (session: Session, event: HistoryEvent) => boolean {
+  const nameOf = ({ process, f, value }: HistoryEvent) => JSON.stringify([process, f, value]);
+  const names = new Set<string>();
+  let known = 0;
+  return ({ last }, event) => {
+    if (event.value === null) return last !== undefined && last.f === event.f && last.value === null;
+    // Created lazily, because few histories need them.
+    for (; known < answered.length; known++) names.add(nameOf(answered[known]!));
+    return names.has(nameOf(event));
+  };
+}
+
+function otherOperation(event: HistoryEvent, { invocation }: Draft): HistoryProblem {
+  return {
+    index: event.index,
+    expected: `process ${event.process} to complete its ${invocation?.f} (event ${invocation?.index})`,
+    received: `a completion of ${event.f}`,
+    hint: 'an event seems to be missing',
+  };
+}

@@ -1,0 +1,77 @@
+/**
+ * Orders events in real time: by index, or else by line, unless the times contradict that, as in concatenated logs of
+ * several clients.
+ *
+ * Events with the same time get the same index, so that checkers do not order them. Events of one process keep the
+ * order of their lines.
+ */
+import { formatDuration } from '../format.js';
+import type { HistoryEvent } from './history.js';
+import { findClients } from './pair-events.js';
+
+export interface Ordered {
+  readonly events: readonly HistoryEvent[];
+  readonly notes: readonly string[];
+}
+
+/**
+ * @param events in the order of their lines; `index` is `NaN` if not recorded
+ * @param isTimed per event, whether its time was recorded
+ */
+export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly boolean[]): Ordered {
+  const indices = new Set(events.map(({ index }) => index));
+  if (indices.size === events.length && events.every(({ index }) => Number.isSafeInteger(index)))
+    return byIndex(events, isTimed);
+  const unused = events.some(({ index }) => !Number.isNaN(index))
+    ? ['indices are missing or repeated, so that they were not used']
+    : [];
+  const isClient = findClients(events);
+  const complete = events.every(({ process }, at) => isTimed[at] || !isClient(process));
+  const times: number[] = [];
+  // An event without a time stays with the previous line.
+  for (const [at, { time }] of events.entries())
+    times.push(isTimed[at] ? time : (times[at - 1] ?? -Infinity));
+  const isFalling = times.some((time, at) => time < times[at - 1]!);
+  if (!isFalling || !complete) {
+    const notes = isFalling
+      ? [
+          ...unused,
+          'some events have no time, so that the order of the lines counts, though times fall from line to line',
+        ]
+      : unused;
+    return { events: events.map((event, index) => ({ ...event, index })), notes };
+  }
+  return { events: byTime(events, times), notes: [...unused, SORTED] };
+}
+
+const SORTED =
+  'lines are not in the order of their times, which counts: the clocks of all clients must agree, or else events need an index';
+
+function byIndex(events: readonly HistoryEvent[], isTimed: readonly boolean[]): Ordered {
+  const isRising = events.every(({ index }, at) => at === 0 || index > events[at - 1]!.index);
+  const ordered = isRising ? events : events.toSorted((a, b) => a.index - b.index);
+  const notes = isRising ? [] : ['lines are not in the order of their indices, which counts'];
+  if (!isTimed.every((timed) => timed)) return { events: ordered, notes };
+  let [first, latest, fall] = [Infinity, -Infinity, 0];
+  for (const { time } of ordered) {
+    first = Math.min(first, time);
+    fall = Math.max(fall, latest - time);
+    latest = Math.max(latest, time);
+  }
+  // Small inversions are normal, because a recorder reads the clock just before it writes the line.
+  const isOdd = fall > 0 && fall > (latest - first) / 20;
+  const why = `times fall by up to ${formatDuration(fall)} from one index to the next; the order of the indices counts`;
+  return { events: ordered, notes: isOdd ? [...notes, why] : notes };
+}
+
+function byTime(events: readonly HistoryEvent[], times: readonly number[]): readonly HistoryEvent[] {
+  const places = events.map((_, at) => at);
+  // Some logs have the newest line first.
+  if (!times.some((time, at) => time > times[at - 1]!)) places.reverse();
+  places.sort((a, b) => times[a]! - times[b]!);
+  let index = 0;
+  return places.map((place, at) => {
+    if (at > 0 && times[place] !== times[places[at - 1]!]) index = at;
+    return { ...events[place]!, index };
+  });
+}

@@ -1,0 +1,144 @@
+/**
+ * Converts recorded times to nanoseconds: since 1970 or the start of a test, in seconds, milliseconds, microseconds or
+ * nanoseconds, as numbers or text.
+ *
+ * A missing unit is inferred from the magnitude: about 1.7e9 seconds have passed since 1970, longer than any test.
+ * Times since the start of a test are assumed to be nanoseconds, as in Jepsen, or seconds if they are fractional.
+ */
+import { formatDuration } from '../format.js';
+import type { HistoryEvent, Json } from './history.js';
+
+export const TIME_UNITS = ['s', 'ms', 'us', 'ns'] as const;
+export type TimeUnit = (typeof TIME_UNITS)[number];
+
+const PER_SECOND: { readonly [unit in TimeUnit]: number } = { s: 1, ms: 1e3, us: 1e6, ns: 1e9 };
+const NAMES: { readonly [unit in TimeUnit]: string } = {
+  s: 'seconds',
+  ms: 'milliseconds',
+  us: 'microseconds',
+  ns: 'nanoseconds',
+};
+
+/** A recorded time, with its digits if a double cannot hold them all. */
+export interface RawTime {
+  readonly value: number;
+  readonly digits?: string;
+  /** The unit, if the name of the field or the notation states it. */
+  readonly unit?: TimeUnit;
+}
+
+export interface Times {
+  /** Nanoseconds, 0 for missing times; relative to the first one if they were since 1970. */
+  readonly at: readonly number[];
+  readonly notes: readonly string[];
+  /** Why the inferred unit is doubtful. */
+  readonly doubt?: string;
+}
+
+/** The time in the fields of an event; `none` if there is none, `undefined` if it is invalid. */
+export function timeIn(fields: { readonly [name: string]: Json }): RawTime | 'none' | undefined {
+  const named = fields.time === undefined ? TIME_UNITS.find((unit) => `time_${unit}` in fields) : undefined;
+  const time = (named === undefined ? fields.time : fields[`time_${named}`]) ?? null;
+  const unit = named === undefined ? {} : { unit: named };
+  if (time === null) return 'none';
+  if (typeof time === 'number') return { value: time, ...unit };
+  if (typeof time !== 'string') return undefined;
+  if (/^-?\d+(\.\d+)?$/.test(time)) return { value: Number(time), digits: time, ...unit };
+  return dateOf(time);
+}
+
+/** Parses `2026-12-18T17:35:24.123456Z`, or with an offset. Without a zone the time is ambiguous. */
+function dateOf(text: string): RawTime | undefined {
+  const match = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9})\d*)?(Z|[+-]\d\d:?\d\d)$/.exec(text);
+  if (match === null) return undefined;
+  const [, day, clock, fraction = '', zone = 'Z'] = match;
+  const seconds = Date.parse(`${day}T${clock}${zone.replace(/^(.\d\d)(\d\d)$/, '$1:$2')}`) / 1000;
+  if (!(seconds >= 0)) return undefined;
+  return { value: seconds * 1e9, digits: `${seconds}${fraction.padEnd(9, '0')}`, unit: 'ns' };
+}
+
+/** The years 2008 to 2036 in seconds: numbers in between may be times since 1970. */
+const EPOCH = { from: 1.2e9, to: 2.1e9 };
+/** Maximum length of a test per unit. Nanoseconds have a shorter limit, so that they are not mistaken for seconds. */
+const TEST_SECONDS: { readonly [unit in TimeUnit]: number } = { s: 1e5, ms: 3e6, us: 3e7, ns: 3e7 };
+
+const isEpoch = (seconds: number): boolean => seconds >= EPOCH.from && seconds < EPOCH.to;
+const epochUnitOf = (value: number): TimeUnit | undefined =>
+  TIME_UNITS.find((unit) => isEpoch(value / PER_SECOND[unit]));
+
+/** @param stated unit of all numbers, if stated */
+export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUnit | undefined): Times {
+  const open = raws.filter((raw) => raw !== undefined && raw.unit === undefined && stated === undefined);
+  const since1970 = areSince1970(open as readonly RawTime[]);
+  const fractions = open.some((raw) => !Number.isInteger(raw!.value));
+  const relative = fractions ? 's' : 'ns';
+  const unitOf = (raw: RawTime) =>
+    raw.unit ?? stated ?? (since1970 ? (epochUnitOf(raw.value) ?? relative) : relative);
+  const instants = raws.map((raw) => (raw === undefined ? undefined : split(raw, unitOf(raw))));
+  let [first, last] = [Infinity, -Infinity];
+  for (const instant of instants) {
+    if (instant === undefined) continue;
+    first = Math.min(first, instant.seconds);
+    last = Math.max(last, instant.seconds);
+  }
+  if (isEpoch(last) && !isEpoch(first)) {
+    const why = 'some times are since 1970 and others are not: none of them was used';
+    return { at: raws.map(() => 0), notes: [why], doubt: why };
+  }
+  const start = isEpoch(first) ? first : 0;
+  const at = instants.map((one) => (one === undefined ? 0 : (one.seconds - start) * 1e9 + one.nanoseconds));
+  if (open.length === 0) return { at, notes: [] };
+  if (since1970) {
+    const units = TIME_UNITS.filter((unit) => open.some((raw) => epochUnitOf(raw!.value) === unit));
+    return {
+      at,
+      notes: [`times were taken for ${units.map((unit) => NAMES[unit]).join(' and ')} since 1970`],
+    };
+  }
+  return fractions ? { at, ...guessed('seconds, as they have fractions') } : { at, notes: [] };
+}
+
+const guessed = (what: string) => {
+  const doubt = `times were taken for ${what}; if they are not, say so with --time-unit`;
+  return { notes: [doubt], doubt };
+};
+
+function areSince1970(raws: readonly RawTime[]): boolean {
+  let [first, last, longest] = [Infinity, -Infinity, Infinity];
+  for (const { value } of raws) {
+    const unit = epochUnitOf(value);
+    if (unit === undefined) return false;
+    const seconds = value / PER_SECOND[unit];
+    first = Math.min(first, seconds);
+    last = Math.max(last, seconds);
+    longest = Math.min(longest, TEST_SECONDS[unit]);
+  }
+  return last > first && last - first <= longest;
+}
+
+/** Whole seconds and the remaining nanoseconds, to keep the precision of times since 1970. */
+function split({ value, digits }: RawTime, unit: TimeUnit): { seconds: number; nanoseconds: number } {
+  if (digits !== undefined && unit === 'ns' && /^\d{10,}$/.test(digits))
+    return { seconds: Number(digits.slice(0, -9)), nanoseconds: Number(digits.slice(-9)) };
+  const seconds = Math.floor(value / PER_SECOND[unit]);
+  return {
+    seconds,
+    nanoseconds: Math.round((value - seconds * PER_SECOND[unit]) * (1e9 / PER_SECOND[unit])),
+  };
+}
+
+/** Minimum latency over a network, in ns. */
+const QUICKEST = 2000;
+
+/** Doubts that whole numbers are nanoseconds if half of all operations would be faster than any network. */
+export function doubtNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 'notes' | 'doubt'> {
+  const invoked = new Map<number | string, number>();
+  const took: number[] = [];
+  for (const { process, type, time } of events) {
+    if (type === 'invoke') invoked.set(process, time);
+    else if (type === 'ok' && invoked.has(process)) took.push(time - invoked.get(process)!);
+  }
+  const median = took.sort((a, b) => a - b)[took.length >> 1];
+  if (median === undefined || median >= QUICKEST || took.at(-1) === 0) return { notes: [] };
+  return guessed(`nanoseconds, by which half of the operations took ${formatDuration(median)} at most`);
+}

@@ -1,0 +1,305 @@
+/**
+ * Histograms with a relative error below 0.4 % and little memory.
+ *
+ * Log-linear, like HdrHistogram (G. Tene): each octave [2^k, 2^(k+1)) has 128 equal buckets, so a bucket is at most
+ * 1/128 of its values wide, and its middle at most 1/256 (0.39 %) away from any of them. Values below 256 are exact. A
+ * block of 128 counters (1 KiB) is allocated for each octave when it is first used: 3 or 4 KiB for most latencies, at
+ * most 47 KiB. Up to 64 values are kept in a list instead, because short runs have many nearly empty histograms (the row
+ * `sweep` of `bench/beside.ts`).
+ *
+ * A value may also be infinite, such as the latency of a request without an answer. Infinite values count in quantiles,
+ * but not in the mean and the maximum.
+ *
+ * Count, minimum, maximum and sum are exact, so merging is associative and commutative to the last bit. Plain data that
+ * can be sent between threads.
+ */
+import { objectList } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+
+/** Use only the functions of this file to access it. */
+export interface Histogram {
+  /**
+   * Of finite values: count, minimum, maximum, and the sum as `high * 2^52 + low`; then the number of infinite ones.
+   */
+  readonly totals: Float64Array;
+  /** Block 0 counts the values 0..127, block b > 0 those of the octave that starts at 2^(b + 6). */
+  readonly blocks: Blocks;
+  /** The finite values in ascending order, as long as `blocks` is empty. */
+  readonly few: number[];
+}
+
+type Blocks = (Float64Array | undefined)[];
+
+/** The range of values in one bucket, inclusive, narrowed to the minimum and maximum recorded. */
+export interface Bucket {
+  readonly low: number;
+  readonly high: number;
+}
+
+const FEW_MAX = 64;
+const SUB_BITS = 7;
+const SUB_BUCKETS = 128;
+/** One block for 0..127 and one for each octave from 2^7 to 2^52. */
+const BLOCKS = 47;
+/** Values from 2^31 on are shifted by 24 bits; at least 8 significant bits remain. */
+const LIFT_FROM = 2_147_483_648;
+const LIFT_BITS = 24;
+const LIFT = 16_777_216;
+/** 2^52: the low part of the sum stays below it, so that adding two such parts is exact. */
+const CARRY = 4_503_599_627_370_496;
+/** Minimum expected number of observations beyond a quantile. */
+export const BEYOND_MIN = 5;
+
+const COUNT = 0;
+const MIN = 1;
+const MAX = 2;
+const SUM_LOW = 3;
+const SUM_HIGH = 4;
+const BEYOND = 5;
+
+export function createHistogram(): Histogram {
+  const totals = new Float64Array(6);
+  totals[MIN] = Infinity;
+  totals[MAX] = -Infinity;
+  return { totals, blocks: objectList(), few: objectList() };
+}
+
+/** Records a value: an integer in 0..2^53 - 1. */
+export function recordValue(histogram: Histogram, value: number): void {
+  const small = (value | 0) === value && value >= 0;
+  if (!small) invariant(Number.isSafeInteger(value) && value >= 0, 'a histogram counts safe integers from 0');
+  add(histogram, value);
+  const totals = histogram.totals;
+  totals[COUNT]! += 1;
+  if (value < totals[MIN]!) totals[MIN] = value;
+  if (value > totals[MAX]!) totals[MAX] = value;
+  const sum = totals[SUM_LOW]! + value;
+  if (sum < CARRY) totals[SUM_LOW] = sum;
+  else addToSum(totals, value, 0);
+}
+
+/** Adds a value to the list or to its bucket, but not to the totals. */
+function add(histogram: Histogram, value: number): void {
+  const { blocks, few } = histogram;
+  if (few.length === FEW_MAX) useBlocks(histogram);
+  if (blocks.length > 0) countIn(blocks, value);
+  else {
+    let at = few.push(value) - 1;
+    for (; at > 0 && few[at - 1]! > value; at--) few[at] = few[at - 1]!;
+    few[at] = value;
+  }
+}
+
+/** Moves the values of the list to their buckets. */
+function useBlocks({ blocks, few }: Pick<Histogram, 'blocks' | 'few'>): Blocks {
+  while (blocks.length < BLOCKS) blocks.push(undefined);
+  while (few.length > 0) countIn(blocks, few.pop()!);
+  return blocks;
+}
+
+/** The counters to read; leaves the histogram as it is. */
+const blocksOf = ({ blocks, few }: Histogram): Blocks =>
+  blocks.length > 0 ? blocks : useBlocks({ blocks: objectList(), few: few.slice() });
+
+function countIn(blocks: Blocks, value: number): void {
+  const block = blockOf(value);
+  blocks[block] ??= new Float64Array(SUB_BUCKETS);
+  blocks[block][slotOf(value)]! += 1;
+}
+
+const blockOf = (value: number): number =>
+  value < LIFT_FROM
+    ? 32 - Math.clz32(value >>> SUB_BITS)
+    : 32 + LIFT_BITS - SUB_BITS - Math.clz32(value / LIFT);
+
+/** Blocks 0 and 1 both have buckets of width 1. */
+function slotOf(value: number): number {
+  const scaled = value < LIFT_FROM ? value : value / LIFT;
+  return (scaled >>> (32 - Math.clz32(scaled >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1);
+}
+
+/** Records the first `count` values, at most 2^20, like {@link recordValue}, but updates the totals only once. */
+export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
+  const { blocks, totals } = histogram;
+  let least = 0x7fffffff;
+  let most = 0;
+  let sum = 0;
+  let counted = 0;
+  for (let i = 0; i < count; i++) {
+    const value = values[i]! | 0;
+    const block = blockOf(value);
+    const counters = block < blocks.length ? blocks[block] : undefined;
+    if (value !== values[i] || value < 0 || counters === undefined) {
+      recordValue(histogram, values[i]!);
+      continue;
+    }
+    counters[slotOf(value)]! += 1;
+    if (value < least) least = value;
+    if (value > most) most = value;
+    sum += value;
+    counted++;
+  }
+  if (counted === 0) return;
+  totals[COUNT]! += counted;
+  totals[MIN] = Math.min(totals[MIN]!, least);
+  totals[MAX] = Math.max(totals[MAX]!, most);
+  addToSum(totals, sum, 0);
+}
+
+/** Number of values that recorders collect for one call of {@link recordValues}. */
+export const BATCH = 128;
+
+/** An array for a batch of values; holds unboxed doubles from the start. */
+export const createBatch = (): number[] => new Array<number>(BATCH).fill(Number.NaN);
+
+/** Records an infinite value. */
+export function recordBeyond(histogram: Histogram): void {
+  histogram.totals[BEYOND]! += 1;
+}
+
+/** Adds all values of `source` to `target`. The order of merges does not matter. */
+export function mergeHistogram(target: Histogram, source: Histogram): void {
+  if (source.blocks.length > 0) useBlocks(target);
+  source.blocks.forEach((from, block) => {
+    if (from === undefined) return;
+    const to = target.blocks[block];
+    if (to === undefined) target.blocks[block] = from.slice();
+    else for (let slot = 0; slot < SUB_BUCKETS; slot++) to[slot]! += from[slot]!;
+  });
+  for (const value of source.few.slice()) add(target, value);
+  const [into, from] = [target.totals, source.totals];
+  into[COUNT]! += from[COUNT]!;
+  into[BEYOND]! += from[BEYOND]!;
+  into[MIN] = Math.min(into[MIN]!, from[MIN]!);
+  into[MAX] = Math.max(into[MAX]!, from[MAX]!);
+  addToSum(into, from[SUM_LOW]!, from[SUM_HIGH]!);
+}
+
+/** Number of all values, including infinite ones. */
+export function countOf({ totals }: Histogram): number {
+  return totals[COUNT]! + totals[BEYOND]!;
+}
+
+/** Number of finite values. */
+export function finiteCountOf(histogram: Histogram): number {
+  return histogram.totals[COUNT]!;
+}
+
+/** The exact minimum of the finite values; `undefined` if there are none. */
+export function minOf(histogram: Histogram): number | undefined {
+  return finiteCountOf(histogram) === 0 ? undefined : histogram.totals[MIN]!;
+}
+
+/** The exact maximum of the finite values; `undefined` if there are none. */
+export function maxOf(histogram: Histogram): number | undefined {
+  return finiteCountOf(histogram) === 0 ? undefined : histogram.totals[MAX]!;
+}
+
+/** The exact mean of the finite values; `undefined` if there are none. */
+export function meanOf(histogram: Histogram): number | undefined {
+  const count = finiteCountOf(histogram);
+  if (count === 0) return undefined;
+  return (histogram.totals[SUM_HIGH]! * CARRY + histogram.totals[SUM_LOW]!) / count;
+}
+
+/**
+ * Whether there are too few values for the quantile `q`: fewer than 5 expected on its thinner side, n * min(q, 1 - q) <
+ * 5. With 5 or more, the probability that no value lies beyond the true quantile is below e^-5 = 0.7 %; it is also
+ * where the normal approximation of a binomial count becomes usable (np >= 5). So p99 needs 500 values and p99.9 needs
+ * 5,000.
+ */
+export function tooFew(histogram: Histogram, q: number): boolean {
+  invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');
+  // Allows for rounding: 1 - 0.9 is slightly below 0.1.
+  return countOf(histogram) * Math.min(q, 1 - q) < BEYOND_MIN * (1 - 8 * Number.EPSILON);
+}
+
+/**
+ * The quantile `q` to within 0.4 %; `Infinity` if it is an infinite value; `undefined` if there are {@link tooFew}
+ * values.
+ */
+export function quantileOf(histogram: Histogram, q: number): number | undefined {
+  const bucket = quantileBucket(histogram, q);
+  return bucket && (bucket.low + bucket.high) / 2;
+}
+
+/** The bucket that contains the quantile `q`, which shows the precision of the figure. */
+export function quantileBucket(histogram: Histogram, q: number): Bucket | undefined {
+  if (tooFew(histogram, q)) return undefined;
+  // The inverse of the empirical distribution. Allows for rounding: 0.07 * 100 is slightly above 7, but means the 7th
+  // of 100.
+  const rank = Math.ceil(q * countOf(histogram) * (1 - 2 * Number.EPSILON));
+  return bucketAtRank(histogram, Math.max(1, rank));
+}
+
+/** The bucket of infinite values. */
+const ENDLESS: Bucket = { low: Infinity, high: Infinity };
+
+/** The bucket that contains the value with this rank, from 1 for the smallest. */
+export function bucketAtRank(histogram: Histogram, rank: number): Bucket {
+  invariant(rank >= 1 && rank <= countOf(histogram), 'a rank lies between 1 and the count');
+  if (rank > finiteCountOf(histogram)) return ENDLESS;
+  const { blocks, few } = histogram;
+  if (few.length > 0) return narrow(histogram, blockOf(few[rank - 1]!), slotOf(few[rank - 1]!));
+  let seen = 0;
+  let found: Bucket | undefined;
+  for (let block = 0; block < BLOCKS && found === undefined; block++) {
+    const counters = blocks[block];
+    if (counters === undefined) continue;
+    for (let slot = 0; slot < SUB_BUCKETS && found === undefined; slot++) {
+      seen += counters[slot]!;
+      if (seen >= rank) found = narrow(histogram, block, slot);
+    }
+  }
+  invariant(found !== undefined, 'the counters of a histogram add up to its count');
+  return found;
+}
+
+/** Number of values above `value`. A bucket counts if its lower end is above it. */
+export function countAbove(histogram: Histogram, value: number): number {
+  return bucketsOf(histogram).reduce((sum, { low, count }) => sum + (low > value ? count : 0), 0);
+}
+
+/** All non-empty buckets in ascending order, with their counts. */
+export function bucketsOf(histogram: Histogram): readonly (Bucket & { readonly count: number })[] {
+  const buckets: (Bucket & { readonly count: number })[] = [];
+  const blocks = blocksOf(histogram);
+  for (let block = 0; block < BLOCKS; block++) {
+    const counters = blocks[block];
+    if (counters === undefined) continue;
+    for (let slot = 0; slot < SUB_BUCKETS; slot++) {
+      const count = counters[slot]!;
+      if (count === 0) continue;
+      const { low, high } = narrow(histogram, block, slot);
+      buckets.push({ low, high, count });
+    }
+  }
+  const beyond = histogram.totals[BEYOND]!;
+  if (beyond > 0) buckets.push({ ...ENDLESS, count: beyond });
+  return buckets;
+}
+
+function narrow(histogram: Histogram, block: number, slot: number): Bucket {
+  let width = 1;
+  for (let octave = 1; octave < block; octave++) width *= 2;
+  const low = block === 0 ? slot : (SUB_BUCKETS + slot) * width;
+  return {
+    low: Math.max(low, histogram.totals[MIN]!),
+    high: Math.min(low + width - 1, histogram.totals[MAX]!),
+  };
+}
+
+/** Adds `high * 2^52 + low`, `low` up to 2^53 - 1, without rounding. */
+function addToSum(totals: Float64Array, low: number, high: number): void {
+  if (low >= CARRY) {
+    low -= CARRY;
+    high += 1;
+  }
+  let sum = totals[SUM_LOW]! + low;
+  if (sum >= CARRY) {
+    sum -= CARRY;
+    high += 1;
+  }
+  totals[SUM_LOW] = sum;
+  if (high !== 0) totals[SUM_HIGH]! += high;
+}

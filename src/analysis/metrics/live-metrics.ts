@@ -1,0 +1,81 @@
+/**
+ * Counts the operations of a client group while the run continues, with the same results as from a history.
+ *
+ * Most operations end with `ok`, outside faults, in the time window in which they started. These are counted in batches.
+ */
+import type { Instant } from '../../kernel/time.js';
+import { BATCH, createBatch, recordValues } from './histogram.js';
+import { count, entryOf, type Metrics, type Observed, type OperationMetrics, windowAt } from './metrics.js';
+import { windowOf } from './windows.js';
+
+/** Latencies of the operations of one name that are not yet in the metrics. */
+interface Batch {
+  readonly f: string;
+  readonly entry: OperationMetrics;
+  readonly latencies: number[];
+  size: number;
+}
+
+export class LiveMetrics {
+  private readonly batches: Batch[] = [];
+  /** The time window of the batches. */
+  private window = 0;
+  private windowFrom = -Infinity;
+  private windowUntil = -Infinity;
+
+  /** `faultySince`: whether a fault was active at any time from the given instant until now; absent without faults. */
+  constructor(
+    private readonly metrics: Metrics,
+    private readonly client: string,
+    private readonly faultySince: ((from: Instant) => boolean) | undefined,
+  ) {}
+
+  /** An operation that should have started at `from` ended with `ok`. */
+  ok(f: string, from: Instant, now: Instant): void {
+    if (from < this.windowFrom || now >= this.windowUntil || this.faultySince?.(from) === true) {
+      this.okAlone(f, from, now);
+      return;
+    }
+    const batch = this.batchOf(f);
+    batch.latencies[batch.size] = now - from;
+    if (++batch.size === BATCH) this.flush();
+  }
+
+  /** Counts any operation. */
+  other(operation: Observed, now: Instant): void {
+    count(this.metrics, this.client, operation, this.faultySince ?? never, now);
+  }
+
+  /** Brings the metrics up to date. */
+  flush(): void {
+    for (const batch of this.batches) {
+      const { entry, latencies, size } = batch;
+      if (size === 0) continue;
+      batch.size = 0;
+      for (const tally of [entry.outside, windowAt(entry, this.window)]) {
+        tally.ok += size;
+        recordValues(tally.latency, latencies, size);
+      }
+    }
+  }
+
+  private okAlone(f: string, from: Instant, now: Instant): void {
+    this.other({ f, outcome: 'ok', invokedAt: from, completedAt: now }, now);
+    if (now < this.windowUntil) return;
+    this.flush();
+    const { step, warmUp, duration } = this.metrics;
+    this.window = windowOf(this.metrics, now);
+    this.windowFrom = Math.max(warmUp, this.window * step);
+    this.windowUntil = Math.min(duration, (this.window + 1) * step);
+  }
+
+  private batchOf(f: string): Batch {
+    const { batches } = this;
+    for (let i = 0; i < batches.length; i++) if (batches[i]!.f === f) return batches[i]!;
+    const batch = { f, entry: entryOf(this.metrics, this.client, f), latencies: createBatch(), size: 0 };
+    batches.push(batch);
+    return batch;
+  }
+}
+
+const never = (): boolean => false;

@@ -1,0 +1,246 @@
+/**
+ * Computes one quantity from metrics: a latency, a rate, a share of outcomes.
+ *
+ * Used for single runs and for merged metrics, so that both are comparable.
+ */
+import type { Duration } from '../../kernel/time.js';
+import { formatCount, formatQuantile, formatRatio } from '../format.js';
+import {
+  BEYOND_MIN,
+  type Bucket,
+  countOf,
+  finiteCountOf,
+  type Histogram,
+  maxOf,
+  meanOf,
+  quantileBucket,
+  tooFew,
+} from './histogram.js';
+import {
+  answeredOf,
+  askedOf,
+  type Metrics,
+  type Share,
+  startedOf,
+  type Tally,
+  tallyOf,
+  timeOf,
+} from './metrics.js';
+import { ALL_MOMENTS, stationKey } from './station.js';
+
+export type Measure =
+  | {
+      readonly kind: 'measured';
+      /** In ns, as a ratio, count or per second, depending on the metric. */
+      readonly value: number;
+      /** The histogram bucket that contains the true value; both ends equal `value` if it is exact. */
+      readonly bucket: Bucket;
+      /** Number of operations. */
+      readonly judged: number;
+      /** For a ratio: number of operations in the numerator. */
+      readonly part: number | undefined;
+      /** For a mean or maximum over answered operations: their share of all. */
+      readonly answered: number | undefined;
+    }
+  /** The quantile falls on an operation without an answer, and so violates any bound. */
+  | {
+      readonly kind: 'unanswered';
+      readonly judged: number;
+      /** Lower bound of its latency, in ns. */
+      readonly atLeast: Duration;
+      readonly why: 'timeout' | 'not answered';
+      /** Share of all operations that were answered. */
+      readonly answered: number;
+    }
+  /** There are operations, but too few for this quantity. */
+  | { readonly kind: 'too few'; readonly judged: number; readonly reason: string }
+  /** The mean does not exist: the average grows with the length of the run. */
+  | { readonly kind: 'no mean'; readonly judged: number; readonly reason: string }
+  | { readonly kind: 'nothing'; readonly reason: string };
+
+/** A quantity that can be computed from metrics. */
+export type Measurable =
+  /** Latency of all operations in ns, where those without an answer count as slowest; `quantile` in (0, 1). */
+  | { readonly kind: 'quantile'; readonly quantile: number }
+  /** Latency of answered operations in ns. */
+  | { readonly kind: 'mean' | 'max' }
+  /** Shares of operations: answered, not answered, answered with a substitute. */
+  | { readonly kind: 'availability' | 'errors' | 'degraded' }
+  /** Shares of the transactions that were started, restarts included. */
+  | { readonly kind: 'aborted' | 'deadlocks' }
+  /** Answered operations, or served customers, per second. */
+  | { readonly kind: 'throughput' }
+  /** For stations only; over all nodes of the group. */
+  | { readonly kind: 'utilisation' | 'delayed' | 'queue' | 'in system' | 'dropped' };
+
+export interface What {
+  readonly metric: Measurable;
+  /** A client group, or the node group if `station` is set. */
+  readonly of: string;
+  /** `undefined` for all. For stations: the class of customers. */
+  readonly operation: string | undefined;
+  readonly during: Share;
+  readonly station: { readonly resource: string; readonly figure: 'wait' | 'sojourn' } | undefined;
+}
+
+/** The p99 latency of all operations of a client group. */
+export const p99Of = (of: string): What => ({
+  metric: { kind: 'quantile', quantile: 0.99 },
+  of,
+  operation: undefined,
+  during: 'always',
+  station: undefined,
+});
+
+export function measure(metrics: Metrics, what: What): Measure {
+  if (what.station !== undefined)
+    return ifItExists(measureStation(metrics, what, what.station), momentsOf(metrics, what));
+  const tally = tallyOf(metrics, what.of, what.operation, what.during);
+  return measureTally(tally, timeOf(metrics, what.during, what.of), what, momentsOf(metrics, what));
+}
+
+/** The order below which moments of the averaged quantity exist. */
+export function momentsOf(metrics: Metrics, { metric, of, station }: What): number {
+  const { kind } = metric;
+  if (kind !== 'mean' && kind !== 'queue' && kind !== 'in system') return Infinity;
+  if (station === undefined) return metrics.moments.get(of) ?? Infinity;
+  const { wait, sojourn } = metrics.stations.get(stationKey(of, station.resource))?.moments ?? ALL_MOMENTS;
+  return kind === 'queue' || (kind === 'mean' && station.figure === 'wait') ? wait : sojourn;
+}
+
+function ifItExists(measured: Measure, moments: number): Measure {
+  if (measured.kind !== 'measured' || moments > 1) return measured;
+  const reason =
+    'it has no mean: some services take so long that the average grows with the length of the run; a percentile tells more';
+  return { kind: 'no mean', judged: measured.judged, reason };
+}
+
+/** Like `measure`, from a tally that was merged already. `timeNs`: see {@link timeOf}. */
+export function measureTally(tally: Tally, timeNs: Duration, what: What, moments = Infinity): Measure {
+  const { metric } = what;
+  const [total, answered] = [askedOf(tally), answeredOf(tally)];
+  if (total === 0) return { kind: 'nothing', reason: `no operation of ${nameOf(what)}` };
+  switch (metric.kind) {
+    case 'availability':
+      return exact(answered / total, total, answered);
+    case 'errors':
+      return exact((total - answered) / total, total, total - answered);
+    case 'degraded':
+      return exact(tally.degraded / total, total, tally.degraded);
+    case 'aborted':
+    case 'deadlocks':
+      return exact(tally[metric.kind] / startedOf(tally), startedOf(tally), tally[metric.kind]);
+    case 'throughput':
+      if (timeNs === 0) return { kind: 'nothing', reason: `no time passed ${what.during}` };
+      return exact(answered / (timeNs / 1e9), total, undefined);
+    case 'mean':
+    case 'max': {
+      const measured = measureTimes(tally.latency, what, `no answered operation of ${nameOf(what)}`);
+      // Latencies limited by a timeout have a mean, if enough of them are limited.
+      if (metric.kind === 'mean' && tally.timedOut < BEYOND_MIN && moments <= 1)
+        return ifItExists(measured, moments);
+      return measured.kind === 'measured' ? { ...measured, answered: answered / total } : measured;
+    }
+    case 'quantile':
+      return measureQuantile(tally, metric.quantile, what);
+    default:
+      return { kind: 'nothing', reason: `${what.of} is no station` };
+  }
+}
+
+/** A quantile of latency. Needs no counts, because those of a time window are of other operations. */
+export function measureQuantile(tally: Latencies, quantile: number, what: What): Measure {
+  const measured = measureTimes(tally.latency, what, '');
+  const total = countOf(tally.latency);
+  const open = total - finiteCountOf(tally.latency);
+  // If many operations have no answer, the quantile certainly falls on one of them, even with too few operations for an
+  // estimate.
+  const beyond =
+    measured.kind === 'too few'
+      ? open >= BEYOND_MIN && open > total * (1 - quantile)
+      : measured.kind === 'measured' && measured.value === Infinity;
+  return beyond ? unanswered(tally, quantile) : measured;
+}
+
+type Latencies = Pick<Tally, 'latency' | 'timedOut' | 'patience'>;
+
+/** The quantile of an operation without an answer. Timed-out ones rank before refused ones. */
+function unanswered({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
+  const [total, answered] = [countOf(latency), finiteCountOf(latency)];
+  return {
+    kind: 'unanswered',
+    judged: total,
+    atLeast: timedOut > 0 ? patience : (maxOf(latency) ?? 0),
+    why: quantile * total <= answered + timedOut ? 'timeout' : 'not answered',
+    answered: answered / total,
+  };
+}
+
+/** Adds the share of answered operations, if below one: `12 ms, of 99.2 % answered`. */
+export const ofAnswered = (text: string, answered: number | undefined): string =>
+  answered === undefined || answered === 1 ? text : `${text}, of ${formatRatio(answered)} answered`;
+
+function measureStation(metrics: Metrics, what: What, { resource, figure }: StationOf): Measure {
+  const station = metrics.stations.get(stationKey(what.of, resource));
+  const nobody = `no customer of ${nameOf(what)}`;
+  const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
+  if (station === undefined || visits === undefined || station.time === 0)
+    return { kind: 'nothing', reason: nobody };
+  const { areas, time, servers, arrivals, served } = station;
+  switch (what.metric.kind) {
+    case 'quantile':
+    case 'mean':
+    case 'max':
+      return measureTimes(visits[figure], what, nobody);
+    case 'delayed': {
+      const customers = countOf(visits.sojourn) + visits.unserved;
+      if (customers === 0) return { kind: 'nothing', reason: nobody };
+      return exact(visits.delayed / customers, customers, visits.delayed);
+    }
+    case 'utilisation':
+      if (servers === Infinity)
+        return { kind: 'nothing', reason: `${nameOf(what)} has servers without limit` };
+      return exact(areas.busy / (time * servers), arrivals, undefined);
+    case 'queue':
+      return exact(areas.waiting / time, arrivals, undefined);
+    case 'in system':
+      return exact(areas.present / time, arrivals, undefined);
+    case 'throughput':
+      return exact(served / (time / 1e9), arrivals, undefined);
+    case 'dropped': {
+      if (arrivals === 0) return { kind: 'nothing', reason: nobody };
+      const dropped = [...station.dropped.values()].reduce((sum, each) => sum + each, 0);
+      return exact(dropped / arrivals, arrivals, dropped);
+    }
+    default:
+      return { kind: 'nothing', reason: `${nameOf(what)} is a station, not a group of clients` };
+  }
+}
+
+type StationOf = NonNullable<What['station']>;
+
+function measureTimes(latency: Histogram, what: What, nothing: string): Measure {
+  const { metric } = what;
+  const count = metric.kind === 'quantile' ? countOf(latency) : finiteCountOf(latency);
+  if (count === 0) return { kind: 'nothing', reason: nothing };
+  if (metric.kind === 'mean') return exact(meanOf(latency)!, count, undefined);
+  if (metric.kind !== 'quantile') return exact(maxOf(latency)!, count, undefined);
+  if (tooFew(latency, metric.quantile)) {
+    const who = what.station === undefined ? 'operations' : 'customers';
+    const reason = `too few ${who} (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
+    return { kind: 'too few', judged: count, reason };
+  }
+  const bucket = quantileBucket(latency, metric.quantile)!;
+  const value = (bucket.low + bucket.high) / 2;
+  return { kind: 'measured', value, bucket, judged: count, part: undefined, answered: undefined };
+}
+
+function exact(value: number, judged: number, part: number | undefined): Measure {
+  const bucket = { low: value, high: value };
+  return { kind: 'measured', value, bucket, judged, part, answered: undefined };
+}
+
+function nameOf({ of, operation, during }: What): string {
+  const name = operation === undefined ? of : `${of}.${operation}`;
+  return during === 'always' ? name : `${name} ${during}`;
+}

@@ -1,0 +1,358 @@
+/**
+ * Metrics: histograms and counts of a run's operations, which can be merged over runs.
+ *
+ * Each operation is counted once by whether a fault was active, and once by its time window; totals are computed by
+ * merging, so figures are always consistent. Plain data (Maps, typed arrays) that can be sent between threads.
+ *
+ * Definitions:
+ * - Operations count if they should have started between the end of the warm-up and the scenario's duration. The run
+ *   continues until they have ended.
+ * - Latency is the time from the intended start (`intendedAt`, else `invokedAt`) to the answer. `no` is an answer.
+ *   Refused and timed-out operations count as slower than all answered ones.
+ * - An operation is "during faults" if the time from its intended start to its end overlaps a fault, ends included.
+ * - An operation that is cut off by the end of the run counts as timed out.
+ */
+import { countHolding, joined, type Span } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { isAbort, type Operation, TIMEOUT } from '../history/history.js';
+import { createHistogram, type Histogram, mergeHistogram, recordBeyond, recordValue } from './histogram.js';
+import { emptyStation, mergeStation, type StationMetrics } from './station.js';
+import { windowCount, windowOf, windowStep } from './windows.js';
+
+/** Outcomes and latencies of operations. */
+export interface Tally {
+  /** Latency of all operations; infinite for those without an answer. */
+  readonly latency: Histogram;
+  ok: number;
+  /** Number answered with `no`. */
+  no: number;
+  /** Number answered with a substitute. */
+  degraded: number;
+  fail: number;
+  info: number;
+  /** Aborts of transactions; of them, those for a deadlock, and those with a restart, which count nowhere else. */
+  aborted: number;
+  deadlocks: number;
+  restarted: number;
+  /** Of `info`: number of timeouts, and the shortest time after which one occurred, in ns. */
+  timedOut: number;
+  patience: Duration;
+  /** The first error of an operation that failed without a timeout. */
+  error: string | undefined;
+}
+
+/** The outcomes of operations, apart from substitutes; the counts of a {@link Tally}. */
+export const ENDINGS = ['ok', 'no', 'fail', 'info'] as const;
+
+/**
+ * Name of the row with the number of customers at a group's busiest node; `in system` is the total of all its nodes.
+ */
+export const BUSIEST = 'in busiest node';
+/** Name of the row for stations with retries: how often a customer found the queue full. */
+export const NO_ROOM = 'tries that found no room';
+/** Name of the row with a station's utilisation in its busiest time window. */
+export const AT_PEAK = 'utilisation at peak';
+/** Name of the rows with the time until operations without an answer ended. */
+export const FAILURE_LATENCY = 'failure latency';
+
+export const askedOf = ({ ok, no, degraded, fail, info }: Tally): number => ok + no + degraded + fail + info;
+/** Operations and restarts. */
+export const startedOf = (tally: Tally): number => askedOf(tally) + tally.restarted;
+export const answeredOf = ({ ok, no, degraded }: Tally): number => ok + no + degraded;
+
+/** Metrics of one operation name of one client group. */
+export interface OperationMetrics {
+  readonly outside: Tally;
+  readonly during: Tally;
+  /** Latency of operations that ended without an answer: how long clients waited for the error. */
+  readonly failures: Histogram;
+  /**
+   * By time window: latency by intended start, counts by the time of the answer, if that was within the duration.
+   * Sparse.
+   */
+  readonly windows: (Tally | undefined)[];
+}
+
+/** Time outside and during faults. */
+interface MeasuredTime {
+  outside: Duration;
+  during: Duration;
+}
+
+export interface Metrics {
+  runs: number;
+  readonly duration: Instant;
+  readonly warmUp: Instant;
+  /** Length of a time window; the last one may be shorter. */
+  readonly step: Duration;
+  /** Measured time, summed over runs. */
+  readonly time: MeasuredTime;
+  /** By client group: the part of that time in which the group was active. */
+  readonly asking: Map<string, MeasuredTime>;
+  /** By client group, then by operation name, in order of first appearance. */
+  readonly clients: Map<string, Map<string, OperationMetrics>>;
+  /** By client group: the order below which moments of latencies exist, if limited. */
+  readonly moments: Map<string, number>;
+  /** Resources of nodes, by {@link stationKey}, in the order of the groups. */
+  readonly stations: Map<string, StationMetrics>;
+}
+
+/** Selects operations by when they ran. */
+export type Share = 'always' | 'outside faults' | 'during faults';
+
+export interface MetricsOptions {
+  /** Duration of the scenario, which determines the time windows. */
+  readonly duration: Instant;
+  readonly warmUp: Instant;
+  /** When the run actually ended: earlier than planned, or later, because operations were still in progress. */
+  readonly endedAt?: Instant;
+  readonly faults: readonly { readonly from: Instant; readonly to: Instant }[];
+  /** When client groups start and stop. */
+  readonly clients?: readonly { readonly name: string; readonly from: Instant; readonly until: Instant }[];
+}
+
+/** The fields of an operation that metrics need. */
+export type Observed = Pick<Operation, 'f' | 'outcome' | 'invokedAt' | 'completedAt'> & {
+  readonly [K in 'no' | 'degraded' | 'restarted' | 'error' | 'node' | 'intendedAt']?:
+    | Operation[K]
+    | undefined;
+};
+
+export interface MetricsRecorder {
+  readonly metrics: Metrics;
+  record(client: string, operation: Observed): void;
+}
+
+/** Empty metrics, to merge others into. */
+export function emptyMetrics(options: { readonly duration: Instant; readonly warmUp: Instant }): Metrics {
+  const { duration, warmUp } = options;
+  invariant(duration > 0 && warmUp >= 0, 'a run has a duration and a warm-up that is not negative');
+  const time = { outside: 0, during: 0 };
+  return {
+    runs: 0,
+    duration,
+    warmUp,
+    step: windowStep(duration),
+    time,
+    asking: new Map(),
+    clients: new Map(),
+    moments: new Map(),
+    stations: new Map(),
+  };
+}
+
+/** Computes the metrics of one run from its operations. */
+export function createMetrics(options: MetricsOptions): MetricsRecorder {
+  const metrics = emptyMetrics(options);
+  const { warmUp, duration, endedAt = duration, clients = [] } = options;
+  const spans = joined(options.faults.toSorted((a, b) => a.from - b.from));
+  const measured = (from: Instant, until: Instant): MeasuredTime => {
+    const [begin, end] = [Math.max(warmUp, from), Math.min(endedAt, duration, until)];
+    const during = covered(spans, begin, end);
+    return { during, outside: Math.max(0, end - begin) - during };
+  };
+  metrics.runs = 1;
+  Object.assign(metrics.time, measured(warmUp, duration));
+  for (const { name, from, until } of clients) metrics.asking.set(name, measured(from, until));
+  const during = (from: Instant, to: Instant) => overlaps(spans, from, to);
+  return { metrics, record: (client, operation) => count(metrics, client, operation, during, endedAt) };
+}
+
+/** Counts an operation. `endedAt`: end of the run, for an operation that was cut off. */
+export function count(
+  metrics: Metrics,
+  client: string,
+  operation: Observed,
+  faultyDuring: (from: Instant, to: Instant) => boolean,
+  endedAt: Instant,
+): void {
+  const { completedAt, outcome } = operation;
+  const from = operation.intendedAt ?? operation.invokedAt;
+  if (from < metrics.warmUp || from >= metrics.duration) return;
+  const to = completedAt ?? Math.max(endedAt, from);
+  const entry = entryOf(metrics, client, operation.f);
+  const tally = faultyDuring(from, to) ? entry.during : entry.outside;
+  const began = windowAt(entry, windowOf(metrics, from));
+  if (outcome === 'fail' && isAbort(operation.error)) {
+    countAbort(tally, operation);
+    if (to <= metrics.duration) countAbort(windowAt(entry, windowOf(metrics, to)), operation);
+    if (operation.restarted) return;
+  }
+  const ending = operation.no === true ? 'no' : operation.degraded === true ? 'degraded' : outcome;
+  tally[ending]++;
+  if (to <= metrics.duration) windowAt(entry, windowOf(metrics, to))[ending]++;
+  if (ending !== 'fail' && ending !== 'info') {
+    invariant(completedAt !== undefined, 'an operation that was answered has completed');
+    recordValue(tally.latency, to - from);
+    recordValue(began.latency, to - from);
+    return;
+  }
+  if (completedAt !== undefined) recordValue(entry.failures, to - from);
+  recordBeyond(tally.latency);
+  recordBeyond(began.latency);
+  // A server's answer about a timeout of its own is not a timeout of the client.
+  const gaveUp = completedAt === undefined || (operation.error === TIMEOUT && operation.node === undefined);
+  if (outcome !== 'info' || !gaveUp) {
+    if (typeof operation.error === 'string') tally.error ??= operation.error;
+    return;
+  }
+  for (const each of [tally, began]) {
+    each.timedOut++;
+    each.patience = Math.min(each.patience, to - from);
+  }
+}
+
+function countAbort(tally: Tally, { error, restarted }: Observed): void {
+  tally.aborted++;
+  if (String(error).includes('deadlock')) tally.deadlocks++;
+  if (restarted) tally.restarted++;
+}
+
+/** Adds `source` to `target`. Counts are exact, so the order of merges does not affect figures. */
+export function mergeMetrics(target: Metrics, source: Metrics): void {
+  invariant(
+    target.duration === source.duration && target.warmUp === source.warmUp,
+    'only runs of the same duration and warm-up are merged',
+  );
+  target.runs += source.runs;
+  addTime(target.time, source.time);
+  for (const [client, time] of source.asking) {
+    const sum = target.asking.get(client) ?? { outside: 0, during: 0 };
+    target.asking.set(client, sum);
+    addTime(sum, time);
+  }
+  for (const [client, operations] of source.clients)
+    for (const [operation, from] of operations) {
+      const to = entryOf(target, client, operation);
+      mergeTally(to.outside, from.outside);
+      mergeTally(to.during, from.during);
+      mergeHistogram(to.failures, from.failures);
+      from.windows.forEach((window, i) => {
+        if (window !== undefined) mergeTally(windowAt(to, i), window);
+      });
+    }
+  for (const [client, moments] of source.moments) target.moments.set(client, moments);
+  for (const [key, from] of source.stations) {
+    const to = target.stations.get(key) ?? emptyStation(from);
+    target.stations.set(key, to);
+    mergeStation(to, from);
+  }
+}
+
+/** Outcomes of a client group's operations of one name, or of all if `undefined`, outside or during faults or both. */
+export function tallyOf(
+  metrics: Metrics,
+  client: string,
+  operation: string | undefined,
+  share: Share,
+): Tally {
+  const total = createTally();
+  for (const entry of entriesOf(metrics, client, operation)) {
+    if (share !== 'during faults') mergeTally(total, entry.outside);
+    if (share !== 'outside faults') mergeTally(total, entry.during);
+  }
+  return total;
+}
+
+/** Latencies of a client group's operations without an answer, of one name, or of all if `undefined`. */
+export function failuresOf(metrics: Metrics, client: string, operation: string | undefined): Histogram {
+  const total = createHistogram();
+  for (const { failures } of entriesOf(metrics, client, operation)) mergeHistogram(total, failures);
+  return total;
+}
+
+/** Outcomes by time window, for the whole duration. */
+export function windowsOf(metrics: Metrics, client: string, operation: string | undefined): readonly Tally[] {
+  const totals = Array.from({ length: windowCount(metrics) }, createTally);
+  for (const entry of entriesOf(metrics, client, operation))
+    entry.windows.forEach((window, i) => {
+      if (window !== undefined) mergeTally(totals[i]!, window);
+    });
+  return totals;
+}
+
+function addTime(target: MeasuredTime, { outside, during }: MeasuredTime): void {
+  target.outside += outside;
+  target.during += during;
+}
+
+/**
+ * Time in which a client group was active, or all measured time, outside or during faults or both; summed over runs.
+ */
+export function timeOf(metrics: Metrics, share: Share, client?: string): Duration {
+  const { outside, during } = metrics.asking.get(client ?? '') ?? metrics.time;
+  if (share === 'always') return outside + during;
+  return share === 'outside faults' ? outside : during;
+}
+
+export function createTally(): Tally {
+  return {
+    latency: createHistogram(),
+    ok: 0,
+    no: 0,
+    degraded: 0,
+    fail: 0,
+    info: 0,
+    aborted: 0,
+    deadlocks: 0,
+    restarted: 0,
+    timedOut: 0,
+    patience: Infinity,
+    error: undefined,
+  };
+}
+
+export function mergeTally(target: Tally, source: Tally): void {
+  mergeHistogram(target.latency, source.latency);
+  for (const ending of ENDINGS) target[ending] += source[ending];
+  target.degraded += source.degraded;
+  target.aborted += source.aborted;
+  target.deadlocks += source.deadlocks;
+  target.restarted += source.restarted;
+  target.timedOut += source.timedOut;
+  target.patience = Math.min(target.patience, source.patience);
+  target.error ??= source.error;
+}
+
+export function entryOf(metrics: Metrics, client: string, operation: string): OperationMetrics {
+  let operations = metrics.clients.get(client);
+  if (operations === undefined) {
+    operations = new Map();
+    metrics.clients.set(client, operations);
+  }
+  let entry = operations.get(operation);
+  if (entry === undefined) {
+    const windows = new Array<Tally | undefined>(windowCount(metrics)).fill(undefined);
+    entry = { outside: createTally(), during: createTally(), failures: createHistogram(), windows };
+    operations.set(operation, entry);
+  }
+  return entry;
+}
+
+function entriesOf(metrics: Metrics, client: string, operation: string | undefined): OperationMetrics[] {
+  const operations = metrics.clients.get(client);
+  if (operations === undefined) return [];
+  if (operation === undefined) return [...operations.values()];
+  const entry = operations.get(operation);
+  return entry === undefined ? [] : [entry];
+}
+
+export function windowAt(entry: OperationMetrics, index: number): Tally {
+  let tally = entry.windows[index];
+  if (tally === undefined) {
+    tally = createTally();
+    entry.windows[index] = tally;
+  }
+  return tally;
+}
+
+function covered(spans: readonly Span[], from: Instant, to: Instant): Duration {
+  return spans.reduce((sum, span) => sum + Math.max(0, Math.min(span.to, to) - Math.max(span.from, from)), 0);
+}
+
+/** Whether [from, to] overlaps any of the disjoint, sorted spans. */
+function overlaps(spans: readonly Span[], from: Instant, to: Instant): boolean {
+  const first = spans[countHolding(spans.length, (i) => spans[i]!.to < from)];
+  return first !== undefined && first.from <= to;
+}

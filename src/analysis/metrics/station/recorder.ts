@@ -1,0 +1,297 @@
+/**
+ * Records the customers of a run's stations: one recorder for each resource of a group, shared by its nodes.
+ *
+ * This is the hottest code of a run: it uses no look-ups or closures, and records times in batches. Areas are updated only when
+ * something changes.
+ */
+import { mapped } from '../../../kernel/collect.js';
+import { invariant } from '../../../kernel/invariant.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
+import { BATCH, createBatch, recordValue, recordValues } from '../histogram.js';
+import {
+  createVisits,
+  emptyStation,
+  type StationMetrics,
+  type StationWindow,
+  type Visits,
+  windowAt,
+} from '../station.js';
+import { windowStep } from '../windows.js';
+
+export interface StationRecorders {
+  /** The recorder of a group's resource; for the world's option `watch`. */
+  readonly watch: (
+    clock: Now,
+    group: string,
+    members: readonly unknown[],
+    resource: string,
+  ) => StationRecorder;
+  /**
+   * The measured window is over: returns the number of its customers still present, and calls `left` when each of them
+   * leaves.
+   */
+  readonly close: (left: () => void) => number;
+  /** The metrics of the measured time, or until now. */
+  readonly metrics: () => readonly StationMetrics[];
+}
+
+/** `duration` of the scenario, which determines the time windows. */
+export function createStationRecorders(duration: Instant): StationRecorders {
+  const recorders: StationRecorder[] = [];
+  return {
+    watch(clock, group, members, resource) {
+      const recorder = new StationRecorder(clock, { group, resource, nodes: members.length, duration });
+      recorders.push(recorder);
+      return recorder;
+    },
+    close: (left) => recorders.reduce((sum, recorder) => sum + recorder.close(left), 0),
+    metrics: () => mapped(recorders, (recorder) => recorder.result()),
+  };
+}
+
+/** Provides the current instant. */
+interface Now {
+  readonly now: Instant;
+}
+
+/** Data of a customer who leaves. */
+interface Visit {
+  /** The window in which the customer arrived. */
+  readonly window: number;
+  /** Whether the customer arrived after the warm-up. */
+  readonly counted: boolean;
+  /** Whether all servers were busy at arrival. */
+  readonly delayed: boolean;
+  readonly class: string | undefined;
+  readonly arrivedAt: Instant;
+  /** Service time. */
+  readonly served: Duration;
+}
+
+interface RecorderOptions {
+  readonly group: string;
+  readonly resource: string;
+  readonly nodes: number;
+  readonly duration: Instant;
+}
+
+/** A class, so that its numbers stay unboxed fields. */
+export class StationRecorder {
+  /** Window of the last {@link shift}. */
+  window = 0;
+  /** End of the current window; `Infinity` for the last one. */
+  private border: Instant = Number.POSITIVE_INFINITY;
+  /** Time of the last change, the numbers since then, and their areas since the start of the current window. */
+  private at: Instant = 0;
+  private waiting = 0;
+  private busy = 0;
+  private present = 0;
+  private waitingArea = 0;
+  private busyArea = 0;
+  private presentArea = 0;
+  /** Times of served customers of the current window that are not yet in the metrics. */
+  private readonly waits = createBatch();
+  private readonly sojourns = createBatch();
+  private batched = 0;
+  private readonly step: Duration;
+  private readonly last: number;
+  private readonly metrics: StationMetrics;
+  private servers = 0;
+  private current: StationWindow;
+  private measuring = false;
+  private from: Instant = 0;
+  /** End of the measured window. */
+  private until: Instant = Number.POSITIVE_INFINITY;
+  /** Called when a customer from the measured window leaves after its end. */
+  private late: (() => void) | undefined = undefined;
+  /** Class of the last customer who had one. */
+  private lastClass: string | undefined = undefined;
+  private lastVisits: Visits | undefined = undefined;
+
+  constructor(
+    private readonly clock: Now,
+    options: RecorderOptions,
+  ) {
+    const { group, resource, nodes, duration } = options;
+    this.step = windowStep(duration);
+    this.last = Math.ceil(duration / this.step) - 1;
+    this.metrics = emptyStation({ group, resource, nodes, servers: 0 });
+    this.current = windowAt(this.metrics, 0);
+    this.border = this.last === 0 ? Number.POSITIVE_INFINITY : this.step;
+  }
+
+  join(servers: number): void {
+    this.servers += servers;
+  }
+
+  begin(): void {
+    invariant(!this.measuring, 'the warm-up ends once');
+    this.advance();
+    this.addAreas();
+    this.measuring = true;
+    this.from = this.clock.now;
+  }
+
+  shift(waiting: number, busy: number, present: number): void {
+    const { now } = this.clock;
+    if (now >= this.border) this.advance();
+    this.add(now);
+    this.waiting += waiting;
+    this.busy += busy;
+    this.present += present;
+  }
+
+  came(): void {
+    this.metrics.arrivals++;
+  }
+
+  foundNoRoom(): void {
+    if (this.measuring) this.metrics.noRoom++;
+  }
+
+  refused(why: string): void {
+    const { dropped } = this.metrics;
+    dropped.set(why, (dropped.get(why) ?? 0) + 1);
+  }
+
+  left(visit: Visit, why: string | undefined): void {
+    if (
+      why !== undefined ||
+      visit.counted !== true ||
+      this.measuring !== true ||
+      visit.window !== this.window
+    ) {
+      this.leftOtherwise(visit, why);
+      return;
+    }
+    const sojourn = this.clock.now - visit.arrivedAt;
+    this.waits[this.batched] = sojourn - visit.served;
+    this.sojourns[this.batched] = sojourn;
+    if (visit.delayed === true) this.metrics.all.delayed++;
+    if (visit.class !== undefined)
+      record(this.visitsOf(visit.class), visit, true, sojourn - visit.served, sojourn);
+    if (++this.batched === BATCH) this.flush();
+  }
+
+  private flush(): void {
+    const { metrics, current, waits, sojourns, batched } = this;
+    this.batched = 0;
+    metrics.served += batched;
+    metrics.completed += batched;
+    current.customers += batched;
+    for (let i = 0; i < batched; i++) {
+      current.waitSum += waits[i]!;
+      current.sojournSum += sojourns[i]!;
+    }
+    recordValues(metrics.all.wait, waits, batched);
+    recordValues(metrics.all.sojourn, sojourns, batched);
+  }
+
+  /** A customer was not served, came in an earlier window, or came or left outside the measured time. */
+  private leftOtherwise(visit: Visit, why: string | undefined): void {
+    if (!visit.counted && visit.arrivedAt >= this.until) return;
+    const sojourn = this.clock.now - visit.arrivedAt;
+    const wait = sojourn - visit.served;
+    if (why === undefined) {
+      const began = visit.window === this.window ? this.current : this.metrics.windows[visit.window]!;
+      began.customers++;
+      began.waitSum += wait;
+      began.sojournSum += sojourn;
+      if (this.measuring) this.metrics.served++;
+    }
+    if (!visit.counted) return;
+    if (why === undefined) this.metrics.completed++;
+    else this.refused(why);
+    const served = why === undefined;
+    record(this.metrics.all, visit, served, wait, sojourn);
+    if (visit.class !== undefined) record(this.visitsOf(visit.class), visit, served, wait, sojourn);
+    this.late?.();
+  }
+
+  end(): void {
+    this.advance();
+    this.addAreas();
+    const { metrics } = this;
+    windowAt(metrics, this.last);
+    this.until = this.clock.now;
+    metrics.time = this.measuring ? this.until - this.from : 0;
+    this.measuring = false;
+  }
+
+  /**
+   * Ends the measured window: returns the number of its customers still present, and calls `left` when each of them
+   * leaves.
+   */
+  close(left: () => void): number {
+    this.late = left;
+    this.flush();
+    const { arrivals, completed, dropped } = this.metrics;
+    return [...dropped.values()].reduce((rest, each) => rest - each, arrivals - completed);
+  }
+
+  result(): StationMetrics {
+    if (this.until === Number.POSITIVE_INFINITY) this.end();
+    return { ...this.metrics, servers: this.servers };
+  }
+
+  /** Adds the areas up to now, split at window boundaries. */
+  private advance(): void {
+    this.flush();
+    const { now } = this.clock;
+    while (now >= this.border) {
+      this.add(this.border);
+      this.addAreas();
+      this.window++;
+      this.current = windowAt(this.metrics, this.window);
+      this.border = this.window >= this.last ? Number.POSITIVE_INFINITY : (this.window + 1) * this.step;
+    }
+    this.add(now);
+  }
+
+  private add(now: Instant): void {
+    const time = now - this.at;
+    this.waitingArea += time * this.waiting;
+    this.busyArea += time * this.busy;
+    this.presentArea += time * this.present;
+    this.at = now;
+  }
+
+  /** Adds the areas to the window, and to the total if it is measured. */
+  private addAreas(): void {
+    const { metrics } = this;
+    for (const target of this.measuring ? [this.current, metrics.areas] : [this.current]) {
+      target.waiting += this.waitingArea;
+      target.busy += this.busyArea;
+      target.present += this.presentArea;
+    }
+    this.waitingArea = 0;
+    this.busyArea = 0;
+    this.presentArea = 0;
+  }
+
+  private visitsOf(of: string): Visits {
+    if (of === this.lastClass) return this.lastVisits!;
+    const { classes } = this.metrics;
+    const visits = classes.get(of) ?? createVisits();
+    classes.set(of, visits);
+    this.lastClass = of;
+    this.lastVisits = visits;
+    return visits;
+  }
+}
+
+function record(
+  visits: Visits,
+  { delayed }: Visit,
+  served: boolean,
+  wait: Duration,
+  sojourn: Duration,
+): void {
+  if (delayed) visits.delayed++;
+  if (!served) {
+    visits.unserved++;
+    return;
+  }
+  recordValue(visits.wait, wait);
+  recordValue(visits.sojourn, sojourn);
+}

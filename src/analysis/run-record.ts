@@ -1,0 +1,154 @@
+/**
+ * The record of one run: histories, series, counters, faults and violated rules, as plain data.
+ *
+ * Instants in ns.
+ */
+
+import type { Json } from '../kernel/json.js';
+import type { Duration, Instant } from '../kernel/time.js';
+import type { Flow } from './history/deliveries.js';
+import type { Operation } from './history/history.js';
+import type { OrderRecord } from './history/version-order.js';
+import type { Metrics } from './metrics/metrics.js';
+import type { Sample } from './metrics/sample.js';
+import type { StationAudit, StationMetrics } from './metrics/station.js';
+import type { SagaRecord } from './saga-record.js';
+
+export interface RunRecord {
+  readonly seed: string;
+  /** Digest of every event and every operation, 16 hex digits. */
+  readonly digest: string;
+  /** Number of events. */
+  readonly events: number;
+  /** End of the run; before the scenario's duration if it was stopped. */
+  readonly endedAt: Instant;
+  /** Why it was stopped early, if it was. */
+  readonly stopped: string | undefined;
+  /** Groups without a history have no operations. */
+  readonly clients: readonly ClientRecord[];
+  /** Metrics of the groups without a history. */
+  readonly unrecorded: Metrics['clients'];
+  readonly faults: readonly FaultRecord[];
+  readonly series: readonly SeriesPoint[];
+  readonly sagas?: readonly SagaRecord[] | undefined;
+  readonly counters: readonly { readonly node: string; readonly name: string; readonly value: number }[];
+  /** Values of each group's measures; durations in ns. */
+  readonly measures: readonly MeasureRecord[];
+  readonly violations: readonly ViolationRecord[];
+  /** How often each rule of each group's monitor was checked. */
+  readonly rules: readonly { readonly group: string; readonly rule: string; readonly judged: number }[];
+  /** The `sometimes` conditions of each group's model, whether reached or not. */
+  readonly conditions: readonly ConditionRecord[];
+  /** The order of versions, for groups with expectations about staleness. */
+  readonly orders: readonly OrderRecord[];
+  /** Contents of replicas, for groups with expectations about them. */
+  readonly contents: readonly ContentsRecord[];
+  /** Histories of the messages of brokers, if an expectation or a chart needs them. */
+  readonly flows?: readonly Flow[] | undefined;
+  /** Metrics of each group's resources. */
+  readonly stations: readonly StationMetrics[];
+  /** Counters of each node's resources, for {@link auditProblems}. */
+  readonly audits: readonly StationAudit[];
+}
+
+export interface ClientRecord {
+  readonly name: string;
+  /** Sorted by invocation. Keys are set. */
+  readonly operations: readonly Operation[];
+}
+
+export interface FaultRecord {
+  /** Printed form, as in the scenario. */
+  readonly text: string;
+  /** `partition`, `crash`, … */
+  readonly kind: string;
+  readonly from: Instant;
+  readonly to: Instant;
+  /** When the last message that it delayed arrived; default its end. */
+  readonly settledAt?: Instant;
+  /** When the syncs that its nodes had in progress at its end were due; slow ones outlast the fault. */
+  readonly syncedAt?: Instant;
+  /** Names of the nodes that it hit. */
+  readonly nodes: readonly string[];
+  readonly touched: number;
+  /** Unit of `touched`: `messages dropped`, `nodes crashed`, … */
+  readonly unit: string;
+  /** Why it touched nothing, if that is known. */
+  readonly whyIdle?: string;
+  /** When a request of the administrator was carried out. */
+  readonly doneAt?: Instant;
+  /** Whether the run ended before the fault began. */
+  readonly notReached?: true;
+  /** Lasting effects after its end. */
+  readonly left?: Leftovers;
+}
+
+/** Lasting effects of a fault. */
+export interface Leftovers {
+  /** State of the clocks that it changed at its end: offset from true time in ns, and relative drift. */
+  readonly clocks?: readonly { readonly node: string; readonly ahead: Duration; readonly gain: number }[];
+  /** Number of records lost from disks, by node. */
+  readonly records?: readonly { readonly node: string; readonly lost: number }[];
+}
+
+/** Whether a fault took place but affected nothing, so that the run tested less than planned. */
+export const isIdle = ({ touched, notReached }: FaultRecord): boolean => touched === 0 && notReached !== true;
+
+/** A node's series has this value from this instant on. */
+export interface SeriesPoint {
+  readonly node: string;
+  readonly series: string;
+  readonly at: Instant;
+  readonly value: number | string;
+}
+
+export interface MeasureRecord extends Sample {
+  readonly group: string;
+  /** Key in the model's `measures`, used by expectations and charts. */
+  readonly key: string;
+  /** Description. */
+  readonly name: string;
+  readonly unit: 'duration' | 'share' | 'count';
+  /** For a measure `overTime`: the number and the sum of its values in each time window, the warm-up included. */
+  readonly windows?: readonly { count: number; sum: number }[];
+  /** The mean according to a closed form. */
+  readonly theory?: number;
+  /** For a point of a curve over time: the time since the event, in ns. */
+  readonly after?: Duration;
+}
+
+/** A condition that tests should reach, such as `a snapshot is installed`. */
+export interface ConditionRecord {
+  readonly group: string;
+  readonly condition: string;
+  /** How often it was reached; 0 if never. */
+  readonly times: number;
+  /** Kinds of faults that were active at any of these times. */
+  readonly during: readonly string[];
+}
+
+/** Contents of a group's members over time. */
+export interface ContentsRecord {
+  readonly group: string;
+  /** Interval between samples; there is one more at the end. */
+  readonly every: Duration;
+  /** When a member last started processing a request that may have changed something. */
+  readonly askedAt: Instant;
+  readonly members: readonly {
+    readonly node: string;
+    /** A hash of its contents, from this sample on; `undefined` if it was down or holds no copy. */
+    readonly series: readonly { readonly at: Instant; readonly digest: string | undefined }[];
+    /** Why it may lag behind at the end of the run. */
+    readonly out: 'down' | 'paused' | 'cut off' | 'no replica' | undefined;
+    /** Its contents at the end. */
+    readonly last: Json | undefined;
+  }[];
+}
+
+export interface ViolationRecord {
+  readonly group: string;
+  readonly rule: string;
+  readonly at: Instant;
+  readonly node: string;
+  readonly explanation: string;
+}

@@ -1,0 +1,65 @@
+/**
+ * The correlation time of a queue's length, and so how much information a run of some length contains.
+ *
+ * A run of length T is worth T / (2 tau) independent observations, however many customers it has. At 90 % load, the
+ * correlation time of one server is 190 service times. Estimating it from the run itself would give values that are too
+ * small just when the run was too quiet, so it is computed from the load.
+ *
+ * Source: the number in an M/M/1 queue has tau = (1 + load) / ((1 - load)^2 mu), Whitt, "Planning queueing
+ * simulations", Management Science 35 (1989), which also has c servers and other variability as here.
+ */
+import { invariant } from '../../kernel/invariant.js';
+
+/** A queue and its arrivals. Times in any common unit. */
+export interface LoadedQueue {
+  /** Offered load relative to the servers' capacity. */
+  readonly load: number;
+  /** Mean service time. */
+  readonly service: number;
+  readonly servers: number;
+  /** Mean of the squared coefficients of variation of interarrival and service times: 1 for M/M/c. */
+  readonly variability: number;
+  /** Maximum number of customers, including those in service. */
+  readonly room: number;
+  /** Mean time after which customers leave the queue; `Infinity` if they do not. */
+  readonly patience: number;
+}
+
+/** `Infinity` for an overloaded queue without limits; 0 if no customer waits for a server. */
+export function correlationTime(queue: LoadedQueue): number {
+  const { load, service, servers, variability, room, patience } = queue;
+  invariant(load >= 0 && servers > 0 && room > 0, 'a queue has a load, servers and room');
+  if (servers === Infinity) return 0;
+  if (load >= 1 && room === Infinity) return Infinity;
+  const free = (1 + load) / ((1 - load) * (1 - load));
+  // For a short queue, at most the time to move from one end to the other.
+  const bounded = 1 + (room * room) / servers;
+  // Impatient customers shorten a long queue.
+  const slowest = Math.min((Math.min(free, bounded) * service) / servers, patience + service);
+  return Math.min(VARIABILITY_MAX, Math.max(VARIABILITY_MIN, variability)) * slowest;
+}
+
+/** Minimum variability, because even a regular queue takes time to empty. */
+const VARIABILITY_MIN = 0.25;
+/**
+ * Maximum variability. Service times without a variance have no correlation time, but the longest ones are too rare to
+ * matter.
+ */
+const VARIABILITY_MAX = 10;
+
+/**
+ * Minimum number of independent observations for which the spread of a run's parts determines the error of its mean.
+ */
+const OBSERVATIONS_MIN = 200;
+/** Minimum number of observations beyond a quantile, as in histograms. */
+const BEYOND_MIN = 5;
+
+/**
+ * Number of independent observations needed for the interval of a quantile, or of a mean or share if `quantile` is
+ * omitted. With that many, 95 % intervals of M/M/c queues and chains at loads of 0.5 to 0.9 cover 93 to 97 %; for p99
+ * with a third of them, 80 % (400 runs each).
+ */
+export function observationsFor(quantile = 0.5): number {
+  invariant(quantile > 0 && quantile < 1, 'a quantile lies between 0 and 1');
+  return Math.max(OBSERVATIONS_MIN, BEYOND_MIN / Math.min(quantile, 1 - quantile));
+}

@@ -1,0 +1,95 @@
+/**
+ * Paired comparison of two variants, where run i of both uses the same seed.
+ *
+ * With common random numbers, both variants have the same arrivals and random events, so their difference varies less
+ * than either of them; its interval is computed from the pairs.
+ *
+ * Source: Law, Simulation Modeling and Analysis, 5th ed., §10.2.1 (paired t) and §11.2 (common random numbers).
+ */
+import { invariant } from '../../kernel/invariant.js';
+import { CONFIDENCE, type Interval, mean, sectionedInterval } from './interval.js';
+import { studentQuantile } from './student.js';
+
+export interface PairedComparison {
+  readonly pairs: number;
+  /** `other` minus `base` in their unit, with its interval. */
+  readonly difference: number;
+  readonly interval: Interval;
+  /**
+   * `other` / `base` - 1; `undefined` if `base` is not significantly above 0. Excludes 0 exactly if `interval` does.
+   */
+  readonly relative: { readonly difference: number; readonly interval: Interval } | undefined;
+  /** Correlation of the pairs' values, -1 to 1; `undefined` if one variant is constant. */
+  readonly correlation: number | undefined;
+  /**
+   * Factor by which pairing reduces the number of runs needed: (var base + var other) / var of the difference. Below 1,
+   * pairing is harmful; `undefined` if the difference is constant.
+   */
+  readonly varianceReduction: number | undefined;
+  /** Result for `other` at the given confidence. */
+  readonly verdict: 'lower' | 'higher' | 'no difference shown';
+}
+
+export interface PairedOptions {
+  readonly confidence?: number;
+  /** Figures of both variants over all their runs (such as merged quantiles), instead of the means of the runs. */
+  readonly pooled?: { readonly base: number; readonly other: number };
+}
+
+/** Compares the values of two variants, paired by run, in seed order. `undefined` with fewer than two pairs. */
+export function pairedComparison(
+  base: readonly number[],
+  other: readonly number[],
+  { confidence = CONFIDENCE, pooled }: PairedOptions = {},
+): PairedComparison | undefined {
+  invariant(base.length === other.length, 'every run of one variant has its pair');
+  const [from, to] = [pooled?.base ?? mean(base), pooled?.other ?? mean(other)];
+  const differences = other.map((value, i) => value - base[i]!);
+  const interval = sectionedInterval(to - from, differences, confidence);
+  if (interval === undefined) return undefined;
+  const [spreadBase, spreadOther] = [comoment(base, base), comoment(other, other)];
+  const [together, spread] = [comoment(base, other), comoment(differences, differences)];
+  return {
+    pairs: base.length,
+    difference: to - from,
+    interval,
+    relative: relativeDifference(base, other, from, to, confidence),
+    correlation:
+      spreadBase === 0 || spreadOther === 0
+        ? undefined
+        : together / (Math.sqrt(spreadBase) * Math.sqrt(spreadOther)),
+    varianceReduction: spread === 0 ? undefined : (spreadBase + spreadOther) / spread,
+    verdict: interval.high < 0 ? 'lower' : interval.low > 0 ? 'higher' : 'no difference shown',
+  };
+}
+
+/**
+ * The ratios r for which a paired t-test would not reject "other = r base", less 1: exact for normal pairs, and at
+ * r = 1 the very test of the difference. Source: Fieller, J. Roy. Statist. Soc. B 16 (1954).
+ */
+function relativeDifference(
+  base: readonly number[],
+  other: readonly number[],
+  from: number,
+  to: number,
+  confidence: number,
+): PairedComparison['relative'] {
+  const n = base.length;
+  const t = studentQuantile((1 + confidence) / 2, n - 1);
+  const share = (t * t) / n / (n - 1);
+  const square = from * from - share * comoment(base, base, from, from);
+  if (from <= 0 || square <= 0) return undefined;
+  const linear = from * to - share * comoment(base, other, from, to);
+  const constant = to * to - share * comoment(other, other, to, to);
+  // Rounding may take it below 0 where the ratio of all pairs is the same.
+  const root = Math.sqrt(Math.max(0, linear * linear - square * constant));
+  return {
+    difference: to / from - 1,
+    interval: { low: (linear - root) / square - 1, high: (linear + root) / square - 1 },
+  };
+}
+
+/** The sum of (a - centreA)(b - centreB). */
+function comoment(a: readonly number[], b: readonly number[], centreA = mean(a), centreB = mean(b)): number {
+  return a.reduce((sum, value, i) => sum + (value - centreA) * (b[i]! - centreB), 0);
+}

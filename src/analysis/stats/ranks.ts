@@ -1,0 +1,94 @@
+/**
+ * Confidence intervals of quantiles from n independent, sorted values, by their ranks.
+ *
+ * The number of values below the true quantile q is binomial with n and q for any distribution. Exact, without a normal
+ * approximation, but only for independent values, which the operations of a run are not.
+ *
+ * Source: David & Nagaraja, Order Statistics, 3rd ed. (2003), §7.1.
+ */
+import { invariant } from '../../kernel/invariant.js';
+import { CONFIDENCE, type Interval } from './interval.js';
+
+export interface RankInterval {
+  /** Ranks of the two values, 1 being the smallest. */
+  readonly low: number;
+  readonly high: number;
+  /** Probability that the interval contains the quantile of a continuous distribution: at least as requested. */
+  readonly confidence: number;
+}
+
+/** Binomial terms below this share of the largest are ignored. */
+const NEGLIGIBLE = 1e-25;
+/** Maximum number of values; the number of terms grows with its square root, up to a million. */
+const VALUES_MAX = 1e10;
+
+/**
+ * The ranks that enclose the quantile `q`, with equal error probabilities on both sides. For histograms, look up the
+ * buckets of both ranks. `undefined` if there are too few values: p99 needs 368 at 95 %.
+ */
+export function quantileRanks(
+  n: number,
+  q: number,
+  confidence: number = CONFIDENCE,
+): RankInterval | undefined {
+  invariant(Number.isInteger(n) && n >= 0 && n <= VALUES_MAX, 'values are counted');
+  invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');
+  invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
+  if (n === 0) return undefined;
+  const { first, terms } = binomialTerms(n, q);
+  const doubt = (1 - confidence) / 2;
+  const low = atMost(terms, doubt);
+  const high = atMost(terms.toReversed(), doubt);
+  // Save for the doubt allowed, at least first + low.count values lie below the quantile; and so from above.
+  const ranks = { low: first + low.count, high: first + terms.length - high.count };
+  if (ranks.low < 1 || ranks.high > n) return undefined;
+  return { ...ranks, confidence: 1 - low.sum - high.sum };
+}
+
+/** The interval of the quantile `q` from independent values in ascending order; `undefined` if there are too few. */
+export function quantileInterval(
+  sorted: ArrayLike<number>,
+  q: number,
+  confidence: number = CONFIDENCE,
+): Interval | undefined {
+  const ranks = quantileRanks(sorted.length, q, confidence);
+  return ranks && { low: sorted[ranks.low - 1]!, high: sorted[ranks.high - 1]! };
+}
+
+/**
+ * The binomial probabilities that are not negligible, from `first` successes on. Computed from the largest outwards by
+ * ratios and then normalised, so that no factorials are needed.
+ */
+function binomialTerms(n: number, q: number): { first: number; terms: readonly number[] } {
+  const odds = q / (1 - q);
+  const mode = Math.min(n, Math.floor((n + 1) * q));
+  const below: number[] = [];
+  for (let k = mode, term = 1; k > 0 && term > NEGLIGIBLE; k--) {
+    term *= k / (n - k + 1) / odds;
+    below.push(term);
+  }
+  const above: number[] = [];
+  for (let k = mode, term = 1; k < n && term > NEGLIGIBLE; k++) {
+    term *= ((n - k) / (k + 1)) * odds;
+    above.push(term);
+  }
+  const terms = [...below.toReversed(), 1, ...above];
+  // From both ends inwards, the small ones first.
+  const total = sum(below.toReversed()) + 1 + sum(above.toReversed());
+  return { first: mode - below.length, terms: terms.map((term) => term / total) };
+}
+
+/** The number and sum of leading terms whose sum is at most `most`. */
+function atMost(terms: readonly number[], most: number): { count: number; sum: number } {
+  let count = 0;
+  let sum = 0;
+  while (count < terms.length && sum + terms[count]! <= most) {
+    sum += terms[count]!;
+    count++;
+  }
+  return { count, sum };
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

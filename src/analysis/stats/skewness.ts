@@ -1,0 +1,93 @@
+/**
+ * The t-interval with a correction for skewed values.
+ *
+ * Waits and their quantiles are skewed. The mean of a few runs is then more often too low than too high, and its spread
+ * is too small at the same time, so that plain t-intervals are too narrow.
+ *
+ * Source: Willink, "A confidence interval and test for the mean of an asymmetric distribution", Communications in
+ * Statistics, Theory and Methods 34 (2005); after Johnson, J. Amer. Statist. Assoc. 73 (1978).
+ */
+import { invariant } from '../../kernel/invariant.js';
+import { pow } from '../../kernel/math.js';
+import { type Interval, mean } from './interval.js';
+import { studentQuantile } from './student.js';
+
+/** With fewer values, the third moment is mostly noise. */
+const VALUES_MIN = 10;
+/** Below this skewness, the correction is negligible and its formula loses precision. */
+const SKEW_MIN = 1e-6;
+
+/**
+ * The interval of an estimate, given how far each of two or more independent pieces is off it: their mean square is
+ * taken about the estimate, as in `sectionedInterval`. `inflation` multiplies the variance. 95 % intervals of means of
+ * exponential values cover 94.5 % with 10 and with 20 of them, where plain t covers 90.3 and 91.7 %; of normal values,
+ * 94.7 and 94.8 % (20,000 experiments each).
+ */
+export function skewedInterval(
+  estimate: number,
+  deviations: readonly number[],
+  confidence: number,
+  inflation = 1,
+): Interval {
+  invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
+  const n = deviations.length;
+  invariant(n >= 2, 'a spread takes two values');
+  return skewedLimits(estimate, deviations, studentQuantile((1 + confidence) / 2, n - 1), inflation);
+}
+
+/** {@link skewedInterval} with a known quantile `t` of Student's distribution, which is slow to compute. */
+export function skewedLimits(
+  estimate: number,
+  deviations: readonly number[],
+  t: number,
+  inflation = 1,
+): Interval {
+  const n = deviations.length;
+  const squares = deviations.reduce((sum, x) => sum + x * x, 0);
+  const error = Math.sqrt((inflation * squares) / (n - 1) / n);
+  const skew = skewOf(deviations);
+  return {
+    low: Math.min(estimate, estimate - error * limit(t, skew)),
+    high: Math.max(estimate, estimate - error * limit(-t, skew)),
+  };
+}
+
+/**
+ * The value of Student's t that a mean speaks for which lies `errors` standard errors above what it is held against:
+ * the inverse of the limits of {@link skewedInterval}.
+ */
+export function skewedStatistic(errors: number, deviations: readonly number[]): number {
+  const b = skewOf(deviations);
+  if (Math.abs(b) < SKEW_MIN) return errors;
+  const root = 1 + 2 * b * errors;
+  return b + (root * root * root - 1) / (6 * b);
+}
+
+/** A sixth of the skewness of the mean; 0 for few values. */
+function skewOf(deviations: readonly number[]): number {
+  const n = deviations.length;
+  return n < VALUES_MIN ? 0 : skewness(deviations) / (6 * Math.sqrt(n));
+}
+
+/** The third central moment divided by the cube of the standard deviation, corrected for bias; 0 for equal values. */
+function skewness(values: readonly number[]): number {
+  const n = values.length;
+  const centre = mean(values);
+  let [squares, cubes] = [0, 0];
+  for (const value of values) {
+    const off = value - centre;
+    squares += off * off;
+    cubes += off * off * off;
+  }
+  if (squares === 0) return 0;
+  const deviation = Math.sqrt(squares / (n - 1));
+  return (n * cubes) / ((n - 1) * (n - 2) * deviation * deviation * deviation);
+}
+
+/** The corrected limit for t, if the mean's skewness is 6 b. */
+function limit(t: number, b: number): number {
+  if (Math.abs(b) < SKEW_MIN) return t;
+  const cube = 1 + 6 * b * (t - b);
+  const root = cube < 0 ? -pow(-cube, 1 / 3) : pow(cube, 1 / 3);
+  return (root - 1) / (2 * b);
+}

@@ -1,0 +1,82 @@
+/**
+ * Open networks of queues: Poisson arrivals from outside, exponential service, routing by chance.
+ *
+ * Each station is an M/M/c of its own with the arrivals that the traffic equations give. Source: J. R. Jackson,
+ * "Networks of waiting lines", Operations Research 5 (1957); Kleinrock, Queueing Systems vol. 1 (1975), §4.8.
+ */
+import { invariant } from '../../../kernel/invariant.js';
+import { solve } from './linear.js';
+import { mmcMeans } from './mmc.js';
+import { count, ofStation, overload, perSecond, type Steady, time } from './prediction.js';
+
+export interface OpenStation {
+  readonly name: string;
+  /** Arrivals from outside, per second. */
+  readonly arrivals: number;
+  /** Mean service time in seconds. */
+  readonly service: number;
+  readonly servers: number;
+}
+
+export interface Route {
+  /** Names of the stations. */
+  readonly from: string;
+  readonly to: string;
+  /** Probabilities of a station's routes sum to at most 1; the remaining customers leave. */
+  readonly probability: number;
+}
+
+/** Returns `Unstable` if a station is overloaded, or if customers never leave. */
+export function jackson(stations: readonly OpenStation[], routes: readonly Route[]): Steady {
+  const flows = trafficEquations(stations, routes);
+  const outside = stations.reduce((sum, { arrivals }) => sum + arrivals, 0);
+  if (flows === undefined)
+    return {
+      unstable: 'some customers can never leave: routes lead them round in a circle with probability 1',
+    };
+  for (const [i, { name, service, servers }] of stations.entries()) {
+    const load = flows[i]! * service;
+    if (load >= servers) return { unstable: `at ${name}, ${overload(load, servers).unstable}` };
+  }
+  const each = stations.map((station, i) => {
+    const queue = { ...station, arrivals: flows[i]! };
+    return { ...queue, ...mmcMeans(queue) };
+  });
+  const inSystem = each.reduce((sum, { arrivals, wait, load }) => sum + arrivals * wait + load, 0);
+  return {
+    name: 'Jackson network',
+    exact: true,
+    source: 'Jackson, Operations Research 5 (1957); Kleinrock, Queueing Systems vol. 1 (1975), §4.8',
+    assumes: 'Poisson arrivals, exponential service, FIFO without limits, independent routing',
+    predictions: [
+      ...each.flatMap((station) => ofStation(station, undefined, station.name)),
+      time('sojourn', inSystem / outside),
+      count('in system', inSystem),
+      perSecond('throughput', outside),
+    ],
+  };
+}
+
+/** Flow through each station: flow(j) = arrivals(j) + sum of flow(i) p(i, j). `undefined` if there is none. */
+export function trafficEquations(
+  stations: readonly OpenStation[],
+  routes: readonly Route[],
+): readonly number[] | undefined {
+  const at = new Map(stations.map(({ name }, i) => [name, i]));
+  const n = stations.length;
+  const matrix = stations.map((_, i) => stations.map((__, j): number => (i === j ? 1 : 0)));
+  for (const { from, to, probability } of routes) {
+    const [i, j] = [at.get(from), at.get(to)];
+    invariant(i !== undefined && j !== undefined, 'a route joins stations');
+    matrix[j]![i] = matrix[j]![i]! - probability;
+  }
+  const solved = solve(
+    matrix,
+    stations.map(({ arrivals }) => arrivals),
+  );
+  invariant(solved === undefined || solved.length === n, 'every station has a flow');
+  // If customers cannot leave, the system is singular or, with rounding errors, has absurd solutions.
+  if (solved?.every((flow) => Number.isFinite(flow) && flow >= -1e-9))
+    return solved.map((x) => Math.max(0, x));
+  return undefined;
+}

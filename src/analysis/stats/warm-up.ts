@@ -1,0 +1,97 @@
+/**
+ * Finds the end of the warm-up, from which on observations represent the steady state.
+ *
+ * MSER-5 chooses the cut for which the remaining observations give the mean with the smallest standard error.
+ * Observations of the transient increase that error, so they are removed, and little else.
+ *
+ * If each run chose its own cut, results would be biased, especially for skewed and correlated values such as waits:
+ * busy periods would be removed as transients, and idle ones kept. For ten runs of 5,000 customers of an M/M/1 queue at
+ * load 0.8, the mean is 6 % too small, and 95 % intervals cover 76 %. So {@link commonTruncation} chooses one cut for
+ * all runs from their average, which has less noise (94 % there); even better is a cut determined by separate pilot
+ * runs. A single run ({@link truncation}) must be long.
+ *
+ * Sources: White, "An effective truncation heuristic for bias reduction in simulation output", Simulation 69
+ * (1997); Spratt, "Heuristics for the startup problem" (M.S. thesis, Univ. of Virginia, 1998), batches of five;
+ * Hoad, Robinson & Davies, "Automating warm-up length estimation", J. Oper. Res. Soc. 61 (2010), the end effect.
+ */
+import { invariant } from '../../kernel/invariant.js';
+import type { Instant } from '../../kernel/time.js';
+import { type BatchSeries, batchesOf, observationsOf } from './batch-series.js';
+
+/** The best cut of a series: the number of removed values, and the statistic there, a squared standard error. */
+export interface Cut {
+  readonly discarded: number;
+  readonly statistic: number;
+}
+
+export type Truncation =
+  | {
+      readonly kind: 'converged';
+      /** The start of the steady state: 0 without a cut, else the time of the first observation that is kept. */
+      readonly at: Instant;
+      /** Number of observations before the cut, and in total; for several runs, in each of them and in the shortest. */
+      readonly discarded: number;
+      readonly of: number;
+      /** Mean square deviation of the kept batch means, divided by their number. */
+      readonly statistic: number;
+    }
+  /** The best cut lies in the second half, so the run is too short to separate the transient from the steady state. */
+  | { readonly kind: 'not converged'; readonly of: number }
+  | { readonly kind: 'too few'; readonly of: number };
+
+/** Fifty observations at least, because fewer show no transient. */
+const BATCHES_MIN = 10;
+/** At least five values and a tenth of all must remain, because the error of fewer may be small by chance. */
+const LEFT_MIN = 5;
+const LEFT_SHARE = 0.1;
+
+/**
+ * The cut that makes sum((x - mean)^2) / k^2 of the k values left the smallest; of equal cuts the earliest.
+ * `undefined` with fewer than 10 values. Linear time, one pass from the end.
+ */
+export function mser(values: ArrayLike<number>): Cut | undefined {
+  const n = values.length;
+  if (n < BATCHES_MIN) return undefined;
+  const leftMin = Math.max(LEFT_MIN, Math.ceil(LEFT_SHARE * n));
+  let best = { discarded: 0, statistic: Infinity };
+  let mean = 0;
+  let squares = 0;
+  for (let discarded = n - 1; discarded >= 0; discarded--) {
+    const left = n - discarded;
+    const off = values[discarded]! - mean;
+    mean += off / left;
+    squares += off * (values[discarded]! - mean);
+    const statistic = squares / (left * left);
+    if (left >= leftMin && statistic <= best.statistic) best = { discarded, statistic };
+  }
+  return best;
+}
+
+/** The cut of a single run by MSER-5. Observations of the open batch count, but do not affect the cut. */
+export function truncation(series: BatchSeries): Truncation {
+  return commonTruncation([series]);
+}
+
+/**
+ * The common cut of independent runs of a scenario by MSER-5, from the average of their batches up to the length of the
+ * shortest. `at`: the latest start of the first kept batch. Source: Hoad, Robinson & Davies 2010 and Welch's procedure
+ * (Law, 5th ed., §9.5.1), which average in the same way.
+ */
+export function commonTruncation(runs: readonly BatchSeries[]): Truncation {
+  invariant(runs.length > 0, 'there is a run to cut');
+  const size = runs.reduce((most, run) => Math.max(most, batchesOf(run).size), 0);
+  const batches = runs.map((run) => batchesOf(run, size));
+  const of = runs.reduce((least, run) => Math.min(least, observationsOf(run)), Infinity);
+  const shortest = batches.reduce((least, { means }) => Math.min(least, means.length), Infinity);
+  const average = new Float64Array(shortest);
+  for (const { means } of batches) {
+    for (let i = 0; i < shortest; i++) average[i]! += means[i]! / runs.length;
+  }
+  const cut = mser(average);
+  if (cut === undefined) return { kind: 'too few', of };
+  const { discarded, statistic } = cut;
+  if (discarded * 2 > shortest) return { kind: 'not converged', of };
+  const at =
+    discarded === 0 ? 0 : batches.reduce((last, { starts }) => Math.max(last, starts[discarded]!), 0);
+  return { kind: 'converged', at, discarded: discarded * size, of, statistic };
+}

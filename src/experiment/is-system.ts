@@ -1,0 +1,25 @@
+/** Decides whether a scenario is shown as a system, which takes an observed run. */
+import type { ParamSetting, Scenario } from '../scenario/scenario.js';
+import type { Models } from '../scenario/source.js';
+import type { ClientGroup } from '../sim/workload/client-group.js';
+
+/**
+ * True if it has clients and connected node groups, or queues that faults, peaks or call policies act on. The usual
+ * figures say all about a plain station, and a store's protocol consists of messages, not of calls.
+ */
+export function isSystem({ nodes, clients, faults }: Scenario, models: Models): boolean {
+  const isConnected = nodes.length > 1 && nodes.some(({ params }) => Object.values(params).some(namesGroups));
+  const hasQueues = nodes.some(({ model }) => models.get(model)?.resources !== undefined);
+  return clients.length > 0 && (isConnected || (hasQueues && (faults.length > 0 || !clients.every(isPlain))));
+}
+
+const namesGroups = (value: ParamSetting): boolean =>
+  typeof value === 'object' &&
+  ('steps' in value ||
+    ('nodes' in value && value.nodes.length > 0) ||
+    ('routes' in value && value.routes.length > 0));
+
+const isPlain = ({ arrivals, attempts, hedge, breaker, limit }: ClientGroup): boolean =>
+  arrivals.kind !== 'profile' &&
+  attempts === 1 &&
+  [hedge, breaker, limit].every(({ kind }) => kind === 'none');

@@ -1,0 +1,96 @@
+/**
+ * Packs the compiled modules, and the packages that they use, into `dist/bundle`.
+ *
+ * The code is in CommonJS chunks, which `files/code-cache.ts` loads. Each entry is a short ES module in front of its chunk.
+ * All entries share their chunks: a model that imports `foretell/model` gets the same modules as the command that runs it. A
+ * file that has not changed is left alone, so that a command that runs meanwhile finds it.
+ */
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { init, parse } from 'es-module-lexer';
+import { rolldown } from 'rolldown';
+import { licencesOf } from './licences.js';
+
+const FOLDER = 'dist/bundle';
+
+/** Not packed: native code, files that are found by their path, and packages of the user's. */
+const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'fast-check', 'ioredis', 'vitest'];
+
+/** The licences of all packages in the bundle go along. */
+const licences = {
+  name: 'licences',
+  generateBundle(_, files) {
+    const modules = Object.values(files).flatMap(({ moduleIds = [] }) => moduleIds);
+    this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licencesOf(modules) });
+  },
+};
+
+/** Replaces each `import()` of something outside the bundle by a call of the loader's `importModule`. */
+const importsByLoader = {
+  name: 'imports by the loader',
+  renderChunk: (code) =>
+    parse(code)[0].reduceRight(
+      (text, { importStart }) =>
+        `${text.slice(0, importStart)}importModule${text.slice(importStart + 'import'.length)}`,
+      code,
+    ),
+};
+
+/** The ES module of an entry. */
+function entryOf({ name, fileName, exports }) {
+  const loader = "import { evaluate, useCache } from './code-cache.js';";
+  const start = `${loader}\nuseCache('${name}');`;
+  if (name === 'cli') return `#!/usr/bin/env node\n${start}\nawait evaluate('${fileName}').finished;\n`;
+  if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
+  const [imports, packages] =
+    name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];
+  return `${imports}${loader}\nexport const { ${exports.join(', ')} } = evaluate('${fileName}'${packages});\n`;
+}
+
+await init();
+const bundle = await rolldown({
+  input: {
+    bench: 'dist/bench/shipped.js',
+    cache: 'dist/models/kit/cache.js',
+    caching: 'dist/models/kit/eviction/index.js',
+    cli: 'dist/src/host/cli/main.js',
+    index: 'dist/src/index.js',
+    limiters: 'dist/models/kit/limiters.js',
+    model: 'dist/src/model/index.js',
+    partitioning: 'dist/models/kit/partitioners/index.js',
+    testing: 'dist/src/host/testing/index.js',
+    theory: 'dist/src/analysis/stats/theory.js',
+    plugin: 'dist/src/plugin.js',
+    worker: 'dist/src/host/executors/worker.js',
+  },
+  platform: 'node',
+  external: APART.map((name) => new RegExp(`^${name}(/|$)`)),
+  // Charts need no canvas, and the build for Node awaits one at its top level.
+  resolve: { alias: { 'vega-canvas': resolve('node_modules/vega-canvas/build/vega-canvas.browser.js') } },
+  transform: { define: { 'import.meta.url': 'moduleUrl' } },
+  preserveEntrySignatures: 'strict',
+  plugins: [importsByLoader, licences],
+});
+const { output } = await bundle.generate({
+  format: 'cjs',
+  strict: true,
+  entryFileNames: '[name]-[hash].cjs',
+  chunkFileNames: '[name]-[hash].cjs',
+  // ASCII needs no decoding. Names and lines stay, for stack traces.
+  comments: false,
+  minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+});
+
+const files = new Map([
+  ...output.map(({ fileName, code, source }) => [fileName, code ?? source]),
+  ['code-cache.js', readFileSync('dist/src/host/files/code-cache.js', 'utf8')],
+  ...output.filter(({ isEntry }) => isEntry).map((chunk) => [`${chunk.name}.js`, entryOf(chunk)]),
+]);
+mkdirSync(FOLDER, { recursive: true });
+for (const [name, text] of files) {
+  const path = `${FOLDER}/${name}`;
+  if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
+}
+const outdated = readdirSync(FOLDER).filter((name) => !files.has(name));
+for (const name of outdated) rmSync(`${FOLDER}/${name}`);
+if (outdated.length > 0) rmSync('dist/cache', { recursive: true, force: true });

@@ -1,0 +1,166 @@
+/** Options of `foretell cache` and their help. */
+import { Command, Option } from 'commander';
+import { POLICIES, type PolicyName } from '../../../../models/kit/eviction/index.js';
+import { wrap } from '../../../../reports/pages/terminal-text.js';
+import { TIME_UNITS, type TimeUnit } from '../../../analysis/history/times.js';
+import { parseQuantity, type QuantityKind } from '../../../language/quantity.js';
+import { type Columns, ROLES, type Stated } from '../../traces/columns.js';
+import { FORMATS } from '../../traces/requests.js';
+import { UsageError } from '../exit.js';
+import { known, nanoseconds, several, someText, wholeNumber } from '../option-values.js';
+import type { OutputOptions } from '../results.js';
+import { readSizes, SIZES, type Sizes } from './sizes.js';
+
+const NAMES: readonly PolicyName[] = POLICIES.map(({ name }) => name);
+const PROGRAMS = ['redis', 'memcached'];
+/** The versions that were measured, as scenarios name them. */
+const VERSIONS = ['redis@7.0', 'memcached@1.6'];
+const USUAL = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
+
+export interface CacheOptions extends OutputOptions, Stated {
+  readonly trace: string;
+  readonly policies: readonly PolicyName[];
+  readonly sizes: Sizes;
+  readonly requests?: number;
+  readonly warmUp?: number;
+  readonly sample?: number;
+  readonly seed: string;
+  readonly operations?: boolean;
+  readonly valueSize?: number;
+  /** Requests per second. */
+  readonly rate?: number;
+  readonly timeUnit?: TimeUnit;
+  readonly ttl?: number;
+  readonly jitter?: number;
+  readonly admitAfter?: number;
+  readonly admitShare?: number;
+  readonly admitSize?: number;
+  readonly maxmemorySamples?: number;
+}
+
+const MORE_HELP = `
+Policies:
+  ${wrap(NAMES.join(', '), 78).join('\n  ')}
+
+Examples:
+  foretell cache requests.csv.zst --policy lru,sieve,belady --sizes 64MiB,1GiB
+  foretell cache 'zipf(100000, 1)' --policy lru --sizes 100..100000:7log
+  foretell cache 'zipf(100000, 1)' --like redis --rate 100000/s --sizes 10000`;
+
+export function readOptions(args: readonly string[]): CacheOptions {
+  const command = new Command('foretell cache')
+    .description(
+      'Replays a trace through eviction policies at several sizes, and draws their miss-ratio curves.',
+    )
+    .configureHelp({ helpWidth: 80 })
+    .addHelpText('after', MORE_HELP)
+    .exitOverride()
+    .argument(
+      '<trace>',
+      'a file, also in gzip or zstd; - for the standard input; or keys such as zipf(100000, 0.99)',
+    )
+    .option(
+      '--policy <names>',
+      `policies with commas, or all (default: ${USUAL}; with --like: lru)`,
+      several('--policy'),
+    )
+    .option(
+      '--sizes <sizes>',
+      `entries (1000,5000), bytes (4096B,64MiB), shares of the working set (1%,10%), or a range (1MiB..1GiB:6log) (default: ${SIZES})`,
+      several('--sizes'),
+    )
+    .option('--like <program>', `the policies as a program has them: ${PROGRAMS.join(' or ')}`, readProgram)
+    .option('--format <format>', `${FORMATS.join(', ')} (default: by the content)`, (text) =>
+      known('format', text, FORMATS),
+    )
+    .option(
+      '--columns <columns>',
+      `numbers of ${ROLES.join(', ')}, such as key=2,size=3+4 (default: by the header)`,
+      readColumns,
+    )
+    .option(
+      '--requests <n>',
+      'stop after so many (default for generated keys: ten per key, at least a million)',
+      wholeNumber('--requests', 1),
+    )
+    .option('--warm-up <n>', 'do not count the first so many requests', wholeNumber('--warm-up', 0))
+    .addOption(quantity('--sample <share>', 'estimate from this share of the keys (SHARDS)', 'ratio', '1%'))
+    .option(
+      '--operations',
+      'count reads only; writes store with their TTL, and deletes remove (default: every request is a read)',
+    )
+    .addOption(quantity('--value-size <size>', 'the size of every entry', 'size', '1KiB'))
+    .addOption(
+      quantity('--rate <rate>', 'the pace of requests instead of the trace’s times', 'rate', '10000/s'),
+    )
+    .addOption(
+      new Option('--time-unit <unit>', 'unit of times (default: s; since 1970: by their size)').choices(
+        TIME_UNITS,
+      ),
+    )
+    .option('--ttl <duration>', 'entries expire after this time', nanoseconds('--ttl'))
+    .addOption(quantity('--jitter <share>', 'shorten each TTL at random by up to this share', 'ratio', '10%'))
+    .option('--admit-after <n>', 'store a key at its n-th recent miss', wholeNumber('--admit-after', 1, 255))
+    .addOption(quantity('--admit-share <share>', 'store a new key with this probability', 'ratio', '50%'))
+    .addOption(quantity('--admit-size <size>', 'store no entry above this size', 'size', '1MiB'))
+    .option(
+      '--maxmemory-samples <n>',
+      'keys that Redis looks at to evict one (default: 5)',
+      wholeNumber('--maxmemory-samples', 1, 64),
+    )
+    .option('--seed <seed>', 'for generated keys, samples and random policies', someText('--seed'), '1')
+    .option('--json', 'print the result as one JSON object')
+    .option('--out <folder>', 'where results go', 'out')
+    .option('--no-report', 'write no report, only the result and its rows')
+    .option('--png', 'write the charts as PNG too')
+    .parse(args.length === 0 ? ['--help'] : args, { from: 'user' });
+  const { like, policy = [like ? 'lru' : USUAL], sizes = [SIZES], ...rest } = command.opts();
+  return {
+    ...(rest as CacheOptions),
+    trace: command.args[0]!,
+    policies: readPolicies(policy.join(), like),
+    sizes: readSizes(sizes.join()),
+  };
+}
+
+/** An option that takes a quantity above 0. */
+const quantity = (flags: string, about: string, kind: QuantityKind, example: string): Option =>
+  new Option(flags, `${about}, such as ${example}`).argParser((text) => {
+    const read = parseQuantity(kind, text);
+    if (read.ok && read.value > 0) return read.value;
+    throw new UsageError(`${flags.split(' ')[0]} takes a ${kind} above 0, such as ${example}, not "${text}"`);
+  });
+
+const readProgram = (text: string): string =>
+  known('program', text, [...PROGRAMS, ...VERSIONS]).split('@')[0]!;
+
+/** Also takes the spellings of libCacheSim (`S3FIFO`, `TwoQ`) and of Redis (`allkeys-lru`). */
+function readPolicies(text: string, like: string | undefined): PolicyName[] {
+  const plain = (name: string) =>
+    name
+      .toLowerCase()
+      .replace(/allkeys|[-_ ]/g, '')
+      .replace('two', '2');
+  const own = NAMES.filter((name) => PROGRAMS.find((program) => name.startsWith(program)) === like);
+  const policies = text.split(',').flatMap((word) => {
+    if (word === 'all') return own;
+    const name = like === undefined || word.startsWith(like) ? word : `${like}-${word}`;
+    return NAMES.find((each) => plain(each) === plain(name)) ?? known('policy', name, like ? own : NAMES);
+  });
+  return [...new Set(policies)];
+}
+
+function readColumns(text: string): Columns {
+  const mistake = new UsageError(
+    `--columns takes the number of the key’s column, from 1, and of others, such as time=1,key=2,size=3+4, not "${text}"`,
+  );
+  const columns: Columns = Object.fromEntries(
+    text.split(',').map((part) => {
+      const [, role, numbers] = /^\s*([\w-]+)=([1-9]\d{0,2}(?:\+[1-9]\d{0,2})*)$/.exec(part) ?? [];
+      if (numbers === undefined || (role !== 'size' && numbers.includes('+'))) throw mistake;
+      return [known('column', role!, ROLES), numbers.split('+').map(Number)];
+    }),
+  );
+  if (columns.key === undefined) throw mistake;
+  return columns;
+}

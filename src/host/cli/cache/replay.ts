@@ -1,0 +1,143 @@
+/** The passes of `foretell cache` over its trace, with progress. Ctrl-C and a full memory end them between two batches. */
+import { totalmem } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
+import { formatCount } from '../../../analysis/format.js';
+import type { CacheResult } from '../../../analysis/results/curves.js';
+import { sumOf } from '../../../kernel/collect.js';
+import { Census } from '../../curves/census.js';
+import { type Asked, Curves } from '../../curves/curves.js';
+import { needsOf } from '../../curves/point.js';
+import { EXIT, UsageError } from '../exit.js';
+import { progressLine, timeText } from '../progress.js';
+import { Future } from './future.js';
+import type { CacheOptions } from './options.js';
+import { capacitiesOf } from './sizes.js';
+import { Pass, type Source } from './source.js';
+
+/** Keys whose next requests are looked for at once, in 128 MiB. */
+const KEYS_PER_ROUND = 6_000_000;
+/** The share of the memory at which the replay ends. */
+const MEMORY_SHARE = 0.9;
+const TOO_LARGE = 'the caches fill the memory; take fewer policies or sizes, or --sample 1%';
+
+export interface Replayed {
+  readonly pass: Pass;
+  readonly curves: Curves;
+  readonly stopped: CacheResult['stopped'];
+}
+
+/** Work that yields after each batch what it does and the share that is done. It is told whether to stop. */
+type Work<T> = Generator<readonly [stage: string, share: number, requests?: number], T, boolean>;
+
+/** `undefined` if Ctrl-C came before the first figures. */
+export async function replay(source: Source, options: CacheOptions): Promise<Replayed | undefined> {
+  let interrupted = false;
+  const onInterrupt = () => {
+    if (interrupted) process.exit(EXIT.interrupted);
+    interrupted = true;
+  };
+  const future = options.policies.some((policy) => needsOf(policy) === 'future') ? new Future() : undefined;
+  const line = progressLine(options.trace);
+  process.on('SIGINT', onInterrupt);
+  try {
+    const work = passes(source, options, future);
+    for (let current = '', began = 0; ; ) {
+      const before = performance.now();
+      const step = work.next(interrupted);
+      if (step.done) return step.value;
+      const [stage, share, requests] = step.value;
+      if (stage !== current) [current, began] = [stage, before];
+      line.show(() => progressText(stage, share, requests, (performance.now() - began) / 1000));
+      await setImmediate(); // lets signals in
+    }
+  } catch (error) {
+    throw error instanceof RangeError && /allocation failed/.test(error.message)
+      ? new UsageError(TOO_LARGE)
+      : error;
+  } finally {
+    process.off('SIGINT', onInterrupt);
+    future?.close();
+    line.end();
+  }
+}
+
+/** `replaying, 1,310,720 requests, 655,360/s, 13 %, 13 s left` */
+const progressText = (stage: string, share: number, requests: number | undefined, seconds: number): string =>
+  [
+    stage,
+    ...(requests
+      ? [formatCount(requests, 'request'), `${formatCount(Math.round(requests / seconds))}/s`]
+      : []),
+    ...(share > 0 ? [`${Math.floor(100 * share)} %`, `${timeText(seconds / share - seconds)} left`] : []),
+  ].join(', ');
+
+function* passes(
+  source: Source,
+  options: CacheOptions,
+  future: Future | undefined,
+): Work<Replayed | undefined> {
+  const workingSet = future || options.sizes.unit === 'share' ? yield* survey(source, options, future) : 0;
+  if (workingSet === undefined) return undefined;
+  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  const pass = new Pass(source, options);
+  let curves: Curves | undefined;
+  const ended = (stopped: Replayed['stopped']) => ({ pass, curves: curves!, stopped });
+  for (const batch of pass) {
+    curves ??= new Curves(askedOf(options, pass, workingSet), batch);
+    future?.fill(batch);
+    curves.add(batch);
+    if (yield ['replaying', pass.share, pass.requests])
+      return ended({ reason: 'interrupted', line: null, message: 'interrupted' });
+    if (process.memoryUsage.rss() > MEMORY_SHARE * memory)
+      return ended({ reason: 'memory', line: null, message: TOO_LARGE });
+  }
+  return ended(pass.broken === undefined ? null : { reason: 'broken', ...pass.broken });
+}
+
+/** A first pass, which prepares `future`. Returns the working set: in bytes if requests have sizes, else in keys. */
+function* survey(
+  source: Source,
+  options: CacheOptions,
+  future: Future | undefined,
+): Work<number | undefined> {
+  if (source.isPipe) {
+    const what = future ? 'belady needs a file' : 'give --sizes in entries or bytes, such as 1000,10000';
+    throw new UsageError(`a pipe cannot be read twice: ${what}`);
+  }
+  const pass = new Pass(source, options);
+  const census = new Census();
+  for (const batch of pass) {
+    if (census.requests === 0) askedOf(options, pass, 0); // reports mistakes before the long wait
+    census.add(batch);
+    future?.add(batch, options.operations === true);
+    if (yield ['counting keys', pass.share, pass.requests]) return undefined;
+  }
+  for (const share of future?.link(Math.ceil(census.keys / KEYS_PER_ROUND)) ?? [])
+    if (yield ['finding next requests', share]) return undefined;
+  return sumOf(census.classes(), ({ size }) => size);
+}
+
+/** Throws {@link UsageError} if the options need a column that the trace lacks. */
+function askedOf(options: CacheOptions, { trace, sized }: Pass, workingSet: number): Asked {
+  const { policies, sizes, seed, sample = 1, warmUp = 0, operations = false } = options;
+  const { ttl, jitter, admitAfter, admitShare, admitSize, maxmemorySamples: samples } = options;
+  const bytes = sizes.unit === 'bytes' || (sizes.unit === 'share' && sized);
+  const expires = ttl !== undefined || (operations && trace.columns.ttl !== undefined);
+  const timed = expires ? 'a TTL' : policies.find((policy) => needsOf(policy) === 'time');
+  const mistake = [
+    bytes &&
+      !sized &&
+      `${options.trace} has no sizes; give --sizes in entries, such as 1000, or add --value-size 1KiB`,
+    timed &&
+      !trace.columns.time &&
+      !options.rate &&
+      `${timed} depends on time, and ${options.trace} has none; add a pace, such as --rate 10000/s`,
+    operations && !trace.columns.operation && `--operations: ${options.trace} has no column of operations`,
+    jitter && !expires && '--jitter needs --ttl',
+    admitSize && !bytes && '--admit-size needs --sizes in bytes',
+  ].find(Boolean);
+  if (mistake) throw new UsageError(mistake);
+  const stated = Object.entries({ bytes, ttl, jitter, admitAfter, admitShare, admitSize, samples });
+  const settings = Object.fromEntries(stated.filter(([, value]) => value !== undefined));
+  return { policies, sizes: capacitiesOf(sizes, workingSet), settings, seed, sample, warmUp, operations };
+}

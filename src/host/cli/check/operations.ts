@@ -1,0 +1,100 @@
+/** `foretell check --model` for histories of single operations: linearizability or another guarantee. */
+import {
+  type CheckHistoryOptions,
+  checkHistory,
+  checkHistoryGuarantee,
+  type GuaranteeResult,
+} from '../../../analysis/check/check-history.js';
+import type {
+  LinearizabilityFailure,
+  LinearizabilityResult,
+} from '../../../analysis/check/linearizability.js';
+import { GUARANTEE_OBJECTS } from '../../../analysis/history/guarantee-names.js';
+import type { ObjectName } from '../../../analysis/history/object-names.js';
+import type { ReadHistory } from '../../../analysis/history/read-history.js';
+import type { HistorySummary } from '../../../analysis/results/check-result.js';
+import { UsageError } from '../exit.js';
+import { type Answer, accepted, answerText, failureText, wrapped } from './answer.js';
+import { guaranteeOf } from './guarantee.js';
+
+export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nullReads' | 'keyed'> {
+  readonly bound?: string;
+  readonly budget?: number;
+}
+
+/** The state before the first operation. */
+export type First = Pick<CheckHistoryOptions, 'initial' | 'initialUnknown'>;
+
+const PREFIXES_SHOWN = 3;
+
+export function checkOperationsOf(
+  file: string,
+  history: ReadHistory,
+  { model, name: guarantee }: { readonly model: ObjectName; readonly name?: string },
+  { bound, budget, failed, nullReads, keyed }: OperationFlags,
+  first: First,
+): Answer {
+  if (first.initialUnknown && !GUARANTEE_OBJECTS.some((each) => each === model))
+    throw new UsageError(
+      `--initial unknown goes with --model ${GUARANTEE_OBJECTS.join(', ')}, not with ${model}`,
+    );
+  const wanted = guarantee === undefined ? undefined : guaranteeOf(model, guarantee, bound);
+  if (wanted?.kind === 'staleness' && wanted.bound.unit === 'time' && history.doubtfulTimes !== undefined)
+    throw new UsageError(`${file}: ${history.doubtfulTimes}`);
+  const how = {
+    ...{ model, ...first },
+    ...(nullReads && { nullReads }),
+    ...(keyed !== undefined && { keyed }),
+  };
+  const search = { ...(failed && { failed }), ...(budget !== undefined && { budget: { steps: budget } }) };
+  const { result, summary } = accepted<{
+    readonly kind: 'checked';
+    readonly result: LinearizabilityResult | GuaranteeResult;
+    readonly summary: HistorySummary;
+  }>(
+    file,
+    wanted === undefined
+      ? checkHistory(history, { ...how, ...search })
+      : checkHistoryGuarantee(history, wanted, how),
+  );
+  const { judged, failure } = result;
+  const { idle, observed } = 'partitions' in result ? {} : result;
+  const isEmpty = judged === 0 && result.verdict === 'valid' && idle === undefined;
+  const verdict = isEmpty ? 'unknown' : result.verdict;
+  const reason = result.reason ?? (isEmpty ? 'no operation could be judged' : undefined);
+  const claim = guarantee ?? (verdict === 'valid' ? 'linearizable' : undefined);
+  const { operations, keys, ok, fail, info } = summary;
+  return {
+    verdict,
+    json: {
+      ...{ history: file, model, ...(guarantee !== undefined && { guarantee }), verdict },
+      ...{ reason: reason ?? null, judged, summary },
+      ...('partitions' in result
+        ? { partitions: result.partitions, failure: failure ?? null, steps: result.steps }
+        : { ...(observed !== undefined && { observed }), failure: failure ?? null }),
+    },
+    text: answerText({
+      verdict,
+      title: `${file} as ${model}${claim === undefined ? '' : `: ${claim}`}`,
+      reason,
+      shown: [
+        ...wrapped(observed ?? ''),
+        ...(failure === undefined ? [] : failureText(failure)),
+        ...(failure !== undefined && 'longestPrefixes' in failure ? prefixesText(failure) : []),
+      ],
+      counts: [
+        `${operations} operations${summary.keyed ? `, ${keys} keys` : ''}: ${ok} ok, ${fail} fail, ${info} info; ${judged} judged`,
+      ],
+      notes: [...summary.notes, ...(idle === undefined ? [] : [idle])],
+    }),
+  };
+}
+
+const prefixesText = ({ longestPrefixes }: LinearizabilityFailure): readonly string[] => [
+  'The longest legal orders before it',
+  ...longestPrefixes.slice(0, PREFIXES_SHOWN).flatMap(({ order, state }) => {
+    const ids = order.length > 12 ? ['…', ...order.slice(-12)] : order;
+    return wrapped(`  ${order.length} operations, leading to ${state}: ${ids.join(' ')}`);
+  }),
+  '',
+];

@@ -1,0 +1,110 @@
+/** `foretell check` for histories of transactions: their anomalies, and the isolation levels that these rule out. */
+
+import { wrap } from '../../../../reports/pages/terminal-text.js';
+import { ANOMALY_NAMES } from '../../../analysis/check/transactions/anomalies.js';
+import { elleJson } from '../../../analysis/check/transactions/elle-json.js';
+import { checkTransactionHistory } from '../../../analysis/check/transactions/from-text.js';
+import { LEVEL_NAMES, levelOf } from '../../../analysis/check/transactions/levels.js';
+import { ASSUMPTIONS } from '../../../analysis/check/transactions/versions.js';
+import type { Anomaly, TransactionModel, TransactionResult } from '../../../analysis/check/transactions.js';
+import type { HistoryText } from '../../../analysis/history/event-fields.js';
+import type { Transaction } from '../../../analysis/history/transaction.js';
+import { known } from '../option-values.js';
+import { type Answer, accepted, answerText, wrapped } from './answer.js';
+import type { First } from './operations.js';
+
+export interface TransactionFlags {
+  readonly consistencyModels?: string;
+  readonly anomalies?: string;
+  readonly assume?: string;
+  readonly budget?: number;
+}
+
+const EXAMPLES_SHOWN = 3;
+const STEPS_SHOWN = 200;
+
+export function checkTransactionsOf(
+  file: string,
+  history: HistoryText,
+  model: TransactionModel,
+  flags: TransactionFlags,
+  first: First,
+): Answer {
+  const levels = namesIn(flags.consistencyModels, 'isolation level', LEVEL_NAMES)?.map(
+    (name) => levelOf(name)!,
+  );
+  const anomalies = namesIn(flags.anomalies, 'anomaly', ANOMALY_NAMES);
+  const assume = namesIn(flags.assume, 'assumption', ASSUMPTIONS);
+  const checked = checkTransactionHistory(history, {
+    ...{ model, ...first },
+    ...(levels && { levels }),
+    ...(anomalies && { anomalies }),
+    ...(assume && { assume }),
+    ...(flags.budget !== undefined && { steps: flags.budget }),
+  });
+  const { result, transactions, skippedEvents, notes } = accepted(file, checked);
+  const { verdict, reason, counts, judged, dependencies, components, notSearched, ruledOut } = result;
+  const found = Object.entries(counts).map(([type, count]) => (count === 1 ? type : `${type} (${count})`));
+  const asked = result.levels.length === 0 ? '' : `: ${result.levels.join(', ')}`;
+  const summary = { transactions: transactions.length, committed: judged, dependencies, components };
+  return {
+    verdict,
+    json: {
+      ...{ history: file, model, ...elleJson(result, transactions), verdict, reason: reason ?? null },
+      ...{ 'consistency-models': result.levels, counts, notSearched },
+      summary: { ...summary, skippedEvents, notes },
+    },
+    text: answerText({
+      verdict,
+      title: `${file} as transactions of ${model}${asked}`,
+      reason: verdict === 'unknown' ? reason : undefined,
+      shown: [
+        ...(found.length === 0 ? [] : wrapped(`Found: ${found.join(', ')}`)),
+        ...(ruledOut.length === 0 ? [] : wrapped(`Ruled out: ${ruledOut.join(', ')}, and all stronger`)),
+        ...(found.length === 0 ? [] : ['']),
+        ...Object.keys(counts).flatMap((type) => examplesText(type, result, transactions)),
+      ],
+      counts: [
+        `${transactions.length} transactions, ${judged} committed; ${dependencies} dependencies; ${components} parts with cycles`,
+        ...(notSearched.length === 0
+          ? []
+          : [`The budget did not suffice to look for: ${notSearched.join(', ')}`]),
+      ],
+      notes,
+    }),
+  };
+}
+
+/** Parses a list with commas. Also accepts keywords, as in Elle. */
+const namesIn = <T extends string>(text: string | undefined, what: string, names: readonly T[]) =>
+  text
+    ?.split(/[,\s]+/)
+    .filter((name) => name !== '')
+    .map((name) => known(what, name.replace(/^:/, ''), names));
+
+function examplesText(
+  type: string,
+  { anomalies, counts }: TransactionResult,
+  transactions: readonly Transaction[],
+): readonly string[] {
+  const shown = anomalies.filter((anomaly) => anomaly.type === type).slice(0, EXAMPLES_SHOWN);
+  const more = (counts[type] ?? 0) - shown.length;
+  return [
+    ...shown.flatMap((anomaly) => exampleText(anomaly, transactions)),
+    ...(more > 0 ? [`  … and ${more} more of ${type}`, ''] : []),
+  ];
+}
+
+function exampleText(
+  { type, explanation, cycle, transactions: ids }: Anomaly,
+  all: readonly Transaction[],
+): readonly string[] {
+  const accused = ids.slice(0, 8).map((id, at) => {
+    const { process, index, outcome, steps } = all[id]!;
+    const text = JSON.stringify(steps);
+    const cut = text.length > STEPS_SHOWN ? `${text.slice(0, STEPS_SHOWN)}…` : text;
+    return `  T${at + 1} = ${cut} (${outcome}, process ${process}, event ${index})`;
+  });
+  const sentence = cycle === undefined ? `T1: ${explanation}` : explanation;
+  return [type, ...accused, ...wrap(sentence, 78).map((line) => `  ${line}`), ''];
+}

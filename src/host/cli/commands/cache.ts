@@ -1,0 +1,46 @@
+/** `foretell cache`: miss-ratio curves of eviction policies over a trace. */
+import { basename, join } from 'node:path';
+import { cacheSummary } from '../../../../reports/pages/cache-page.js';
+import { cacheCsv } from '../../../../reports/pages/csv.js';
+import { quoted } from '../../../experiment/seeds.js';
+import { tryFolder } from '../../files/read-write.js';
+import { readOptions } from '../cache/options.js';
+import { replay } from '../cache/replay.js';
+import { resultOf } from '../cache/result.js';
+import { sourceOf } from '../cache/source.js';
+import { EXIT, UsageError } from '../exit.js';
+import { hashOf, keepAndPrint, slug, withReport } from '../results.js';
+
+/** `args`: all arguments after `foretell cache`. Returns the exit code. */
+export async function cache(args: readonly string[]): Promise<number> {
+  const options = readOptions(args);
+  const source = await sourceOf(options);
+  const name =
+    source.keys?.kind ??
+    (options.trace === '-' ? 'stdin' : basename(options.trace).replace(/(?<=.)\..*/, ''));
+  const home = join(options.out, slug(name));
+  tryFolder(home);
+  const replayed = await replay(source, options);
+  if (
+    replayed === undefined ||
+    (replayed.stopped?.reason === 'interrupted' && replayed.curves.requests === 0)
+  ) {
+    process.stderr.write('foretell: interrupted before any request was counted\n');
+    return EXIT.interrupted;
+  }
+  const rerun = `foretell cache ${args.map((word) => (/^-[\w-]*$/.test(word) ? word : quoted(word))).join(' ')}`;
+  const result = resultOf(replayed, source, options, rerun);
+  await keepAndPrint(
+    result,
+    { home, name: `cache-${hashOf([result.version, result.trace, result.rows])}` },
+    () =>
+      withReport(new Map([['rows.csv', cacheCsv(result.rows)]]), options, (of) =>
+        of.renderCache(result, options),
+      ),
+    cacheSummary,
+    options,
+  );
+  if (result.stopped === null) return EXIT.valid;
+  if (result.stopped.reason === 'interrupted') return EXIT.interrupted;
+  throw new UsageError(result.stopped.message);
+}

@@ -1,0 +1,58 @@
+/** `foretell check`: judges a recorded history. */
+
+import { type ReadOptions, readHistory } from '../../../analysis/history/read-history.js';
+import { worst } from '../../../analysis/verdict.js';
+import type { Json } from '../../../kernel/json.js';
+import { readText } from '../../files/read-write.js';
+import type { Answer } from '../check/answer.js';
+import { checkOperationsOf, type First, type OperationFlags } from '../check/operations.js';
+import { checkNames, notesOnFlags, questionsOf } from '../check/questions.js';
+import { checkTallyOf, type TallyFlags } from '../check/tallies.js';
+import { checkTransactionsOf, type TransactionFlags } from '../check/transactions.js';
+import { exitOf, UsageError } from '../exit.js';
+
+export interface CheckOptions extends ReadOptions, OperationFlags, TransactionFlags, TallyFlags {
+  readonly model?: string;
+  readonly checker?: readonly string[];
+  readonly guarantee?: readonly string[];
+  readonly initial?: string;
+  readonly json?: boolean;
+}
+
+/** Maximum size of a history, which is read as a whole. */
+const MAX_HISTORY_BYTES = 512 * 2 ** 20;
+
+/** Reads the history once and makes all requested checks. Returns the exit code for the worst answer. */
+export function check(file: string, options: CheckOptions): number {
+  checkNames(options);
+  const first = options.initial === undefined ? {} : parseInitial(options.initial);
+  const history = readHistory(readText(file, MAX_HISTORY_BYTES), options);
+  const questions = questionsOf(history, options);
+  const notes = notesOnFlags(questions, { ...options });
+  const answers = questions.map((question, at): Answer => {
+    const own = { ...history, notes: [...history.notes, ...notes[at]!] };
+    if (question.kind === 'checker') return checkTallyOf(file, own, question.name, options);
+    if (question.kind === 'transactions')
+      return checkTransactionsOf(file, own, question.model, options, first);
+    return checkOperationsOf(file, own, question, options, first);
+  });
+  const verdict = worst(answers.map((answer) => answer.verdict));
+  const [only, ...others] = answers.map(({ json }) => json);
+  const json = others.length === 0 ? only : { history: file, verdict, answers: [only, ...others] };
+  const text = answers.map((answer) => answer.text).join('\n');
+  process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
+  return exitOf([verdict]);
+}
+
+/**
+ * Parses JSON, or else a plain word, so that `--initial x` needs no nested quotes; `unknown` means an unknown state.
+ */
+function parseInitial(text: string): First {
+  if (text === 'unknown') return { initialUnknown: true };
+  try {
+    return { initial: JSON.parse(text) as Json };
+  } catch {
+    if (/^[\w.-]+$/.test(text)) return { initial: text };
+    throw new UsageError(`--initial takes a JSON value, such as 0, null or '"a"', not ${text}`);
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * `foretell compare`: runs two designs with the same seeds, and shows the difference of each figure with its interval.
+ *
+ * Takes two files, or one file with settings for the second design.
+ */
+
+import { comparisonCsv } from '../../../../reports/pages/csv.js';
+import { comparisonSummary } from '../../../../reports/pages/decision-pages.js';
+import { compareScenarios } from '../../../experiment/compare/run.js';
+import type { Both } from '../../../experiment/compare.js';
+import { labelsOf } from '../../../experiment/sweep.js';
+import type { SeedOptions } from '../../../experiment/until-ci.js';
+import { combineDigests } from '../../../kernel/digest.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
+import { tryFolder } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { EXIT, exitOf, UsageError } from '../exit.js';
+import { homeOf, keepAndPrint, nameOf, type OutputOptions, withReport } from '../results.js';
+import { type RunnerOptions, withRunner } from '../runner.js';
+import { settingsOf } from '../settings.js';
+
+export interface CompareOptions extends SeedOptions, OutputOptions, RunnerOptions {
+  /** Settings of the second design. */
+  readonly set?: readonly string[];
+  readonly sensitivity?: boolean;
+}
+
+/** Returns the exit code. */
+export async function compare(a: string, b: string | undefined, options: CompareOptions): Promise<number> {
+  const { set = [], out } = options;
+  const settings = settingsOf(set);
+  if (b === undefined && settings.length === 0)
+    throw new UsageError(
+      `compare takes two files, or one and what differs: compare ${a} --set nodes.db.count=5`,
+    );
+  const files: Both<string> = [a, b ?? a];
+  const designs = [
+    { source: openScenario(a), settings: [] },
+    { source: openScenario(files[1]), settings },
+  ] as const;
+  const loaded: Both<LoadedScenario> = [
+    await designs[0].source.load(),
+    await designs[1].source.load(settings),
+  ];
+  const home = homeOf(out, a);
+  tryFolder(home);
+  const [first, second] = namesOf(files, loaded, settings);
+  const sides = [
+    { name: first, file: files[0], settings: [], loaded: loaded[0] },
+    { name: second, file: files[1], settings: set, loaded: loaded[1] },
+  ] as const;
+  let interrupted = false;
+  const result = await withRunner(options, async (runner) => {
+    const compared = await compareScenarios(sides, options, runner);
+    if (compared === undefined || !options.sensitivity) return compared;
+    const { sensitivityOfComparison } = await import('../../../experiment/sensitivity/paired.js');
+    const sensitivity = await sensitivityOfComparison(designs, compared.seeds, runner);
+    interrupted = runner.stopped;
+    return { ...compared, sensitivity, rerun: `${compared.rerun} --sensitivity` };
+  });
+  if (result === undefined) return EXIT.interrupted;
+  const digest = combineDigests([result.a.digest, result.b.digest]);
+  await keepAndPrint(
+    result,
+    { home, name: `compare-runs-${result.seeds.length}-${digest.slice(0, 8)}` },
+    () =>
+      withReport(new Map([['rows.csv', comparisonCsv(result.rows)]]), options, (of) =>
+        of.renderComparison(result, options),
+      ),
+    comparisonSummary,
+    options,
+  );
+  return result.notes === undefined && !interrupted
+    ? exitOf([result.a.verdict, result.b.verdict])
+    : EXIT.interrupted;
+}
+
+/** The shortest distinct names: the settings, the scenarios' names, or the files' names. */
+function namesOf(
+  files: Both<string>,
+  loaded: Both<LoadedScenario>,
+  settings: readonly Setting[],
+): Both<string> {
+  const labels = labelsOf(settings.map(({ path }) => path));
+  const set = settings.map(({ value }, i) => `${labels[i]} ${value}`).join(', ');
+  if (files[0] === files[1]) return ['as it is', set];
+  const [a, b] = loaded.map(({ scenario }) => scenario.name) as [string, string];
+  const names: Both<string> = a === b ? [nameOf(files[0]), nameOf(files[1])] : [a, b];
+  return [names[0], set === '' ? names[1] : `${names[1]}, ${set}`];
+}

@@ -1,0 +1,71 @@
+/**
+ * `foretell hunt`: runs a random case for each of many seeds until one fails, and shrinks it.
+ *
+ * Runs past failures first.
+ */
+import { join } from 'node:path';
+import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
+import { huntSummary } from '../../../../reports/pages/hunt-page.js';
+import type { HuntResult } from '../../../analysis/results/hunt.js';
+import { type HuntAsked, runHunt } from '../../../experiment/hunt/run.js';
+import { huntsForSomething } from '../../../experiment/hunt.js';
+import type { Runner } from '../../../experiment/runs.js';
+import { tryFolder } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { type CiOptions, sourceOf } from '../ci.js';
+import { eachFile } from '../each-file.js';
+import { UsageError } from '../exit.js';
+import { openCheckpoints } from '../hunt/checkpoint.js';
+import { type FailureOptions, reportFailures } from '../hunt/failures.js';
+import { replayCorpus } from '../hunt/regressions.js';
+import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
+import type { RunnerOptions } from '../runner.js';
+import { settingsOf } from '../settings.js';
+
+export interface HuntOptions extends Omit<HuntAsked, 'settings'>, FailureOptions, RunnerOptions {
+  readonly corpus?: string;
+  readonly set?: readonly string[];
+}
+
+export interface HuntCommandOptions extends HuntOptions, CiOptions {}
+
+/** Returns the exit code. */
+export const hunt = (files: readonly string[], options: HuntCommandOptions): Promise<number> =>
+  eachFile(files, options, async (file, runner, first) => {
+    const result = await huntFile(file, options, runner, first);
+    return { verdict: result.verdict, suite: suiteOfHunt(result, sourceOf(file)) };
+  });
+
+async function huntFile(
+  file: string,
+  options: HuntOptions,
+  runner: Runner,
+  first: boolean,
+): Promise<HuntResult> {
+  const source = openScenario(file);
+  const settings = settingsOf(options.set);
+  const loaded = await source.load(settings);
+  if (!huntsForSomething(loaded.scenario, loaded.models))
+    throw new UsageError(
+      `${file}: nothing to hunt for: expect something that is right or wrong, such as linearizable(app)`,
+    );
+  const home = homeOf(options.out, file);
+  tryFolder(home);
+  const regressions = await replayCorpus(file, loaded, options.corpus, runner);
+  const hunted = await runHunt(source, loaded, { ...options, settings }, regressions, runner, (all) =>
+    openCheckpoints(home, options.resume === true, all),
+  );
+  const { search, parts } = hunted;
+  const { shard, seed = loaded.scenario.seed } = options;
+  const part = shard === undefined ? '' : `-shard-${shard.index}-of-${shard.of}`;
+  const name = `hunt-seed-${slug(seed)}-seeds-${search.done}-${search.digest.slice(0, 8)}${part}`;
+  const { minimals, contents } = await reportFailures(hunted, join(home, name), options, runner);
+  const result = hunted.result(minimals, hashOf([source.sources(), ...parts]));
+  return keepAndPrint(
+    result,
+    { home, name },
+    () => withReport(contents, options, ({ renderHunt }) => renderHunt(result)),
+    (written, terminal) => `${first ? '' : '\n'}${huntSummary(written, terminal)}`,
+    options,
+  );
+}

@@ -1,0 +1,88 @@
+/**
+ * `foretell merge`: merges the parts of a hunt that ran on several machines.
+ *
+ * Copies the minimal cases that the parts have written.
+ */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
+import { huntSummary } from '../../../../reports/pages/hunt-page.js';
+import type { FailureGroup, HuntResult } from '../../../analysis/results/hunt.js';
+import { mergeHunts } from '../../../experiment/hunt/merge.js';
+import { quoted } from '../../../experiment/seeds.js';
+import { readText } from '../../files/read-write.js';
+import { type CiOptions, reportToCi, sourceOf } from '../ci.js';
+import { exitOf, UsageError } from '../exit.js';
+import { type Contents, homeOf, keepAndPrint, type OutputOptions, slug } from '../results.js';
+
+export type MergeOptions = CiOptions & Pick<OutputOptions, 'json' | 'out'>;
+
+const RESULT = 'result.json';
+const RESULT_BYTES_MAX = 2 ** 28;
+
+interface Part {
+  readonly path: string;
+  readonly result: HuntResult;
+}
+
+/** Returns the exit code. */
+export async function merge(paths: readonly string[], options: MergeOptions): Promise<number> {
+  const parts = paths.map(readPart);
+  const merged = mergeHunts(parts.map(({ result }) => result));
+  if (!merged.ok) {
+    const lines = merged.problems.map(({ at, expected, received, hint }) => {
+      const where = at === undefined ? 'merge' : parts[at]!.path;
+      return `${where}: expected ${expected}, received ${received}\n  hint  ${hint}`;
+    });
+    throw new UsageError(lines.join('\n'));
+  }
+  const { result } = merged;
+  const { first, done } = result.seeds;
+  const name = `hunt-seed-${slug(first)}-seeds-${done}-${result.digest.slice(0, 8)}-merged`;
+  const home = homeOf(options.out, result.file);
+  const contents: Contents = new Map();
+  const failures = result.failures.map((group, i) => moved(group, parts, join(home, name), i + 1, contents));
+  const whole = { ...result, failures };
+  const written = await keepAndPrint(whole, { home, name }, async () => contents, huntSummary, options);
+  reportToCi([suiteOfHunt(written, sourceOf(written.file))], options);
+  return exitOf([written.verdict]);
+}
+
+function readPart(path: string): Part {
+  const file = existsSync(path) && statSync(path).isDirectory() ? join(path, RESULT) : path;
+  const text = readText(file, RESULT_BYTES_MAX);
+  let result: Partial<HuntResult> | null;
+  try {
+    result = JSON.parse(text);
+  } catch {
+    throw new UsageError(`${file}: expected the ${RESULT} of a part of a hunt, received no valid JSON`);
+  }
+  if (result?.kind !== 'hunt')
+    throw new UsageError(
+      `${file}: expected the ${RESULT} of a part of a hunt, as foretell hunt --shard 1/4 writes it, received another`,
+    );
+  return { path: file, result: result as HuntResult };
+}
+
+/** The failure with its minimal case in the new folder, if the part still has the file. */
+function moved(
+  group: FailureGroup,
+  parts: readonly Part[],
+  folder: string,
+  ordinal: number,
+  contents: Contents,
+): FailureGroup {
+  const { minimal } = group;
+  const part = parts.find(({ result }) => result.failures.some((each) => each.minimal === minimal));
+  const before = minimal?.files.scenario;
+  if (minimal === null || part === undefined || before === undefined) return group;
+  const found = join(dirname(part.path), basename(before));
+  if (!existsSync(found)) return group;
+  const name = ordinal === 1 ? 'minimal.yaml' : `minimal-${ordinal}.yaml`;
+  contents.set(name, readFileSync(found, 'utf8'));
+  const path = relative('', join(folder, name));
+  return {
+    ...group,
+    minimal: { ...minimal, replay: `foretell replay ${quoted(path)}`, files: { scenario: path } },
+  };
+}

@@ -1,0 +1,141 @@
+/** `foretell models`: lists the built-in models and client libraries, as text or JSON. */
+import { builtinModels } from '../../../../models/index.js';
+import { type Block, facts, paragraph } from '../../../../reports/pages/page.js';
+import { writeTerminal } from '../../../../reports/pages/terminal.js';
+import type { ModelDescription } from '../../../analysis/results/command-results.js';
+import type { AnyModel, ParamSpec } from '../../../model/index.js';
+import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
+import { STEPS } from '../../../sim/steps/index.js';
+import { describeLibrary, librariesText, libraryText } from '../libraries.js';
+import { known } from '../option-values.js';
+
+export function models(name: string | undefined, options: { readonly json?: boolean }): void {
+  const [json, text] =
+    name === undefined
+      ? [
+          [...builtinModels.map(describe), ...PROGRAMS.map(describeLibrary)],
+          `${listing()}\n${librariesText()}`,
+        ]
+      : named(name);
+  process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
+}
+
+/** Its own name and those of the programs that it can be like, with and without versions. */
+const namesOf = ({ name, like = {} }: Pick<AnyModel, 'name' | 'like'>): readonly string[] =>
+  [name, ...Object.keys(like)].flatMap((each) => [each.split('@')[0]!, each]);
+
+function named(name: string): readonly [json: object, text: string] {
+  known('model', name, [...new Set([...builtinModels, ...PROGRAMS].flatMap(namesOf))]);
+  const program = programOf(name);
+  if (program !== undefined) return [describeLibrary(program), libraryText(program)];
+  const model = builtinModels.find((each) => namesOf(each).includes(name))!;
+  return [describe(model), modelText(model)];
+}
+
+export function builtinModel(name: string): AnyModel {
+  const names = builtinModels.map((model) => model.name);
+  return builtinModels[names.indexOf(known('model', name, names))]!;
+}
+
+const describe = ({
+  name,
+  about,
+  source,
+  leavesOut,
+  operations = {},
+  params,
+  selectors,
+  rules = [],
+  measures = {},
+}: AnyModel) =>
+  ({
+    name,
+    about,
+    source,
+    leavesOut,
+    operations,
+    params: params as Readonly<Record<string, ParamSpec>>,
+    roles: Object.keys(selectors ?? {}),
+    rules,
+    measures,
+  }) satisfies ModelDescription;
+
+const listing = (): string =>
+  writeTerminal({
+    title: 'Models for scenarios.',
+    blocks: [facts(builtinModels.map(({ name, about }) => [name, about]))],
+  });
+
+function modelText(model: AnyModel): string {
+  const { name, about, source, leavesOut, operations, params, roles, rules, measures } = describe(model);
+  const blocks: readonly Block[] = [
+    paragraph(about),
+    facts([
+      ['source', source],
+      ['leaves out', leavesOut],
+      ...(roles.length === 0 ? [] : [['roles', roles.map((role) => `${role}(GROUP)`).join(', ')] as const]),
+      ...(rules.length === 0 ? [] : [['always holds', rules.join(', ')] as const]),
+    ]),
+    listed('Operations', Object.entries(operations)),
+    listed(
+      'Measures',
+      Object.entries(measures).map(([measure, { kind, doc }]) => [measure, `${doc} (${kind})`]),
+    ),
+    listed(
+      'Parameters',
+      Object.entries(params).map(([param, spec]) => [
+        param,
+        `${spec.doc} (${kindOf(spec)}${defaultOf(spec)})`,
+      ]),
+    ),
+    listed(
+      'Defaults with like',
+      Object.entries(model.like ?? {}).map(([program, defaults]) => [
+        program,
+        Object.entries(defaults)
+          .map((entry) => entry.join(': '))
+          .join(', '),
+      ]),
+    ),
+    listed(
+      'Steps',
+      Object.values(params).some(({ kind }) => kind === 'steps')
+        ? STEPS.map(({ name: step, about: does, example }) => [step, `${does} Example: ${example}`])
+        : [],
+    ),
+  ];
+  return writeTerminal({ title: name, blocks });
+}
+
+const listed = (summary: string, all: readonly (readonly [string, string])[]): Block => ({
+  ...{ kind: 'details', summary, blocks: all.length === 0 ? [] : [facts(all)] },
+});
+
+const defaultOf = (spec: ParamSpec): string =>
+  spec.default === undefined || spec.default === '' ? '' : `; default: ${spec.default}`;
+
+function kindOf(spec: ParamSpec): string {
+  const orUnlimited = 'unlimited' in spec && spec.unlimited === true ? ', or unlimited' : '';
+  switch (spec.kind) {
+    case 'choice':
+      return spec.options.join(' | ');
+    case 'count': {
+      const bounds = spec.min === undefined && spec.max === undefined;
+      return `count${bounds ? '' : `, ${spec.min ?? 0} to ${spec.max ?? 'any'}`}${orUnlimited}`;
+    }
+    case 'delays':
+      return 'delay, or a section of delays by operation, with other for the rest';
+    case 'routes':
+      return 'shares by node group';
+    case 'counts':
+      return 'a list of whole numbers';
+    case 'durations':
+      return 'a duration, or a list of them';
+    case 'steps':
+      return 'steps, or a section of them by operation, with other for the rest';
+    case 'names':
+      return 'words in their order';
+    default:
+      return `${spec.kind}${orUnlimited}`;
+  }
+}

@@ -1,0 +1,40 @@
+/**
+ * `foretell replay`: repeats one run of a scenario file or of a hunt's failure, with its report.
+ *
+ * If the file states a digest, the run must reproduce it.
+ */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { DIGEST_LINE } from '../../../experiment/hunt/minimal.js';
+import { EXIT, exitOf, UsageError } from '../exit.js';
+import { withRunner } from '../runner.js';
+import { type RunOptions, runFile } from './run.js';
+
+const MINIMAL = 'minimal.yaml';
+
+/** Returns the exit code. */
+export async function replay(path: string, options: RunOptions): Promise<number> {
+  const file = fileOf(path);
+  const data = await withRunner(options, (runner) => runFile(file, { ...options, runs: 1 }, runner));
+  if (data === undefined) return EXIT.interrupted;
+  const { verdict, digest } = data.result;
+  const [, before] = options.seed === undefined ? (DIGEST_LINE.exec(readFileSync(file, 'utf8')) ?? []) : [];
+  if (before !== undefined) process.stderr.write(`${comparison(before, digest)}\n`);
+  return exitOf([verdict]);
+}
+
+function fileOf(path: string): string {
+  if (!existsSync(path) || !statSync(path).isDirectory()) return path;
+  const file = join(path, MINIMAL);
+  if (existsSync(file)) return file;
+  const latest = join(path, 'latest', MINIMAL);
+  if (existsSync(latest)) return latest;
+  throw new UsageError(
+    `${path}: there is no ${MINIMAL} in this folder; the hunt found nothing, or it is another`,
+  );
+}
+
+const comparison = (then: string, now: string): string =>
+  then === now
+    ? `the same run as was written down: digest ${now}`
+    : `another run than was written down: digest ${now} instead of ${then}; the model, the file or foretell has changed, or a model answers differently each time`;

@@ -1,0 +1,67 @@
+/** `foretell run`: runs scenario files, and shows verdicts, figures and reports. */
+
+import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
+import { summary } from '../../../../reports/pages/run-page.js';
+import type { ReportData } from '../../../analysis/results/result.js';
+import { runScenario, type ScenarioAsked } from '../../../experiment/run-scenario.js';
+import type { Runner } from '../../../experiment/runs.js';
+import { tryFolder } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { type CiOptions, sourceOf } from '../ci.js';
+import { eachFile } from '../each-file.js';
+import { UsageError } from '../exit.js';
+import { browse, pageOf, wayToPage } from '../page.js';
+import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug } from '../results.js';
+import type { RunnerOptions } from '../runner.js';
+import { settingsOf } from '../settings.js';
+
+export interface RunOptions extends ScenarioAsked, OutputOptions, RunnerOptions {
+  readonly set?: readonly string[];
+  readonly spans?: boolean;
+  readonly open?: boolean;
+}
+
+export interface RunCommandOptions extends RunOptions, CiOptions {}
+
+/** Returns the exit code. */
+export const run = (files: readonly string[], options: RunCommandOptions): Promise<number> =>
+  eachFile(files, options, async (file, runner, first) => {
+    const data = await runFile(file, options, runner, first);
+    return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
+  });
+
+/** `undefined` if it was interrupted before the first run ended. */
+export async function runFile(
+  file: string,
+  options: RunOptions,
+  runner: Runner,
+  first = true,
+): Promise<ReportData | undefined> {
+  const source = openScenario(file);
+  const settings = settingsOf(options.set);
+  const loaded = await source.load(settings);
+  const home = homeOf(options.out, file);
+  tryFolder(home);
+  if (options.spans && loaded.scenario.clients.length === 0)
+    throw new UsageError(`${file}: --spans follows the operations of clients, and there are no clients`);
+  const page = options.open ? await pageOf(source, options) : undefined;
+  const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
+  const ran = await runScenario(source, loaded, { ...options, settings, follow }, runner);
+  if (ran === undefined) return undefined;
+  const { seeds, digest } = ran.result;
+  const result = await keepAndPrint(
+    ran.result,
+    { home, name: `seed-${slug(seeds[0]!)}-runs-${seeds.length}-${digest.slice(0, 8)}` },
+    async () => {
+      const contents = await contentsOf(ran.scenario, ran, {
+        ...options,
+        more: wayToPage(file, loaded, options),
+      });
+      return page === undefined ? contents : contents.set('page.html', page);
+    },
+    (written, terminal) => `${first ? '' : '\n'}${summary({ ...ran.report, result: written }, terminal)}`,
+    options,
+  );
+  if (options.open && first && process.stdout.isTTY) await browse(result.files.report ?? result.files.page!);
+  return { ...ran.report, result };
+}

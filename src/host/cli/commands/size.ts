@@ -1,0 +1,49 @@
+/** `foretell size`: varies one number of a scenario to find the smallest or largest value that meets the SLO. */
+
+import { sizingCsv } from '../../../../reports/pages/csv.js';
+import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
+import { runSizing, type SizingAsked } from '../../../experiment/size/run.js';
+import { tryFolder } from '../../files/read-write.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { version } from '../../files/version.js';
+import { EXIT } from '../exit.js';
+import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import { type RunnerOptions, withRunner } from '../runner.js';
+import { fixedOf, variedOf } from '../sizing.js';
+
+export interface SizeOptions extends SizingAsked, OutputOptions, RunnerOptions {
+  readonly vary: string;
+  readonly sensitivity?: boolean;
+}
+
+/** Returns the exit code. */
+export async function size(file: string, options: SizeOptions): Promise<number> {
+  const source = openScenario(file);
+  const fixed = await fixedOf(source, options);
+  const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), asked: options };
+  const home = homeOf(options.out, file);
+  tryFolder(home);
+  const sized = await withRunner(options, async (runner) => {
+    const found = await runSizing(sizing, runner);
+    if (found === undefined || !options.sensitivity) return found;
+    const { sensitivityOfSize } = await import('../../../experiment/sensitivity/size.js');
+    const sensitivity = await sensitivityOfSize(sizing, found, runner);
+    const result = { ...found.result, sensitivity, rerun: `${found.result.rerun} --sensitivity` };
+    return { ...found, result, interrupted: runner.stopped };
+  });
+  if (sized === undefined) return EXIT.interrupted;
+  const { result, undecided, interrupted } = sized;
+  await keepAndPrint(
+    result,
+    { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
+    () =>
+      withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>
+        of.renderSizing(result, options),
+      ),
+    sizingSummary,
+    options,
+  );
+  if (interrupted) return EXIT.interrupted;
+  if (result.answer !== null) return EXIT.valid;
+  return undecided ? EXIT.unknown : EXIT.invalid;
+}

@@ -1,0 +1,62 @@
+/**
+ * `foretell sweep`: runs a scenario for every point of a grid of values, with tables and charts.
+ *
+ * Each completed point is saved at once, so that an interrupted sweep can continue with `--resume` and gives the same
+ * output.
+ */
+import { join } from 'node:path';
+import { judgedLines, sweepLines } from '../../../../reports/pages/csv.js';
+import { sweepSummary } from '../../../../reports/pages/sweep-page.js';
+import { formatCount } from '../../../analysis/format.js';
+import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
+import { planSweep, type SweepAsked, type SweepPlan } from '../../../experiment/sweep/plan.js';
+import { runSweep } from '../../../experiment/sweep/run.js';
+import type { ScenarioFile } from '../../../scenario/source.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { version } from '../../files/version.js';
+import { EXIT, exitOf } from '../exit.js';
+import { type Contents, hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
+import { type RunnerOptions, withRunner } from '../runner.js';
+import { sweptOf } from '../settings.js';
+import { openStore } from '../store.js';
+
+export interface SweepOptions extends Omit<SweepAsked, 'report'>, OutputOptions, RunnerOptions {
+  readonly resume?: boolean;
+}
+
+/** Returns the exit code. */
+export async function sweep(file: string, options: SweepOptions): Promise<number> {
+  const source = openScenario(file);
+  const plan = await planSweep(source, sweptOf(options.set ?? []), options);
+  const place = { home: homeOf(options.out, file), name: `sweep-${hashOf(partsOf(source, plan, options))}` };
+  const { resume = false } = options;
+  const stored = join(place.home, place.name, 'points.jsonl');
+  const store = openStore(stored, resume, plan.parameters);
+  if (store.dropped) process.stderr.write(`${file}: the last point was not stored whole; it runs again\n`);
+  const [before, all] = [store.size, formatCount(plan.size, 'point')];
+  if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} done before\n`);
+  // The store keeps whole points, so single outcomes need not be kept.
+  const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
+  if (result === undefined) return EXIT.interrupted;
+  await keepAndPrint(result, place, () => contentsOf(result, store, options), sweepSummary, options);
+  return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
+}
+
+async function contentsOf(
+  result: SweepResult,
+  all: Iterable<SweepPoint>,
+  options: OutputOptions,
+): Promise<Contents> {
+  const { parameters, points } = result;
+  const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));
+  if (points.some(({ judged }) => judged.length > 0))
+    contents.set('judged.csv', judgedLines(parameters, all));
+  return contents.set('rows.csv', sweepLines(parameters, all));
+}
+
+/** Everything that the results of the points depend on. */
+const partsOf = (
+  source: ScenarioFile,
+  { swept, seeds }: SweepPlan,
+  { untilCi, shuffleTies }: SweepOptions,
+) => [version(), source.sources(), swept, seeds, untilCi ?? null, shuffleTies ?? false];

@@ -1,0 +1,52 @@
+/** `foretell theory`: computes closed forms for a station or a network, as a table or JSON. */
+
+import type { TheoryResult } from '../../../analysis/results/command-results.js';
+import type { Row } from '../../../analysis/results/result.js';
+import { isStable, type Prediction, type Theory } from '../../../analysis/stats/theory.js';
+import { pasteable } from '../../files/pasteable.js';
+import { UsageError } from '../exit.js';
+import { findTheory } from '../theory/catalogue.js';
+import { readOptions } from '../theory/options.js';
+import { listing, theoryText } from '../theory/text.js';
+
+/** `args`: all arguments after `foretell theory`. Without any, lists the theories. */
+export function theory(args: readonly string[]): void {
+  const [word, ...rest] = args;
+  if (word === undefined || word === '--help' || word === '-h') {
+    process.stdout.write(pasteable(listing()));
+    return;
+  }
+  if (word.startsWith('-'))
+    throw new UsageError(`the name of a theory comes first, as in: foretell theory M/M/c ${args.join(' ')}`);
+  const found = findTheory(word);
+  const { values, quantiles, json } = readOptions(word, found, rest);
+  const result = found.definition.compute(values, quantiles);
+  if (!isStable(result)) throw new UsageError(`${word}: ${result.unstable}`);
+  process.stdout.write(json ? `${JSON.stringify(asJson(result))}\n` : theoryText(result));
+}
+
+function asJson({ name, exact, limit, source, assumes, warnings, predictions }: Theory): TheoryResult {
+  return {
+    theory: name,
+    exact,
+    ...(limit === undefined ? {} : { limit }),
+    source,
+    assumes,
+    warnings: warnings ?? [],
+    rows: predictions.map((each) => asRow(each, name)),
+  };
+}
+
+/** A prediction as a row of results, without runs; with an interval only if it was fitted. */
+const asRow = ({ metric, of, quantile, value, unit, interval }: Prediction, name: string): Row => ({
+  metric,
+  of: of ?? name,
+  operation: 'all',
+  ...(quantile === undefined ? {} : { quantile }),
+  value: Number.isFinite(value) ? value : null,
+  unit,
+  ciLow: interval?.low ?? null,
+  ciHigh: interval?.high ?? null,
+  runs: 0,
+  ...(Number.isFinite(value) ? {} : { missing: 'no mean' }),
+});

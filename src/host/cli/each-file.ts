@@ -1,0 +1,46 @@
+/** Runs a command for several files in turn; an invalid file is reported, and the others still run. */
+
+import type { Suite } from '../../../reports/pages/ci/suite.js';
+import type { Verdict } from '../../analysis/verdict.js';
+import type { Runner } from '../../experiment/runs.js';
+import { type CiOptions, reportToCi } from './ci.js';
+import { EXIT, exitOf } from './exit.js';
+import { type RunnerOptions, withRunner } from './runner.js';
+import { mistakeOf } from './user-errors.js';
+
+/** The outcome for one file. */
+export interface FileOutcome {
+  readonly verdict: Verdict;
+  /** For CI reports. */
+  readonly suite: Suite;
+}
+
+/** Returns the exit code for the worst outcome. */
+export const eachFile = (
+  files: readonly string[],
+  options: RunnerOptions & CiOptions,
+  /** `first`: nothing was printed yet. Returns `undefined` if it was interrupted without a result. */
+  one: (file: string, runner: Runner, first: boolean) => Promise<FileOutcome | undefined>,
+): Promise<number> =>
+  withRunner(options, async (runner) => {
+    const all: FileOutcome[] = [];
+    let bad = false;
+    for (const file of files) {
+      if (runner.stopped) break;
+      try {
+        const outcome = await one(file, runner, all.length === 0);
+        if (outcome !== undefined) all.push(outcome);
+      } catch (error) {
+        const mistake = mistakeOf(error, file);
+        if (mistake === undefined) throw error;
+        runner.tell(mistake);
+        bad = true;
+      }
+    }
+    reportToCi(
+      all.map(({ suite }) => suite),
+      options,
+    );
+    if (runner.stopped) return EXIT.interrupted;
+    return bad ? EXIT.usage : exitOf(all.map(({ verdict }) => verdict));
+  });

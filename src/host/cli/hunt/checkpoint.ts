@@ -1,0 +1,38 @@
+/** Saves the state of a hunt every second, so that `--resume` can go on from there, also after kill -9. */
+import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Checkpoints } from '../../../experiment/hunt/run.js';
+import type { Checkpoint } from '../../../experiment/hunt.js';
+import { writeFile } from '../../files/read-write.js';
+import { buildDigest } from '../../fleet/build.js';
+import { UsageError } from '../exit.js';
+import { hashOf } from '../results.js';
+
+const EVERY_MS = 1000;
+
+/** @param parts everything besides the build that determines the outcomes and their order */
+export function openCheckpoints(home: string, resume: boolean, parts: readonly unknown[]): Checkpoints {
+  let known: string | undefined;
+  // Hunts of less than a second save nothing, and need no digest of the build.
+  const path = () => (known ??= join(home, `.checkpoint-${hashOf([buildDigest(), ...parts])}.json`));
+  let due = performance.now() + EVERY_MS;
+  return {
+    kept: resume && existsSync(path()) ? read(path()) : undefined,
+    save(hunt, isLast) {
+      if (performance.now() < due && !(isLast && known !== undefined)) return;
+      // Renaming is atomic, so the last checkpoint survives if the process is killed here.
+      const draft = `${path()}.${process.pid}`;
+      writeFile(draft, JSON.stringify(hunt.checkpoint()));
+      renameSync(draft, path());
+      due = performance.now() + EVERY_MS;
+    },
+  };
+}
+
+function read(path: string): Checkpoint {
+  try {
+    return JSON.parse(readFileSync(path, 'utf8'));
+  } catch {
+    throw new UsageError(`${path}: the checkpoint is damaged; remove it to begin again`);
+  }
+}

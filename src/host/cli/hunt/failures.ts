@@ -1,0 +1,83 @@
+/** Shrinks the failures of a hunt, and writes each minimal case as a scenario file with its report. */
+import { join, relative } from 'node:path';
+import type { Minimal } from '../../../analysis/results/hunt.js';
+import { createExperiment } from '../../../experiment/experiment.js';
+import { type Minimised, minimalText, minimise } from '../../../experiment/hunt/minimal.js';
+import type { Hunted } from '../../../experiment/hunt/run.js';
+import type { Found } from '../../../experiment/hunt.js';
+import { runOne } from '../../../experiment/run-one.js';
+import type { Runner } from '../../../experiment/runs.js';
+import { quoted } from '../../../experiment/seeds.js';
+import type { Models } from '../../../scenario/source.js';
+import { modelPathFrom } from '../../files/model-files.js';
+import { type Contents, contentsOf, type OutputOptions } from '../results.js';
+
+export interface FailureOptions extends OutputOptions {
+  /** If false, the case is written as it was drawn. */
+  readonly shrink: boolean;
+  /** Time limit for shrinking in milliseconds. */
+  readonly shrinkFor: number;
+}
+
+/** Shrinks each failure. `contents`: receives the files and reports, which are written to `folder`. */
+export async function reportFailures(
+  hunted: Hunted,
+  folder: string,
+  options: FailureOptions,
+  runner: Runner,
+): Promise<{ readonly minimals: ReadonlyMap<string, Minimal>; readonly contents: Contents }> {
+  const { file, models, search, rerun: foundBy } = hunted;
+  const { version } = runner;
+  const minimals = new Map<string, Minimal>();
+  const contents: Contents = new Map();
+  for (const [i, found] of search.found.entries()) {
+    if (runner.stopped) break;
+    const { signature } = found;
+    const minimised = madeSmaller(hunted, found, options, runner);
+    const name = i === 0 ? 'minimal.yaml' : `minimal-${i + 1}.yaml`;
+    const scenario = relative('', join(folder, name));
+    const modelPath = (model: string) => modelPathFrom(folder, file, model);
+    contents.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
+    const report = `failure-${i + 1}`;
+    for (const [part, content] of await storyOf(minimised, models, scenario, options, runner))
+      contents.set(join(report, part), content);
+    const files = {
+      scenario,
+      ...(options.report && { report: relative('', join(folder, report, 'report.html')) }),
+    };
+    const replay = `foretell replay ${quoted(scenario)}`;
+    minimals.set(signature, { ...minimised.minimal, replay, files });
+  }
+  return { minimals, contents };
+}
+
+function madeSmaller(
+  { file, models, cases }: Hunted,
+  found: Found,
+  { shrink, shrinkFor }: FailureOptions,
+  runner: Runner,
+): Minimised {
+  const progress = runner.progress({ label: `${file}: making ${found.signature} smaller`, runs: undefined });
+  const inTime = runner.within(shrink ? shrinkFor : 0);
+  const goOn = (tried: number) => {
+    progress.update(tried);
+    return inTime();
+  };
+  const minimised = minimise(cases, models, found, { ...runner.options, goOn });
+  progress.end();
+  return minimised;
+}
+
+/** The explanation in the minimal case's report. */
+function storyOf(
+  { scenario }: Minimised,
+  models: Models,
+  file: string,
+  options: OutputOptions,
+  { options: common, version }: Runner,
+): Promise<Contents> {
+  const { seed } = scenario;
+  const experiment = createExperiment(scenario, models, { ...common, seeds: [seed], version, file });
+  experiment.add(runOne(scenario, models, seed, common));
+  return contentsOf(scenario, experiment.conclude(), options);
+}

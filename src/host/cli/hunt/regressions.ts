@@ -1,0 +1,54 @@
+/**
+ * Past failures: scenario files in a folder `regressions`, which run before a hunt draws new cases.
+ *
+ * Each is an ordinary scenario file with the seed that failed.
+ */
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import type { HuntResult } from '../../../analysis/results/hunt.js';
+import { runScenario } from '../../../experiment/run-scenario.js';
+import type { Runner } from '../../../experiment/runs.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
+import { openScenario } from '../../files/scenario-file.js';
+import { UsageError } from '../exit.js';
+
+const FOLDER = 'regressions';
+
+/** The folder beside the file or one level above, if it exists. */
+function corpusOf(file: string): string | undefined {
+  const here = dirname(file);
+  return [join(here, FOLDER), join(here, '..', FOLDER)].find(existsSync);
+}
+
+/**
+ * Runs the past failures of the same models, compared by the models' own names, in the order of the files.
+ * @param folder given by the user, of which all files run; by default the one found by `corpusOf`
+ */
+export async function replayCorpus(
+  file: string,
+  loaded: LoadedScenario,
+  folder: string | undefined,
+  runner: Runner,
+): Promise<HuntResult['regressions']> {
+  if (folder !== undefined && !existsSync(folder))
+    throw new UsageError(`--corpus ${folder}: there is no such folder`);
+  const corpus = folder ?? corpusOf(file);
+  if (corpus === undefined) return [];
+  const known = new Set(namesOf(loaded));
+  const regressions: HuntResult['regressions'][number][] = [];
+  for (const name of readdirSync(corpus).toSorted()) {
+    if (!/\.ya?ml$/.test(name)) continue;
+    const source = openScenario(relative('', join(corpus, name)));
+    const past = await source.load();
+    if (folder === undefined && !namesOf(past).every((model) => known.has(model))) continue;
+    const ran = await runScenario(source, past, {}, runner);
+    if (ran === undefined) break;
+    const { verdict, reasons } = ran.result;
+    regressions.push({ file: source.file, verdict, reasons });
+  }
+  return regressions;
+}
+
+/** The names of a scenario's models, independent of their paths. */
+const namesOf = ({ scenario, models }: LoadedScenario): readonly string[] =>
+  scenario.nodes.map(({ model }) => models.get(model)!.name);

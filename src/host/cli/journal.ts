@@ -1,0 +1,51 @@
+/**
+ * Keeps the outcomes from a fleet on disk, one file each, so that a command that is started again sends only the missing runs.
+ *
+ * A file is named by everything that determines its outcome, so an edited scenario or model finds none.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import type { Point } from '../../experiment/run-one.js';
+import type { Executor, Outcome } from '../../experiment/runs.js';
+import { withoutWords } from '../../language/outside.js';
+import { writeFile } from '../files/read-write.js';
+import { packModules } from '../fleet/modules.js';
+import { packOutcomes, unpackOutcomes } from '../fleet/packet.js';
+
+const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
+const hashOf = (data: unknown): string =>
+  createHash('sha256').update(inspect(data, WHOLE)).digest('hex').slice(0, 32);
+
+/** The folder for the outcomes of the command with these arguments. */
+export const journalFolder = (out: string, args: readonly string[]): string =>
+  join(out, `.journal-${hashOf(args)}`);
+
+/** @param context what determines outcomes besides point and seed: the build, and the options of runs */
+export function withJournal(fleet: Executor, folder: string, context: unknown): Executor {
+  const hashes = new WeakMap<Point, Promise<string>>();
+  const hashPoint = async ({ scenario, followed, modelFiles }: Point) =>
+    hashOf([context, withoutWords({ scenario, followed }), await packModules(modelFiles)]);
+  const run: Executor['run'] = async (job, isOver) => {
+    const { point, seed } = job;
+    if (point.cases !== undefined) return fleet.run(job, isOver); // hunts have checkpoints
+    if (!hashes.has(point)) hashes.set(point, hashPoint(point));
+    const path = join(folder, hashOf([await hashes.get(point), seed]));
+    const kept = read(path, seed);
+    if (kept !== undefined) return kept;
+    const outcome = await fleet.run(job, isOver);
+    if (outcome.kind !== 'lost') writeFile(path, packOutcomes({ outcomes: [outcome], took: 0 }));
+    return outcome;
+  };
+  return Object.assign(Object.create(fleet), { run });
+}
+
+/** `undefined` if the file is missing, or was not written whole. */
+function read(path: string, seed: string): Outcome | undefined {
+  try {
+    return unpackOutcomes(readFileSync(path, 'utf8'), [seed]).outcomes[0];
+  } catch {
+    return undefined;
+  }
+}

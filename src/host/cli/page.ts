@@ -1,0 +1,96 @@
+/** The page of `foretell open`: puts a scenario into the built page, and shows files in the browser. */
+import { readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Block } from '../../../reports/pages/page.js';
+import { flagsText, quoted } from '../../experiment/seeds.js';
+import type { SeedOptions } from '../../experiment/until-ci.js';
+import { rewritten } from '../../scenario/edit.js';
+import {
+  ifMistake,
+  type LoadedScenario,
+  type ModelFiles,
+  type PackedFile,
+  type ScenarioFile,
+} from '../../scenario/source.js';
+import { TEMPLATES } from '../../scenario/templates.js';
+import { inPackage, version } from '../files/version.js';
+import type { Opened } from '../page/messages.js';
+import { UsageError } from './exit.js';
+import { settingsOf } from './settings.js';
+
+interface PageOptions extends SeedOptions {
+  readonly set?: readonly string[];
+  readonly open?: boolean;
+}
+
+/** The page with this file, if any, and the templates. */
+export async function pageWith(packed?: PackedFile): Promise<string> {
+  const { replies } = await import('../page/engine/replies.js');
+  const templates = Object.entries(TEMPLATES).map(([name, { title, text }]) => ({
+    title,
+    file: `${name}.yaml`,
+    text: text(title),
+    data: [],
+  }));
+  const starts = packed ? [{ title: packed.file, ...packed }, ...templates] : templates;
+  const [, reply] = replies({ ...starts[0]!, task: 'glimpse', fromLink: false, version: version() });
+  const opened: Opened = { starts, glimpse: reply?.kind === 'figures' ? reply : undefined };
+  const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
+  return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
+    'id="opened">null',
+    () => `id="opened">${json}`,
+  );
+}
+
+/**
+ * The page with this file and its data files. The page shows mistakes in the file itself. Throws {@link UsageError} for
+ * mistakes with settings, and for models or words from files.
+ */
+export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOptions): Promise<string> {
+  const settings = [
+    ...settingsOf(set),
+    ...(seed === undefined ? [] : [{ path: 'seed', value: seed, literal: true }]),
+    ...(runs === undefined ? [] : [{ path: 'runs', value: String(runs) }]),
+  ];
+  const code = codeOf(source.modelFiles(settings));
+  if (code.length > 0)
+    throw new UsageError(
+      `${source.file}: the page runs built-in models and words only, not ${code.join(', ')}; use foretell run without --open`,
+    );
+  await source.load(settings).catch(settings.length === 0 ? ifMistake(undefined) : undefined);
+  const [own, ...data] = source.sources();
+  return pageWith({
+    file: basename(source.file),
+    text: rewritten(own![1].replaceAll('\r\n', '\n'), settings),
+    data: data.filter(([, text]) => text !== ''),
+  });
+}
+
+const codeOf = ({ own, words }: ModelFiles): readonly string[] => [...own, ...words].map(({ path }) => path);
+
+/** For a report: the link to the page beside it, or the command that writes one; nothing if no page can run the file. */
+export function wayToPage(
+  file: string,
+  { modelFiles }: LoadedScenario,
+  { open, set = [] }: PageOptions,
+): readonly Block[] {
+  const about = 'Change it and run it again';
+  if (open) return [{ kind: 'link', text: about, path: 'page.html' }];
+  const text = `foretell open ${quoted(file)}${flagsText({ settings: set })}`;
+  return codeOf(modelFiles).length > 0 ? [] : [{ kind: 'code', about, text }];
+}
+
+const OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer.exe' };
+
+/** Shows a file in `$BROWSER` or the default browser, without waiting for it. */
+export async function browse(path: string): Promise<void> {
+  const { spawn } = await import('node:child_process');
+  const { href } = pathToFileURL(resolve(path));
+  spawn(process.env.BROWSER || (OPENERS[process.platform] ?? 'xdg-open'), [href], {
+    detached: true,
+    stdio: 'ignore',
+  })
+    .on('error', () => process.stderr.write(`no browser could be started; open ${href}\n`))
+    .unref();
+}

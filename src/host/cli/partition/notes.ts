@@ -1,0 +1,40 @@
+/** Warnings in answers of `foretell partition`. */
+
+import { type Change, type Member, membersAfter } from '../../../../models/kit/partitioners/index.js';
+import { formatCount, formatNumber } from '../../../analysis/format.js';
+import type { Spread } from '../../../analysis/results/command-results.js';
+import type { Question } from './result.js';
+
+/** Maximum imbalance of a ring that counts as normal. */
+const UNEVEN = 1.5;
+
+export function notesOn(question: Question, { space }: Pick<Spread, 'space'>): readonly string[] {
+  const { algorithm, layout, changes, replicas = 1 } = question;
+  const { members, settings } = layout;
+  const notes: string[] = [];
+  const last = algorithm.removesLast ? lastBehindOneThatLeaves(members, changes) : undefined;
+  if (last !== undefined)
+    notes.push(
+      `${algorithm.name} numbers its nodes, so removing one renumbers all after it; only the last, ${last}, can be removed without that`,
+    );
+  const room = { shuffle: settings.shardSize, cells: 1 }[algorithm.name] ?? members.length;
+  if (replicas > room) notes.push(`each key fits on only ${formatCount(room, 'node')}, not ${replicas}`);
+  const alike = members.every(({ weight }) => weight === members[0]!.weight);
+  const usual = 1 / Math.sqrt(settings.points);
+  if (algorithm.name === 'ring' && alike && members.length >= 20 && space!.standardError > UNEVEN * usual)
+    notes.push(
+      `${settings.hash} hardly mixes names that are so much alike: with ${settings.points} points a standard error of about ${formatNumber(usual, 2)} is usual; murmur3-128 and xxh64 reach it`,
+    );
+  return notes;
+}
+
+/** The last node, if another one leaves before it. */
+function lastBehindOneThatLeaves(start: readonly Member[], changes: readonly Change[]): string | undefined {
+  let members = start;
+  for (const change of changes) {
+    const last = members.at(-1)!.id;
+    if (change.kind === 'remove' && change.id !== last) return last;
+    members = membersAfter(members, change);
+  }
+  return undefined;
+}

@@ -1,0 +1,181 @@
+/** Computes the result of `foretell partition`: owners, balance, and keys that moved. */
+
+import {
+  type Algorithm,
+  balanceOf,
+  bitsOf,
+  type Change,
+  changed,
+  createReplicas,
+  HASHES,
+  type Keys,
+  type Layout,
+  limitsOf,
+  loadsOf,
+  type Member,
+  movementOf,
+  overlaps,
+  ownersOf,
+  type Partitioner,
+  partitionerOf,
+  type Settings,
+  shardCount,
+} from '../../../../models/kit/partitioners/index.js';
+import type { ChangeRow, Moved, PartitionResult, Spread } from '../../../analysis/results/command-results.js';
+import { notesOn } from './notes.js';
+
+/** Maximum lengths of lists: owners, nodes, hashes, points of a ring, movements between nodes. */
+const OWNERS_MAX = 1_000_000;
+const HASHES_MAX = 10_000;
+const POINTS_MAX = 200_000;
+const FLOWS_MAX = 10_000;
+
+type Id = string | number;
+/** The points of the ring with their owners, as decimal numbers. */
+type Points = NonNullable<PartitionResult['points']> | null;
+
+export interface Question {
+  readonly algorithm: Algorithm;
+  readonly layout: Layout;
+  readonly keys: Keys;
+  readonly changes: readonly Change[];
+  readonly replicas: number | undefined;
+  /** Whether ids are numbers. */
+  readonly numbered: boolean;
+}
+
+export function answer(question: Question): PartitionResult {
+  const { algorithm, layout, keys, changes } = question;
+  const { members, settings } = layout;
+  const before = look(layout, question);
+  const later = changes.length === 0 ? undefined : changes.reduce(changed, layout);
+  const after = later === undefined ? undefined : look(later, question);
+  return {
+    algorithm: algorithm.name,
+    source: algorithm.source,
+    settings: Object.fromEntries(
+      [...algorithm.reads, ...(settings.raw ? (['raw'] as const) : [])].map((name) => [name, settings[name]]),
+    ),
+    keys: keys.length,
+    members: members.length,
+    notes: notesOn(question, before.spread),
+    changes: changes.map((change) => changeRow(change, question)),
+    ...(algorithm.name === 'shuffle' ? { shards: shardsOf(members.length, settings.shardSize) } : {}),
+    ...(after === undefined ? {} : { moved: movedBetween(before, after, question) }),
+    ...before.spread,
+    ...(algorithm.name === 'range' ? {} : { hashes: hashesOf(keys, settings) }),
+    ...(after === undefined ? {} : { after: { ...after.spread, ...after.points } }),
+    ...before.points,
+  };
+}
+
+/** A layout, and the owners of the keys in it. */
+interface Look {
+  readonly members: readonly Member[];
+  readonly owners: Int32Array;
+  readonly spread: Spread;
+  readonly points: { readonly points?: Points };
+}
+
+function look(layout: Layout, question: Question): Look {
+  const { keys, replicas, numbered } = question;
+  const partitioner = partitionerOf(layout);
+  const { members, settings } = layout;
+  const ids = members.map(({ id }) => idOf(numbered, id));
+  const owners = ownersOf(partitioner, keys);
+  const loads = loadsOf(owners, members.length);
+  const shares = partitioner.shares?.();
+  const limits =
+    partitioner.assign === undefined ? undefined : limitsOf(members, keys.length, settings.bound);
+  const copies = replicas === undefined ? undefined : copiesOf(partitioner, keys, replicas);
+  const rows = members.map(({ weight, zone }, i) => ({
+    id: ids[i]!,
+    weight,
+    ...(zone === '' ? {} : { zone }),
+    keys: loads[i]!,
+    share: loads[i]! / keys.length,
+    ...(copies === undefined ? {} : { copies: copies.counts[i]! }),
+    ...(shares === undefined ? {} : { space: shares[i]! }),
+    ...(limits === undefined ? {} : { limit: limits[i]! }),
+  }));
+  const spread = {
+    balance: balanceOf(loads, members),
+    space: shares === undefined ? null : balanceOf(shares, members),
+    nodes: members.length > OWNERS_MAX ? null : rows,
+    owners: keys.length > OWNERS_MAX ? null : Array.from(owners, (owner) => ids[owner]!),
+    ...(copies === undefined
+      ? {}
+      : { replicas: copies.sets?.map((set) => set.map((each) => ids[each]!)) ?? null }),
+  };
+  return { members, owners, spread, points: pointsIn(partitioner, settings, ids) };
+}
+
+/** Number of copies per member, and the members of each key if the list is short enough. */
+function copiesOf(partitioner: Partitioner, keys: Keys, replicas: number) {
+  const replicasOf = createReplicas(partitioner, replicas);
+  const counts = partitioner.members.map(() => 0);
+  const sets: (readonly number[])[] | undefined = keys.length * replicas > OWNERS_MAX ? undefined : [];
+  for (let i = 0; i < keys.length; i++) {
+    const set = replicasOf(keys.at(i));
+    for (const each of set) counts[each]! += 1;
+    sets?.push(set);
+  }
+  return { counts, sets };
+}
+
+function pointsIn(
+  { points }: Partitioner,
+  { hash }: Settings,
+  ids: readonly Id[],
+): { readonly points?: Points } {
+  if (points === undefined) return {};
+  const all = points();
+  const narrow = HASHES[hash].bits === 32;
+  const placeOf = ({ high, low }: { readonly high: number; readonly low: number }) =>
+    narrow ? `${high}` : `${BigInt(high) * 4294967296n + BigInt(low)}`;
+  return {
+    points:
+      all.length > POINTS_MAX ? null : all.map((point) => [placeOf(point), ids[point.member]!] as const),
+  };
+}
+
+function hashesOf(keys: Keys, settings: Settings): readonly string[] | null {
+  if (keys.length > HASHES_MAX) return null;
+  const hex = (half: number) => half.toString(16).padStart(8, '0');
+  const narrow = bitsOf(settings) === 32;
+  return Array.from({ length: keys.length }, (_, i) => {
+    const { high, low } = keys.at(i);
+    return `0x${narrow ? '' : hex(high)}${hex(low)}`;
+  });
+}
+
+function movedBetween(before: Look, after: Look, { numbered }: Question): Moved {
+  const { flows, ...movement } = movementOf(before, after);
+  const id = (text: string) => idOf(numbered, text);
+  return {
+    ...movement,
+    movedRatio: movement.moved / movement.keys,
+    flows: flows.slice(0, FLOWS_MAX).map(({ from, to, keys }) => ({ from: id(from), to: id(to), keys })),
+    flowCount: flows.length,
+  };
+}
+
+function changeRow(change: Change, { numbered }: Question): ChangeRow {
+  const { kind } = change;
+  if (kind !== 'add')
+    return {
+      kind,
+      id: idOf(numbered, change.id),
+      ...(kind === 'weight' ? { weight: change.weight } : {}),
+    };
+  const { id, weight, zone } = change.member;
+  return { kind, id: idOf(numbered, id), weight, ...(zone === '' ? {} : { zone }) };
+}
+
+const shardsOf = (members: number, shardSize: number) => ({
+  count: shardCount(members, shardSize).toString(),
+  overlaps: overlaps(members, shardSize),
+});
+
+/** The id as a number, if nodes were given as a count. */
+const idOf = (numbered: boolean, id: string): Id => (numbered && /^\d{1,15}$/.test(id) ? Number(id) : id);

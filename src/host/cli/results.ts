@@ -1,0 +1,162 @@
+/** Writes the files of a result to a folder in `out/<scenario>/`. */
+import { createHash } from 'node:crypto';
+import { basename, join, relative } from 'node:path';
+import { deliveriesCsv } from '../../../reports/pages/csv.js';
+import type { Report, ReportOptions } from '../../../reports/pages/index.js';
+import type { TerminalOptions } from '../../../reports/pages/terminal.js';
+import { deliveryLog } from '../../analysis/history/delivery-log.js';
+import { writeEdnHistory } from '../../analysis/history/edn.js';
+import { flowEvents } from '../../analysis/history/flow-history.js';
+import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
+import { recordEvents } from '../../analysis/history/record-history.js';
+import type { Experiment } from '../../experiment/experiment.js';
+import { groupedBy } from '../../kernel/collect.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { otlpJson } from '../../sim/spans/otlp.js';
+import { traceEventsJson } from '../../sim/spans/trace-events.js';
+import { pasteable } from '../files/pasteable.js';
+import { type Content, pointTo, writeFile } from '../files/read-write.js';
+
+/** Contents of files, by path in the folder. */
+export type Contents = Map<string, Content>;
+
+/** Keys of the result's `files`, and the paths that they name if written. */
+const NAMED: readonly (readonly [string, string])[] = [
+  ['report', 'report.html'],
+  ['page', 'page.html'],
+  ['markdown', 'report.md'],
+  ['rows', 'rows.csv'],
+  ['judged', 'judged.csv'],
+  ['history', 'history.jsonl'],
+  ['edn', 'history.edn'],
+  ['deliveries', 'deliveries.csv'],
+  ['otlp', 'spans.otlp.json'],
+  ['perfetto', 'spans.perfetto.json'],
+  ['minimal', 'minimal.yaml'],
+];
+
+/** The folder for a scenario's results: `out/raft` for `scenarios/raft.yaml`. */
+export const homeOf = (out: string, file: string): string => join(out, nameOf(file));
+
+/** `raft` for `scenarios/raft.yaml`. */
+export const nameOf = (file: string): string => basename(file).replace(/\.ya?ml$/, '');
+
+/** Output options of a command. */
+export interface OutputOptions {
+  readonly json?: boolean;
+  readonly out: string;
+  readonly report: boolean;
+  readonly png?: boolean;
+}
+
+interface Place {
+  /** Folder for all results of this scenario. */
+  readonly home: string;
+  /** Name of this result's folder. */
+  readonly name: string;
+}
+
+type Result = { readonly files: Readonly<Record<string, string>> };
+
+/**
+ * Writes a result, and prints it even if writing failed, for example because the disk is full. Throws the error
+ * afterwards.
+ */
+export async function keepAndPrint<R extends Result>(
+  result: R,
+  { home, name }: Place,
+  contents: () => Promise<Contents>,
+  text: Text<R>,
+  { json = false }: Pick<OutputOptions, 'json'>,
+): Promise<R> {
+  let written = result;
+  let problem: unknown;
+  try {
+    written = writeResults(home, name, await contents(), result);
+  } catch (error) {
+    problem = error;
+  }
+  print(written, text, json);
+  if (problem !== undefined) throw problem;
+  return written;
+}
+
+type Text<R> = (result: R, options: TerminalOptions) => string;
+
+/** Prints a result to stdout, as JSON or text. */
+export function print<R>(result: R, text: Text<R>, json = false): void {
+  const color = process.stdout.isTTY === true && process.env.NO_COLOR === undefined;
+  process.stdout.write(json ? `${JSON.stringify(result)}\n` : pasteable(text(result, { width: 80, color })));
+}
+
+/** Adds the report's files, if requested. */
+export async function withReport(
+  contents: Contents,
+  { report }: OutputOptions,
+  render: (report: typeof import('../../../reports/pages/index.js')) => Promise<Report>,
+): Promise<Contents> {
+  if (!report) return contents;
+  const { files } = await render(await import('../../../reports/pages/index.js'));
+  return new Map([...contents, ...files]);
+}
+
+/**
+ * Writes all files and the result, and points `latest` to the folder. Returns the result with the paths of its files.
+ */
+function writeResults<R extends Result>(home: string, name: string, contents: Contents, result: R): R {
+  const folder = join(home, name);
+  const files = Object.fromEntries(
+    [...NAMED.filter(([, path]) => contents.has(path)), ['result', 'result.json'] as const].map(
+      ([what, path]) => [what, relative('', join(folder, path))],
+    ),
+  );
+  const complete: R = { ...result, files };
+  for (const [path, content] of contents) writeFile(join(folder, path), content);
+  writeFile(join(folder, 'result.json'), `${JSON.stringify(complete, null, 1)}\n`);
+  pointTo(join(home, 'latest'), name);
+  return complete;
+}
+
+/** Subscriptions of a broker whose histories are written. */
+const SUBSCRIPTIONS_MAX = 10;
+const LINES_PER_PART = 10_000;
+
+/** In parts, because a long history exceeds the length of a string. */
+function* linesOf(...of: Parameters<typeof flowEvents>): Iterable<string> {
+  const events = flowEvents(...of);
+  for (let at = 0; at < events.length; at += LINES_PER_PART)
+    yield writeJsonlHistory(events.slice(at, at + LINES_PER_PART));
+}
+
+/** Files of an experiment: the history of the run that its report shows, and the report if requested. */
+export async function contentsOf(
+  { clients, duration, report: charts }: Scenario,
+  { report: data, record, traces }: Experiment,
+  options: OutputOptions & Pick<ReportOptions, 'more'>,
+): Promise<Contents> {
+  const contents: Contents = new Map();
+  if (clients.some(({ history }) => history)) {
+    const events = recordEvents(record);
+    contents.set('history.jsonl', writeJsonlHistory(events));
+    contents.set('history.edn', writeEdnHistory(events));
+  }
+  const flows = record.flows?.filter(({ source }) => source === undefined) ?? [];
+  for (const [broker, own] of groupedBy(flows, (flow) => flow.broker))
+    for (const [i, flow] of own.slice(0, SUBSCRIPTIONS_MAX).entries())
+      contents.set(`messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`, linesOf(flow, record));
+  if (data.detail.deliveries !== undefined)
+    contents.set('deliveries.csv', deliveriesCsv(deliveryLog(record.flows!, duration)));
+  if (traces !== undefined) {
+    contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
+    contents.set('spans.perfetto.json', traceEventsJson(traces));
+  }
+  const chosen = { ...options, ...(charts.length > 0 && { charts }) };
+  return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));
+}
+
+/** A name that depends only on these parts: 12 hex digits. */
+export const hashOf = (parts: readonly unknown[]): string =>
+  createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);
+
+/** Converts text to a valid folder name. */
+export const slug = (text: string): string => text.replace(/[^\w.-]+/g, '_').slice(0, 40);

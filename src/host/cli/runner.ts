@@ -1,0 +1,97 @@
+/**
+ * Common parts of commands that run scenarios: options, threads, Ctrl-C and progress.
+ *
+ * The first Ctrl-C completes the current runs and keeps the results; the second one exits at once.
+ */
+import { rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import type { RunOptions } from '../../experiment/run-one.js';
+import type { Executor, Runner } from '../../experiment/runs.js';
+import { createInProcess } from '../executors/in-process.js';
+import { version } from '../files/version.js';
+import { EXIT } from './exit.js';
+import { createProgress, WIPE } from './progress.js';
+
+export interface RunnerOptions extends RunOptions {
+  /** Number of concurrent runs; default one per core, or 1 if there are too few runs to start threads. */
+  readonly jobs?: number;
+  /** Address of a queue with workers that execute the runs. */
+  readonly on?: string;
+}
+
+const tell = (line: string): void =>
+  void process.stderr.write(`${process.stderr.isTTY ? WIPE : ''}${line}\n`);
+
+/** Fewer runs are faster without threads. */
+const RUNS_WORTH_THREADS = 4;
+
+/** With `out`, outcomes from a fleet are kept there until the command is complete. */
+export async function withRunner<T>(
+  {
+    jobs,
+    on,
+    out,
+    queue = 'fast',
+    shuffleTies = false,
+  }: RunnerOptions & { readonly out?: string | undefined },
+  use: (runner: Runner) => Promise<T>,
+): Promise<T> {
+  const options: RunOptions = { queue, shuffleTies };
+  const here = createInProcess(options);
+  /** Other threads or machines. */
+  let others: Executor | undefined;
+  let journal: string | undefined;
+  let stopped = false;
+  const onInterrupt = () => {
+    if (stopped) process.exit(EXIT.interrupted);
+    stopped = true;
+  };
+  // A model that calls `process.exit(0)` in this thread would otherwise look like success.
+  const onExit = (code: number) => {
+    if (here.running === undefined) return;
+    const { point, seed } = here.running;
+    process.stderr.write(`${point.name}: seed ${seed}: the run ended the process with exit code ${code}\n`);
+    process.exitCode = EXIT.unknown;
+  };
+  process.on('SIGINT', onInterrupt);
+  process.on('exit', onExit);
+  try {
+    const result = await use({
+      options,
+      version: version(),
+      get stopped() {
+        return stopped;
+      },
+      async executor(runs = Infinity) {
+        if (on !== undefined) {
+          const { createFleet } = await import('../fleet/sender.js');
+          const { openQueue } = await import('../fleet/queue.js');
+          others ??= createFleet(await openQueue(on, tell), options);
+          if (out === undefined || journal !== undefined) return others;
+          const { journalFolder, withJournal } = await import('./journal.js');
+          const { buildDigest } = await import('../fleet/build.js');
+          journal = journalFolder(out, process.argv.slice(2));
+          others = withJournal(others, journal, [buildDigest(), options]);
+          return others;
+        }
+        const atOnce = jobs ?? (runs < RUNS_WORTH_THREADS ? 1 : availableParallelism());
+        if (atOnce === 1) return here;
+        const { createWorkerPool } = await import('../executors/worker-pool.js');
+        others ??= createWorkerPool(options, atOnce);
+        return others;
+      },
+      progress: (work) => createProgress(work, () => others?.workers),
+      tell,
+      within(ms) {
+        const until = performance.now() + ms;
+        return () => performance.now() < until;
+      },
+    });
+    if (journal !== undefined && !stopped) rmSync(journal, { recursive: true, force: true });
+    return result;
+  } finally {
+    await others?.end();
+    process.off('SIGINT', onInterrupt);
+    process.off('exit', onExit);
+  }
+}

@@ -1,0 +1,65 @@
+/** Parses `--set path=value`. */
+import { NOT_SWEPT, type SweptPath } from '../../scenario/read/sweep.js';
+import type { Setting } from '../../scenario/settings.js';
+import { parseValues } from '../../scenario/sweep-values.js';
+import { UsageError } from './exit.js';
+
+/** Parses `path=value`. Throws {@link UsageError}. */
+export function settingOf(text: string, option = '--set'): Setting {
+  const at = text.indexOf('=');
+  const path = text.slice(0, at).trim();
+  const value = text.slice(at + 1).trimEnd();
+  if (at > 0 && path !== '' && value !== '') return { path, value };
+  throw new UsageError(`${option} takes a path and a value, such as nodes.db.count=3, not "${text}"`);
+}
+
+export const settingsOf = (texts: readonly string[] = []): readonly Setting[] =>
+  texts.map((text) => settingOf(text));
+
+/** Parses `path=values`, each a list or a range. Throws {@link UsageError}. */
+export function sweptOf(texts: readonly string[]): readonly SweptPath[] {
+  const swept: SweptPath[] = [];
+  for (const text of texts) {
+    const { path, value } = settingOf(text);
+    const reason = NOT_SWEPT.get(path);
+    if (reason !== undefined) throw new UsageError(`--set ${path}: ${reason}`);
+    const twice = swept.find((other) => other.path === path);
+    if (twice !== undefined) {
+      const all = [...twice.values, value].join(',');
+      throw new UsageError(`--set ${path} is there twice; list its values: --set ${path}=${all}`);
+    }
+    const values = parseValues(value);
+    if (!values.ok) {
+      const offset = text.indexOf('=') + 1 + values.problem.offset;
+      throw new UsageError(formatInOption('--set', text, { ...values.problem, offset }));
+    }
+    swept.push({ path, values: values.value });
+  }
+  return swept;
+}
+
+interface SettingProblem {
+  readonly offset: number;
+  readonly expected: string;
+  readonly received: string;
+  readonly hint: string | undefined;
+}
+
+/**
+ * Formats problems like those of scenario files, with the option instead of a line. `offset` is a position in `text`.
+ */
+export function formatInOption(
+  option: string,
+  text: string,
+  { offset, expected, received, hint }: SettingProblem,
+): string {
+  const lines = [
+    `${option} cannot be read`,
+    `  ${option} ${text}`,
+    `  ${' '.repeat(option.length + 1 + offset)}^`,
+    `  expected  ${expected}`,
+    `  received  ${received}`,
+    ...(hint === undefined ? [] : [`  hint      ${hint}`]),
+  ];
+  return lines.join('\n');
+}

@@ -1,0 +1,80 @@
+/** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
+import { type Axis, axisOf } from '../../experiment/size/axis.js';
+import type { SizingAsked } from '../../experiment/size/run.js';
+import { parseExpression, show } from '../../language/expression.js';
+import type { ParamSpec } from '../../model/params.js';
+import type { Setting } from '../../scenario/settings.js';
+import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
+import { type Current, parseVary } from '../../scenario/vary.js';
+import { UsageError } from './exit.js';
+import { formatInOption, settingsOf } from './settings.js';
+
+/** The settings that all runs of a search share. Throws {@link UsageError}. */
+export async function fixedOf(
+  source: ScenarioFile,
+  { set, slo, surviving = [] }: SizingAsked,
+): Promise<readonly Setting[]> {
+  const own = settingsOf(set);
+  const fixed = [...own, ...expecting(slo), ...addingFaults(source.values(own), surviving)];
+  for (const { kind, text } of (await source.load(fixed)).scenario.expect)
+    if (kind !== 'bound') throw new UsageError(`--slo takes a bound such as p99(app) < 200ms, not "${text}"`);
+  return fixed;
+}
+
+/** Replaces the file's expectations by the SLO. */
+const expecting = (slo: readonly string[]): readonly Setting[] => [
+  { path: 'expect', value: '[]' },
+  ...slo.map((value, i) => ({ path: `expect.${i}`, value, before: '--slo ', literal: true })),
+];
+
+/** Appends permanent faults to those of the file. */
+function addingFaults(values: readonly Setting[], surviving: readonly string[]): readonly Setting[] {
+  const { length } = values.filter(({ path }) => /^faults\.\d+\.at$/.test(path));
+  const added = surviving.map((text, i) => ({
+    path: `faults.${length + i}`,
+    value: faultOf(text),
+    before: '--surviving sets ',
+  }));
+  return length === 0 && added.length > 0 ? [{ path: 'faults', value: '[]' }, ...added] : added;
+}
+
+/** `slow(api/1, by=3)` as an entry of the section `faults`. */
+function faultOf(text: string): string {
+  const read = parseExpression(text);
+  if (!read.ok || read.value.kind !== 'call' || read.value.args.length === 0)
+    throw new UsageError(`--surviving takes a fault such as crash(api/1) or slow(db/1, by=3), not "${text}"`);
+  const { name, args } = read.value;
+  const nodes = args.filter((each) => each.name === undefined).map(({ value }) => show(value));
+  const options = args.map((each) => (each.name === undefined ? '' : `, ${each.name}: ${show(each.value)}`));
+  return `{ at: 0s, ${name}: ${nodes.length === 1 ? nodes[0] : `[${nodes.join(', ')}]`}${options.join('')} }`;
+}
+
+/** The number that `--vary` names. Throws {@link UsageError}. */
+export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
+  const read = parseVary(vary, (path) => {
+    const known = whatStandsAt(source.loadAgain(fixed), path);
+    const set = [...fixed, ...source.values(fixed)].findLast((setting) => setting.path === path)?.value;
+    return { ...known, text: set ?? source.valueAt(path) ?? known.text };
+  });
+  if (!read.ok) throw new UsageError(formatInOption('--vary', vary, read.problem));
+  const { whole, open, to } = read.value;
+  const at = (number: number) => [...fixed, ...axisOf(read.value).settingsAt(number)];
+  source.loadAgain(at(to)); // throws if that is impossible
+  // A fault that names api/3 needs three nodes.
+  let { from } = read.value;
+  while (whole && open && !accepts(source, at(from))) from++;
+  return axisOf({ ...read.value, from });
+}
+
+/** Default and limits of a path that is not in the file. */
+function whatStandsAt({ scenario, models }: LoadedScenario, path: string): Current {
+  const [section, group, key, param] = path.split('.');
+  if (section !== 'nodes' && section !== 'clients') return { text: undefined };
+  if (key === 'count') return { text: '1' };
+  const model = models.get(scenario.nodes.find(({ name }) => name === group)?.model ?? '');
+  const params = (model?.params ?? {}) as Readonly<Record<string, ParamSpec>>;
+  const spec = key === 'params' && section === 'nodes' ? params[param ?? ''] : undefined;
+  if (spec === undefined) return { text: undefined };
+  const text = String(spec.default);
+  return spec.kind === 'count' ? { text, min: spec.min, max: spec.max } : { text };
+}

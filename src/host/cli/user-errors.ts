@@ -1,0 +1,18 @@
+/** Distinguishes users' errors from bugs in Foretell. */
+import { quoted } from '../../experiment/seeds.js';
+import { InvariantViolation } from '../../kernel/invariant.js';
+import { describeThrown, ModelMistake, placeInModel } from '../../kernel/thrown.js';
+import { UsageError } from './exit.js';
+
+const REPEATABLE =
+  'A model may draw from ctx.random and read its node’s clocks; Math.random(), Date.now() and variables of its module differ from run to run.';
+
+/** The message for an error in the command, in `file` or in a model; `undefined` for bugs. */
+export function mistakeOf(error: unknown, file = 'FILE'): string | undefined {
+  if (error instanceof UsageError) return error.message;
+  if (error instanceof ModelMistake)
+    return `${file}: ${error.message} ${REPEATABLE}\nhint: foretell determinism ${quoted(file)} shows more of both runs`;
+  // Errors of a model during a run are part of its outcome; this one was thrown before or after a run.
+  const isOurs = error instanceof InvariantViolation || placeInModel(error)?.isUsers !== true;
+  return isOurs ? undefined : `${file}: a model threw ${describeThrown((error as Error).cause ?? error)}`;
+}

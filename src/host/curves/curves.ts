@@ -1,0 +1,114 @@
+/** Miss-ratio curves: replays a trace, batch by batch, through every policy at every size. */
+import type { PolicyName } from '../../../models/kit/eviction/index.js';
+import type { CacheRow } from '../../analysis/results/curves.js';
+import { che, type KeyClass } from '../../analysis/stats/theory.js';
+import { createStreams } from '../../kernel/random.js';
+import { lotOf } from '../traces/key-map.js';
+import { BATCH, READ, type Requests } from '../traces/requests.js';
+import { Census } from './census.js';
+import { LruLog } from './lru-log.js';
+import { type Plan, Point } from './point.js';
+
+export interface Asked extends Plan {
+  readonly policies: readonly PolicyName[];
+  /** In ascending order; bytes or entries, as the settings say. */
+  readonly sizes: readonly number[];
+  /** The number of requests at the start that fill the caches, but are not counted. */
+  readonly warmUp: number;
+}
+
+export class Curves {
+  readonly census = new Census();
+  /** The reads that count, and the sum of their sizes. */
+  requests = 0;
+  bytes = 0;
+  /** Writes and deletes in the trace. */
+  changes = 0;
+  readonly asked: Asked;
+  private readonly points: readonly Point[];
+  /** The points with caches of their own; the others are in `lru`. */
+  private readonly separate: readonly Point[];
+  private readonly lru: LruLog | undefined;
+  private readonly salt: number;
+  private readonly lots = new Float64Array(BATCH);
+  private readonly indices = new Int32Array(BATCH);
+
+  /** @param first the first batch, which shows how large entries are; it is not replayed */
+  constructor(asked: Asked, first: Requests) {
+    const entrySize = asked.settings.bytes ? typicalSize(first) : 1;
+    this.asked = asked;
+    this.salt = 1 + Math.floor(createStreams(asked.seed).named('sample')() * 2 ** 30);
+    this.points = asked.sizes.flatMap((size) =>
+      asked.policies.map((policy) => new Point(policy, size, entrySize, asked)),
+    );
+    const shared = this.points.filter(({ policy, rate }) => policy === 'lru' && rate === 1 && isPlain(asked));
+    this.separate = this.points.filter((point) => !shared.includes(point));
+    this.lru = shared.length > 0 ? new LruLog(shared, asked.settings.bytes === true) : undefined;
+  }
+
+  /** Times are in ns from 0. */
+  add(batch: Requests): void {
+    const { lots, asked } = this;
+    const countFrom = asked.warmUp - this.census.requests;
+    this.census.add(batch);
+    for (let i = 0; i < batch.length; i++) {
+      if (asked.sample < 1) lots[i] = lotOf(batch.keys[i]!, this.salt);
+      if (batch.operations[i] !== READ) this.changes++;
+      if (i < countFrom || (asked.operations && batch.operations[i] !== READ)) continue;
+      this.requests++;
+      this.bytes += batch.sizes[i]!;
+    }
+    this.lru?.replay(batch, countFrom);
+    let [rate, indices] = [0, this.indices];
+    for (const point of this.separate) {
+      if (point.rate !== rate) [rate, indices] = [point.rate, this.below(point.rate, batch.length)];
+      point.replay({ batch, indices, lots, countFrom });
+    }
+  }
+
+  /**
+   * The figures so far, by policy and size.
+   *
+   * @param popularity of the keys, for Che's approximation
+   * @param sized whether requests have sizes
+   */
+  rows(popularity: readonly KeyClass[], sized: boolean): CacheRow[] {
+    const { requests, bytes, asked } = this;
+    const theory = new Map(asked.sizes.map((size) => [size, isPlain(asked) ? che(popularity, size) : null]));
+    return asked.policies
+      .flatMap((policy) => this.points.filter((point) => point.policy === policy))
+      .map((point) => {
+        const { count, ratio, low, high } = point.estimate(point.misses, requests);
+        const byBytes = sized ? point.estimate(point.bytesMissed, bytes) : undefined;
+        return {
+          ...{ policy: point.policy, size: point.size, requests, misses: count, missRatio: ratio, low, high },
+          bytes: sized ? bytes : null,
+          bytesMissed: byBytes?.count ?? null,
+          byteMissRatio: byBytes?.ratio ?? null,
+          byteLow: byBytes?.low ?? null,
+          byteHigh: byBytes?.high ?? null,
+          refused: point.refused,
+          sample: point.rate,
+          che: theory.get(point.size) ?? null,
+        };
+      });
+  }
+
+  /** The indices of the requests whose keys are in a sample. */
+  private below(rate: number, length: number) {
+    const { lots, indices } = this;
+    let count = 0;
+    for (let i = 0; i < length; i++) if (lots[i]! < rate) indices[count++] = i;
+    return indices.subarray(0, count);
+  }
+}
+
+/** Whether every request is a read, every miss is stored, and nothing expires. */
+const isPlain = ({ operations, settings: { ttl, admitAfter, admitShare, admitSize } }: Plan): boolean =>
+  !(operations || ttl || admitAfter || admitShare || admitSize);
+
+/** The size of the entry that a random byte belongs to, on average. */
+function typicalSize({ sizes, length }: Requests): number {
+  const some = sizes.subarray(0, length);
+  return some.reduce((sum, size) => sum + size * size, 0) / some.reduce((sum, size) => sum + size, 0) || 1;
+}

@@ -1,0 +1,124 @@
+/**
+ * One point of a miss-ratio curve: a policy at a size, over all keys or a sample of them.
+ *
+ * A sample is SHARDS (C. Waldspurger et al., FAST 2015; for any policy: USENIX ATC 2017): a cache of a share of the size
+ * gets the same share of the keys. Misses are divided by the expected number of requests, not by those in the sample,
+ * which depends on a few hot keys. The sample is cut into independent parts, whose spread gives the error.
+ */
+import {
+  createKeyCache,
+  type KeyCache,
+  POLICIES,
+  type PolicyName,
+  PREFETCH,
+  type Settings,
+} from '../../../models/kit/eviction/index.js';
+import { mean, meanInterval } from '../../analysis/stats/interval.js';
+import { sumOf } from '../../kernel/collect.js';
+import { createStreams } from '../../kernel/random.js';
+import { READ, type Requests, WRITE } from '../traces/requests.js';
+
+const PARTS = 8;
+/** A smaller cache no longer behaves like the large one, so its sample is raised. */
+const ENTRIES_MIN = 200;
+
+export interface Plan {
+  readonly settings: Omit<Settings, 'capacity'>;
+  readonly seed: string;
+  /** The share of the keys to simulate. */
+  readonly sample: number;
+  /** Whether writes store and deletes remove; otherwise each request is a read. */
+  readonly operations: boolean;
+}
+
+/** Some requests of a batch, whose times are in ns. */
+export interface Selection {
+  readonly batch: Requests;
+  readonly indices: Int32Array;
+  /** For each request of the batch, a number in [0, 1) that follows from its key. */
+  readonly lots: Float64Array;
+  /** The index at which the warm-up ends. */
+  readonly countFrom: number;
+}
+
+export const needsOf = (policy: PolicyName) => POLICIES.find(({ name }) => name === policy)!.needs;
+
+export class Point {
+  readonly policy: PolicyName;
+  readonly size: number;
+  /** The share of the keys that is simulated. */
+  readonly rate: number;
+  /** By part. */
+  readonly misses: Float64Array;
+  readonly bytesMissed: Float64Array;
+  /** Refusals, if the point is replayed by `LruLog`. */
+  tooLarge = 0;
+  private readonly caches: readonly KeyCache[];
+  private readonly bytes: boolean;
+  private readonly operations: boolean;
+  private readonly timed: boolean;
+
+  /** @param entrySize a typical entry, in the unit of `size` */
+  constructor(
+    policy: PolicyName,
+    size: number,
+    entrySize: number,
+    { settings, seed, sample, operations }: Plan,
+  ) {
+    const small = Math.ceil(Math.max((size * sample) / PARTS, ENTRIES_MIN * entrySize));
+    // Pages, overheads and background work of real programs do not shrink with the cache.
+    const [parts, capacity] = small * PARTS < size && needsOf(policy) !== 'time' ? [PARTS, small] : [1, size];
+    this.policy = policy;
+    this.size = size;
+    this.rate = (parts * capacity) / size;
+    this.misses = new Float64Array(parts);
+    this.bytesMissed = new Float64Array(parts);
+    const random = createStreams(seed).named(`${policy}/${size}`);
+    this.caches = Array.from({ length: parts }, () =>
+      createKeyCache(policy, { ...settings, capacity, sample: capacity / size, random }),
+    );
+    this.bytes = settings.bytes === true;
+    this.operations = operations;
+    this.timed = operations || settings.ttl !== undefined || needsOf(policy) === 'time';
+  }
+
+  /** Entries that the policy did not store, scaled up to all keys. */
+  get refused(): number {
+    return Math.round((this.tooLarge + sumOf(this.caches, ({ refused }) => refused)) / this.rate);
+  }
+
+  replay({ batch, indices, lots, countFrom }: Selection): void {
+    const { keys, sizes, times, operations, ttls, next } = batch;
+    const { caches, rate, misses, bytesMissed } = this;
+    for (let n = 0; n < indices.length; n++) {
+      const i = indices[n]!;
+      const part = rate === 1 ? 0 : ((lots[i]! / rate) * PARTS) | 0;
+      const cache = caches[part]!;
+      if (rate === 1 && i % PREFETCH === 0) cache.prefetch(keys, i);
+      const size = this.bytes === true ? sizes[i]! : 1;
+      if (this.timed === true) cache.advance(times[i]!);
+      const operation = this.operations === true ? operations[i] : READ;
+      const ttl = this.operations === true && ttls[i]! > 0 ? ttls[i]! * 1e9 : undefined;
+      if (operation === WRITE) cache.insert(keys[i]!, size, next[i], ttl);
+      else if (operation !== READ) cache.remove(keys[i]!);
+      else if (!cache.request(keys[i]!, size, next[i], ttl) && i >= countFrom) {
+        misses[part]!++;
+        bytesMissed[part]! += sizes[i]!;
+      }
+    }
+  }
+
+  /** Scales `misses` or `bytesMissed` up to all keys: the count, its share of `total`, and the share's 95 % interval. */
+  estimate(parts: Float64Array, total: number) {
+    const counts = Array.from(parts, (each) => (each * parts.length) / this.rate);
+    const count = Math.min(total, Math.round(mean(counts)));
+    const interval = meanInterval(counts);
+    const share = (of: number) => Math.max(0, Math.min(1, of / total));
+    return {
+      count,
+      ratio: share(count),
+      low: interval ? share(interval.low) : null,
+      high: interval ? share(interval.high) : null,
+    };
+  }
+}

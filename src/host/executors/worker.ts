@@ -1,0 +1,39 @@
+/**
+ * A worker thread: receives a seed, with its scenario if that has changed, and answers with the outcome of the run.
+ * Loads the models itself.
+ */
+import { parentPort, workerData } from 'node:worker_threads';
+import { type Point, type RunOptions, runJob } from '../../experiment/run-one.js';
+import { invariant } from '../../kernel/invariant.js';
+import { withWords } from '../../language/outside.js';
+import { loadModels } from '../files/model-files.js';
+
+export interface Ask {
+  readonly seed: string;
+  /** `undefined` if it has not changed. */
+  readonly point: Omit<Point, 'models'> | undefined;
+}
+
+/** `threw` is a bug in Foretell, because errors of models are part of a run's outcome. */
+export type Answer = ReturnType<typeof runJob> | { readonly kind: 'threw'; readonly error: unknown };
+
+invariant(parentPort !== null, 'this module is the start of a worker thread');
+const port = parentPort;
+const options = workerData as RunOptions;
+let ready: Point | undefined;
+
+port.on('message', async (ask: Ask | 'end') => {
+  if (ask === 'end') process.exit(); // ends only this thread
+  const { seed, point } = ask;
+  try {
+    if (point !== undefined) {
+      const { models, words, problems } = await loadModels(point.modelFiles);
+      if (problems.length > 0) throw new Error(problems.join('; '));
+      ready = { ...withWords(point, words), models };
+    }
+    invariant(ready !== undefined, 'the first seed comes with its scenario');
+    port.postMessage(runJob(ready, seed, options) satisfies Answer);
+  } catch (error) {
+    port.postMessage({ kind: 'threw', error } satisfies Answer);
+  }
+});

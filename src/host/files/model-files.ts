@@ -1,0 +1,125 @@
+/**
+ * Loads models and words from modules. Every thread loads its own, because functions cannot be sent between threads.
+ */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { type OwnWord, type OwnWords, WORD_KINDS } from '../../language/outside.js';
+import { didYouMean } from '../../language/suggest.js';
+import type { AnyModel, ParamSpec } from '../../model/index.js';
+import * as exported from '../../model/index.js';
+import type { ModelFiles, Models } from '../../scenario/source.js';
+
+export interface LoadedModels {
+  readonly models: Models;
+  readonly words: OwnWords;
+  /** Errors in the user's modules, one line each with the path. */
+  readonly problems: readonly string[];
+}
+
+export async function loadModels({ own, words: wordFiles }: ModelFiles): Promise<LoadedModels> {
+  const { builtinModels } = await import('../../../models/index.js');
+  const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
+  const problems: string[] = [];
+  for (const { path, url } of own) {
+    const found = await import(url).then(modelIn, notLoaded);
+    if (typeof found === 'string') problems.push(`${path}: ${found}`);
+    else models.set(path, found);
+  }
+  const words: OwnWord[] = [];
+  for (const { path, url } of wordFiles) {
+    const found = await import(url).then(wordIn, notLoaded);
+    if (typeof found === 'string') problems.push(`${path}: ${found}`);
+    else words.push(found);
+  }
+  return { models, words: byKind(words), problems };
+}
+
+export const byKind = (words: readonly OwnWord[]): OwnWords =>
+  Object.fromEntries(WORD_KINDS.map((kind) => [kind, words.filter(({ word }) => word === kind)]));
+
+/** The word that a module exports, or an error. */
+export function wordIn(module: object): OwnWord | string {
+  const found = Object.values(module).filter((value): value is OwnWord =>
+    WORD_KINDS.some((kind) => (value as Partial<OwnWord> | null)?.word === kind),
+  );
+  if (found.length === 1) return found[0]!;
+  return `exports ${found.length} words; expected exactly one, made by defineWord('fault', { … })`;
+}
+
+/** The model that a module exports, or an error. */
+export function modelIn(module: object): AnyModel | string {
+  const found = Object.values(module).filter(isModel);
+  const [model] = found;
+  if (found.length !== 1 || model === undefined)
+    return `exports ${found.length} models; expected exactly one, made by defineModel({ … })`;
+  const params = Object.entries(model.params as Partial<Record<string, Partial<ParamSpec>>>);
+  // `duration('50ms')` returns a measure.
+  const measure = params.find(([, spec]) => spec?.default === undefined);
+  return measure === undefined
+    ? model
+    : `parameter ${measure[0]} has no default, or no words about it, as in duration('50ms', 'time between two saves')`;
+}
+
+/** Explains why a module could not be loaded. */
+export function notLoaded(error: unknown): string {
+  if (!(error instanceof Error)) return `cannot be loaded: ${String(error)}`;
+  if (error.message.startsWith('Directory import')) return 'this is a folder; name the file in it';
+  const typeScript = ofTypeScript(error);
+  if (typeScript !== undefined) return typeScript;
+  return `cannot be loaded: ${error.message}${placeOf(error)}${meantBy(error)}`;
+}
+
+/** A hint for TypeScript modules, which test runners can load but Node alone cannot. */
+function ofTypeScript({ message }: Error): string | undefined {
+  if (/Unknown file extension "\.[cm]?tsx?"/.test(message))
+    return `Node ${process.versions.node} loads no TypeScript: use Node 22.18 or later, or compile the model to JavaScript and name that`;
+  const [, missing] = /Cannot find module '(.+?)' imported from .*\.[cm]?ts$/.exec(message) ?? [];
+  const meant =
+    missing === undefined ? undefined : [missing.replace(/\.js$/, '.ts'), `${missing}.ts`].find(existsSync);
+  if (missing === undefined || meant === undefined) return undefined;
+  return `imports ${basename(missing)}, which is not there; did you mean ${basename(meant)}? Node wants the names of files as they are`;
+}
+
+/** `own.js:12:3` */
+const PLACE = /[^/\\\s(]+\.[cm]?[jt]s:\d+(?::\d+)?/;
+
+/** The position of an error in the user's module. For syntax errors Node reports it only with `node --check`. */
+function placeOf({ name, stack = '' }: Error): string {
+  const own = stack.split('\n').find((line) => PLACE.test(line) && !/node:|node_modules/.test(line));
+  const place = own && PLACE.exec(own)?.[0];
+  if (place !== undefined) return ` (${place})`;
+  return name === 'SyntaxError' ? ' (node --check shows where)' : '';
+}
+
+/** Node's errors for `import` and `export` in a CommonJS file, which is the default of `npm init`. */
+const TAKEN_FOR_SCRIPT = /Cannot use import statement outside a module|Unexpected token 'export'/;
+
+/** A hint for solving it: for a missing import, the existing or the most similar name. */
+function meantBy({ message }: Error): string {
+  if (TAKEN_FOR_SCRIPT.test(message))
+    return '; let its name end in .mjs, or write "type": "module" in package.json';
+  if (message.includes("Cannot find package 'foretell'"))
+    return '; Node looks for it from the folder of that file upwards: run npm install there with the path of Foretell’s folder or .tgz file';
+  const [, name] = /'foretell\/model' does not provide an export named '(\w+)'/.exec(message) ?? [];
+  if (name === undefined) return '';
+  const known = Object.keys(exported).toSorted();
+  return `; ${didYouMean(name, known) ?? `it has ${known.join(', ')}`}`;
+}
+
+/** The path of a model relative to `folder`, from the path that `file` has for it. */
+export function modelPathFrom(folder: string, file: string, model: string): string {
+  if (!model.startsWith('.')) return model;
+  const path = relative(folder, join(dirname(file), model)).replaceAll('\\', '/');
+  return path.startsWith('.') ? path : `./${path}`;
+}
+
+function isModel(value: unknown): value is AnyModel {
+  if (typeof value !== 'object' || value === null) return false;
+  const { name, params, init, on } = value as Record<string, unknown>;
+  return (
+    typeof name === 'string' &&
+    typeof init === 'function' &&
+    typeof on === 'object' &&
+    typeof params === 'object'
+  );
+}

@@ -1,0 +1,125 @@
+/** Loads a scenario file together with the models it names: built-in ones, and files such as `./model.js`. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chartNames } from '../../../reports/charts/index.js';
+import { invariant } from '../../kernel/invariant.js';
+import { UsageError } from '../../kernel/thrown.js';
+import { readDocument } from '../../language/document.js';
+import { excerptOf } from '../../language/keys/trace.js';
+import { formatProblems } from '../../scenario/format-problems.js';
+import { parseScenario, prepare } from '../../scenario/parse.js';
+import { type Setting, textAt, valuesIn } from '../../scenario/settings.js';
+import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
+import type { Decompressors } from './decompress.js';
+import { type LoadedModels, loadModels } from './model-files.js';
+import { readText } from './read-write.js';
+import { readKeys } from './trace-file.js';
+
+/** The parser's limit, checked before a large file is read. */
+const MAX_SCENARIO_BYTES = 2 ** 20;
+
+/** Limit for data files of a scenario, such as arrival traces. */
+const MAX_DATA_BYTES = 64 * 2 ** 20;
+
+/** Opens a scenario file. Throws {@link UsageError} if it cannot be read. */
+export function openScenario(file: string): ScenarioFile {
+  const text = readText(file, MAX_SCENARIO_BYTES);
+  const data = new Map<string, string | undefined>();
+  const own = new Map<string, string>();
+  const known = new Map<string, Pick<LoadedModels, 'models' | 'words'>>();
+  const prepared = new WeakMap<LoadedModels['words'], ReturnType<typeof prepare>>();
+  const wordFiles = modulesIn(wordPaths(text), dirname(file));
+  let decompressors: Decompressors | undefined;
+  const readFile = (path: string) => {
+    if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
+    return data.get(path);
+  };
+  const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
+    const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
+    return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), words: wordFiles };
+  };
+  const knownModels = (modelFiles: ModelFiles) => {
+    const models = known.get(JSON.stringify(modelFiles));
+    invariant(models !== undefined, 'models are loaded before a scenario that names them');
+    return models;
+  };
+  const parse = (
+    { models, words }: Pick<LoadedModels, 'models' | 'words'>,
+    modelFiles: ModelFiles,
+    settings: readonly Setting[],
+  ): LoadedScenario => {
+    const options = { file, models, words, readFile, charts: chartNames, settings };
+    if (!prepared.has(words)) prepared.set(words, prepare(text, options));
+    const parsed = parseScenario(text, options, prepared.get(words));
+    if (!parsed.ok) throw new UsageError(formatProblems(parsed.problems, text));
+    const { scenario, sweep, hunt } = parsed;
+    return { scenario, models, modelFiles, words, sweep, hunting: hunt };
+  };
+  return {
+    file,
+    async load(settings = []) {
+      if ([text, ...settings.map(({ value }) => value)].some((each) => /\btrace\s*\(/.test(each)))
+        decompressors ??= await (await import('./decompress.js')).loadDecompressors();
+      const modelFiles = modelFilesOf(settings);
+      const key = JSON.stringify(modelFiles);
+      if (!known.has(key)) {
+        const { problems, ...loaded } = await loadModels(modelFiles);
+        if (problems.length > 0) throw new UsageError(problems.join('\n'));
+        for (const { path } of [...modelFiles.own, ...modelFiles.words])
+          own.set(path, readFileSync(resolve(dirname(file), path), 'utf8'));
+        known.set(key, loaded);
+      }
+      return parse(knownModels(modelFiles), modelFiles, settings);
+    },
+    loadAgain(settings) {
+      const modelFiles = modelFilesOf(settings);
+      return parse(knownModels(modelFiles), modelFiles, settings);
+    },
+    loadWith: (models, settings, words = {}) => parse({ models, words }, modelFilesOf(settings), settings),
+    modelFiles: modelFilesOf,
+    valueAt: (path) => textAt(text, path),
+    values: (settings) => valuesIn(text, settings),
+    sources: () => [
+      [file, text],
+      ...[...data].map(([path, content]) => [path, content ?? ''] as const),
+      ...own,
+    ],
+  };
+}
+
+/** Loads and parses a scenario file. Throws {@link UsageError} with all problems of the file. */
+export const loadScenario = async (
+  file: string,
+  settings: readonly Setting[] = [],
+): Promise<LoadedScenario> => openScenario(file).load(settings);
+
+function readData(absolute: string, decompressors: Decompressors | undefined): string | undefined {
+  const excerpt = excerptOf(absolute);
+  if (excerpt !== undefined) return isFile(excerpt.path) ? readKeys(excerpt, decompressors) : undefined;
+  const readable = isFile(absolute) && statSync(absolute).size <= MAX_DATA_BYTES;
+  return readable ? readFileSync(absolute, 'utf8') : undefined;
+}
+
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
+/** Finds paths of models, as in `model: ./mine.js`. The parser reports misplaced and missing ones. */
+const modelPaths = (text: string): readonly string[] =>
+  [...text.matchAll(/\bmodel:\s*["']?(\.{1,2}\/[^\s"',}]+)/g)].map((match) => match[1]!);
+
+/** Finds paths in the section `words`. */
+function wordPaths(text: string): readonly string[] {
+  if (!text.includes('words')) return [];
+  const read = readDocument(text);
+  const root = read.ok && read.root.kind === 'map' ? read.root.entries : [];
+  const words = root.find(({ key }) => key === 'words')?.value;
+  return words?.kind === 'list'
+    ? words.items.flatMap((item) => (item.kind === 'scalar' ? [item.text] : []))
+    : [];
+}
+
+const modulesIn = (paths: readonly string[], folder: string): readonly ModuleFile[] =>
+  [...new Set(paths)]
+    .map((path) => ({ path, absolute: resolve(folder, path) }))
+    .filter(({ absolute }) => existsSync(absolute))
+    .map(({ path, absolute }) => ({ path, url: pathToFileURL(absolute).href }));

@@ -1,0 +1,74 @@
+/** Opens cache traces, compressed or not, for `foretell cache` and for `keys: trace(…)`. */
+import { closeSync, openSync, readSync } from 'node:fs';
+import { UsageError } from '../../kernel/thrown.js';
+import { type Excerpt, packKeys } from '../../language/keys/trace.js';
+import type { Stated } from '../traces/columns.js';
+import { readTrace, type Trace } from '../traces/trace.js';
+import type { Decompressors } from './decompress.js';
+import { reason } from './read-write.js';
+
+const CHUNK_BYTES = 2 ** 16;
+
+interface Opening extends Stated {
+  readonly decompressors: Decompressors | undefined;
+  /** How to name the columns. */
+  readonly hint: string;
+  /** Called with the number of the file's bytes that were read so far. */
+  readonly onRead?: (bytes: number) => void;
+}
+
+/** `-` is the standard input. Reading throws {@link UsageError} if the file cannot be read. */
+export const openTrace = (path: string, opening: Opening): Trace =>
+  readTrace(path, contentOf(path, opening), opening, opening.hint);
+
+/** The keys of a trace's first requests, as a scenario holds them. Throws {@link UsageError} for a broken line among them. */
+export function readKeys(
+  { path, requests, column }: Excerpt,
+  decompressors: Decompressors | undefined,
+): string {
+  const trace = openTrace(path, {
+    columns: column === 0 ? undefined : { key: [column] },
+    decompressors,
+    hint: 'name the column of the keys, as in trace("file.csv", column=2)',
+  });
+  const keys: number[] = [];
+  for (const batch of trace)
+    for (const key of batch.keys.subarray(0, batch.length))
+      if (keys.push(key) === requests) return packKeys(keys);
+  if (trace.broken !== undefined) throw new UsageError(trace.broken.message);
+  return packKeys(keys);
+}
+
+function* contentOf(path: string, { decompressors, onRead }: Opening): Generator<Uint8Array> {
+  let file = 0;
+  try {
+    if (path !== '-') file = openSync(path, 'r');
+    const buffer = Buffer.alloc(CHUNK_BYTES);
+    const first = fill(file, buffer);
+    const chunks = (function* () {
+      for (let length = first, bytes = 0; length > 0; length = fill(file, buffer)) {
+        bytes += length;
+        onRead?.(bytes);
+        yield new Uint8Array(buffer.buffer, buffer.byteOffset, length);
+      }
+    })();
+    const magic = buffer.toString('hex', 0, 4);
+    // A zstd file may begin with a skippable frame, as those of pzstd do.
+    const kind = /^1f8b08[01]/.test(magic) ? 'gzip' : /^(28b52ffd|5.2a4d18)/.test(magic) ? 'zstd' : undefined;
+    if (kind === undefined) yield* chunks;
+    else if (decompressors !== undefined) yield* decompressors[kind](chunks);
+    else throw new UsageError(`${path}: foretell/testing reads no ${kind}; decompress the trace first`);
+  } catch (error) {
+    throw (error as NodeJS.ErrnoException).syscall ? new UsageError(`${path}: ${reason(error)}`) : error;
+  } finally {
+    if (file !== 0) closeSync(file);
+  }
+}
+
+/** Reads until the buffer is full or the file ends, since a pipe gives only what it has. Returns the number of bytes. */
+function fill(file: number, buffer: Buffer): number {
+  let length = 0;
+  for (let more = 1; more > 0 && length < buffer.length; length += more)
+    more = readSync(file, buffer, length, buffer.length - length, null);
+  return length;
+}

@@ -1,0 +1,21 @@
+/** Identifies the build, because only equal builds have equal results. */
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { invariant } from '../../kernel/invariant.js';
+
+/** Relative to the bundle, the sources and the compiled modules. */
+const PLACES = ['.', '../../../dist/bundle', '../../../bundle'];
+
+/** 12 hex digits, from the contents of all files of the bundle. */
+export function buildDigest(): string {
+  const folders = PLACES.map((place) => fileURLToPath(new URL(place, import.meta.url)));
+  const bundle = folders.find(
+    (folder) => existsSync(`${folder}/cli.js`) && existsSync(`${folder}/worker.js`),
+  );
+  invariant(bundle !== undefined, 'Foretell was built');
+  const hash = createHash('sha256');
+  for (const file of readdirSync(bundle).toSorted())
+    hash.update(file).update(readFileSync(`${bundle}/${file}`));
+  return hash.digest('hex').slice(0, 12);
+}

@@ -1,0 +1,82 @@
+/** The queue between a command and its workers: BullMQ on Redis, loaded only if it is used. */
+import { createRequire } from 'node:module';
+import { setTimeout } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { UsageError } from '../../kernel/thrown.js';
+import { buildDigest } from './build.js';
+
+export interface Fleet {
+  readonly bull: typeof import('bullmq');
+  /** Reconnects for ever; commands wait meanwhile. */
+  readonly connection: Redis;
+  /** The address without its password, for messages. */
+  readonly address: string;
+  readonly build: string;
+  /** Name of the queue. It contains the build, so that different builds never work together. */
+  readonly name: string;
+}
+
+export interface SeenWorker {
+  readonly build: string;
+  readonly threads: number;
+}
+
+/** Time between attempts to connect, ms. */
+const RETRY_MS = 250;
+
+/**
+ * Throws a `UsageError` if Redis refuses the password, or does not answer within `patienceMs`.
+ *
+ * @param tell prints a line each time that the connection is lost
+ */
+export async function connect(url: string, tell: (line: string) => void, patienceMs: number): Promise<Fleet> {
+  const address = url.replace(/(^|\/\/)(?!.*:\/\/).*@/, '$1…@');
+  if (!/^rediss?:\/\//.test(url) || !URL.canParse(url))
+    throw new UsageError(
+      `the queue is named by its address, such as redis://localhost:6379, not "${address}"`,
+    );
+  const { bull, io } = packages();
+  const connection = new io.Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
+  let problem = '';
+  const isRefused = () => /NOAUTH|WRONGPASS/.test(problem);
+  connection.on('ready', () => {
+    problem = '';
+  });
+  connection.on('error', ({ message, code }: NodeJS.ErrnoException) => {
+    const isNew = problem === '';
+    problem = code ?? message;
+    if (isNew && !isRefused()) tell(`${address}: no connection (${problem}); trying again`);
+  });
+  for (const until = performance.now() + patienceMs; connection.status !== 'ready'; await setTimeout(5)) {
+    if (!isRefused() && performance.now() < until) continue;
+    connection.disconnect();
+    throw new UsageError(
+      isRefused()
+        ? `${address}: the password is wrong or missing; give it as in redis://:password@host:6379`
+        : `${address}: no Redis answers there (${problem || 'timeout'})`,
+    );
+  }
+  const build = buildDigest();
+  return { bull, connection, address, build, name: `foretell-${build}` };
+}
+
+/** They are CommonJS, and `import()` takes twice as long. */
+function packages(): { readonly bull: Fleet['bull']; readonly io: typeof import('ioredis') } {
+  const require = createRequire(import.meta.url);
+  try {
+    return { bull: require('bullmq'), io: require('ioredis') };
+  } catch {
+    throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
+  }
+}
+
+/** BullMQ puts it into the name of the worker's connection, where senders of all builds see it. */
+export const workerName = ({ build, threads }: SeenWorker): string => `foretell-${build}-threads-${threads}`;
+
+/** The workers of all builds that are connected to the same database. */
+export async function workersAt(connection: Redis): Promise<readonly SeenWorker[]> {
+  const clients = String(await connection.client('LIST'));
+  return [...clients.matchAll(/foretell-([0-9a-f]{12})-threads-(\d{1,3}) .* db=(\d+)/g)]
+    .filter(([, , , db]) => Number(db) === (connection.options.db ?? 0))
+    .map(([, build, threads]) => ({ build: build!, threads: Number(threads) }));
+}

@@ -1,0 +1,104 @@
+/**
+ * The user's own models and words, which travel to the workers by content, with all that they import by relative paths.
+ *
+ * What they import from packages must be installed in the worker's working directory; `foretell` itself always is.
+ */
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { init, parse } from 'es-module-lexer';
+import type { ModelFiles } from '../../scenario/source.js';
+
+export interface Modules {
+  /** `path` as in the scenario; `file` is its key in `texts`. */
+  readonly own: readonly { readonly path: string; readonly file: string }[];
+  readonly words: readonly { readonly path: string; readonly file: string }[];
+  /** By path relative to the folder that holds them all, with `/`. */
+  readonly texts: Readonly<Record<string, string>>;
+}
+
+/** Reads the modules and what they import, from the sender's disk. */
+export async function packModules({ own, words }: ModelFiles): Promise<Modules> {
+  await init();
+  const texts = new Map<string, string>();
+  for (const { url } of [...own, ...words]) collect(fileURLToPath(url), texts);
+  const root = commonFolder([...texts.keys()]);
+  const keyOf = (file: string) => relative(root, file).split(sep).join('/');
+  const named = ({ path, url }: ModelFiles['own'][number]) => ({ path, file: keyOf(fileURLToPath(url)) });
+  return {
+    own: own.map(named),
+    words: words.map(named),
+    texts: Object.fromEntries([...texts].map(([file, text]) => [keyOf(file), text])),
+  };
+}
+
+function collect(file: string, texts: Map<string, string>): void {
+  if (texts.has(file)) return;
+  const text = readFileSync(file, 'utf8');
+  texts.set(file, text);
+  const [imports] = parse(text, file);
+  for (const found of imports) {
+    const name = 'specifier' in found ? found.specifier : undefined;
+    if (name?.startsWith('.')) collect(resolve(dirname(file), name), texts);
+  }
+}
+
+function commonFolder(files: readonly string[]): string {
+  let folder = dirname(files[0] ?? sep);
+  while (files.some((file) => !file.startsWith(folder.endsWith(sep) ? folder : folder + sep)))
+    folder = dirname(folder);
+  return folder;
+}
+
+/**
+ * A folder of this process alone, where the modules of senders are written. Not shared and not to be guessed, as its
+ * content is executed.
+ */
+export function createModuleFolder(): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-models-')));
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
+  // Node looks for a package in the inner folder first.
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  mkdirSync(join(folder, 'sent/node_modules'), { recursive: true });
+  symlinkSync(packageFolder(), join(folder, 'sent/node_modules/foretell'), 'junction');
+  return folder;
+}
+
+/** Writes the modules below that folder, once for each content, and returns where they are. */
+export function unpackModules({ own, words, texts }: Modules, folder: string): ModelFiles {
+  const hash = createHash('sha256').update(JSON.stringify(texts)).digest('hex');
+  const place = join(folder, 'sent', hash);
+  for (const [file, text] of existsSync(place) ? [] : Object.entries(texts)) {
+    const path = inside(place, file);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
+  const placed = ({ path, file }: Modules['own'][number]) => ({
+    path,
+    url: pathToFileURL(inside(place, file)).href,
+  });
+  return { own: own.map(placed), words: words.map(placed) };
+}
+
+function inside(folder: string, file: string): string {
+  const path = resolve(folder, file);
+  if (path.startsWith(folder + sep)) return path;
+  throw new Error(`a module of the queue lies outside of its folder: ${file}`);
+}
+
+/** The folder of this package. */
+function packageFolder(): string {
+  let folder = dirname(fileURLToPath(import.meta.url));
+  while (!existsSync(join(folder, 'package.json'))) folder = dirname(folder);
+  return folder;
+}

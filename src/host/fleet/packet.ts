@@ -1,0 +1,127 @@
+/**
+ * What travels through the queue: chunks of runs to the workers, and their outcomes back.
+ *
+ * In the format of structured clones, as between threads, whose parser executes nothing. Compressed, because histograms
+ * are mostly zeros. Whatever comes from the queue is checked before it is used.
+ */
+import { Deserializer, Serializer } from 'node:v8';
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
+import * as z from 'zod';
+import type { Point, RunOptions } from '../../experiment/run-one.js';
+import type { Outcome } from '../../experiment/runs.js';
+import { UsageError } from '../../kernel/thrown.js';
+import type { Modules } from './modules.js';
+
+/** A scenario with what it loads from outside. */
+export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed'> {
+  readonly modules: Modules;
+}
+
+export interface Chunk {
+  readonly options: RunOptions;
+  readonly points: readonly SentPoint[];
+  /** `point`: index in `points`. */
+  readonly runs: readonly { readonly point: number; readonly seed: string }[];
+}
+
+/** The outcomes of a chunk's first runs, in order; usually of all. */
+export interface Outcomes {
+  readonly outcomes: readonly Outcome[];
+  /** How long the worker took, ms. */
+  readonly took: number;
+}
+
+/** Limit for a packet after decompression. */
+const BYTES_MAX = 2 ** 30;
+const FAST = { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } };
+
+const plain = z.record(z.string(), z.unknown());
+
+const file = z.strictObject({ path: z.string(), file: z.string() });
+
+const chunk = z.strictObject({
+  options: z.strictObject({ queue: z.enum(['fast', 'heap']), shuffleTies: z.boolean() }),
+  points: z.array(
+    z.strictObject({
+      name: z.string(),
+      scenario: plain,
+      cases: plain.optional(),
+      followed: z.string().optional(),
+      modules: z.strictObject({
+        own: z.array(file),
+        words: z.array(file),
+        texts: z.record(z.string(), z.string()),
+      }),
+    }),
+  ),
+  runs: z.array(z.strictObject({ point: z.int().min(0), seed: z.string() })).min(1),
+});
+
+const plains = z.array(z.object({}));
+const map = z.instanceof(Map);
+const ofRun = { digest: z.string().regex(/^[0-9a-f]{16}$/), events: z.int().min(0), faults: plains };
+const ofKind = <S extends z.ZodRawShape>(kind: Outcome['kind'], shape: S) =>
+  z.object({ kind: z.literal(kind), seed: z.string(), ...shape });
+
+const outcome = z.discriminatedUnion('kind', [
+  ofKind('lost', { why: z.string() }),
+  ofKind('pilot', { pilot: z.object({ series: map }) }),
+  ofKind('finished', {
+    summary: z.object({
+      ...ofRun,
+      metrics: z.object({ clients: map, stations: map }),
+      judgements: plains,
+      judged: plains,
+    }),
+  }),
+  ofKind('case', {
+    ...ofRun,
+    operations: z.int().min(0),
+    failures: z.array(z.object({ signature: z.string(), explanation: z.string(), expect: plains })),
+    claims: z.array(z.object({ claim: z.string(), judged: z.number() })),
+    conditions: plains,
+  }),
+]);
+
+const outcomes = z.strictObject({ outcomes: z.array(outcome), took: z.number().min(0) });
+
+/** After `v8.serialize`, typed arrays would come back as views, and one histogram would keep its whole packet in memory. */
+function pack(data: unknown): string {
+  const writer = new Serializer();
+  writer.writeHeader();
+  writer.writeValue(data);
+  return brotliCompressSync(writer.releaseBuffer(), FAST).toString('base64');
+}
+
+export const packChunk = (data: Chunk): string => pack(data);
+export const packOutcomes = (data: Outcomes): string => pack(data);
+
+/** Throws a `UsageError` that names what does not fit. */
+export const unpackChunk = (text: unknown): Chunk => unpack<Chunk>(chunk, text).data;
+
+/** The same, also if these are not the outcomes of these seeds. `bytes`: their size without compression. */
+export function unpackOutcomes(
+  text: unknown,
+  seeds: readonly string[],
+): Outcomes & { readonly bytes: number } {
+  const { data, bytes } = unpack<Outcomes>(outcomes, text);
+  const fits = data.outcomes.length > 0 && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
+  if (!fits) throw new UsageError('the queue returned outcomes of other seeds');
+  return { ...data, bytes };
+}
+
+function unpack<T>(schema: z.ZodType, text: unknown): { readonly data: T; readonly bytes: number } {
+  try {
+    const bytes = brotliDecompressSync(Buffer.from(z.string().parse(text), 'base64'), {
+      maxOutputLength: BYTES_MAX,
+    });
+    const reader = new Deserializer(bytes);
+    reader.readHeader();
+    const data = reader.readValue();
+    schema.parse(data); // its copy has other keys, in another order
+    return { data, bytes: bytes.length };
+  } catch (error) {
+    const why = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
+    throw new UsageError(`the queue holds something that Foretell did not write: ${why}`);
+  }
+}

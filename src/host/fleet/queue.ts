@@ -1,0 +1,138 @@
+/** The sender's side of the queue: adds chunks, returns their results, and counts the workers. */
+import { randomUUID } from 'node:crypto';
+import { setTimeout } from 'node:timers/promises';
+import { UsageError } from '../../kernel/thrown.js';
+import { connect, type Fleet, type SeenWorker, workersAt } from './connect.js';
+
+/** `stalled`: two workers died while they had the chunk. */
+export type Reply =
+  | { readonly kind: 'done'; readonly result: unknown }
+  | { readonly kind: 'stalled' }
+  | { readonly kind: 'failed'; readonly why: string };
+
+export interface ChunkQueue {
+  /** The workers of this build; none while Redis is away. */
+  readonly workers: readonly SeenWorker[];
+  execute(data: string): Promise<Reply>;
+  /** Removes all chunks; they get no reply. A worker that has begun one completes it in vain. */
+  clear(): void;
+  end(): Promise<void>;
+}
+
+/** How long Redis, and workers of this build beside those of another, may take to appear at the start, ms. */
+const PATIENCE_MS = 5000;
+/** How often the sender counts the workers, and looks for results that it missed, ms. */
+const LOOK_EVERY_MS = 1000;
+/** Events contain whole results, so Redis must not keep the default of 10,000. */
+const EVENTS_MAX = 500;
+/** Results of a sender that has died are removed after so many seconds. */
+const KEPT = { age: 600 };
+
+/** Throws a `UsageError` if Redis cannot be used, or if all workers have another build. */
+export async function openQueue(url: string, tell: (line: string) => void): Promise<ChunkQueue> {
+  const fleet = await connect(url, tell, PATIENCE_MS);
+  const { bull, connection, name, build } = fleet;
+  let seen = await firstWorkers(fleet);
+  const queue = new bull.Queue(name, { connection, streams: { events: { maxLen: EVENTS_MAX } } });
+  const events = new bull.QueueEvents(name, { connection });
+  // Both reconnect.
+  queue.on('error', () => {});
+  events.on('error', () => {});
+  await events.waitUntilReady();
+  const chunks = new Map<string, { readonly data: string; readonly reply: (reply: Reply) => void }>();
+  const closing = new AbortController();
+  let told: string | undefined;
+  const tellOnce = (line: string | undefined) => {
+    if (line !== undefined && line !== told) tell(line);
+    told = line;
+  };
+
+  const add = (jobId: string, data: string) =>
+    queue.add('runs', data, { jobId, removeOnComplete: KEPT, removeOnFail: KEPT });
+  const remove = (id: string): void => {
+    if (chunks.delete(id)) queue.remove(id).catch(() => {});
+  };
+  /** Also called for the chunks of other senders. */
+  const ended = (id: string, result: unknown, why?: string): void => {
+    chunks.get(id)?.reply(replyOf(result, why));
+    remove(id);
+  };
+  events.on('completed', ({ jobId, returnvalue }) => ended(jobId, returnvalue));
+  events.on('failed', ({ jobId, failedReason }) => ended(jobId, undefined, failedReason));
+
+  /** A Redis that restarts may have lost events, and its last chunks. */
+  const check = async (id: string, data: string) => {
+    const state = await queue.getJobState(id);
+    if (!chunks.has(id)) return;
+    if (state === 'unknown') await add(id, data);
+    const job = state === 'completed' || state === 'failed' ? await queue.getJob(id) : undefined;
+    if (job !== undefined) ended(id, job.returnvalue, job.failedReason);
+  };
+  const look = async () => {
+    await setTimeout(LOOK_EVERY_MS, undefined, closing);
+    seen = await workersAt(connection);
+    await Promise.all([...chunks].map(([id, { data }]) => check(id, data)));
+    tellOnce(missingWorkers(fleet, seen));
+  };
+  const watch = async () => {
+    while (!closing.signal.aborted)
+      await look().catch(
+        ({ message }: Error) =>
+          closing.signal.aborted || tellOnce(`${fleet.address}: ${message}; trying again`),
+      );
+  };
+  tellOnce(missingWorkers(fleet, seen));
+  void watch();
+
+  return {
+    get workers() {
+      return connection.status === 'ready' ? seen.filter((worker) => worker.build === build) : [];
+    },
+    execute: (data) =>
+      new Promise((reply) => {
+        const id = randomUUID();
+        chunks.set(id, { data, reply });
+        add(id, data).catch(() => {}); // `check` adds it again
+      }),
+    clear() {
+      for (const id of chunks.keys()) remove(id);
+    },
+    async end() {
+      closing.abort();
+      // Without Redis, these may never end.
+      const closed = Promise.allSettled([events.close(), connection.ping().then(() => queue.close())]);
+      await Promise.race([closed, setTimeout(LOOK_EVERY_MS, undefined, { ref: false })]);
+      connection.disconnect();
+    },
+  };
+}
+
+function replyOf(result: unknown, why: string | undefined): Reply {
+  if (why === undefined) return { kind: 'done', result };
+  return why.startsWith('job stalled') ? { kind: 'stalled' } : { kind: 'failed', why };
+}
+
+async function firstWorkers(fleet: Fleet): Promise<readonly SeenWorker[]> {
+  try {
+    for (const until = performance.now() + PATIENCE_MS; ; await setTimeout(LOOK_EVERY_MS / 4)) {
+      const seen = await workersAt(fleet.connection);
+      const missing = missingWorkers(fleet, seen);
+      if (seen.length === 0 || missing === undefined) return seen;
+      if (performance.now() > until) throw new UsageError(missing);
+    }
+  } catch (error) {
+    fleet.connection.disconnect();
+    throw error instanceof UsageError
+      ? error
+      : new UsageError(`${fleet.address}: ${(error as Error).message}`);
+  }
+}
+
+/** What to tell the user if no worker has this build. */
+function missingWorkers({ address, build }: Fleet, seen: readonly SeenWorker[]): string | undefined {
+  const builds = [...new Set(seen.map((worker) => worker.build))].toSorted();
+  if (builds.includes(build)) return undefined;
+  return builds.length === 0
+    ? `waiting for workers; start some with: foretell worker --redis ${address}`
+    : `${address}: the workers have another build of Foretell (${builds.join(', ')}) than this command (${build}); install the same version on all machines, and restart the workers`;
+}

@@ -1,0 +1,142 @@
+/**
+ * Executes runs on other machines: in chunks of half a second, through a queue.
+ *
+ * A chunk whose workers died twice is sent again seed by seed. A seed whose workers died twice is sent once more while
+ * nothing else runs, because a run in another thread may have killed them. If they die again, the seed is lost.
+ */
+import type { Point, RunOptions } from '../../experiment/run-one.js';
+import { DROPPED, type Executor, type Job, type Outcome } from '../../experiment/runs.js';
+import { UsageError } from '../../kernel/thrown.js';
+import { withoutWords } from '../../language/outside.js';
+import { type Modules, packModules } from './modules.js';
+import { packChunk, type SentPoint, unpackOutcomes } from './packet.js';
+import type { ChunkQueue } from './queue.js';
+
+/** Aim for the duration of a chunk, ms: the queue costs about 2 ms for each. */
+const CHUNK_MS = 500;
+/** Chunks per thread that are in the queue, so that no thread waits for the sender. */
+const AHEAD = 3;
+/** Limit for the outcomes of all runs in progress, bytes. Twice as many may wait in memory for a late one (`runAll`). */
+const UNDER_WAY_BYTES = 36 * 2 ** 20;
+/** Limit for the outcomes of a chunk, bytes. */
+const CHUNK_BYTES = UNDER_WAY_BYTES / 3;
+/** How often the sender checks whether it waits in vain, ms. */
+const CHECK_EVERY_MS = 250;
+
+/** A run that was requested and has no outcome yet. */
+interface Waiting {
+  readonly job: Job;
+  readonly isOver: (() => boolean) | undefined;
+  readonly resolve: (outcome: Outcome) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+type Chunk = readonly Waiting[];
+
+export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
+  const pack = createPacker(options);
+  /** Runs that are not in a chunk yet. */
+  const pending: Waiting[] = [];
+  /** Runs that are to be sent while nothing else runs. */
+  const suspects: Waiting[] = [];
+  const sent = new Set<Chunk>();
+  let alone: Chunk = [];
+  /** Of one run of the last chunk. */
+  let cost = { ms: CHUNK_MS, bytes: 1 };
+
+  const threads = () =>
+    Math.max(
+      1,
+      queue.workers.reduce((sum, worker) => sum + worker.threads, 0),
+    );
+  const size = () => Math.ceil(Math.min(CHUNK_MS / cost.ms, CHUNK_BYTES / cost.bytes));
+  const all = () => [...[...sent].flat(), ...suspects, ...pending];
+  const lose = ({ job: { seed }, resolve }: Waiting, why: string) => resolve({ kind: 'lost', seed, why });
+
+  const flush = () => {
+    if (suspects.length > 0 && sent.size === 0) {
+      alone = suspects.splice(0, 1);
+      void send(alone);
+    }
+    if (suspects.length > 0 || sent.has(alone)) return;
+    // A short chunk waits for more runs while all threads have work.
+    while (pending.length >= (sent.size < threads() ? 1 : size())) void send(pending.splice(0, size()));
+  };
+
+  const send = async (chunk: Chunk): Promise<void> => {
+    sent.add(chunk);
+    try {
+      const reply = await queue.execute(await pack(chunk.map(({ job }) => job)));
+      if (!sent.has(chunk)) return; // dropped
+      if (reply.kind === 'failed') throw new UsageError(`a worker cannot run it: ${reply.why}`);
+      if (reply.kind === 'done') accept(chunk, reply.result);
+      else again(chunk);
+    } catch (error) {
+      for (const { reject } of chunk) reject(error);
+    }
+    sent.delete(chunk);
+    setImmediate(flush);
+  };
+
+  const accept = (chunk: Chunk, result: unknown): void => {
+    const { outcomes, took, bytes } = unpackOutcomes(
+      result,
+      chunk.map(({ job }) => job.seed),
+    );
+    cost = { ms: took / outcomes.length, bytes: bytes / outcomes.length };
+    for (const [i, outcome] of outcomes.entries()) chunk[i]!.resolve(outcome);
+    for (let i = outcomes.length; i < chunk.length; i += size()) void send(chunk.slice(i, i + size()));
+  };
+
+  const again = (chunk: Chunk): void => {
+    if (chunk === alone) lose(chunk[0]!, 'its worker died each time');
+    else if (chunk.length === 1) suspects.push(...chunk);
+    else for (const each of chunk) void send([each]);
+  };
+
+  const drop = () => {
+    for (const each of all()) lose(each, DROPPED);
+    queue.clear();
+    sent.clear();
+    [pending.length, suspects.length] = [0, 0];
+  };
+
+  const checking = setInterval(() => {
+    if (queue.workers.length === 0 && all()[0]?.isOver?.()) drop();
+  }, CHECK_EVERY_MS);
+
+  return {
+    get atOnce() {
+      const fitting = Math.floor(UNDER_WAY_BYTES / cost.bytes);
+      return Math.max(2 * threads(), Math.min(fitting, threads() * AHEAD * size()));
+    },
+    get workers() {
+      return queue.workers.length;
+    },
+    run: (job, isOver) =>
+      new Promise<Outcome>((resolve, reject) => {
+        if (pending.push({ job, isOver, resolve, reject }) === 1) setImmediate(flush);
+      }),
+    drop,
+    end() {
+      clearInterval(checking);
+      return queue.end();
+    },
+  };
+}
+
+/** Packs jobs into a chunk. The user's modules are read only once. */
+function createPacker(options: RunOptions): (jobs: readonly Job[]) => Promise<string> {
+  const modules = new Map<string, Promise<Modules>>();
+  const pack = async ({ name, scenario, cases, followed, modelFiles }: Point): Promise<SentPoint> => {
+    const key = JSON.stringify(modelFiles);
+    const packed = modules.get(key) ?? packModules(modelFiles);
+    modules.set(key, packed);
+    return { ...withoutWords({ name, scenario, cases, followed }), modules: await packed };
+  };
+  return async (jobs) => {
+    const points = [...new Set(jobs.map(({ point }) => point))];
+    const runs = jobs.map(({ point, seed }) => ({ point: points.indexOf(point), seed }));
+    return packChunk({ options, points: await Promise.all(points.map(pack)), runs });
+  };
+}

@@ -1,0 +1,92 @@
+/** Takes chunks of runs from the queue, and executes them in threads of its own. */
+import { rmSync } from 'node:fs';
+import type { Point, RunOptions } from '../../experiment/run-one.js';
+import type { Executor, Outcome } from '../../experiment/runs.js';
+import { createWorkerPool } from '../executors/worker-pool.js';
+import { connect, workerName } from './connect.js';
+import { createModuleFolder, unpackModules } from './modules.js';
+import { packOutcomes, type SentPoint, unpackChunk } from './packet.js';
+
+/** Default of {@link WorkerOptions.lock}. */
+export const LOCK_MS = 30_000;
+/** If runs take much longer than the sender has expected, it gets the rest of the chunk back. */
+const CHUNK_MS_MAX = 2000;
+
+export interface WorkerOptions {
+  readonly redis: string;
+  /** Number of threads. */
+  readonly jobs: number;
+  /** Milliseconds without a sign of life until another worker takes over. */
+  readonly lock: number;
+}
+
+export interface FleetWorker {
+  /** Name of its queue, which contains the build. */
+  readonly queue: string;
+  /** Completes the chunks in progress, unless Redis is away, and ends. */
+  end(): Promise<void>;
+}
+
+/**
+ * Waits for Redis as long as it takes.
+ *
+ * @param done called after each chunk with its number of runs
+ * @param tell prints a line about the connection
+ */
+export async function startWorker(
+  { redis, jobs, lock }: WorkerOptions,
+  done: (runs: number) => void,
+  tell: (line: string) => void,
+): Promise<FleetWorker> {
+  const { bull, connection, name, build } = await connect(redis, tell, Infinity);
+  const folder = createModuleFolder();
+  const pools = new Map<string, Executor>();
+
+  const poolFor = (options: RunOptions): Executor => {
+    const key = JSON.stringify(options);
+    const pool = pools.get(key) ?? createWorkerPool(options, jobs);
+    pools.set(key, pool);
+    return pool;
+  };
+
+  const unpack = ({ modules, ...point }: SentPoint): Point => ({
+    ...point,
+    models: new Map(),
+    modelFiles: unpackModules(modules, folder),
+  });
+
+  const worker = new bull.Worker(
+    name,
+    async ({ data }) => {
+      const began = performance.now();
+      const { options, points, runs } = unpackChunk(data);
+      const ready = points.map(unpack);
+      const pool = poolFor(options);
+      const outcomes: Outcome[] = [];
+      for (const { point, seed } of runs) {
+        outcomes.push(await pool.run({ point: ready[point]!, seed }));
+        if (performance.now() - began > CHUNK_MS_MAX) break;
+      }
+      done(outcomes.length);
+      return packOutcomes({ outcomes, took: performance.now() - began });
+    },
+    {
+      connection,
+      name: workerName({ build, threads: jobs }),
+      concurrency: jobs,
+      lockDuration: lock,
+      stalledInterval: lock,
+    },
+  );
+  worker.on('error', () => {}); // it reconnects
+  return {
+    queue: name,
+    async end() {
+      // Without Redis, closing never ends.
+      await Promise.race([worker.close(), new Promise((lost) => connection.once('close', lost))]);
+      connection.disconnect();
+      await Promise.all([...pools.values()].map((pool) => pool.end()));
+      rmSync(folder, { recursive: true });
+    },
+  };
+}

@@ -1,0 +1,67 @@
+/** Builds `dist/page.html`: the markup with its style, its scripts, and the sources of its workers. */
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { deflateSync } from 'node:zlib';
+import { build } from 'esbuild';
+import { escapeHtml, POLICY } from '../../../dist/reports/pages/html.js';
+import { STYLE } from '../../../dist/reports/pages/html-style.js';
+import { licencesOf } from '../licences.js';
+
+const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+const { outputFiles, metafile } = await build({
+  entryPoints: {
+    main: 'src/host/page/main.ts',
+    engine: 'src/host/page/engine/main.ts',
+    painter: 'src/host/page/painter.ts',
+    style: 'src/host/page/style.css',
+  },
+  bundle: true,
+  minify: true,
+  target: 'es2022',
+  legalComments: 'none',
+  define: { VERSION: JSON.stringify(version) },
+  outdir: 'dist',
+  write: false,
+  metafile: true,
+});
+
+/** esbuild escapes `</script`, but not `<!--`, which also changes where a script element ends. */
+const built = (name) =>
+  outputFiles.find(({ path }) => path.endsWith(name)).text.replaceAll('<!--', '\\x3c!--');
+const hashOf = (name) => `'sha256-${createHash('sha256').update(built(name)).digest('base64')}'`;
+const policy = `${POLICY}; script-src ${hashOf('main.js')}; worker-src blob:`;
+
+/** The schema of scenarios without the definitions of results, to which nothing in it refers. */
+function schema() {
+  const { $defs, ...top } = JSON.parse(readFileSync('scenarios/foretell.schema.json', 'utf8'));
+  const used = {};
+  const add = (part) => {
+    for (const [, name] of JSON.stringify(part).matchAll(/"#\/\$defs\/([^"]+)"/g)) {
+      if (name in used) continue;
+      used[name] = $defs[name];
+      add(used[name]);
+    }
+  };
+  add(top);
+  return JSON.stringify({ ...top, $defs: used }).replaceAll('<', '\\u003c');
+}
+
+const PARTS = {
+  policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
+  style: `<style>${STYLE}${built('style.css')}</style>`,
+  scripts: [
+    '<script type="application/json" id="opened">null</script>',
+    `<script>${built('main.js')}</script>`,
+    `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
+    // Vega is large, and is not needed for the first figures.
+    `<script type="text/plain" id="painter">${deflateSync(built('painter.js')).toString('base64')}</script>`,
+    `<script type="application/json" id="schema">${schema()}</script>`,
+    `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,
+  ].join('\n'),
+};
+const markup = readFileSync('src/host/page/page.html', 'utf8');
+writeFileSync(
+  'dist/page.html',
+  markup.replace(/<!-- (\w+) -->/g, (_, name) => PARTS[name]),
+);

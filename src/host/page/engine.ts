@@ -1,0 +1,37 @@
+/**
+ * The engine as the page sees it. It runs in two workers, because a run cannot be interrupted: one is always free for the
+ * problems and the glimpse of the next edit.
+ */
+
+import type { PackedFile } from '../../scenario/source.js';
+import { byId, workerAddress } from './dom.js';
+import type { Reply } from './messages.js';
+import { createWorker } from './worker.js';
+
+/** A worker that has run before is faster than a new one, so it gets this long to end its work. */
+const PATIENCE_MS = { glimpse: 3000, runs: 400 };
+
+export function createEngine(receive: (reply: Reply) => void) {
+  let address: string | undefined;
+  let wantsGlimpse = false;
+  const spawn = () => {
+    address ??= workerAddress(byId('engine').textContent);
+    return new Worker(address);
+  };
+  const quick = createWorker(spawn, PATIENCE_MS.glimpse, (reply) => {
+    if (reply.kind === 'read' || (reply.kind === 'figures' && wantsGlimpse)) receive(reply);
+  });
+  const thorough = createWorker(spawn, PATIENCE_MS.runs, (reply) => {
+    if (reply.kind === 'read') return;
+    wantsGlimpse = false;
+    receive(reply);
+  });
+  return {
+    stop: thorough.stop,
+    run(file: PackedFile, fromLink: boolean): void {
+      wantsGlimpse = true;
+      quick.run({ ...file, fromLink, task: 'glimpse' });
+      thorough.run({ ...file, fromLink, task: 'runs' });
+    },
+  };
+}

@@ -1,0 +1,135 @@
+/**
+ * The replies to a request: its problems, then a glimpse, or the runs of the file followed by more or longer ones.
+ *
+ * No clock decides what is run. Complete and refined results are those of the command that they name.
+ */
+import { builtinModels } from '../../../../models/index.js';
+import { chartNames } from '../../../../reports/charts/index.js';
+import { formatCount } from '../../../analysis/format.js';
+import { createExperiment } from '../../../experiment/experiment.js';
+import { isSystem } from '../../../experiment/is-system.js';
+import { runOne } from '../../../experiment/run-one.js';
+import { settingText } from '../../../experiment/seeds.js';
+import { seedsOf, simulate } from '../../../experiment/simulate.js';
+import { needsPilots, PILOTS, withWarmUp } from '../../../experiment/warm-up.js';
+import type { Problem } from '../../../language/problem.js';
+import { parseScenario } from '../../../scenario/parse.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Setting } from '../../../scenario/settings.js';
+import type { Reply, Request } from '../messages.js';
+import { figuresOf } from './figures.js';
+
+type Asked = Request & { readonly version: string };
+
+const MODELS = new Map(builtinModels.map((model) => [model.name, model]));
+const GLIMPSE_EVENTS = 5000;
+/** Refining ends after this many runs, unless the file asks for more. */
+const RUNS_MAX = 128;
+/** Runs that are too short are made at most this many times as long in one step. */
+const LONGER_MAX = 8;
+/** Limits for what nobody asked for: a design from a link, and longer runs. Events are estimated from the glimpse. */
+const NODES_MAX = 2000;
+const EVENTS_MAX = 5_000_000;
+
+/** `undefined` after a run without a reply, so that the caller can stop. */
+type Replies = Generator<Reply | undefined, void, void>;
+
+export function* replies(request: Asked): Replies {
+  const parsed = parse(request, []);
+  yield { kind: 'read', problems: parsed.ok ? [] : parsed.problems.map(withFileHint) };
+  if (!parsed.ok) return;
+  const { scenario } = parsed;
+  if (scenario.words.length > 0)
+    return yield ended(`Refused: words from ${scenario.words.join(', ')}. ${NO_FILES}.`);
+  const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);
+  if (request.fromLink && nodes > NODES_MAX) return yield tooLarge(formatCount(nodes, 'node'));
+  const start = startOf(scenario);
+  const longest = (start.duration * EVENTS_MAX) / GLIMPSE_EVENTS;
+  if (request.fromLink && scenario.duration > longest)
+    return yield tooLarge(`more than ${formatCount(EVENTS_MAX, 'event')} in a run`);
+  if (request.task === 'runs') return yield* runs(request, scenario, longest);
+  const experiment = experimentOf(request, start, [start.seed], []);
+  experiment.add(runOne(start, MODELS, start.seed));
+  yield figuresOf('glimpse', start, experiment.conclude().report);
+}
+
+/** The scenario up to the time of its first events, without expectations. */
+function startOf(scenario: Scenario): Scenario {
+  const plain: Scenario = { ...scenario, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], judge: [] };
+  const { endedAt } = simulate({ ...plain, maxEvents: GLIMPSE_EVENTS }, MODELS, { seed: plain.seed }).record;
+  const duration = Math.min(Math.max(1e6, endedAt), scenario.duration);
+  return { ...plain, duration, faults: plain.faults.filter(({ at }) => at < duration) };
+}
+
+/**
+ * Replies after 1, 2, 4, … runs, and after those of the file.
+ *
+ * @param longest the duration up to which runs may be made longer, ns
+ * @param settings given if the runs of the file are done
+ */
+function* runs(request: Asked, asked: Scenario, longest: number, settings?: readonly Setting[]): Replies {
+  const seeds = seedsOf(asked.seed, Math.max(asked.runs, RUNS_MAX));
+  const least = settings ? PILOTS : asked.runs;
+  const scenario = withWarmUp(asked, MODELS, seeds.slice(0, least));
+  const experiment = experimentOf(request, scenario, seeds, settings ?? []);
+  for (const seed of seeds) {
+    experiment.add(runOne(scenario, MODELS, seed));
+    yield;
+    const { done } = experiment;
+    const isDue = done === least || Number.isInteger(Math.log2(done));
+    if (!isDue || (settings && done < least)) continue;
+    const { report } = experiment.conclude();
+    yield figuresOf(
+      settings || done > least ? 'refined' : done < least ? 'partial' : 'complete',
+      scenario,
+      report,
+    );
+    if (done < least) continue;
+    const { needs_s = 0 } = report.result.steadiness;
+    const duration_s = Math.floor(Math.min(needs_s, Math.min(LONGER_MAX * asked.duration, longest) / 1e9));
+    if (duration_s * 1e9 > asked.duration) {
+      const longer = [{ path: 'duration', value: `${duration_s}s` }];
+      const parsed = parse(request, longer);
+      if (parsed.ok) return yield* runs(request, parsed.scenario, longest, longer);
+    }
+    // More runs have more pilots, and so another warm-up.
+    if (needsPilots(asked) && least < PILOTS) return yield* runs(request, asked, longest, []);
+  }
+  yield ended(`Done after ${formatCount(seeds.length, 'run')}.`);
+}
+
+function experimentOf(
+  { file, version }: Asked,
+  scenario: Scenario,
+  seeds: readonly string[],
+  settings: readonly Setting[],
+) {
+  const follow = scenario.clients.length === 0 || isSystem(scenario, MODELS) ? 'system' : 'spans';
+  return createExperiment(scenario, MODELS, {
+    file,
+    seeds,
+    version,
+    settings: settings.map(settingText),
+    follow,
+  });
+}
+
+function parse({ file, text, data }: Asked, settings: readonly Setting[]) {
+  const files = new Map(data);
+  return parseScenario(text, {
+    file,
+    models: MODELS,
+    readFile: (path) => files.get(path),
+    charts: chartNames,
+    settings,
+  });
+}
+
+const NO_FILES =
+  'The page runs no code from files or links, and has only the data files that foretell open put into it';
+
+const withFileHint = (problem: Problem): Problem =>
+  /\.([cm]?[jt]s|txt|csv)\b|^"?\.\.?\//.test(problem.received) ? { ...problem, hint: NO_FILES } : problem;
+
+const ended = (why: string): Reply => ({ kind: 'ended', why });
+const tooLarge = (what: string) => ended(`Not started: the link asks for ${what}. Press Run to start it.`);

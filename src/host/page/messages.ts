@@ -1,0 +1,54 @@
+/** What the page and its workers send each other. Plain data. */
+import type { Spec } from '../../../reports/charts/chart.js';
+import type { Layout } from '../../../reports/charts/system/layout.js';
+import type { Block } from '../../../reports/pages/page.js';
+import type { ReportData } from '../../analysis/results/result.js';
+import type { Problem } from '../../language/problem.js';
+import type { PackedFile } from '../../scenario/source.js';
+
+/** What `foretell open` puts into the page. */
+export interface Opened {
+  /** The user's file, if there is one, and the templates. The page opens the first. */
+  readonly starts: readonly (PackedFile & { readonly title: string })[];
+  /** The glimpse of the first, to show while the workers start. */
+  readonly glimpse: Figures | undefined;
+}
+
+/** Replaces the request before it. */
+export interface Sent {
+  readonly id: number;
+  readonly request: Request;
+}
+
+export interface Request extends PackedFile {
+  readonly task: 'glimpse' | 'runs';
+  /** A large design from a link is not run. */
+  readonly fromLink: boolean;
+}
+
+export type Reply =
+  /** The first reply to every request; runs follow if there are no problems. */
+  | { readonly kind: 'read'; readonly problems: readonly Problem[] }
+  | Figures
+  | { readonly kind: 'ended'; readonly why: string };
+
+export interface Figures {
+  readonly kind: 'figures';
+  /** `glimpse`: the start of one run. `partial`, `complete`: some or all of the file's runs. `refined`: more or longer runs. */
+  readonly stage: 'glimpse' | 'partial' | 'complete' | 'refined';
+  readonly report: ReportData;
+  readonly layout: Layout;
+  /** The report's page, without charts. */
+  readonly blocks: readonly Block[];
+  readonly charts: readonly Picture[];
+}
+
+export interface Picture {
+  readonly name: string;
+  readonly title: string;
+  readonly question: string;
+  readonly howToRead: string;
+  readonly spec: Spec;
+}
+
+export type Painted = { readonly svg: string } | { readonly error: string };

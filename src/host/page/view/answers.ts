@@ -1,0 +1,91 @@
+/** The right column: verdict, main figures, and the sections of the report. */
+import { seconds } from '../../../../reports/charts/words.js';
+import { writeBlocks } from '../../../../reports/pages/html.js';
+import type { Block } from '../../../../reports/pages/page.js';
+import { formatCount } from '../../../analysis/format.js';
+import type { Row } from '../../../analysis/results/result.js';
+import { byId, html, refill } from '../dom.js';
+import type { Figures } from '../messages.js';
+import { createCharts } from './charts.js';
+import { tiles } from './tiles.js';
+
+/** Sections that are open at first, and stand above the charts. */
+const FINDINGS = ['failure', 'glance', 'expectations', 'judged', 'story'];
+
+export function createAnswers() {
+  const showCharts = createCharts();
+  let rows: readonly Row[] = [];
+  let kept: readonly Row[] = [];
+  byId('keep').onclick = () => {
+    kept = kept.length === 0 ? rows : [];
+    byId('keep').ariaPressed = String(kept.length > 0);
+    refill(byId('tiles'), tiles(rows, kept));
+  };
+  return {
+    show({ stage, report: { result, detail }, blocks, charts }: Figures): void {
+      const runs = formatCount(result.seeds.length, 'run');
+      const length = seconds(detail.duration_s);
+      rows = result.rows;
+      const verdict = stage === 'glimpse' ? 'unknown' : result.verdict;
+      refill(byId('brief'), [
+        html('b', { class: `tag ${verdict}` }, stage === 'partial' ? `${verdict} so far` : verdict),
+      ]);
+      refill(byId('tiles'), tiles(rows, kept));
+      byId('basis').textContent =
+        `${runs} of ${length}, with 95 % intervals. ${stage === 'glimpse' ? '' : result.steadiness.text}`;
+      if (stage !== 'refined')
+        byId('as-written').textContent =
+          stage === 'complete'
+            ? `The file’s ${runs}, as on the command line: ${result.verdict}, digest ${result.digest}`
+            : 'The runs of the file are not complete yet.';
+      if (stage === 'glimpse') {
+        const text = `A first look: only the first ${length}, warm-up included.`;
+        byId('verdict').innerHTML = writeBlocks([
+          { kind: 'question', text: result.question },
+          { kind: 'verdict', verdict, text, reasons: [] },
+        ]);
+        return;
+      }
+      const [top, ...sections] = sectionsOf(blocks);
+      byId('verdict').innerHTML = writeBlocks(
+        top!.blocks.filter(({ kind }) => kind === 'question' || kind === 'verdict'),
+      );
+      showSections(
+        byId('findings'),
+        sections.filter(({ id }) => FINDINGS.includes(id)),
+      );
+      showSections(
+        byId('tables'),
+        sections.filter(({ id }) => !FINDINGS.includes(id) && id !== 'charts'),
+      );
+      showCharts(charts);
+    },
+  };
+}
+
+interface Section {
+  readonly id: string;
+  readonly text: string;
+  readonly blocks: Block[];
+}
+
+/** The blocks before the first heading, and those under each. */
+function sectionsOf(blocks: readonly Block[]): readonly Section[] {
+  const sections: Section[] = [{ id: '', text: '', blocks: [] }];
+  for (const block of blocks) {
+    if (block.kind === 'heading') sections.push({ ...block, blocks: [] });
+    else sections.at(-1)!.blocks.push(block);
+  }
+  return sections;
+}
+
+/** Sections stay open or closed as the reader left them. */
+function showSections(parent: HTMLElement, sections: readonly Section[]): void {
+  const elements = sections.map(({ id, text, blocks }) => {
+    const details = html('details', { id: `section-${id}` }, html('summary', {}, text));
+    details.insertAdjacentHTML('beforeend', writeBlocks(blocks));
+    details.open = parent.querySelector<HTMLDetailsElement>(`#${details.id}`)?.open ?? FINDINGS.includes(id);
+    return details;
+  });
+  refill(parent, elements);
+}

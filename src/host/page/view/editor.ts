@@ -1,0 +1,77 @@
+/** The editor of the scenario, with the parser's problems in the text and below it. */
+import { autocompletion } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, undo } from '@codemirror/commands';
+import { yaml } from '@codemirror/lang-yaml';
+import { syntaxHighlighting } from '@codemirror/language';
+import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
+import { Transaction } from '@codemirror/state';
+import { EditorView, hoverTooltip, keymap, lineNumbers } from '@codemirror/view';
+import { classHighlighter } from '@lezer/highlight';
+import { capital } from '../../../../reports/charts/words.js';
+import type { Problem } from '../../../language/problem.js';
+import { button, byId, refill } from '../dom.js';
+import { complete, explain } from './hints.js';
+
+/** @param typed gets the text after each change that did not come from `show` */
+export function createEditor(typed: (text: string) => void) {
+  const view = new EditorView({
+    parent: byId('editor'),
+    extensions: [
+      lineNumbers(),
+      history(),
+      yaml(),
+      syntaxHighlighting(classHighlighter),
+      autocompletion({ override: [complete], icons: false }),
+      hoverTooltip(explain),
+      keymap.of([...defaultKeymap, ...historyKeymap]),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': 'Scenario in YAML' }),
+      EditorView.updateListener.of(({ transactions, state }) => {
+        if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
+          typed(state.doc.toString());
+      }),
+    ],
+  });
+
+  function diagnosticOf({ line, column, expected, received, hint }: Problem): Diagnostic {
+    const { doc } = view.state;
+    const { from: start, to: end } = doc.line(Math.min(line, doc.lines));
+    const from = Math.min(start + column - 1, end);
+    const message = `Line ${line}: expected ${expected}; received ${received}. ${capital(hint ?? '')}`;
+    return { from, to: view.state.wordAt(from)?.to ?? end, severity: 'error', message };
+  }
+
+  function goTo(anchor: number): void {
+    view.dispatch({ selection: { anchor: Math.min(anchor, view.state.doc.length) }, scrollIntoView: true });
+    view.focus();
+  }
+
+  return {
+    undo: () => undo(view),
+    show(text: string): void {
+      const old = view.state.doc.toString();
+      if (old === text) return;
+      const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(old !== '')];
+      view.dispatch({ changes: difference(old, text), annotations });
+    },
+    mark(problems: readonly Problem[]): void {
+      const diagnostics = problems.map(diagnosticOf);
+      // The list below takes room from the editor, and could hide the line that is being typed.
+      const scrollIntoView = view.hasFocus && problems.length > 0;
+      view.dispatch(setDiagnostics(view.state, diagnostics), { scrollIntoView });
+      refill(
+        byId('problems'),
+        diagnostics.map(({ message, from }) => button(message, () => goTo(from))),
+      );
+    },
+  };
+}
+
+/** The part that differs, so that the cursor and the scroll position stay. */
+function difference(old: string, text: string) {
+  const shorter = Math.min(old.length, text.length);
+  let [from, tail] = [0, 0];
+  while (from < shorter && old[from] === text[from]) from++;
+  while (from + tail < shorter && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
+  return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
+}

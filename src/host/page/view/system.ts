@@ -1,0 +1,30 @@
+/** The middle column: graph, time, faults and steps. */
+import { seconds } from '../../../../reports/charts/words.js';
+import { byId } from '../dom.js';
+import type { Figures } from '../messages.js';
+import { offerFaults } from './faults.js';
+import { highlight, showGraph } from './graph.js';
+import { createStepper } from './stepper.js';
+import { createTimeline } from './timeline.js';
+
+/** @param add gets a fault in the notation of scenario files */
+export function createSystem(add: (fault: string) => void) {
+  const timeline = createTimeline();
+  const stepper = createStepper(({ time_s, at }) => {
+    timeline.pointAt(time_s);
+    highlight(at);
+  });
+  offerFaults(timeline.now, add);
+  return {
+    show({ stage, report, layout }: Figures): void {
+      const { seed, duration_s } = report.detail;
+      const caveat = report.result.steadiness.kind === 'too short' ? 'too short to trust' : 'no intervals';
+      byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}: ${caveat}`;
+      showGraph(layout);
+      if (stage === 'glimpse') return;
+      // Faults go into the file, so the time stays that of the file if runs are made longer.
+      if (report.result.settings === undefined) timeline.show(report);
+      stepper.show(report, report.result.seeds.length > 1);
+    },
+  };
+}

@@ -1,0 +1,143 @@
+/**
+ * Arbitraries for fast-check: fault plans, workloads, networks, and whole scenarios.
+ *
+ * All drawn values are valid for the scenario and respect the assumptions of its models, so failures are bugs.
+ */
+import type * as fc from 'fast-check';
+import { clusterOf, drawFaults } from '../../experiment/hunt/draw/faults.js';
+import { drawNetwork } from '../../experiment/hunt/draw/network.js';
+import { drawWorkload } from '../../experiment/hunt/draw/workload.js';
+import { drawScenario } from '../../experiment/hunt/draw.js';
+import { PASSES, simplerPlans } from '../../experiment/hunt/simpler.js';
+import type { Models } from '../../experiment/simulate.js';
+import { printScenario } from '../../scenario/print.js';
+import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';
+import type { Fault } from '../../sim/faults/index.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
+import type { Loaded } from './load.js';
+import type { Runnable } from './run.js';
+
+/** Overrides the file's section `hunt`, or its defaults. */
+export interface PlanOptions extends Partial<Pick<Hunting, 'kinds' | 'targets'>> {
+  /** Number of faults; default 0 to 12. */
+  readonly faults?: Hunting['faults'];
+}
+
+export interface CaseOptions extends PlanOptions {
+  /** Whether to draw loss, duplication, reordering and latencies of the network. */
+  readonly network?: boolean;
+  /** Whether to draw the number of clients, their arrivals, operations, keys, retries and balancing. */
+  readonly workload?: boolean;
+}
+
+/** A random scenario, including its seed, with its models. */
+export type Case = Pick<Runnable, 'scenario' | 'models'>;
+
+/**
+ * Fault plans with all kinds of faults that the models tolerate. They shrink towards fewer, shorter and simpler faults.
+ *
+ *     fc.property(faultPlans(loaded), (faults) => expect(runScenario(loaded, { faults })).toBeLinearizable())
+ */
+export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitrary<readonly Fault[]> {
+  const { scenario, models } = loaded;
+  const hunting = { ...loaded.cases.hunting, ...options };
+  const cluster = clusterOf(scenario, models, hunting, loaded.cases.habits?.groups);
+  return arbitraryOf<readonly Fault[]>({
+    draw: (choose) => drawFaults(choose, cluster, hunting.faults),
+    passes: (plan) => [{ ways: simplerPlans(plan, scenario), goesOn: true }],
+    belongs: (value) => Array.isArray(value) && value.every((each) => hasKeys(each, 'at', 'action')),
+    text: planText,
+  });
+}
+
+/**
+ * Client groups with random numbers of clients, arrivals, operations, keys, retries and balancing.
+ *
+ *     fc.property(workloads(loaded), (clients) => expect(runScenario(loaded, { clients })).toBeLinearizable())
+ */
+export function workloads(loaded: Loaded): fc.Arbitrary<readonly ClientGroup[]> {
+  const { scenario, models, cases } = loaded;
+  const cluster = clusterOf(scenario, models, cases.hunting, cases.habits?.groups);
+  return arbitraryOf<readonly ClientGroup[]>({
+    draw: (choose) => scenario.clients.map((client) => drawWorkload(choose, client, cluster)),
+    passes: (clients) => partPasses('clients', { ...scenario, clients }, models),
+    belongs: (value) => Array.isArray(value) && value.every((each) => hasKeys(each, 'target', 'arrivals')),
+    text: (clients) => sectionText('clients', { ...scenario, clients }, models),
+  });
+}
+
+/**
+ * Networks with random latencies, loss, duplication and order.
+ *
+ *     fc.property(networks(loaded), (network) => expect(runScenario(loaded, { network })).toBeLinearizable())
+ */
+export function networks(loaded: Loaded): fc.Arbitrary<Network> {
+  const { scenario, models, cases } = loaded;
+  const cluster = clusterOf(scenario, models, cases.hunting, cases.habits?.groups);
+  return arbitraryOf<Network>({
+    draw: (choose) => drawNetwork(choose, scenario.network, cluster),
+    passes: (network) => partPasses('network', { ...scenario, network }, models),
+    belongs: (value) => hasKeys(value, 'latency', 'loss', 'links'),
+    text: (network) => sectionText('network', { ...scenario, network }, models),
+  });
+}
+
+/**
+ * Whole scenarios as `foretell hunt` draws them: faults, network, workload and the values that the file varies. Each
+ * case first draws which kinds of faults occur at all. Everything except the seed is shrunk.
+ *
+ *     fc.property(scenarios(loaded), (drawn) => expect(runScenario(drawn)).toSatisfy('read-your-writes'))
+ */
+export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitrary<Case> {
+  const { models } = loaded;
+  const cases = { ...loaded.cases, hunting: { ...loaded.cases.hunting, ...options } };
+  return arbitraryOf<Case>({
+    // Only from the seed, so that `foretell hunt --seed` draws the same case.
+    draw: (choose) => ({
+      scenario: drawScenario(cases, models, String(choose.integer(1, SEED_MAX))),
+      models,
+    }),
+    passes: ({ scenario }) =>
+      PASSES.map(({ propose, goesOn }) => ({
+        ways: simplerCases(propose(scenario, { models }), models),
+        goesOn,
+      })),
+    belongs: (value) => hasKeys(value, 'scenario', 'models'),
+    text: ({ scenario }) => caseText(scenario),
+  });
+}
+
+const SEED_MAX = 999_999_999;
+
+type Steps = ReturnType<(typeof PASSES)[number]['propose']>;
+
+function* simplerCases(steps: Steps, models: Models): Iterable<Case> {
+  for (const { scenario } of steps) yield { scenario, models };
+}
+
+/** The shrinking passes that change only this part of the scenario. */
+function partPasses<K extends 'clients' | 'network'>(
+  part: K,
+  scenario: Scenario,
+  models: Models,
+): readonly Pass<Scenario[K]>[] {
+  const others = (Object.keys(scenario) as (keyof Scenario)[]).filter((key) => key !== part);
+  function* alone(steps: Steps): Iterable<Scenario[K]> {
+    for (const { scenario: simpler } of steps)
+      if (others.every((key) => simpler[key] === scenario[key])) yield simpler[part];
+  }
+  return PASSES.map(({ propose, goesOn }) => ({ ways: alone(propose(scenario, { models })), goesOn }));
+}
+
+/** The section as text of a scenario file. */
+function sectionText(name: 'clients' | 'network', scenario: Scenario, models: Models): string {
+  const section = new RegExp(`^${name}:\\n(?: .*\\n)*`, 'm').exec(printScenario(scenario, models));
+  return (section?.[0] ?? `${name}: {}`).trimEnd();
+}
+
+/** The faults in their printed form. */
+const planText = (plan: readonly Fault[]): string =>
+  plan.length === 0 ? 'no faults' : plan.map(({ text }) => text).join('; ');
+
+const caseText = ({ seed, faults }: Scenario): string => `seed ${seed}: ${planText(faults)}`;

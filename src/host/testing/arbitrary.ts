@@ -1,0 +1,95 @@
+/**
+ * Adapts the drawing and shrinking of hunts to fast-check's arbitraries.
+ *
+ * fast-check provides the randomness and searches for the minimal failing value.
+ */
+import type * as fc from 'fast-check';
+import type { Choose } from '../../kernel/choose.js';
+import { fastCheck } from './fast-check.js';
+
+/** Related simplifications of a value. */
+export interface Pass<T> {
+  readonly ways: Iterable<T>;
+  /** Whether to continue after a successful simplification, instead of starting again. */
+  readonly goesOn: boolean;
+}
+
+export interface Drawing<T> {
+  readonly draw: (choose: Choose) => T;
+  /** All simplifications by one step, in new passes, with the largest first in each; repeating them terminates. */
+  readonly passes: (value: T) => readonly Pass<T>[];
+  /** Whether a value written by hand could have been drawn. */
+  readonly belongs: (value: unknown) => boolean;
+  /** The value as fast-check prints it. */
+  readonly text: (value: T) => string;
+}
+
+export function arbitraryOf<T extends object>(drawing: Drawing<T>): fc.Arbitrary<T> {
+  const { Arbitrary, Value, stream, toStringMethod } = fastCheck();
+
+  const wrap = (value: T, place?: Place): fc.Value<T> =>
+    new Value(described(value, drawing.text, toStringMethod), place);
+
+  class Drawn extends Arbitrary<T> {
+    override generate(random: fc.Random): fc.Value<T> {
+      return wrap(drawing.draw(chooseFrom(random)));
+    }
+
+    override canShrinkWithoutContext(value: unknown): value is T {
+      return drawing.belongs(value);
+    }
+
+    override shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
+      const from = (context as Place | undefined) ?? { pass: 0, at: 0 };
+      return stream(smaller(drawing, value, from)).map(([simpler, place]) => wrap(simpler, place));
+    }
+  }
+  return new Drawn();
+}
+
+/**
+ * After a successful simplification, continues in the same pass and then with the others, because earlier attempts
+ * would mostly fail again. Finally repeats all passes, so that nothing is missed.
+ */
+function* smaller<T>({ passes }: Drawing<T>, value: T, from: Place): IterableIterator<[T, Place]> {
+  const count = passes(value).length;
+  for (let i = 0; i <= count; i++) {
+    const pass = (from.pass + i) % count;
+    const { ways, goesOn } = passes(value)[pass]!;
+    let at = -1;
+    for (const simpler of ways) {
+      at += 1;
+      if (i === count && at >= from.at) break;
+      if (i > 0 || at >= from.at) yield [simpler, { pass, at: goesOn ? at : 0 }];
+    }
+  }
+}
+
+/** The pass that led to a value, and the position at which to continue. */
+interface Place {
+  readonly pass: number;
+  readonly at: number;
+}
+
+export const hasKeys = (value: unknown, ...keys: readonly string[]): boolean =>
+  typeof value === 'object' && value !== null && keys.every((key) => key in value);
+
+/** The value, with a readable form for fast-check and template strings; copies of it are plain data. */
+function described<T extends object>(value: T, text: (value: T) => string, printedBy: symbol): T {
+  const print = { value: () => text(value), enumerable: false };
+  const copy = (Array.isArray(value) ? [...value] : { ...value }) as T;
+  return Object.defineProperties(copy, { toString: print, [printedBy]: print });
+}
+
+const HIGH_BITS = 26;
+const LOW_BITS = 27;
+
+function chooseFrom(random: fc.Random): Choose {
+  return {
+    integer: (min, max) => random.nextInt(min, max),
+    share() {
+      const high = random.nextInt(0, 2 ** HIGH_BITS - 1);
+      return (high * 2 ** LOW_BITS + random.nextInt(0, 2 ** LOW_BITS - 1)) / 2 ** (HIGH_BITS + LOW_BITS);
+    },
+  };
+}

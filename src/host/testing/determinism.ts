@@ -1,0 +1,32 @@
+/** A test of determinism: the same scenario and seed give the same run. */
+
+import { determinismText } from '../../../reports/pages/determinism-page.js';
+import type { Against } from '../../analysis/results/determinism.js';
+import { compareRuns } from '../../experiment/determinism.js';
+import type { Runnable } from './run.js';
+
+export interface DeterminismOptions {
+  /** Default: the scenario's own seed. */
+  readonly seed?: string | number;
+  /**
+   * What to compare the run with: a repetition, another event queue, or frozen messages and records, which makes models
+   * throw if they change what they have sent. Default all.
+   */
+  readonly against?: readonly Against[];
+}
+
+/**
+ * Repeats a run with one seed and throws if the results differ, with the first event that does. The model then depends
+ * on something other than its seed, such as `Math.random` or a module variable.
+ *
+ *     test('the model is deterministic', () => checkDeterminism(loaded));
+ */
+export function checkDeterminism(what: Runnable, options: DeterminismOptions = {}): void {
+  const { scenario, models } = what;
+  const { seed = scenario.seed, against = ['again', 'heap', 'freeze'] } = options;
+  const result = compareRuns(scenario, models, String(seed), { against });
+  if (result.same) return;
+  const error = new Error(determinismText(result, { width: 80, color: false }).trimEnd());
+  Error.captureStackTrace(error, checkDeterminism);
+  throw error;
+}

@@ -1,0 +1,147 @@
+/**
+ * Error messages of failing tests, in lines of at most 80 columns.
+ *
+ * The cause comes first, then the events of the failing window with active faults, then the command that reproduces it.
+ */
+import { operationText, processName, seconds } from '../../../reports/charts/words.js';
+import { wrap } from '../../../reports/pages/terminal-text.js';
+import { formatCount } from '../../analysis/format.js';
+import type { OperationRow, Result } from '../../analysis/results/result.js';
+import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
+import { failureOf } from '../../experiment/detail/failure.js';
+import { operationRows } from '../../experiment/detail/operations.js';
+import { runCommand } from '../../experiment/seeds.js';
+import { isFigure } from '../../scenario/expectations/index.js';
+import { pasteable } from '../files/pasteable.js';
+import type { Judged } from './judge.js';
+
+const WIDTH = 80;
+const INDENT = '  ';
+/** Maximum number of events. */
+const EVENTS_MAX = 16;
+const NODES_MAX = 4;
+
+/** Joins paragraphs and blocks of lines. */
+export const compose = (parts: readonly (readonly string[])[]): string =>
+  pasteable(
+    parts
+      .filter((part) => part.length > 0)
+      .map((part) => part.join('\n'))
+      .join('\n\n'),
+  );
+
+/** Wraps a text; continuation lines are indented by `hanging`. */
+export function lines(text: string, indent = INDENT, hanging = indent): readonly string[] {
+  const [first = '', ...rest] = wrap(text, WIDTH - Math.max(indent.length, hanging.length));
+  return text === '' ? [] : [indent + first, ...rest.map((line) => hanging + line)];
+}
+
+/** Explains why an expectation does not hold, or could not be judged. */
+export function explain(judged: Judged, last = again(judged)): string {
+  const { expectation, finding, observed, reason, run, judgement } = judged;
+  const { text } = expectation;
+  if (finding === 'undecided')
+    return compose([lines(`${text} could not be judged`, ''), lines(reason ?? observed), last]);
+  const story = isFigure(expectation) ? undefined : storyOf(judged);
+  const many = observed.startsWith('invalid in') ? ` (${observed}; this is seed ${run.record.seed})` : '';
+  const title = `${story?.title.replace(text, `${text} does not hold`) ?? `${text} does not hold`}${many}`;
+  const cause = story?.explanation ?? reason ?? observed;
+  return compose([
+    lines(title, ''),
+    lines(cause),
+    lines(story?.context ?? ''),
+    happened(run.record, judgement.window),
+    last,
+  ]);
+}
+
+/** Explains that an expectation holds although `.not` was used. */
+export const explainHolds = (judged: Judged): string =>
+  compose([
+    lines(`${judged.expectation.text} holds, and was expected not to`, ''),
+    lines(`Judged: ${judged.observed}.`),
+    again(judged),
+  ]);
+
+function storyOf({ expectation, run, judgement }: Judged) {
+  const { scenario, record } = run;
+  return failureOf({ ...scenario, expect: [expectation] }, record, {
+    judgements: [judgement],
+    judged: [],
+    result: invalidRun(record.seed),
+    replay: '',
+  });
+}
+
+/** A minimal result for the explanation of one run. */
+export const invalidRun = (seed: string): Result => ({
+  scenario: '',
+  question: '',
+  version: '',
+  verdict: 'invalid',
+  reasons: [],
+  digest: '',
+  expectations: [],
+  judged: [],
+  rows: [],
+  steadiness: { kind: 'steady', text: '' },
+  faults: [],
+  files: {},
+  seeds: [seed],
+});
+
+/** The operations of the failing window and the faults active at that time, sorted by time. */
+function happened(record: RunRecord, window: Judged['judgement']['window']): readonly string[] {
+  if (window.length === 0) return [];
+  const rows = operationRows(record, window, Infinity).rows.filter(({ failing }) => failing);
+  const from = Math.min(...rows.map(({ from_s }) => from_s));
+  const to = Math.max(...rows.map(({ to_s }) => to_s));
+  const active = record.faults.filter((fault) => fault.from / 1e9 <= to && fault.to / 1e9 >= from);
+  const answered = (row: OperationRow) => row.outcome !== 'info';
+  // If there are too many: the last answered operations, because they are most likely the inconsistent ones.
+  const byWeight = [
+    ...rows.filter(answered).reverse(),
+    ...active,
+    ...rows.filter((row) => !answered(row)).reverse(),
+  ];
+  const events = byWeight
+    .slice(0, EVENTS_MAX)
+    .map((each) =>
+      'text' in each
+        ? { at: each.from / 1e9, text: faultLine(each) }
+        : { at: each.from_s, text: operationLine(each) },
+    )
+    .sort((a, b) => a.at - b.at);
+  const left = byWeight.length - events.length;
+  const width = Math.max(...events.map(({ at }) => seconds(at, 4).length));
+  return [
+    ...events.flatMap(({ at, text }) =>
+      lines(text, `${INDENT}${seconds(at, 4).padStart(width)}  `, ' '.repeat(width + 6)),
+    ),
+    ...(left > 0 ? [`${INDENT}and ${formatCount(left)} more`] : []),
+  ];
+}
+
+function operationLine(row: OperationRow): string {
+  const by = row.node === null ? '' : `, answered by ${row.node}`;
+  const end = row.outcome === 'info' ? '' : `, until ${seconds(row.to_s, 4)}${by}`;
+  return `${processName(row)}: ${operationText(row)}${end}`;
+}
+
+function faultLine({ text, nodes, touched, unit }: FaultRecord): string {
+  const more = nodes.length - NODES_MAX;
+  const named = `${nodes.slice(0, NODES_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const counted = `${formatCount(touched)} ${unit}`;
+  // The number of nodes is omitted if they are named.
+  if (nodes.length === 0) return `fault: ${text} (${counted})`;
+  return `fault: ${text} (hit ${named}${unit.startsWith('nodes') ? '' : `, ${counted}`})`;
+}
+
+/** The command that reproduces it; not wrapped, so that it can be copied. */
+function again({ expectation, runs, run }: Judged): readonly string[] {
+  const { file, settings = [], record } = run;
+  // Figures belong to all runs together.
+  const [seed, count] = isFigure(expectation) ? [runs[0]!.record.seed, runs.length] : [record.seed, 1];
+  const command = file && runCommand(file, seed, count, { settings });
+  return command === undefined ? [`${INDENT}Seed ${seed}.`] : [`${INDENT}See it again: ${command}`];
+}

@@ -1,0 +1,133 @@
+/**
+ * Judges runs by the text of an expectation, pooled as in `foretell run`.
+ *
+ * If there was nothing to judge, or the check was incomplete, an expectation neither holds nor is violated.
+ */
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import { poolExpectation } from '../../experiment/aggregate/pool.js';
+import { createTails } from '../../experiment/aggregate/tails.js';
+import { simulate } from '../../experiment/simulate.js';
+import { watchSteadiness } from '../../experiment/steadiness.js';
+import { summarise } from '../../experiment/summary.js';
+import { troubleOf } from '../../experiment/trouble.js';
+import { unrepeatable } from '../../experiment/unrepeatable.js';
+import { UsageError } from '../../kernel/thrown.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { targetsOf } from '../../scenario/expectations/index.js';
+import { formatProblems } from '../../scenario/format-problems.js';
+import { readExpectation } from '../../scenario/read-expectation.js';
+import type { Run, Runnable } from './run.js';
+
+/** The judgement of an expectation over several runs. */
+export interface Judged {
+  readonly expectation: Expectation;
+  readonly finding: 'holds' | 'broken' | 'undecided';
+  /** The observed result: `61.2 ms ± 3.1 ms`, `invalid in 2 of 20 runs`. */
+  readonly observed: string;
+  /** Why it does not hold, or could not be judged. */
+  readonly reason: string | undefined;
+  readonly runs: readonly Run[];
+  /** The first run with the same verdict as all runs together. */
+  readonly run: Run;
+  /** The judgement of that run. */
+  readonly judgement: Judgement;
+}
+
+/** Parses an expectation and resolves its names. Throws {@link UsageError}. */
+export function expectationOf(text: string, { scenario, models }: Runnable): Expectation {
+  const read = readExpectation(text, scenario, models);
+  if (read.ok) return read.value;
+  const { offset, ...told } = read.problem;
+  const problem = {
+    ...told,
+    file: 'this expectation cannot be read',
+    setting: text,
+    line: 1,
+    column: offset + 1,
+    path: '',
+  };
+  throw new UsageError(formatProblems([problem]).replace(/\n+1 problem\n$/, ''));
+}
+
+export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judged {
+  const [first] = runs;
+  if (first === undefined) throw new UsageError('there is no run to judge: the list is empty');
+  const merged = emptyMetrics(first.scenario);
+  const tails = createTails(isQuantile(expectation) ? [expectation] : []);
+  const steadiness = watchSteadiness(first.scenario, new Map());
+  const judgements = runs.map((run) => {
+    const { scenario, record } = withNeeds(expectation, run);
+    const summary = summarise(
+      { ...scenario, expect: [expectation], judge: [] },
+      record,
+      linearizableObject,
+      troubleOf(scenario, record, run.models, {}),
+    );
+    tails.add(summary.metrics);
+    steadiness.add(summary.metrics);
+    mergeMetrics(merged, summary.metrics);
+    return { seed: record.seed, judgement: summary.judgements[0]! };
+  });
+  const { result, reason } = poolExpectation(expectation, judgements, {
+    merged,
+    tails,
+    steadiness,
+    measures: runs.map(({ record }) => record.measures),
+  });
+  const telling = judgements.findIndex(({ judgement }) => judgement.verdict === result.verdict);
+  const at = Math.max(0, telling);
+  const { judgement } = judgements[at]!;
+  const judged = { expectation, observed: result.observed, runs, run: runs[at]!, judgement };
+  if (result.verdict === 'invalid' && result.judged > 0) return { ...judged, finding: 'broken', reason };
+  const stopped = runs.find(({ record }) => record.stopped !== undefined);
+  if (result.verdict !== 'valid' || result.judged === 0) return { ...judged, finding: 'undecided', reason };
+  if (stopped === undefined) return { ...judged, finding: 'holds', reason: undefined };
+  const { seed, stopped: why } = stopped.record;
+  const incomplete = `the run with seed ${seed} was stopped before its end: ${why}`;
+  return { ...judged, finding: 'undecided', reason: incomplete, run: stopped };
+}
+
+/**
+ * Repeats the run with the contents of replicas or the order of versions, if the expectation needs them. Recording them
+ * does not change the run.
+ */
+function withNeeds(expectation: Expectation, run: Run): Run {
+  const { scenario, models, record } = run;
+  const { clients, expect } = scenario;
+  const needsMore = (['orders', 'contents', 'deliveries'] as const).some(
+    (need) => targetsOf(expectation, need, clients).length > 0,
+  );
+  if (!needsMore || expect.some(({ text }) => text === expectation.text)) return run;
+  const repeated = simulate({ ...scenario, expect: [expectation] }, models, { seed: record.seed });
+  // Recording does not change the run.
+  if (repeated.record.digest !== record.digest) throw unrepeatable(scenario, models, record.seed);
+  return { ...run, record: repeated.record };
+}
+
+type Quantile = Extract<Expectation, { kind: 'bound' }>;
+
+const isQuantile = (expectation: Expectation): expectation is Quantile =>
+  expectation.kind === 'bound' && expectation.metric.kind === 'quantile';
+
+/**
+ * The expectations for a short claim: `read-your-writes` applies to every client group, `converges within 2s` to every
+ * node group whose model reports its contents. Other texts are returned unchanged.
+ */
+export function textsOf(claim: string, { scenario, models }: Runnable): readonly string[] {
+  const short = /^([a-z]+(?:-[a-z]+)*)(\s.*)?$/.exec(claim.trim());
+  if (short === null) return [claim];
+  const [, name = '', rest = ''] = short;
+  const groups = OF_NODES.has(name)
+    ? scenario.nodes.filter(({ model }) => models.get(model)?.[OF_NODES.get(name)!] !== undefined)
+    : scenario.clients;
+  // Without a suitable group, the parser explains what is missing.
+  return groups.length === 0 ? [claim] : groups.map((group) => `${name}(${group.name})${rest}`);
+}
+
+/** Claims about node groups, and what their models must define. */
+const OF_NODES: ReadonlyMap<string, 'monitor' | 'contents'> = new Map([
+  ['invariant', 'monitor'],
+  ['converges', 'contents'],
+]);

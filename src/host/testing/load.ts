@@ -1,0 +1,108 @@
+/**
+ * Loads scenario files for tests, synchronously and with their models.
+ *
+ * Models can be passed in, so that the test runner compiles and watches them; others are loaded from the paths in the
+ * file.
+ */
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { builtinModels } from '../../../models/index.js';
+import { readableOf } from '../../experiment/hunt/draw/values.js';
+import { type Cases, createCases } from '../../experiment/hunt/draw.js';
+import { stillVaried, variations } from '../../experiment/hunt/run.js';
+import { UsageError } from '../../kernel/thrown.js';
+import type { OwnWord } from '../../language/outside.js';
+import type { AnyModel } from '../../model/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Setting } from '../../scenario/settings.js';
+import type { Models, ModuleFile } from '../../scenario/source.js';
+import { byKind, modelIn, notLoaded, wordIn } from '../files/model-files.js';
+import { openScenario } from '../files/scenario-file.js';
+
+export interface LoadOptions {
+  /** Values by path, as with `--set`: `{ 'nodes.db.count': 3, duration: '5s' }`. */
+  readonly set?: Readonly<Record<string, string | number | boolean>>;
+  /**
+   * Models by the names in the file, such as `{ './register.js': register }`. They can be written in TypeScript, and
+   * the test runner watches them.
+   */
+  readonly models?: Readonly<Record<string, AnyModel>>;
+}
+
+/** A scenario with everything needed to run it. */
+export interface Loaded {
+  readonly scenario: Scenario;
+  readonly models: Models;
+  /** Path of the file, as given. */
+  readonly file: string;
+  /** Settings, as on the command line: `nodes.db.count=3`. */
+  readonly settings: readonly string[];
+  /** What random scenarios are drawn from: the file's section `hunt`, with defaults. */
+  readonly cases: Cases;
+}
+
+/**
+ * Loads a scenario file.
+ *
+ *     const loaded = loadScenario('scenarios/register.yaml', { set: { duration: '5s' } });
+ *
+ * @param file path relative to the working directory, or a URL such as `new URL('register.yaml', import.meta.url)`
+ * @throws an error with all problems of the file and their positions
+ */
+export function loadScenario(file: string | URL, { set = {}, models: given = {} }: LoadOptions = {}): Loaded {
+  const path = file instanceof URL ? fileURLToPath(file) : file;
+  const source = openScenario(path);
+  const settings = Object.entries(set).map(([at, value]): Setting => ({ path: at, value: String(value) }));
+  const models: Models = new Map([
+    ...builtinModels.map((model) => [model.name, model] as const),
+    ...source
+      .modelFiles(settings)
+      .own.flatMap(({ path: name, url }) =>
+        Object.hasOwn(given, name) ? [] : [[name, requireModel(name, url)] as const],
+      ),
+    ...Object.entries(given),
+  ]);
+  const words = byKind(source.modelFiles(settings).words.map(requireWord));
+  const { scenario, hunting } = source.loadWith(models, settings, words);
+  const vary = stillVaried(hunting.vary, settings);
+  const variants =
+    vary.length === 0
+      ? [scenario]
+      : variations(vary, settings).map((each) => source.loadWith(models, each, words).scenario);
+  let cases: Cases | undefined;
+  return {
+    scenario,
+    models,
+    file: path,
+    settings: settings.map(({ path: at, value }) => `${at}=${value}`),
+    get cases() {
+      const readable = readableOf(source, vary, settings, words);
+      cases ??= createCases(variants, { ...hunting, vary }, models, readable);
+      return cases;
+    },
+  };
+}
+
+const required = (url: string) => createRequire(import.meta.url)(fileURLToPath(url)) as object;
+
+function requireWord({ path, url }: ModuleFile): OwnWord {
+  const found = attempt(() => wordIn(required(url)));
+  if (typeof found !== 'string') return found;
+  throw new UsageError(`${path}: ${found}`);
+}
+
+function requireModel(name: string, url: string): AnyModel {
+  const found = attempt(() => modelIn(required(url)));
+  if (typeof found !== 'string') return found;
+  throw new UsageError(
+    `${name}: ${found}\nhint: import it in the test and hand it in: loadScenario(file, { models: { '${name}': … } })`,
+  );
+}
+
+function attempt<T>(run: () => T): T | string {
+  try {
+    return run();
+  } catch (error) {
+    return notLoaded(error);
+  }
+}

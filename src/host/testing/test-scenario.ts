@@ -1,0 +1,51 @@
+/**
+ * Creates tests from a scenario file: one for each expectation, and one for everything else.
+ *
+ * The file is read when tests are collected, and runs when they start.
+ */
+import { beforeAll, describe, test } from 'vitest';
+import { outcomeOf } from '../../experiment/aggregate/reasons.js';
+import { compose, explain, lines } from './explain.js';
+import { judgeRuns } from './judge.js';
+import { type LoadOptions, loadScenario } from './load.js';
+import { type Run, runScenarios } from './run.js';
+
+export interface TestScenarioOptions extends LoadOptions {
+  /** Number of runs with different seeds; default as in the file. */
+  readonly runs?: number;
+  readonly seed?: string | number;
+  /** Timeout in milliseconds for all runs together; default ten minutes, for slow machines. */
+  readonly timeout?: number;
+}
+
+const TIMEOUT_MS = 600_000;
+
+/**
+ * Creates tests from a scenario file. Expectations are judged over all runs, like in `foretell run`.
+ *
+ *     testScenario('scenarios/register.yaml', { runs: 5 });
+ */
+export function testScenario(file: string | URL, options: TestScenarioOptions = {}): void {
+  const { timeout = TIMEOUT_MS, runs: count, seed } = options;
+  const loaded = loadScenario(file, options);
+  const { scenario } = loaded;
+  describe(scenario.name, () => {
+    let runs: readonly Run[] = [];
+    beforeAll(() => {
+      const often = { ...(count !== undefined && { runs: count }), ...(seed !== undefined && { seed }) };
+      runs = runScenarios(loaded, often);
+    }, timeout);
+
+    for (const expectation of scenario.expect)
+      test(expectation.text, { timeout }, () => {
+        const judged = judgeRuns(runs, expectation);
+        if (judged.finding !== 'holds') throw new Error(explain(judged));
+      });
+
+    test('every rule held, every fault touched something, every run came to its end', () => {
+      const records = runs.map(({ record }) => record);
+      const { reasons } = outcomeOf(runs[0]!.scenario, [], records, []);
+      if (reasons.length > 0) throw new Error(compose(reasons.map(({ text }) => lines(text, ''))));
+    });
+  });
+}

@@ -1,0 +1,108 @@
+/** Arrival processes: when clients send operations. One file per process. */
+
+import type { Stream } from '../../kernel/random.js';
+import { andThen, bind, type Call } from '../arguments.js';
+import { type Distribution, printDistribution, readDistribution } from '../distributions/index.js';
+import { fail, ok, parseExpression, show } from '../expression.js';
+import type { Outside } from '../outside.js';
+import type { Read } from '../problem.js';
+import { type Own, readCall, type Word, withWord, wordOf } from '../word.js';
+import { type BatchSize, inBatches, isOne, printSize, readSize } from './batches.js';
+import { type ConstantRate, constant } from './constant.js';
+import { type Poisson, poisson } from './poisson.js';
+import type { ArrivalProcess, NextArrival, SingleProcess } from './process.js';
+import { type Profile, profile } from './profile.js';
+import { type Renewal, renewal } from './renewal.js';
+import { type Trace, trace } from './trace.js';
+
+export type { BatchSize } from './batches.js';
+
+export type SingleArrivals = Poisson | ConstantRate | Renewal;
+
+/** Closed loop: each client waits for its answer, thinks, and sends the next operation. */
+interface Closed {
+  readonly kind: 'closed';
+  readonly think: Distribution;
+}
+
+export type Arrivals =
+  | SingleArrivals
+  /** Several operations at each arrival instant of `of`. */
+  | { readonly kind: 'batches'; readonly of: SingleArrivals; readonly size: BatchSize }
+  | Profile
+  | Trace
+  | Own<AnyProcess>
+  | Closed;
+
+// biome-ignore-start lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyProcess = ArrivalProcess<any>;
+const SINGLE: readonly SingleProcess<any>[] = [poisson, constant, renewal];
+// biome-ignore-end lint/suspicious/noExplicitAny: as above
+const OTHERS: readonly AnyProcess[] = [profile, trace];
+
+const closed: Word = {
+  name: 'closed',
+  about:
+    'Closed loop: each client sends a request, waits for the answer, thinks for this long and sends the next. think is a distribution; 0s if left out.',
+  example: 'closed(think=10ms)',
+};
+
+/** In the order of the documentation. */
+export const ARRIVALS: readonly Word[] = [...SINGLE, closed, ...OTHERS];
+
+export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
+  const others = [...OTHERS, ...((context.words.arrivals ?? []) as readonly AnyProcess[])];
+  return andThen(parseExpression(text), (expression) => {
+    const name = show(expression);
+    if (/^\d.*\/(s|min|h)$/.test(name))
+      return fail(expression, 'arrivals such as poisson(200/s)', name, `did you mean poisson(${name})?`);
+    return andThen(readCall(expression, [...SINGLE, closed, ...others], 'arrivals'), ({ call }) => {
+      const single = SINGLE.find((each) => each.name === call.name);
+      if (single !== undefined) return readSingle(call, single, context);
+      const other = others.find((each) => each.name === call.name);
+      if (other === undefined) return readClosed(call, context);
+      return andThen(other.read(call, context), (of: { readonly kind: string }) =>
+        ok(withWord(OTHERS, other, of) as Arrivals),
+      );
+    });
+  });
+}
+
+function readSingle(call: Call, word: (typeof SINGLE)[number], context: Outside): Read<Arrivals> {
+  return andThen(bind(call, [word.argument, 'batch'], 1, word.example), (bound) =>
+    andThen<SingleArrivals, Arrivals>(word.read(bound.get(word.argument)!, context), (of) => {
+      const batch = bound.get('batch');
+      if (batch === undefined) return ok(of);
+      return andThen(readSize(batch), (size) => ok(isOne(size) ? of : { kind: 'batches', of, size }));
+    }),
+  );
+}
+
+function readClosed(call: Call, context: Outside): Read<Arrivals> {
+  return andThen(bind(call, ['think'], 0, closed.example), (bound) => {
+    const think = bound.get('think');
+    if (think === undefined) return ok({ kind: 'closed', think: { kind: 'constant', value: 0 } });
+    return andThen(readDistribution(think, { ...context, of: 'duration' }), (value) =>
+      ok({ kind: 'closed', think: value }),
+    );
+  });
+}
+
+export function printArrivals(arrivals: Arrivals): string {
+  if (arrivals.kind === 'closed') return `closed(think=${printDistribution(arrivals.think)})`;
+  const [of, batch] =
+    arrivals.kind === 'batches' ? [arrivals.of, `, batch=${printSize(arrivals.size)}`] : [arrivals, ''];
+  const single = SINGLE.find(({ name }) => name === of.kind);
+  if (single !== undefined) return `${of.kind}(${single.print(of)}${batch})`;
+  const [word, data] = wordOf(OTHERS, of);
+  return word.print(data);
+}
+
+/** The instants of open-loop arrivals. The first call takes the instant at which the clients start. */
+export function openLoop(arrivals: Exclude<Arrivals, Closed>, draw: Stream): NextArrival {
+  if (arrivals.kind === 'batches') return inBatches(openLoop(arrivals.of, draw), arrivals.size, draw);
+  const single = SINGLE.find(({ name }) => name === arrivals.kind);
+  if (single !== undefined) return single.next(arrivals, draw);
+  const [word, data] = wordOf(OTHERS, arrivals);
+  return word.next(data, draw);
+}

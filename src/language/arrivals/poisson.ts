@@ -1,0 +1,28 @@
+/** Poisson arrivals: independent exponential gaps, as many independent users cause them. */
+import { Exponentials } from '../../kernel/exponentials.js';
+import { SECOND } from '../../kernel/time.js';
+import { andThen, quantityOf } from '../arguments.js';
+import { ok } from '../expression.js';
+import { notation } from '../quantity-format.js';
+import type { SingleProcess } from './process.js';
+
+export interface Poisson {
+  readonly kind: 'poisson';
+  /** Operations per second of the whole client group. */
+  readonly rate: number;
+}
+
+export const poisson: SingleProcess<Poisson> = {
+  name: 'poisson',
+  about:
+    'Open loop, a Poisson process with this mean rate: operations arrive whether or not earlier ones are answered. With batch=5 five arrive at once, with batch=geometric(mean=3) three on average.',
+  example: 'poisson(200/s)',
+  argument: 'rate',
+  read: (argument) =>
+    andThen(quantityOf(argument, 'rate', { positive: true }), (rate) => ok({ kind: 'poisson', rate })),
+  print: ({ rate }) => notation('rate', rate),
+  next({ rate }, draw) {
+    const gaps = new Exponentials(SECOND / rate, () => draw);
+    return (previous) => previous + gaps.next();
+  },
+};

@@ -1,0 +1,33 @@
+/** Definition of an arrival process: its syntax, its printed form, and when the next operation arrives. */
+import type { Stream } from '../../kernel/random.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Call } from '../arguments.js';
+import type { Expression } from '../expression.js';
+import type { Outside } from '../outside.js';
+import type { Read } from '../problem.js';
+import type { Word } from '../word.js';
+
+/** The arrival after one at `previous`, or `undefined` if there is none. */
+export type NextArrival = (previous: Instant) => Instant | undefined;
+
+interface Process<A extends { readonly kind: string }> extends Word {
+  readonly name: A['kind'];
+  /**
+   * Instants of open-loop arrivals. The first call takes the instant at which clients start. One uniform per draw, by
+   * inversion, so that variants with different rates stay comparable.
+   */
+  next(arrivals: A, draw: Stream): NextArrival;
+}
+
+export interface ArrivalProcess<A extends { readonly kind: string }> extends Process<A> {
+  read(call: Call, context: Outside): Read<A>;
+  print(arrivals: A): string;
+}
+
+/** Open-loop arrivals with one argument, and optionally batches: `poisson(100/s, batch=5)`. */
+export interface SingleProcess<A extends { readonly kind: string }> extends Process<A> {
+  readonly argument: string;
+  read(argument: Expression, context: Outside): Read<A>;
+  /** Prints the argument. */
+  print(arrivals: A): string;
+}

@@ -1,0 +1,101 @@
+/** Poisson arrivals at a rate that changes over time: a day, a peak, a step. */
+import { invariant } from '../../kernel/invariant.js';
+import { log1p } from '../../kernel/math.js';
+import type { Stream } from '../../kernel/random.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
+import { all, andThen, type Call, quantityOf } from '../arguments.js';
+import { fail, ok, show } from '../expression.js';
+import type { Read } from '../problem.js';
+import { durationNotation, notation } from '../quantity-format.js';
+import type { ArrivalProcess, NextArrival } from './process.js';
+
+export interface Profile {
+  readonly kind: 'profile';
+  /** Rates in 1/s in ascending order of time, linear between the points; two at the same instant are a step. */
+  readonly points: readonly { readonly at: Instant; readonly rate: number }[];
+}
+
+const EXAMPLE = 'profile(0s 100/s, 30s 500/s)';
+
+export const profile: ArrivalProcess<Profile> = {
+  name: 'profile',
+  about:
+    'At random, at a rate that changes evenly from one point in time to the next. Two rates at one instant are a step: profile(0s 100/s, 30s 100/s, 30s 500/s).',
+  example: EXAMPLE,
+  read,
+  print: ({ points }) =>
+    `profile(${points.map(({ at, rate }) => `${durationNotation(at)} ${notation('rate', rate)}`).join(', ')})`,
+  next,
+};
+
+function read(call: Call): Read<Profile> {
+  let [last, beforeLast] = [-1, -1];
+  const points = all(call.args, (argument) => {
+    if (argument.label === undefined)
+      return fail(argument, 'an instant with its rate, such as 30s 500/s', show(argument.value), EXAMPLE);
+    const { label } = argument;
+    return andThen(quantityOf(label, 'duration'), (at) => {
+      if (at < last) return fail(label, 'instants in ascending order', show(label));
+      if (at === beforeLast) return fail(label, 'at most two rates at one instant', show(label));
+      [last, beforeLast] = [at, last];
+      return andThen(quantityOf(argument.value, 'rate'), (rate) => ok({ at, rate }));
+    });
+  });
+  if (!points.ok) return points;
+  return points.value.some(({ rate }) => rate > 0)
+    ? ok({ kind: 'profile', points: points.value })
+    : fail(call, 'at least one point with a rate above 0', show(call), EXAMPLE);
+}
+
+/**
+ * A Poisson process whose rate is linear between the points, and constant before the first and after the
+ * last: the integral of the rate is inverted (Law, Simulation Modeling and Analysis, 5th ed., §8.6.2).
+ */
+function next({ points }: Profile, draw: Stream): NextArrival {
+  invariant(points.length > 0, 'a profile has points');
+  return (previous) => {
+    let need = -log1p(-draw()); // expected arrivals to pass
+    let at: number = previous;
+    for (const segment of segmentsFrom(points, at)) {
+      const seconds = (segment.end - at) / SECOND;
+      const area = ((segment.startRate + segment.endRate) / 2) * seconds;
+      if (need <= area) return at + Math.round(within(segment, seconds, need) * SECOND);
+      need -= area;
+      at = segment.end;
+    }
+    const { rate } = points.at(-1)!;
+    return rate > 0 ? at + Math.round((need / rate) * SECOND) : undefined;
+  };
+}
+
+interface Segment {
+  readonly end: number;
+  readonly startRate: number;
+  readonly endRate: number;
+}
+
+/** The pieces of the profile after `at`, the first one cut to begin there. */
+function segmentsFrom(
+  points: readonly { readonly at: number; readonly rate: number }[],
+  at: number,
+): Segment[] {
+  const segments: Segment[] = [];
+  let from = { at: 0, rate: points[0]!.rate };
+  for (const to of points) {
+    // A piece without length is a step of the rate.
+    if (to.at > at && to.at > from.at) {
+      const begin = Math.max(at, from.at);
+      const share = (begin - from.at) / (to.at - from.at);
+      segments.push({ end: to.at, startRate: from.rate + share * (to.rate - from.rate), endRate: to.rate });
+    }
+    from = to;
+  }
+  return segments;
+}
+
+/** Seconds into a piece of `seconds` until `need` arrivals are expected: the root of a quadratic. */
+function within({ startRate, endRate }: Segment, seconds: number, need: number): number {
+  if (need <= 0) return 0;
+  const slope = (endRate - startRate) / seconds;
+  return (2 * need) / (startRate + Math.sqrt(Math.max(0, startRate * startRate + 2 * slope * need)));
+}

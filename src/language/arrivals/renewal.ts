@@ -1,0 +1,36 @@
+/** Renewal process: the times between arrivals are independent draws from any distribution. */
+
+import { andThen } from '../arguments.js';
+import {
+  type Distribution,
+  mean,
+  printDistribution,
+  quantile,
+  readDistribution,
+} from '../distributions/index.js';
+import { fail, ok, show } from '../expression.js';
+import type { SingleProcess } from './process.js';
+
+export interface Renewal {
+  readonly kind: 'renewal';
+  readonly interarrival: Distribution;
+}
+
+export const renewal: SingleProcess<Renewal> = {
+  name: 'renewal',
+  about: 'The times between arrivals are drawn from this distribution. Also takes batch=.',
+  example: 'renewal(erlang(2, 10ms))',
+  argument: 'interarrival',
+  read: (argument, context) =>
+    andThen(readDistribution(argument, { ...context, of: 'duration' }), (interarrival) =>
+      // All operations would arrive at one instant.
+      mean(interarrival) > 0
+        ? ok({ kind: 'renewal', interarrival })
+        : fail(argument, 'times that are more than zero on average', show(argument)),
+    ),
+  print: ({ interarrival }) => printDistribution(interarrival),
+  next({ interarrival }, draw) {
+    const gap = quantile(interarrival);
+    return (previous) => previous + Math.round(gap(draw()));
+  },
+};

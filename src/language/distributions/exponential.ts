@@ -1,0 +1,28 @@
+/** Exponential: the gaps of Poisson arrivals, and service times without memory. */
+import { exp, expm1, log } from '../../kernel/math.js';
+import type { Law } from './law.js';
+import { plainWord, positiveAmount } from './word.js';
+
+export interface Exponential {
+  readonly kind: 'exponential';
+  readonly mean: number;
+}
+
+export const exponential = plainWord<Exponential>({
+  name: 'exponential',
+  about: 'Exponential with this mean; short values are the likeliest.',
+  example: 'exponential(20ms)',
+  parameters: { mean: positiveAmount },
+  law: ({ mean }) => exponentialLaw(mean),
+});
+
+/** A uniform u is a multiple of 2^-53, so 1 - u is exact and needs no log1p. */
+export function exponentialLaw(mean: number): Law {
+  return {
+    quantile: (u) => 0 - mean * log(1 - u),
+    below: (x) => (x <= 0 ? 0 : -expm1(-x / mean)),
+    above: (x) => (x <= 0 ? 1 : exp(-x / mean)),
+    mean,
+    variance: mean * mean,
+  };
+}

@@ -1,0 +1,36 @@
+/** Hyperexponential: a mixture of exponentials, for service times where a few are much longer. */
+import { andThen } from '../arguments.js';
+import { ok } from '../expression.js';
+import { exponentialLaw } from './exponential.js';
+import { mixtureLaw } from './mixture-law.js';
+import { printWeighted, readWeighted } from './weighted.js';
+import { type DistributionWord, positiveAmount } from './word.js';
+
+export interface Hyperexponential {
+  readonly kind: 'hyperexponential';
+  readonly branches: readonly { readonly weight: number; readonly mean: number }[];
+}
+
+const EXAMPLE = 'hyperexponential(90% 1ms, 10% 20ms)';
+
+export const hyperexponential: DistributionWord<Hyperexponential> = {
+  name: 'hyperexponential',
+  about: 'Exponential with one of several means, chosen with these probabilities.',
+  example: EXAMPLE,
+  read: (call, context) =>
+    andThen(
+      readWeighted(call, EXAMPLE, (value) => positiveAmount.read(value, context)),
+      (branches) =>
+        ok({
+          kind: 'hyperexponential',
+          branches: branches.map(({ weight, value }) => ({ weight, mean: value })),
+        }),
+    ),
+  print: ({ branches }, amount) => `hyperexponential(${printWeighted(branches, ({ mean }) => amount(mean))})`,
+  law: ({ branches }) =>
+    mixtureLaw(branches.map(({ weight, mean }) => ({ weight, of: exponentialLaw(mean) }))),
+  divided: ({ kind, branches }, by) => ({
+    kind,
+    branches: branches.map(({ weight, mean }) => ({ weight, mean: mean / by })),
+  }),
+};

@@ -1,0 +1,137 @@
+/**
+ * Distributions as data, and what is computed from them. One file per distribution.
+ *
+ * Every draw is by inversion, X = F^-1(U), from exactly one uniform, constants included. Two variants that
+ * draw from the same stream therefore stay in step, and a larger uniform never gives a smaller draw; that is
+ * what common random numbers and antithetic pairs need (A. M. Law, "Simulation Modeling and Analysis", §8.2.1
+ * and §11.2; R. Jain, "The Art of Computer Systems Performance Analysis", §28.1).
+ */
+import { andThen, quantityOf } from '../arguments.js';
+import { type Expression, fail, ok, parseExpression } from '../expression.js';
+import type { Read } from '../problem.js';
+import { notation } from '../quantity-format.js';
+import { didYouMean, oneOf } from '../suggest.js';
+import { type Own, withWord, wordOf } from '../word.js';
+import { type Constant, constant } from './constant.js';
+import { type Empirical, empirical } from './empirical.js';
+import { type Erlang, erlang } from './erlang.js';
+import { type Exponential, exponential } from './exponential.js';
+import { type Hyperexponential, hyperexponential } from './hyperexponential.js';
+import type { Law } from './law.js';
+import { type Lognormal, lognormal } from './lognormal.js';
+import { type Mixture, mixture } from './mixture.js';
+import { type Normal, normal } from './normal.js';
+import { type Pareto, pareto } from './pareto.js';
+import { type Shifted, shifted } from './shifted.js';
+import { type Uniform, uniform } from './uniform.js';
+import { type Weibull, weibull } from './weibull.js';
+import type { Context, DistributionWord } from './word.js';
+
+export { lognormalFromMoments, lognormalFromPercentiles } from './lognormal.js';
+
+/** Converts a distribution in nanoseconds (as in files) to seconds (as in `theory/`). */
+export const inSeconds = (d: Distribution): Distribution => dividedBy(d, 1e9);
+
+// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyWord = DistributionWord<any>;
+
+export type Distribution =
+  | Constant
+  | Uniform
+  | Exponential
+  | Erlang
+  | Lognormal
+  | Normal
+  | Pareto
+  | Weibull
+  | Hyperexponential
+  | Mixture
+  | Empirical
+  | Shifted
+  | Own<AnyWord>;
+
+/** In the order of the documentation. A sum has no name of its own. */
+export const DISTRIBUTIONS: readonly AnyWord[] = [
+  constant,
+  uniform,
+  exponential,
+  erlang,
+  lognormal,
+  normal,
+  pareto,
+  weibull,
+  hyperexponential,
+  mixture,
+  empirical,
+];
+const ALL = [...DISTRIBUTIONS, shifted];
+
+/** Compiles a distribution. Share the result between streams: numeric inversion builds a table of 20 kB. */
+export function lawOf(d: Distribution): Law {
+  const [word, data] = wordOf(ALL, d);
+  return word.law(data, lawOf);
+}
+
+/** For u in [0, 1) the least x with P(X <= x) >= u (at u = 0 the least value there is). Never decreasing in u. */
+export const quantile = (d: Distribution): ((u: number) => number) => lawOf(d).quantile;
+
+/** P(X <= x). */
+export const cdf = (d: Distribution): ((x: number) => number) => lawOf(d).below;
+
+/** Variance; `Infinity` where it does not exist. */
+export const variance = (d: Distribution): number => lawOf(d).variance;
+
+/** Mean; `Infinity` where it does not exist. */
+export const mean = (d: Distribution): number => lawOf(d).mean;
+
+/** `uniform(150ms, 300ms)`; a constant prints as its value alone. */
+export function printDistribution(d: Distribution, of: 'duration' | 'ratio' = 'duration'): string {
+  const [word, data] = wordOf(ALL, d);
+  return word.print(
+    data,
+    (value) => notation(of, value),
+    (inner) => printDistribution(inner, of),
+  );
+}
+
+function dividedBy(d: Distribution, by: number): Distribution {
+  const [word, data] = wordOf(ALL, d);
+  const divided = word.divided(data, by, (of) => dividedBy(of, by));
+  return d.kind === 'own' ? { ...d, of: divided } : divided;
+}
+
+export type ReadContext = Omit<Context, 'inner'>;
+
+export const parseDistribution = (text: string, context: ReadContext): Read<Distribution> =>
+  andThen(parseExpression(text), (expression) => readDistribution(expression, context));
+
+/** The largest uniform that a stream can draw. */
+const LARGEST_UNIFORM = 1 - 1.1102230246251565e-16;
+
+export function readDistribution(expression: Expression, context: ReadContext): Read<Distribution> {
+  const words = [...DISTRIBUTIONS, ...((context.words.distribution ?? []) as readonly AnyWord[])];
+  const names = words.map(({ name }) => name);
+  const name =
+    expression.kind === 'call' ? expression.name : expression.kind === 'word' ? expression.text : '';
+  const word = name === '+' ? shifted : words.find((each) => each.name === name);
+  if (expression.kind !== 'call') {
+    if (word !== undefined) return fail(expression, `${name} with its arguments`, name, word.example);
+    const value = quantityOf(expression, context.of);
+    if (value.ok) return ok({ kind: 'constant', value: value.value });
+    const { expected, received, hint } = value.problem;
+    return fail(expression, `${expected}, or a distribution`, received, hint ?? didYouMean(name, names));
+  }
+  if (word === undefined)
+    return fail(expression, `a distribution: ${oneOf(names)}`, name, didYouMean(name, names));
+  const inner = (of: Expression) => readDistribution(of, context);
+  return andThen<{ readonly kind: string }, Distribution>(
+    word.read(expression, { ...context, inner }),
+    (data) => {
+      const read = withWord(ALL, word, data) as Distribution;
+      const law = lawOf(read);
+      return Number.isFinite(law.quantile(LARGEST_UNIFORM)) && !Number.isNaN(law.mean)
+        ? ok(read)
+        : fail(expression, 'draws within the range of a number', 'draws that exceed it');
+    },
+  );
+}

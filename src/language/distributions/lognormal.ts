@@ -1,0 +1,109 @@
+/** Lognormal: exp of a normal variate with mean `mu` and standard deviation `sigma`. Fits most latencies. */
+import { invariant } from '../../kernel/invariant.js';
+import { exp, expm1, log, log1p, normalCdf, normalQuantile } from '../../kernel/math.js';
+import { andThen, numberOf } from '../arguments.js';
+import { fail, ok, show } from '../expression.js';
+import { constantLaw } from './constant.js';
+import type { Law } from './law.js';
+import { type Amount, type DistributionWord, type Parameter, positiveAmount, readNumbers } from './word.js';
+
+export interface Lognormal {
+  readonly kind: 'lognormal';
+  readonly mu: number;
+  readonly sigma: number;
+}
+
+const EXAMPLE = 'lognormal(p50=1ms, p99=5ms)';
+const OTHER_EXAMPLE = 'lognormal(mean=2ms, sd=1ms)';
+const finite = (what: string, above: number): Parameter => ({
+  read: (expression) => numberOf(expression, what, above),
+  isSound: Number.isFinite,
+  isAmount: false,
+});
+const byPercentiles = { p50: positiveAmount, p99: positiveAmount };
+const byMoments = { mean: positiveAmount, sd: positiveAmount };
+const byLogarithm = { mu: finite('a number', -Infinity), sigma: finite('sigma', 0) };
+
+export const lognormal: DistributionWord<Lognormal> = {
+  name: 'lognormal',
+  about:
+    'Most values near the median, with a long tail, as latencies have. By two percentiles, by mean= and sd=, or by mu= and sigma= of the logarithm.',
+  example: EXAMPLE,
+  read(call, context) {
+    const names = call.args.map(({ name }) => name);
+    if (names.some((name) => name === 'mean' || name === 'sd'))
+      return andThen(readNumbers(call, context, byMoments, OTHER_EXAMPLE), (of) =>
+        ok(lognormalFromMoments(of)),
+      );
+    if (names.some((name) => name === 'mu' || name === 'sigma'))
+      return andThen(readNumbers(call, context, byLogarithm, EXAMPLE), (of) =>
+        ok({ kind: 'lognormal', ...of }),
+      );
+    if (names.length > 0 && names.every((name) => name === undefined))
+      return fail(call, 'names for the arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
+    return andThen(readNumbers(call, context, byPercentiles, EXAMPLE), (of) =>
+      of.p99 >= of.p50 ? ok(lognormalFromPercentiles(of)) : fail(call, 'p99 no less than p50', show(call)),
+    );
+  },
+  print,
+  law({ mu, sigma }) {
+    invariant(Number.isFinite(mu) && sigma >= 0, 'a lognormal distribution has sound parameters');
+    return lognormalLaw(mu, sigma);
+  },
+  divided: ({ mu, ...rest }, by) => ({ ...rest, mu: mu - log(by) }),
+};
+
+/** Prints percentiles if they read back as the same numbers, else `mu` and `sigma`. */
+function print({ mu, sigma }: Lognormal, amount: Amount): string {
+  const p50 = Math.round(exp(mu));
+  const p99 = Math.round(exp(mu + sigma * normalQuantile(0.99)));
+  if (p50 > 0 && p99 >= p50 && p99 <= Number.MAX_SAFE_INTEGER) {
+    const same = lognormalFromPercentiles({ p50, p99 });
+    if (same.mu === mu && same.sigma === sigma) return `lognormal(p50=${amount(p50)}, p99=${amount(p99)})`;
+  }
+  return `lognormal(mu=${mu}, sigma=${sigma})`;
+}
+
+/** The lognormal whose median is `p50` and whose 99th percentile is `p99`; 0 < p50 <= p99. */
+export function lognormalFromPercentiles(of: { readonly p50: number; readonly p99: number }): Lognormal {
+  const mu = log(of.p50);
+  return { kind: 'lognormal', mu, sigma: log(of.p99 / of.p50) / normalQuantile(0.99) };
+}
+
+/** The lognormal of this mean and standard deviation; mean > 0, sd >= 0. */
+export function lognormalFromMoments(of: { readonly mean: number; readonly sd: number }): Lognormal {
+  const ratio = of.sd / of.mean;
+  const sigmaSquared = log1p(ratio * ratio);
+  return { kind: 'lognormal', mu: log(of.mean) - sigmaSquared / 2, sigma: Math.sqrt(sigmaSquared) };
+}
+
+function lognormalLaw(mu: number, sigma: number): Law {
+  if (sigma === 0) return constantLaw(exp(mu));
+  return {
+    quantile: (u) => exp(mu + sigma * normalQuantile(to44Bits(u))),
+    quantiles(batch) {
+      toNormal(batch);
+      for (let i = 0; i < batch.length; i++) batch[i] = exp(mu + sigma * batch[i]!);
+    },
+    below: (x) => (x <= 0 ? 0 : normalCdf((log(x) - mu) / sigma)),
+    above: (x) => (x <= 0 ? 1 : normalCdf((mu - log(x)) / sigma)),
+    mean: exp(mu + (sigma * sigma) / 2),
+    variance: expm1(sigma * sigma) * exp(2 * mu + sigma * sigma),
+  };
+}
+
+/**
+ * u with its distance to the nearer end rounded to 44 significant bits. The normal quantile is good to a few
+ * units in the last place, so that between neighbouring 53-bit uniforms it may step back; between these not.
+ */
+export function to44Bits(u: number): number {
+  const end = Math.floor(u + 0.5); // without a branch, which the processor could not predict
+  const v = u - end;
+  const spread = v * 513; // 2^9 + 1: Veltkamp's split
+  return end + (spread - (spread - v));
+}
+
+/** Replaces uniform values by standard normal ones. A function of its own, so that V8 inlines all that it calls. */
+function toNormal(batch: number[]): void {
+  for (let i = 0; i < batch.length; i++) batch[i] = normalQuantile(to44Bits(batch[i]!));
+}

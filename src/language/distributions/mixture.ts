@@ -1,0 +1,30 @@
+/** Mixture: one of several distributions, with given shares. */
+import { andThen } from '../arguments.js';
+import { ok } from '../expression.js';
+import type { Distribution } from './index.js';
+import { mixtureLaw } from './mixture-law.js';
+import { printWeighted, readWeighted } from './weighted.js';
+import type { DistributionWord } from './word.js';
+
+export interface Mixture {
+  readonly kind: 'mixture';
+  readonly branches: readonly { readonly weight: number; readonly of: Distribution }[];
+}
+
+const EXAMPLE = 'mixture(90% exponential(1ms), 10% uniform(5ms, 9ms))';
+
+export const mixture: DistributionWord<Mixture> = {
+  name: 'mixture',
+  about: 'One of several distributions, chosen with these probabilities.',
+  example: EXAMPLE,
+  read: (call, context) =>
+    andThen(readWeighted(call, EXAMPLE, context.inner), (branches) =>
+      ok({ kind: 'mixture', branches: branches.map(({ weight, value }) => ({ weight, of: value })) }),
+    ),
+  print: ({ branches }, _, inner) => `mixture(${printWeighted(branches, ({ of }) => inner(of))})`,
+  law: ({ branches }, inner) => mixtureLaw(branches.map(({ weight, of }) => ({ weight, of: inner(of) }))),
+  divided: ({ kind, branches }, _, inner) => ({
+    kind,
+    branches: branches.map(({ weight, of }) => ({ weight, of: inner(of) })),
+  }),
+};

@@ -1,0 +1,33 @@
+/** Weibull: P(X > x) = exp(-(x / scale)^shape). */
+import { exp, expm1, gamma, log, pow } from '../../kernel/math.js';
+import { exponentialLaw } from './exponential.js';
+import type { Law } from './law.js';
+import { plainWord, positiveAmount, shape } from './word.js';
+
+export interface Weibull {
+  readonly kind: 'weibull';
+  readonly scale: number;
+  readonly shape: number;
+}
+
+export const weibull = plainWord<Weibull>({
+  name: 'weibull',
+  about: 'A shape below 1 has a longer tail than an exponential, one above 1 a shorter.',
+  example: 'weibull(scale=10ms, shape=1.5)',
+  parameters: { scale: positiveAmount, shape },
+  named: true,
+  law: ({ scale, shape: k }) => weibullLaw(scale, k),
+});
+
+function weibullLaw(scale: number, k: number): Law {
+  if (k === 1) return exponentialLaw(scale);
+  const power = 1 / k;
+  const first = gamma(1 + power);
+  return {
+    quantile: (u) => scale * pow(0 - log(1 - u), power),
+    below: (x) => (x <= 0 ? 0 : -expm1(-pow(x / scale, k))),
+    above: (x) => (x <= 0 ? 1 : exp(-pow(x / scale, k))),
+    mean: scale * first,
+    variance: scale * scale * (gamma(1 + 2 * power) - first * first),
+  };
+}

@@ -1,0 +1,35 @@
+/** Reads arguments with a share in front of each: `90% X, 10% Y`. */
+import { all, andThen, type Call, quantityOf } from '../arguments.js';
+import { type Expression, fail, ok, show } from '../expression.js';
+import type { Read } from '../problem.js';
+import { notation } from '../quantity-format.js';
+
+/** Tolerance for the sum of the weights, which must be 1. */
+export const WEIGHT_TOLERANCE = 1e-9;
+const BRANCHES_MAX = 64;
+
+/** Reads weighted arguments; an error if the weights do not sum to 100 %. */
+export function readWeighted<T>(
+  call: Call,
+  example: string,
+  read: (value: Expression) => Read<T>,
+): Read<readonly { readonly weight: number; readonly value: T }[]> {
+  if (call.args.length > BRANCHES_MAX)
+    return fail(call, `at most ${BRANCHES_MAX} branches`, String(call.args.length));
+  const branches = all(call.args, ({ label, name, value, offset }) => {
+    if (label === undefined || name !== undefined)
+      return fail({ offset }, 'a weight in front, such as 90%', show(value), example);
+    return andThen(quantityOf(label, 'ratio'), (weight) =>
+      andThen(read(value), (of) => ok({ weight, value: of })),
+    );
+  });
+  if (!branches.ok) return branches;
+  const sum = branches.value.reduce((total, { weight }) => total + weight, 0);
+  if (Math.abs(sum - 1) <= WEIGHT_TOLERANCE) return branches;
+  return fail(call, 'weights that sum to 100%', `${Number((sum * 100).toPrecision(6))}%`);
+}
+
+export const printWeighted = <B extends { readonly weight: number }>(
+  branches: readonly B[],
+  print: (branch: B) => string,
+): string => branches.map((branch) => `${notation('ratio', branch.weight)} ${print(branch)}`).join(', ');

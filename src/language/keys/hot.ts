@@ -1,0 +1,45 @@
+/** A few hot keys get a fixed share of the operations. */
+import type { Stream } from '../../kernel/random.js';
+import { andThen, quantityOf, wholeOf } from '../arguments.js';
+import { ok } from '../expression.js';
+import { notation } from '../quantity-format.js';
+import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
+
+export interface HotKeys {
+  readonly kind: 'hot';
+  readonly count: number;
+  /** Number of hot keys: 0 .. hot - 1. */
+  readonly hot: number;
+  /** Their share of the operations. */
+  readonly share: number;
+}
+
+const EXAMPLE = 'hot(1000, 10, 90%)';
+
+export const hot: KeyChoice<HotKeys> = {
+  name: 'hot',
+  about: 'Of this many keys some are hot: this many of them get this share of the operations.',
+  example: EXAMPLE,
+  read: (call) =>
+    andThen(argumentsOf(call, ['count', 'hot', 'share'], EXAMPLE), (given) =>
+      andThen(countOf(given.get('count')!), (count) =>
+        andThen(wholeOf(given.get('hot')!, 'a number of hot keys', 1, count), (few) =>
+          andThen(quantityOf(given.get('share')!, 'ratio'), (share) =>
+            ok({ kind: 'hot', count, hot: few, share }),
+          ),
+        ),
+      ),
+    ),
+  print: ({ count, hot: few, share }) => `hot(${count}, ${few}, ${notation('ratio', share)})`,
+  picker,
+};
+
+function picker({ hot: few, count, share }: HotKeys, draw: Stream): () => number {
+  if (few >= count) return () => Math.floor(draw() * count);
+  return () => {
+    const u = draw();
+    return u < share
+      ? Math.floor((u / share) * few)
+      : few + Math.floor(((u - share) / (1 - share)) * (count - few));
+  };
+}

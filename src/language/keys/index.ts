@@ -1,0 +1,59 @@
+/** Which key each operation uses. One file per way to choose. */
+import type { Stream } from '../../kernel/random.js';
+import { andThen } from '../arguments.js';
+import { ok, parseExpression } from '../expression.js';
+import type { Outside } from '../outside.js';
+import type { Read } from '../problem.js';
+import { type Own, readCall, withWord, wordOf } from '../word.js';
+import { type HotKeys, hot } from './hot.js';
+import type { KeyChoice } from './key-choice.js';
+import { type ScanKeys, scan } from './scan.js';
+import { type ShiftingKeys, shifting } from './shifting.js';
+import { type TraceKeys, trace } from './trace.js';
+import { type UniformKeys, uniform } from './uniform.js';
+import { type ZipfKeys, zipf } from './zipf.js';
+
+export type Keys =
+  | UniformKeys
+  | ZipfKeys
+  | HotKeys
+  | ShiftingKeys
+  | ScanKeys
+  | TraceKeys
+  | (Own<AnyKeyChoice> & { readonly count: number });
+
+// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyKeyChoice = KeyChoice<any>;
+
+export const KEY_CHOICES: readonly AnyKeyChoice[] = [uniform, zipf, hot, shifting, scan, trace];
+
+export const parseKeys = (text: string, outside: Outside): Read<Keys> =>
+  andThen(parseExpression(text), (expression) =>
+    andThen(
+      readCall(
+        expression,
+        [...KEY_CHOICES, ...((outside.words.keys ?? []) as readonly AnyKeyChoice[])],
+        'keys',
+      ),
+      ({ call, word }) =>
+        andThen(word.read(call, outside), (of: UniformKeys) =>
+          ok({ ...withWord(KEY_CHOICES, word, of), count: of.count }),
+        ),
+    ),
+  );
+
+export function printKeys(keys: Keys): string {
+  const [word, of] = wordOf(KEY_CHOICES, keys);
+  return word.print(of);
+}
+
+/** The keys without what only later operations than these would use. */
+export const firstKeys = (keys: Keys, operations: number): Keys =>
+  KEY_CHOICES.find(({ name }) => name === keys.kind)?.first?.(keys, operations) ?? keys;
+
+/** Draws keys 0 .. count - 1, one uniform each. */
+export function keyPicker(keys: Keys, draw: Stream): () => number {
+  if (keys.count === 1) return () => 0;
+  const [word, of] = wordOf(KEY_CHOICES, keys);
+  return word.picker(of, draw);
+}

@@ -1,0 +1,27 @@
+/** All keys in turn, as a backup or a batch job reads them. */
+import { andThen } from '../arguments.js';
+import { ok } from '../expression.js';
+import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
+
+export interface ScanKeys {
+  readonly kind: 'scan';
+  readonly count: number;
+}
+
+const EXAMPLE = 'scan(10000)';
+
+export const scan: KeyChoice<ScanKeys> = {
+  name: 'scan',
+  about:
+    'This many keys one after the other, and then from the first again. The clients of a group share one scan.',
+  example: EXAMPLE,
+  read: (call) =>
+    andThen(argumentsOf(call, ['count'], EXAMPLE), (given) =>
+      andThen(countOf(given.get('count')!), (count) => ok({ kind: 'scan', count })),
+    ),
+  print: ({ count }) => `scan(${count})`,
+  picker({ count }) {
+    let operations = 0;
+    return () => operations++ % count;
+  },
+};

@@ -1,0 +1,44 @@
+/** Zipf-distributed popularity that moves to other keys from time to time, as that of news does. */
+import { andThen, wholeOf } from '../arguments.js';
+import { ok } from '../expression.js';
+import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
+import { exponentOf, lawOf } from './zipf.js';
+
+export interface ShiftingKeys {
+  readonly kind: 'shifting';
+  readonly count: number;
+  readonly exponent: number;
+  /** Operations of the client group between two shifts. */
+  readonly every: number;
+}
+
+const EXAMPLE = 'shifting(1000, 0.99, every=5000)';
+
+/** Steps of this share of the keys stay farthest from the places of earlier steps. */
+const GOLDEN = (Math.sqrt(5) - 1) / 2;
+
+export const shifting: KeyChoice<ShiftingKeys> = {
+  name: 'shifting',
+  about: 'As zipf, but every so many operations other keys become the popular ones.',
+  example: EXAMPLE,
+  read: (call) =>
+    andThen(argumentsOf(call, ['count', 'exponent', 'every'], EXAMPLE), (given) =>
+      andThen(countOf(given.get('count')!), (count) =>
+        andThen(exponentOf(given.get('exponent')!), (exponent) =>
+          andThen(wholeOf(given.get('every')!, 'a number of operations', 1, 1e12), (every) =>
+            ok({ kind: 'shifting', count, exponent, every }),
+          ),
+        ),
+      ),
+    ),
+  print: ({ count, exponent, every }) => `shifting(${count}, ${exponent}, every=${every})`,
+  picker(keys, draw) {
+    const { count, every } = keys;
+    const { quantile } = lawOf(keys);
+    let operations = 0;
+    return () => {
+      const shifts = Math.floor(operations++ / every);
+      return (quantile(draw()) + Math.floor(((shifts * GOLDEN) % 1) * count)) % count;
+    };
+  },
+};

@@ -1,0 +1,26 @@
+/** All keys are equally popular. */
+import { andThen } from '../arguments.js';
+import { ok } from '../expression.js';
+import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
+
+export interface UniformKeys {
+  readonly kind: 'uniform';
+  readonly count: number;
+}
+
+const EXAMPLE = 'uniform(100)';
+
+export const uniform: KeyChoice<UniformKeys> = {
+  name: 'uniform',
+  about: 'One of this many keys, all equally likely.',
+  example: EXAMPLE,
+  read: (call) =>
+    andThen(argumentsOf(call, ['count'], EXAMPLE), (given) =>
+      andThen(countOf(given.get('count')!), (count) => ok({ kind: 'uniform', count })),
+    ),
+  print: ({ count }) => `uniform(${count})`,
+  picker:
+    ({ count }, draw) =>
+    () =>
+      Math.floor(draw() * count),
+};

@@ -1,0 +1,38 @@
+/** Zipf-distributed popularity: rank i has probability proportional to (i + 1)^-exponent. */
+
+import { cached } from '../../kernel/cached.js';
+import { andThen, numberOf } from '../arguments.js';
+import { zipfLaw } from '../distributions/zipf.js';
+import { type Expression, ok, show } from '../expression.js';
+import type { Read } from '../problem.js';
+import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
+
+export interface ZipfKeys {
+  readonly kind: 'zipf';
+  readonly count: number;
+  readonly exponent: number;
+}
+
+const EXAMPLE = 'zipf(20, 0.99)';
+
+export const zipf: KeyChoice<ZipfKeys> = {
+  name: 'zipf',
+  about: 'One of this many keys with Zipf-distributed popularity: the larger the exponent, the more skewed.',
+  example: EXAMPLE,
+  read: (call) =>
+    andThen(argumentsOf(call, ['count', 'exponent'], EXAMPLE), (given) =>
+      andThen(countOf(given.get('count')!), (count) =>
+        andThen(exponentOf(given.get('exponent')!), (exponent) => ok({ kind: 'zipf', count, exponent })),
+      ),
+    ),
+  print: ({ count, exponent }) => `zipf(${count}, ${exponent})`,
+  picker(keys, draw) {
+    const { quantile } = lawOf(keys);
+    return () => quantile(draw());
+  },
+};
+
+export const lawOf = cached(({ count, exponent }: Omit<ZipfKeys, 'kind'>) => zipfLaw(count, exponent));
+
+export const exponentOf = (expression: Expression): Read<number> =>
+  show(expression) === '0' ? ok(0) : numberOf(expression, 'an exponent', 0);

@@ -1,0 +1,73 @@
+/** Properties of network links. Used by the network's defaults, its exceptions and the fault `degrade`. */
+import type { z } from 'zod';
+import { distribution } from '../distributions/field.js';
+import { type Distribution, printDistribution } from '../distributions/index.js';
+import { choice, flag, quantity } from '../field.js';
+import type { Outside } from '../outside.js';
+import { notation } from '../quantity-format.js';
+
+export interface Link {
+  /** One-way latency in ns. */
+  readonly latency: Distribution;
+  readonly loss: number;
+  readonly duplicate: number;
+  /** Share of messages whose content is altered. */
+  readonly corrupt: number;
+  /** With a checksum, altered messages are dropped on arrival; without, they are delivered altered. */
+  readonly checksum: boolean;
+  /** With `fifo`, messages from one sender to one receiver arrive in the order in which they were sent. */
+  readonly order: 'any' | 'fifo';
+  /** Bytes per second; `Infinity` for no limit. Messages queue for the link. */
+  readonly bandwidth: number;
+}
+
+export const linkFields = (outside: Outside) => ({
+  latency: distribution('duration', 'One-way latency of each message.', outside),
+  loss: quantity('ratio', 'Share of messages that are lost.'),
+  duplicate: quantity('ratio', 'Share of messages that arrive twice.'),
+  corrupt: quantity('ratio', 'Share of messages that are altered on the way.'),
+  checksum: flag('Altered messages are dropped on arrival; without, they are delivered altered.'),
+  order: choice(
+    ['any', 'fifo'],
+    'fifo: messages from one node to another arrive in the order they were sent.',
+  ),
+  bandwidth: quantity('bandwidth', 'How much each link carries; messages wait for their turn.', {
+    positive: true,
+  }),
+});
+
+type Loose<F extends Readonly<Record<string, z.ZodType>>> = { readonly [K in keyof F]: z.ZodOptional<F[K]> };
+
+/** The same fields, all optional. */
+export const optionalLinkFields = (outside: Outside): Loose<ReturnType<typeof linkFields>> =>
+  Object.fromEntries(
+    Object.entries(linkFields(outside)).map(([key, field]) => [key, field.optional()]),
+  ) as Loose<ReturnType<typeof linkFields>>;
+
+export const LINK_DEFAULTS = {
+  latency: '1ms',
+  loss: '0%',
+  duplicate: '0%',
+  corrupt: '0%',
+  checksum: true,
+  order: 'any',
+  bandwidth: 'unlimited',
+} as const;
+
+export const LINK_KEYS = Object.keys(LINK_DEFAULTS) as readonly (keyof Link)[];
+
+/** The properties as text; undefined ones are omitted. */
+export function printLink(link: Partial<Link>): { readonly [key in keyof Link]?: string | boolean } {
+  const { latency, loss, duplicate, corrupt, checksum, order, bandwidth } = link;
+  const ratio = (value: number | undefined) => (value === undefined ? undefined : notation('ratio', value));
+  const printed = {
+    latency: latency && printDistribution(latency),
+    loss: ratio(loss),
+    duplicate: ratio(duplicate),
+    corrupt: ratio(corrupt),
+    checksum,
+    order,
+    bandwidth: bandwidth === undefined ? undefined : notation('bandwidth', bandwidth),
+  };
+  return Object.fromEntries(Object.entries(printed).filter(([, value]) => value !== undefined));
+}

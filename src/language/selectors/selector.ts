@@ -1,0 +1,182 @@
+/**
+ * Selectors match nodes: `db/2`, `random(db, 2)`, `others(leader(db))`.
+ *
+ *     all, db, db/2, [db/1, db/3]                    all nodes, a group, one node (from 1), several
+ *     random(X), random(X, 2), majority(X), minority(X)
+ *     others(X)                                      the rest of X's group
+ *     others(X, X')                                  the nodes of X that are not in X'
+ *     leader(db)                                     any other word is a role that the group's model defines
+ *
+ * This file only parses; `groups.ts` checks that the nodes exist.
+ */
+import { all, andThen, bind, type Call, wholeOf } from '../arguments.js';
+import { type Expression, fail, ok, parseExpression, show } from '../expression.js';
+import type { Read } from '../problem.js';
+import type { Word } from '../word.js';
+
+/** Resolved at the time of use, so that `leader(db)` is the leader at that time. */
+export type Selector =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'group'; readonly group: string }
+  /** One node; `index` starts at 1, as in `db/1`. */
+  | { readonly kind: 'node'; readonly group: string; readonly index: number }
+  | { readonly kind: 'random'; readonly of: Selector; readonly count: number }
+  /** The smallest majority or the largest minority, chosen at random. */
+  | { readonly kind: 'majority' | 'minority'; readonly of: Selector }
+  /** The nodes of `of` that are not in `but`. */
+  | { readonly kind: 'others'; readonly of: Selector; readonly but: Selector }
+  | { readonly kind: 'union'; readonly of: readonly Selector[] }
+  /** A role defined by the group's model: `leader(db)`, `follower(db)`. */
+  | { readonly kind: 'role'; readonly role: string; readonly group: string };
+
+/** Valid names of groups and clients. */
+export const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
+/** Maximum number of nodes in a group. */
+export const MOST_NODES = 1_000_000;
+
+export const SELECTORS: readonly Word[] = [
+  { name: 'group', example: 'db', about: 'Every node of the group.' },
+  { name: 'node', example: 'db/1', about: 'One node of the group, counted from 1.' },
+  { name: 'all', example: 'all', about: 'Every node except clients.' },
+  {
+    name: 'leader',
+    example: 'leader(db)',
+    about: 'The nodes with this role at that moment; foretell models NAME lists the roles of a model.',
+  },
+  {
+    name: 'random',
+    example: 'random(db, 2)',
+    about: 'One of them, or as many as the number says, chosen at random.',
+  },
+  { name: 'majority', example: 'majority(db)', about: 'More than half of them, chosen at random.' },
+  { name: 'minority', example: 'minority(db)', about: 'Fewer than half of them, chosen at random.' },
+  {
+    name: 'others',
+    example: 'others(leader(db))',
+    about: 'The rest of their group; with two arguments, those of the first that are not in the second.',
+  },
+];
+
+export const parseSelector = (text: string): Read<Selector> => andThen(parseExpression(text), selectorOf);
+
+export function selectorOf(expression: Expression): Read<Selector> {
+  switch (expression.kind) {
+    case 'word':
+      return nodesOf(expression.text, expression);
+    case 'quoted':
+      return selectorWithin(expression);
+    case 'list':
+      return expression.items.length === 0
+        ? fail(expression, 'at least one node', '[]')
+        : andThen(all(expression.items, selectorOf), (of) => ok({ kind: 'union', of }));
+    case 'call':
+      return chosenOf(expression);
+  }
+}
+
+const selectorWithin = (expression: Expression): Read<Selector> =>
+  fail(expression, 'nodes, such as db, db/1 or leader(db)', show(expression));
+
+function nodesOf(text: string, at: Expression): Read<Selector> {
+  if (text === 'all') return ok({ kind: 'all' });
+  const [group = '', index, more] = text.split('/');
+  if (!NAME.test(group) || more !== undefined) return selectorWithin(at);
+  if (index === undefined) return ok({ kind: 'group', group });
+  const number = /^\d{1,7}$/.test(index) ? Number(index) : 0;
+  return number >= 1 && number <= MOST_NODES
+    ? ok({ kind: 'node', group, index: number })
+    : fail(at, `one node of ${group}, counted from 1, such as ${group}/1`, text);
+}
+
+function chosenOf(call: Call): Read<Selector> {
+  const { name } = call;
+  if (name === 'random')
+    return andThen(bind(call, ['of', 'count'], 1, 'random(db) or random(db, 2)'), (bound) => {
+      const count = bound.get('count');
+      return andThen(selectorOf(bound.get('of') as Expression), (of) =>
+        andThen(count === undefined ? ok(1) : wholeOf(count, 'a number of nodes', 1, MOST_NODES), (n) =>
+          ok({ kind: 'random', of, count: n }),
+        ),
+      );
+    });
+  if (name === 'majority' || name === 'minority')
+    return andThen(bind(call, ['of'], 1, `${name}(db)`), (bound) =>
+      andThen(selectorOf(bound.get('of') as Expression), (of) => ok({ kind: name, of })),
+    );
+  if (name === 'others') return othersOf(call);
+  return roleOf(call);
+}
+
+function othersOf(call: Call): Read<Selector> {
+  return andThen(bind(call, ['of', 'but'], 1, 'others(leader(db)) or others(all, leader(db))'), (bound) =>
+    andThen(selectorOf(bound.get('of') as Expression), (first) => {
+      const second = bound.get('but');
+      if (second !== undefined)
+        return andThen(selectorOf(second), (but) => ok({ kind: 'others', of: first, but }));
+      const groups = groupsOf(first);
+      const [group] = groups;
+      if (group === undefined || groups.size > 1)
+        return fail(call, 'nodes of one group, or two arguments: others(all, db)', show(call));
+      return ok({ kind: 'others', of: { kind: 'group', group }, but: first });
+    }),
+  );
+}
+
+function roleOf(call: Call): Read<Selector> {
+  const example = `${call.name}(db)`;
+  if (!NAME.test(call.name)) return fail(call, 'a role such as leader(db)', call.name);
+  return andThen(bind(call, ['group'], 1, example), (bound) => {
+    const group = bound.get('group') as Expression;
+    return group.kind === 'word' && NAME.test(group.text) && group.text !== 'all'
+      ? ok({ kind: 'role', role: call.name, group: group.text })
+      : fail(group, `a node group, as in ${example}`, show(group));
+  });
+}
+
+/** The groups that occur in a selector. */
+export function groupsOf(selector: Selector): ReadonlySet<string> {
+  switch (selector.kind) {
+    case 'all':
+      return new Set();
+    case 'group':
+    case 'node':
+    case 'role':
+      return new Set([selector.group]);
+    case 'random':
+    case 'majority':
+    case 'minority':
+      return groupsOf(selector.of);
+    case 'others':
+      return new Set([...groupsOf(selector.of), ...groupsOf(selector.but)]);
+    case 'union':
+      return new Set(selector.of.flatMap((one) => [...groupsOf(one)]));
+  }
+}
+
+export function printSelector(selector: Selector): string {
+  switch (selector.kind) {
+    case 'all':
+      return 'all';
+    case 'group':
+      return selector.group;
+    case 'node':
+      return `${selector.group}/${selector.index}`;
+    case 'random':
+      return `random(${printSelector(selector.of)}${selector.count === 1 ? '' : `, ${selector.count}`})`;
+    case 'majority':
+    case 'minority':
+      return `${selector.kind}(${printSelector(selector.of)})`;
+    case 'others':
+      return printOthers(selector);
+    case 'union':
+      return `[${selector.of.map(printSelector).join(', ')}]`;
+    case 'role':
+      return `${selector.role}(${selector.group})`;
+  }
+}
+
+function printOthers({ of, but }: Extract<Selector, { kind: 'others' }>): string {
+  const groups = [...groupsOf(but)];
+  const implied = of.kind === 'group' && groups.length === 1 && groups[0] === of.group;
+  return implied ? `others(${printSelector(but)})` : `others(${printSelector(of)}, ${printSelector(but)})`;
+}

@@ -1,0 +1,117 @@
+/**
+ * Bounds: expectations that compare a metric with a number, such as `p99(app.write) < 50ms outside faults`.
+ *
+ * Judged from the metrics of one run, or the merged metrics of many.
+ */
+import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import {
+  formatBeside,
+  formatCount,
+  formatMissing,
+  formatQuantile,
+  formatRatio,
+} from '../../analysis/format.js';
+import { type Measure, measure, ofAnswered } from '../../analysis/metrics/measure.js';
+import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import { invariant } from '../../kernel/invariant.js';
+import type { Compared } from './holds.js';
+import { holds } from './holds.js';
+import { formatOf, type Metric } from './metrics.js';
+import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
+
+/** A resource of a node group, and which of its customers' times are meant. */
+export interface StationPart {
+  readonly resource: string;
+  readonly figure: 'wait' | 'sojourn';
+}
+
+export interface Bound extends Compared {
+  readonly kind: 'bound';
+  readonly text: string;
+  readonly metric: Metric;
+  /** A client group, or the node group if `station` is set. */
+  readonly of: string;
+  /** For stations: the class of customers. */
+  readonly operation: string | undefined;
+  readonly station: StationPart | undefined;
+  /** Selects operations by whether a fault was active at any time during them. */
+  readonly during: Share;
+}
+
+type Measured = Extract<Measure, { kind: 'measured' }>;
+
+/** Minimum share of answered operations for a mean or maximum to be meaningful. */
+const ANSWERED_MIN = 0.99;
+
+/**
+ * Judges a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
+ * them, and a mean or maximum if fewer than 99 % were answered. `unknown` if there are too few operations for the
+ * quantile, or if the bound lies within the histogram bucket (0.8 % wide) that contains the figure.
+ *
+ * @param intervalOf the figure's confidence interval, for display only
+ */
+export function judgeBound(
+  bound: Bound,
+  metrics: Metrics,
+  intervalOf: (value: number) => Interval | undefined = () => undefined,
+): Judgement {
+  const measured = measure(metrics, bound);
+  if (measured.kind === 'nothing') return judgedNothing(measured.reason);
+  if (measured.kind === 'too few')
+    return judgement('unknown', measured.reason, measured.judged, { reason: measured.reason });
+  if (measured.kind === 'no mean') {
+    // A figure that grows without limit exceeds every bound.
+    const { judged, reason } = measured;
+    return holds(bound, Infinity)
+      ? judgement('valid', 'no mean', judged, { value: Infinity })
+      : judgement('invalid', 'no mean', judged, { value: Infinity, reason });
+  }
+  if (measured.kind === 'unanswered') {
+    const { why, atLeast, answered, judged } = measured;
+    const found =
+      why === 'timeout'
+        ? formatMissing({ missing: why, at_least_ms: atLeast / 1e6 })
+        : noQuantile(bound.metric);
+    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(judged)} answered`;
+    const reason = `${why === 'timeout' ? 'observed' : 'there is'} ${observed}`;
+    const value = Infinity;
+    return holds(bound, value)
+      ? judgement('valid', observed, judged, { value })
+      : judgement('invalid', observed, judged, { value, reason });
+  }
+  const { value, judged, bucket, answered = 1 } = measured;
+  const observed = describe(bound, measured, intervalOf(measured.value));
+  if (answered < ANSWERED_MIN) {
+    const reason = `observed ${observed}; it stands for all only where ${formatRatio(ANSWERED_MIN)} are`;
+    return judgement('invalid', observed, judged, { value, reason });
+  }
+  const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];
+  if (low && high) return judgement('valid', observed, judged, { value });
+  const format = formatOf(bound.metric);
+  if (low !== high) {
+    const reason = `too close to tell: between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
+    return judgement('unknown', observed, judged, { value, reason });
+  }
+  return judgement('invalid', observed, judged, { value, reason: `observed ${observed}` });
+}
+
+/** Explains a missing quantile: `no p99, as more than 1 % failed`. */
+function noQuantile(metric: Metric): string {
+  invariant(metric.kind === 'quantile', 'only a percentile can be that of an operation without an answer');
+  const beyond = Number((100 * (1 - metric.quantile)).toPrecision(6));
+  return `no ${formatQuantile(metric.quantile)}, as more than ${beyond} % failed`;
+}
+
+function describe(
+  { metric, bound }: Bound,
+  { value, part, judged, answered }: Measured,
+  interval: Interval | undefined,
+): string {
+  const format = formatOf(metric);
+  const figure = formatBeside(value, bound, format);
+  const text = figure + spreadText(value, interval, format === formatRatio ? SHARES : NOT_NEGATIVE, format);
+  return part === undefined
+    ? ofAnswered(text, answered)
+    : `${text} (${formatCount(part)} of ${formatCount(judged)})`;
+}

@@ -1,0 +1,57 @@
+/** `converges`: within a time after the last write and the last fault, all replicas are equal and stay equal. */
+import { judgeConvergence } from '../../analysis/check/converges.js';
+import type { Duration } from '../../kernel/time.js';
+import { andThen } from '../../language/arguments.js';
+import { ok } from '../../language/expression.js';
+import type { Group, Groups } from '../../sim/declared-groups.js';
+import { type ClaimData, type ClaimWord, type Misuse, wholeGroup } from './claim.js';
+import { readWithin } from './within.js';
+
+export interface Converges extends ClaimData {
+  readonly kind: 'converges';
+  readonly group: string;
+  readonly within: Duration;
+}
+
+const EXAMPLE = 'converges(db) within 2s';
+
+export const converges: ClaimWord<Converges> = {
+  name: 'converges',
+  about: 'This long after the last write and the last fault, all replicas have the same contents.',
+  example: EXAMPLE,
+  groups: 'nodes',
+  read: (subject) =>
+    wholeGroup(subject, 'a node group') ??
+    andThen(readWithin(subject.rest, EXAMPLE), (within) =>
+      ok({ kind: 'converges', text: subject.text, group: subject.of, within }),
+    ),
+  groupOf: ({ group }) => group,
+  misuse,
+  judge: judgeConvergence,
+  tells: 'the longest',
+  needs: ['contents'],
+};
+
+/** Requires a model that reports its contents, and clients whose writes are recorded. */
+function misuse(_: Converges, { name, model, count }: Group, groups: Groups): Misuse | undefined {
+  if (model !== undefined && model.contents === undefined)
+    return {
+      word: name,
+      expected: 'nodes whose model reports their contents',
+      hint: `${model.name} has no contents`,
+    };
+  if (count === 1)
+    return {
+      word: name,
+      expected: 'a group of at least two nodes',
+      hint: `${name} has one, which is always equal`,
+    };
+  const without = [...groups.values()].find((each) => each.target === name && each.history === false);
+  return (
+    without && {
+      word: name,
+      expected: 'nodes of whose clients the history is kept, to know when they last wrote',
+      hint: `leave history: false out of clients ${without.name}`,
+    }
+  );
+}

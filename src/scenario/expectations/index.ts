@@ -1,0 +1,180 @@
+/** Expectations: conditions that a run must satisfy. One file per claim; the metrics of bounds are in `metrics.ts`. */
+
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { andThen } from '../../language/arguments.js';
+import {
+  type Cursor,
+  cursorOver,
+  describe,
+  type Expression,
+  fail,
+  isSign,
+  ok,
+  readExpression,
+  show,
+  type Token,
+  tokenize,
+} from '../../language/expression.js';
+import type { Outside } from '../../language/outside.js';
+import type { Read } from '../../language/problem.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import { type Own, type Word, withWord, wordOf } from '../../language/word.js';
+import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import { progress, recovers } from './after-faults.js';
+import { AMOUNT_CLAIMS } from './amounts.js';
+import { type Bound, judgeBound } from './bound.js';
+import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
+import { converges } from './converges.js';
+import { DELIVERY_CLAIMS, lag } from './delivery.js';
+import { everySagaEnds } from './every-saga-ends.js';
+import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
+import { invariant } from './invariant.js';
+import { ISOLATION_CLAIMS } from './isolation.js';
+import { figuresIn, judgeMeasured, type Measured } from './measured.js';
+import { METRICS, metricOf } from './metrics.js';
+import { type Known, readBound, resolveBound } from './read-bound.js';
+import { SCRIPT_CLAIMS } from './script.js';
+import { staleness } from './staleness.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyClaim = ClaimWord<any>;
+
+/** In the order of the documentation. */
+const BUILT_IN = [
+  linearizable,
+  invariant,
+  ...HISTORY_CLAIMS,
+  ...ISOLATION_CLAIMS,
+  ...SCRIPT_CLAIMS,
+  ...AMOUNT_CLAIMS,
+  everySagaEnds,
+  staleness,
+  progress,
+  converges,
+  recovers,
+  ...DELIVERY_CLAIMS,
+  lag,
+] as const;
+const CLAIMS: readonly AnyClaim[] = BUILT_IN;
+
+type DataOf<W> = W extends ClaimWord<infer C> ? C : never;
+export type Expectation =
+  | DataOf<(typeof BUILT_IN)[number]>
+  | Bound
+  | Measured
+  | (Own<AnyClaim> & { readonly text: string });
+
+export const EXPECTATIONS: readonly Word[] = [
+  ...CLAIMS,
+  ...METRICS.map(({ name, shown = name, about, example }) => ({ name: shown, about, example })),
+];
+
+export function parseExpectation(text: string, { words }: Outside): Read<Expectation> {
+  const own = (words.expectation ?? []) as readonly AnyClaim[];
+  const tokens = tokenize(text);
+  if (!tokens.ok) return tokens;
+  const rest = cursorOver(tokens.value);
+  return andThen(readExpression(rest, 0), (call) => {
+    if (call.kind !== 'call') return unknownName(call, show(call));
+    const claim = [...CLAIMS, ...own].find(({ name }) => name === call.name);
+    const metric = metricOf(call.name);
+    if (claim === undefined && metric === undefined) return unknownName(call, call.name);
+    return andThen(subjectOf(call, rest, text.trim()), (subject) => {
+      const read: Read<Expectation> =
+        claim === undefined
+          ? readBound(metric!, subject)
+          : andThen(claim.read(subject), (of: ClaimData) =>
+              ok({ ...withWord(CLAIMS, claim, of), text: of.text } as Expectation),
+            );
+      return andThen(read, (expectation) => andThen(endOf(rest), () => ok(expectation)));
+    });
+  });
+}
+
+/** Reads the client or node group, and the operation or invariant after the dot. */
+function subjectOf(call: Subject['call'], rest: Cursor, text: string): Read<Subject> {
+  const [argument] = call.args;
+  const example = EXPECTATIONS.find(({ name }) => name === call.name)?.example ?? `${call.name}(app)`;
+  if (argument === undefined || call.args.length > 1)
+    return fail(call, `one argument, as in ${example}`, show(call));
+  const { value, label, name } = argument;
+  const words = value.kind === 'word' ? /^([^.]+)(?:\.(.+))?$/.exec(value.text) : null;
+  if (words === null || label !== undefined || name !== undefined)
+    return fail(argument, `one argument, as in ${example}`, show(call));
+  return ok({ call, of: words[1]!, part: words[2], rest, text });
+}
+
+function endOf(rest: Cursor): Read<Token> {
+  const token = rest.next();
+  if (token.kind === 'end') return ok(token);
+  const compared = isSign(token, '<') || isSign(token, '>');
+  const hint = compared ? 'it either holds or not; there is nothing to compare' : undefined;
+  return fail(token, 'the end of the expectation', describe(token), hint);
+}
+
+function unknownName(at: Expression, name: string): Read<Expectation> {
+  const known = [...EXPECTATIONS.map((each) => each.name), 'p50', 'p95', 'p99.9'];
+  const expected = 'an expectation such as linearizable(app), p99(app.write) < 50ms, availability(app) > 90%';
+  const example = EXPECTATIONS.find((each) => each.name === name)?.example;
+  return fail(at, expected, name, example ?? didYouMean(name, known));
+}
+
+/** Resolves the names in an expectation, or returns why it is not applicable to this scenario. */
+export function resolveExpectation(read: Expectation, known: Known): Expectation | Misuse {
+  if (read.kind === 'bound' || read.kind === 'measured') return resolveBound(read, known);
+  const [word, claim] = wordOf(CLAIMS, read);
+  const name = word.groupOf(claim);
+  const group = known.groups.get(name);
+  if (group?.kind !== word.groups) return strangeGroup(name, group, word.groups, known.groups);
+  return word.misuse?.(claim, group, known.groups) ?? read;
+}
+
+function strangeGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
+  const names = namesOf(groups, wanted);
+  const what = wanted === 'nodes' ? 'a node group' : 'a client group';
+  const hint = group === undefined ? didYouMean(name, names) : `${name} is the other kind of group`;
+  return { word: name, expected: `${what}: ${oneOf(names)}`, hint };
+}
+
+/** Judges one expectation in one run. */
+export function judge(expectation: Expectation, evidence: Evidence): Judgement {
+  if (expectation.kind === 'bound') return judgeBound(expectation, evidence.metrics);
+  if (expectation.kind === 'measured')
+    return judgeMeasured(expectation, figuresIn(expectation, evidence.record.measures));
+  const [word, claim] = wordOf(CLAIMS, expectation);
+  return word.judge(claim, evidence);
+}
+
+/**
+ * Whether it is a bound on a figure, which is judged on all runs together; other expectations are judged for each run.
+ */
+export const isFigure = (expectation: Expectation): expectation is Bound | Measured =>
+  expectation.kind === 'bound' || expectation.kind === 'measured';
+
+/** The client or node group that it is about. */
+export function groupOf(expectation: Expectation): string {
+  if (expectation.kind === 'bound') return expectation.of;
+  if (expectation.kind === 'measured') return expectation.group;
+  const [word, claim] = wordOf(CLAIMS, expectation);
+  return word.groupOf(claim);
+}
+
+/** Which figure to show if all runs are valid; `undefined` for bounds. */
+export function tellsOf(expectation: Expectation): AnyClaim['tells'] | undefined {
+  return isFigure(expectation) ? undefined : wordOf(CLAIMS, expectation)[0].tells;
+}
+
+/** The node groups that must report the order of versions or their contents, so that it can be judged. */
+export function targetsOf(
+  expectation: Expectation,
+  need: AnyClaim['needs'][number],
+  clients: readonly { readonly name: string; readonly target: string }[],
+): readonly string[] {
+  if (isFigure(expectation)) return [];
+  const [word, claim] = wordOf(CLAIMS, expectation);
+  if (!word.needs.includes(need)) return [];
+  const name = word.groupOf(claim);
+  return word.groups === 'nodes'
+    ? [name]
+    : clients.filter((each) => each.name === name).map(({ target }) => target);
+}

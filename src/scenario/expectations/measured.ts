@@ -1,0 +1,78 @@
+/**
+ * Bounds on a model's own measures: `max(db.rto) < 5s`, `mean(db.stale) < 1%`.
+ *
+ * Judged from the values of one run, or of all runs together.
+ */
+
+import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import {
+  formatBeside,
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantile,
+  formatRatio,
+} from '../../analysis/format.js';
+import {
+  orderStatistic,
+  pooled,
+  type Sample,
+  sampleMean,
+  sizeOf,
+  sorted,
+} from '../../analysis/metrics/sample.js';
+import type { MeasureRecord } from '../../analysis/run-record.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import type { Compared } from './holds.js';
+import { holds } from './holds.js';
+import type { FigureMetric } from './metrics.js';
+import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
+
+export interface Measured extends Compared {
+  readonly kind: 'measured';
+  readonly text: string;
+  readonly metric: FigureMetric;
+  readonly group: string;
+  /** Key of the measure. */
+  readonly measure: string;
+  readonly unit: 'duration' | 'ratio' | 'count';
+}
+
+/** Minimum number of values beyond a percentile, as for latencies. */
+const BEYOND_MIN = 5;
+const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
+
+/** Values of the measure. */
+export const figuresIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
+  pooled(measures.filter((each) => each.group === group && each.key === measure));
+
+/** @param intervalOf the figure's confidence interval, for display only */
+export function judgeMeasured(
+  expectation: Measured,
+  figures: Sample,
+  intervalOf: (value: number) => Interval | undefined = () => undefined,
+): Judgement {
+  const { group, measure, metric, unit, bound } = expectation;
+  const count = sizeOf(figures);
+  if (count === 0) return judgedNothing(`${group}.${measure} was never measured`);
+  if (metric.kind === 'quantile' && count * Math.min(metric.quantile, 1 - metric.quantile) < BEYOND_MIN) {
+    const reason = `too few figures (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
+    return judgement('unknown', reason, count, { reason });
+  }
+  const value = figureOf(metric, figures);
+  const format = FORMATS[unit];
+  const isNotNegative =
+    figures.values.every((each) => each >= 0) && !figures.bins?.some(({ max }) => max < 0);
+  const others = isNotNegative ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
+  const figure = formatBeside(value, bound, format);
+  const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
+  const observed = `${figure}${spread} (${formatCount(count, 'figure')})`;
+  return holds(expectation, value)
+    ? judgement('valid', observed, count, { value })
+    : judgement('invalid', observed, count, { value, reason: `observed ${observed}` });
+}
+
+function figureOf(metric: Measured['metric'], figures: Sample): number {
+  if (metric.kind === 'mean') return sampleMean(figures);
+  return orderStatistic(sorted(figures), metric.kind === 'max' ? 1 : metric.quantile);
+}

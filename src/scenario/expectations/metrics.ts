@@ -1,0 +1,157 @@
+/** The metrics of bounds: each with its unit, and whether it applies to clients or stations. */
+
+import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
+import type { QuantityKind } from '../../language/quantity.js';
+import type { Word } from '../../language/word.js';
+
+/** Metrics of times: latencies of clients, waiting and sojourn times at stations, or models' measures. */
+export type FigureMetric =
+  | { readonly kind: 'quantile'; readonly quantile: number }
+  | { readonly kind: 'mean' }
+  | { readonly kind: 'max' };
+
+export type Metric =
+  | FigureMetric
+  | {
+      readonly kind:
+        | 'availability'
+        | 'errors'
+        | 'degraded'
+        | 'aborted'
+        | 'deadlocks'
+        | 'throughput'
+        | 'utilisation'
+        | 'delayed'
+        | 'queue'
+        | 'dropped';
+    };
+
+interface MetricWord extends Word {
+  readonly name: Metric['kind'];
+  /** Its form in lists of metrics; percentiles have many names. */
+  readonly shown?: string;
+  /** `undefined` for a plain number. */
+  readonly unit: QuantityKind | undefined;
+  readonly of: 'clients' | 'stations' | 'both';
+}
+
+const TIMES = 'For a node group: the time spent at its stations, or with .wait the time spent waiting there.';
+
+export const METRICS: readonly MetricWord[] = [
+  {
+    name: 'quantile',
+    shown: 'p99',
+    about: `Any percentile of the latency, such as p50 or p99.9. Operations without an answer count as slower than any number, so there is a p99 only where 99 % were answered. ${TIMES}`,
+    example: 'p99(app.write) < 50ms outside faults',
+    unit: 'duration',
+    of: 'both',
+  },
+  {
+    name: 'mean',
+    about: `The mean latency. ${TIMES}`,
+    example: 'mean(app) < 5ms',
+    unit: 'duration',
+    of: 'both',
+  },
+  {
+    name: 'max',
+    about: `The longest latency. ${TIMES} Also of what a model measures: max(db.rto) < 5s.`,
+    example: 'max(app) < 1s',
+    unit: 'duration',
+    of: 'both',
+  },
+  {
+    name: 'availability',
+    about: 'Share of the operations that were answered.',
+    example: 'availability(app) > 90%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'errors',
+    about: 'Share of the operations that were not answered.',
+    example: 'errors(app) < 1%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'degraded',
+    about:
+      'Share of the operations with a degraded answer: from a fallback, or from a service that left a part out.',
+    example: 'degraded(app) < 1%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'aborted',
+    about:
+      'Share of the transactions that concurrency control rolled back. Each restart counts as a transaction.',
+    example: 'aborted(app) < 5%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'deadlocks',
+    about: 'Share of the transactions that were aborted for a deadlock.',
+    example: 'deadlocks(app) < 1%',
+    unit: 'ratio',
+    of: 'clients',
+  },
+  {
+    name: 'throughput',
+    about: 'Answered operations per second.',
+    example: 'throughput(app) > 150/s',
+    unit: 'rate',
+    of: 'both',
+  },
+  {
+    name: 'utilisation',
+    about: 'Share of the time in which the servers of a station are busy.',
+    example: 'utilisation(server) < 80%',
+    unit: 'ratio',
+    of: 'stations',
+  },
+  {
+    name: 'delayed',
+    about: 'Share of the customers of a station that have to wait.',
+    example: 'delayed(server) < 20%',
+    unit: 'ratio',
+    of: 'stations',
+  },
+  {
+    name: 'queue',
+    about: 'Mean number of customers waiting at a station.',
+    example: 'queue(server) < 5',
+    unit: undefined,
+    of: 'stations',
+  },
+  {
+    name: 'dropped',
+    about: 'Share of the customers of a station that are rejected or give up.',
+    example: 'dropped(server) < 0.1%',
+    unit: 'ratio',
+    of: 'stations',
+  },
+];
+
+export const metricWord = ({ kind }: Metric): MetricWord => METRICS.find(({ name }) => name === kind)!;
+
+/** Parses a metric such as `p50` or `p99.9`. The quantile is exactly the decimal fraction written: 0.999. */
+export function metricOf(name: string): Metric | undefined {
+  const word = METRICS.find((each) => each.name === name);
+  if (word !== undefined && word.name !== 'quantile') return { kind: word.name };
+  const percent = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(name)?.[1];
+  const quantile = percent === undefined ? 0 : Number(`${percent}e-2`);
+  return quantile > 0 && quantile < 1 ? { kind: 'quantile', quantile } : undefined;
+}
+
+export const isOfFigures = (metric: Metric): metric is FigureMetric =>
+  metric.kind === 'quantile' || metric.kind === 'mean' || metric.kind === 'max';
+
+/** The formatter for values of this metric. */
+export function formatOf(metric: Metric): (value: number, digits: number) => string {
+  const { unit } = metricWord(metric);
+  if (unit === 'duration') return formatDuration;
+  if (unit === 'rate') return formatRate;
+  return unit === 'ratio' ? formatRatio : formatNumber;
+}

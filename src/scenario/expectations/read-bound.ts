@@ -1,0 +1,212 @@
+/**
+ * Parses bounds: `p99(app.write) < 50ms outside faults`, `mean(server.wait) < 10ms`, `max(db.rto) < 5s`.
+ *
+ *     METRIC(CLIENT), METRIC(CLIENT.OPERATION)                                  of a client group
+ *     METRIC(GROUP), METRIC(GROUP.wait), METRIC(GROUP.RESOURCE.wait.CLASS)      of the stations of a node group
+ *     METRIC(GROUP.MEASURE)                                                     of a model's own measures
+ *
+ * {@link resolveBound} decides between them, because that depends on the scenario's groups.
+ */
+
+import type { Share } from '../../analysis/metrics/metrics.js';
+import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
+import {
+  type Cursor,
+  describe,
+  type Expression,
+  fail,
+  ok,
+  readExpression,
+  show,
+} from '../../language/expression.js';
+import type { Read } from '../../language/problem.js';
+import { didYouMean, oneOf } from '../../language/suggest.js';
+import type { MeasureSpec } from '../../model/params.js';
+import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import type { Bound } from './bound.js';
+import type { Misuse, Subject } from './claim.js';
+import type { Measured } from './measured.js';
+import { isOfFigures, METRICS, type Metric, metricWord } from './metrics.js';
+
+const COMPARISONS: readonly string[] = ['<', '<=', '>', '>='];
+
+export function readBound(metric: Metric, { of, part, rest, text }: Subject): Read<Bound | Measured> {
+  const sign = rest.next();
+  const { unit, example } = metricWord(metric);
+  if (!COMPARISONS.includes(sign.text) || sign.kind !== 'sign')
+    return fail(sign, 'a comparison: <, <=, > or >=', describe(sign), `such as ${example}`);
+  const comparison = sign.text as Bound['comparison'];
+  return andThen(readExpression(rest, 0), (limit): Read<Bound | Measured> => {
+    const number = unit === undefined ? numberOf(limit, 'a length', -1) : quantityOf(limit, unit);
+    const measured = number.ok ? undefined : measuredOf(limit, metric, part);
+    if (measured !== undefined) return ok({ ...measured, text, group: of, comparison });
+    return andThen(number, (bound) =>
+      andThen(readDuring(rest), (during) =>
+        ok({
+          kind: 'bound',
+          text,
+          metric,
+          of,
+          operation: part,
+          station: undefined,
+          comparison,
+          bound,
+          during,
+        }),
+      ),
+    );
+  });
+}
+
+/** A model's measure need not be a time: `mean(db.stale) < 1%`, `max(db.rpo) < 3`. */
+function measuredOf(
+  limit: Expression,
+  metric: Metric,
+  measure: string | undefined,
+): Pick<Measured, 'kind' | 'metric' | 'measure' | 'unit' | 'bound'> | undefined {
+  if (measure === undefined || !isOfFigures(metric)) return undefined;
+  const [share, count] = [quantityOf(limit, 'ratio'), numberOf(limit, 'a number', -1)];
+  if (show(limit).endsWith('%') && share.ok)
+    return { kind: 'measured', metric, measure, unit: 'ratio', bound: share.value };
+  return count.ok ? { kind: 'measured', metric, measure, unit: 'count', bound: count.value } : undefined;
+}
+
+const DURING: readonly Share[] = ['outside faults', 'during faults'];
+
+function readDuring(rest: Cursor): Read<Share> {
+  const first = rest.peek();
+  if (first.kind === 'end') return ok('always');
+  rest.next();
+  const second = rest.next();
+  const words = `${first.text} ${second.text}`;
+  const during = DURING.find((each) => each === words);
+  if (during !== undefined && first.kind === 'word' && second.kind === 'word') return ok(during);
+  const expected = '"outside faults", "during faults" or the end';
+  return fail(first, expected, describe(first), didYouMean(words, DURING));
+}
+
+/** The groups that a bound may refer to. */
+export interface Known {
+  readonly groups: Groups;
+  /** Names of the resources of each node group without errors. */
+  readonly resources: ReadonlyMap<string, readonly string[]>;
+}
+
+/** Resolves the names in a bound, or returns what is wrong with them. */
+export function resolveBound(read: Bound | Measured, known: Known): Bound | Measured | Misuse {
+  const { groups } = known;
+  const name = read.kind === 'bound' ? read.of : read.group;
+  const group = groups.get(name);
+  if (group === undefined) {
+    const names = namesOf(groups);
+    return { word: name, expected: `a group: ${oneOf(names)}`, hint: didYouMean(name, names) };
+  }
+  if (group.kind === 'nodes') return ofModel(read, group) ?? ofStation(read as Bound, group, known);
+  if (read.kind === 'measured')
+    return {
+      word: read.measure,
+      expected: 'an operation with a limit that is a duration',
+      hint: 'shares and counts are of what models measure',
+    };
+  return ofClients(read, group, known);
+}
+
+function ofClients(bound: Bound, group: Group, { resources }: Known): Bound | Misuse {
+  const { operation, metric, of } = bound;
+  if (metricWord(metric).of === 'stations') {
+    const names = [...resources.keys()];
+    return {
+      word: of,
+      expected: `nodes with a station: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
+      hint: `clients have ${oneOf(namesWhere('clients'))}`,
+    };
+  }
+  const { name, operations } = group;
+  if (operation === undefined || operations === undefined || operations.includes(operation)) return bound;
+  const expected = `an operation of ${name}: ${oneOf(operations)}`;
+  return { word: operation, expected, hint: didYouMean(operation, operations) };
+}
+
+const namesWhere = (of: 'clients' | 'stations'): readonly string[] =>
+  METRICS.filter((each) => each.of === of).map(({ name }) => name);
+
+const UNITS = { duration: 'a duration', share: 'a share', count: 'a number' } as const;
+
+/** The measures of a group's model, by name. */
+const measuresOf = ({ model }: Group): Readonly<Partial<Record<string, MeasureSpec>>> =>
+  model?.measures ?? {};
+
+/**
+ * Resolves a bound on a model's measure; `undefined` if it is not one. Its number is parsed here, because the unit is
+ * known only now.
+ */
+function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | undefined {
+  const all = measuresOf(group);
+  const known = Object.keys(all);
+  const wanted = read.kind === 'measured' ? read.measure : read.operation;
+  const measure = wanted !== undefined && known.includes(wanted) ? all[wanted] : undefined;
+  if (measure === undefined || wanted === undefined) {
+    if (read.kind !== 'measured') return undefined;
+    const what = known.length === 0 ? `${group.model?.name} has none` : oneOf(known);
+    const hint = didYouMean(read.measure, known);
+    return { word: read.measure, expected: `a measure of ${group.name}: ${what}`, hint };
+  }
+  const { text, comparison, bound, metric } = read;
+  const unit = measure.kind === 'share' ? 'ratio' : measure.kind;
+  const example = `mean(${group.name}.${wanted})`;
+  if (!isOfFigures(metric))
+    return { word: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
+  if (measure.kind === 'share' && metric.kind !== 'mean')
+    return { word: wanted, expected: 'mean(…) of a share', hint: example };
+  if (read.kind === 'bound' && read.during !== 'always')
+    return { word: read.during, expected: 'the end of it', hint: 'measures are of the whole run' };
+  if ((read.kind === 'measured' ? read.unit : 'duration') !== unit && bound !== 0)
+    return {
+      word: text.split(comparison).at(-1)!.trim(),
+      expected: `${UNITS[measure.kind]}, as ${wanted} is`,
+      hint: undefined,
+    };
+  return { kind: 'measured', text, metric, group: group.name, measure: wanted, unit, comparison, bound };
+}
+
+const FIGURES = ['wait', 'sojourn'] as const;
+
+/** Resolves the parts of `server.threads.wait.gold`: resource, figure, class of customers. */
+function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
+  const { of, operation: part, metric, during } = bound;
+  const resources = known.resources.get(of);
+  if (resources === undefined) {
+    const names = [...known.resources.keys()];
+    const [measured] = Object.keys(measuresOf(group));
+    return {
+      word: of,
+      expected: `nodes with a station: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
+      hint:
+        measured === undefined
+          ? `clients have ${oneOf(namesWhere('clients'))}`
+          : `of what ${of} measures, as in mean(${of}.${measured})`,
+    };
+  }
+  if (metricWord(metric).of === 'clients')
+    return {
+      word: of,
+      expected: `clients: ${oneOf(namesOf(known.groups, 'clients'))}`,
+      hint: `stations have ${oneOf(namesWhere('stations'))}`,
+    };
+  if (during !== 'always')
+    return { word: during, expected: 'the end of it', hint: 'stations are measured over the whole run' };
+  const words = part === undefined ? [] : part.split('.');
+  const resource = resources.find((name) => name === words[0]);
+  if (resource !== undefined) words.shift();
+  const figure = FIGURES.find((name) => name === words[0]);
+  if (figure !== undefined) words.shift();
+  const [customers, more] = words;
+  if (more !== undefined || (customers !== undefined && !isOfFigures(metric)))
+    return {
+      word: customers!,
+      expected: `the end, or a figure as in mean(${of}.wait)`,
+      hint: didYouMean(customers!, [...FIGURES, ...resources]),
+    };
+  const station = { resource: resource ?? resources[0]!, figure: figure ?? 'sojourn' } as const;
+  return { ...bound, operation: customers, station };
+}

@@ -1,0 +1,82 @@
+/** Claims that compare what the statements of a script did with their comments. */
+import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import { formatCount } from '../../analysis/format.js';
+import type { Operation } from '../../analysis/history/history.js';
+import { STATEMENT } from '../../analysis/history/transaction.js';
+import { ok } from '../../language/expression.js';
+import { findImpossible } from '../../sim/workload/transaction-kinds/script/impossible.js';
+import {
+  effectOf,
+  expectedOf,
+  LAST_LINE,
+  type Line,
+  SKIPPED,
+} from '../../sim/workload/transaction-kinds/script.js';
+import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
+
+export interface ScriptClaim extends ClaimData {
+  readonly kind: 'as-scripted' | 'prevented';
+  readonly client: string;
+}
+
+const claim = (
+  name: ScriptClaim['kind'],
+  about: string,
+  judge: (statements: readonly Operation[]) => Judgement,
+): ClaimWord<ScriptClaim> => ({
+  ...{ name, about, example: `${name}(app)`, groups: 'clients', tells: 'one run', needs: [] },
+  read: (subject) =>
+    wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
+  groupOf: ({ client }) => client,
+  misuse(_, { name: word, script }) {
+    if (script === undefined) return { word, expected: 'clients with a script', hint: undefined };
+    const hint = name === 'prevented' ? findImpossible(script as readonly Line[]) : undefined;
+    return hint === undefined
+      ? undefined
+      : { word, expected: 'the script of an anomaly that can happen', hint };
+  },
+  judge({ client }, { record }) {
+    const statements = record.clients
+      .find((each) => each.name === client)!
+      .operations.filter(({ f }) => f === STATEMENT);
+    return statements.at(-1)?.input === LAST_LINE.text
+      ? judge(statements.slice(1, -1))
+      : judgedNothing('the run ended before the script: raise duration');
+  },
+});
+
+/** Unless `isExact`, a statement may block, and may show more rows than the comment lists. */
+function differs({ input, output }: Operation, isExact: boolean): boolean {
+  const [expected, actual] = [expectedOf(String(input)), effectOf(String(output))];
+  if (output !== SKIPPED && expected.fails !== actual.fails) return true;
+  if (isExact) return expected.blocks !== actual.blocks || (expected.rows ?? actual.rows) !== actual.rows;
+  return expected.rows?.split(', ').some((row) => !actual.rows?.split(', ').includes(row)) ?? false;
+}
+
+const told = ({ input, output }: Operation): string => `"${input}": ${output}`;
+
+export const SCRIPT_CLAIMS = [
+  claim(
+    'as-scripted',
+    'Each statement of the script blocks, fails and shows rows exactly as its comment says.',
+    (statements) => {
+      const different = statements.filter((each) => differs(each, true));
+      const seen = formatCount(statements.length, 'statement');
+      if (different.length === 0) return judgement('valid', seen, statements.length);
+      return judgement('invalid', `${different.length} of ${seen} differ`, statements.length, {
+        reason: different.map(told).join('; '),
+      });
+    },
+  ),
+  claim(
+    'prevented',
+    'The script describes an anomaly, and it does not happen: some statement fails or does not show what its comment lists.',
+    (statements) => {
+      const first = statements.find((each) => differs(each, false));
+      if (first !== undefined) return judgement('valid', told(first), statements.length);
+      return judgement('invalid', 'it happens', statements.length, {
+        reason: 'every statement has the result in its comment',
+      });
+    },
+  ),
+];

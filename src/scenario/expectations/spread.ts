@@ -1,0 +1,20 @@
+/** Prints the confidence interval of an observed figure. */
+import type { Interval } from '../../analysis/stats/interval.js';
+
+export const SHARES: Interval = { low: 0, high: 1 };
+export const NOT_NEGATIVE: Interval = { low: 0, high: Infinity };
+
+/** ` ± 3.1 ms`, or `, between 0 % and 9.75 %` where ± would reach beyond the `possible` values. Empty if all runs agree. */
+export function spreadText(
+  value: number,
+  interval: Interval | undefined,
+  possible: Interval,
+  format: (value: number, digits: number) => string,
+): string {
+  const { low, high } = interval ?? { low: value, high: value };
+  const half = Math.max(high - value, value - low);
+  if (half === 0) return '';
+  if (value - half >= possible.low && value + half <= possible.high)
+    return ` ± ${format(half, half < value / 10 ? 2 : 3)}`;
+  return `, between ${format(Math.max(low, possible.low), 3)} and ${format(Math.min(high, possible.high), 3)}`;
+}

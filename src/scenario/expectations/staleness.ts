@@ -1,0 +1,57 @@
+/** `staleness`: how far reads may be behind, in time or in versions. */
+import { judgeStaleness } from '../../analysis/check/histories.js';
+import type { StalenessBound } from '../../analysis/history/guarantee-names.js';
+import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
+import { type Cursor, describe, fail, ok, readExpression, show } from '../../language/expression.js';
+import type { Read } from '../../language/problem.js';
+import { didYouMean } from '../../language/suggest.js';
+import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
+import { untellingObject, withoutHistory } from './client-claims.js';
+
+export interface Staleness extends ClaimData {
+  readonly kind: 'staleness';
+  readonly client: string;
+  readonly bound: StalenessBound;
+}
+
+export const staleness: ClaimWord<Staleness> = {
+  name: 'staleness',
+  about:
+    'No read is more stale than this: a duration, or a number of versions. Some read must follow a write of its key.',
+  example: 'staleness(app) < 500ms',
+  groups: 'clients',
+  read: (subject) =>
+    wholeGroup(subject, 'a client group') ??
+    andThen(readBound(subject.rest), (bound) =>
+      ok({ kind: 'staleness', text: subject.text, client: subject.of, bound }),
+    ),
+  groupOf: ({ client }) => client,
+  misuse: (_, group, groups) => untellingObject('staleness', group) ?? withoutHistory(group, groups),
+  judge: ({ client, bound }, evidence) => judgeStaleness(bound, client, evidence),
+  tells: 'the longest',
+  needs: ['orders'],
+};
+
+const VERSIONS: readonly string[] = ['versions', 'version'];
+
+/** Parses `< 500ms` or `<= 2 versions`. */
+function readBound(rest: Cursor): Read<StalenessBound> {
+  const sign = rest.next();
+  const inclusive = sign.text === '<=';
+  if (sign.kind !== 'sign' || !(inclusive || sign.text === '<'))
+    return fail(
+      sign,
+      '< or <= and how far a read may be behind, as in staleness(app) < 500ms',
+      describe(sign),
+    );
+  return andThen(readExpression(rest, 0), (limit): Read<StalenessBound> => {
+    if (!/^[\d.]+$/.test(show(limit)))
+      return andThen(quantityOf(limit, 'duration'), (time) => ok({ unit: 'time', limit: time, inclusive }));
+    const word = rest.next();
+    if (word.kind !== 'word' || !VERSIONS.includes(word.text))
+      return fail(word, 'a unit, as in 500ms or 3 versions', describe(word), didYouMean(word.text, VERSIONS));
+    return andThen(numberOf(limit, 'a number of versions', -1), (count) =>
+      ok({ unit: 'versions', limit: count, inclusive }),
+    );
+  });
+}

@@ -1,0 +1,17 @@
+/** Parses `within 5s`. */
+import { andThen, quantityOf } from '../../language/arguments.js';
+import { type Cursor, describe, fail, readExpression } from '../../language/expression.js';
+import type { Read } from '../../language/problem.js';
+import { didYouMean } from '../../language/suggest.js';
+
+export function readWithin(rest: Cursor, example: string): Read<number> {
+  const word = rest.next();
+  if (word.text !== 'within' || word.kind !== 'word')
+    return fail(
+      word,
+      `within and a duration, as in ${example}`,
+      describe(word),
+      didYouMean(word.text, ['within']),
+    );
+  return andThen(readExpression(rest, 0), (limit) => quantityOf(limit, 'duration', { positive: true }));
+}

@@ -1,0 +1,137 @@
+/**
+ * Backoff: the pause before a retry.
+ *
+ * M. Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015, for the kinds of jitter. Smooth jitter is
+ * the formula of G. Polevoy, published in issue 530 of the library Polly.
+ */
+import { exp, pow } from '../../kernel/math.js';
+import { type Duration, END_OF_TIME } from '../../kernel/time.js';
+import type { Variant } from '../../language/variants.js';
+import type { Backoff, Growth } from '../../model/policy.js';
+
+const base = { is: 'duration', positive: true } as const;
+const cap = { is: 'duration', byDefault: '30s', unlimited: true, positive: true } as const;
+const growing = { base, cap, factor: { is: 'number', byDefault: '2' } } as const;
+
+export const BACKOFFS: readonly Variant[] = [
+  { name: 'none', about: 'Retries at once.', example: 'none', arguments: {} },
+  {
+    name: 'constant',
+    about: 'The same pause before each retry.',
+    example: 'constant(100ms)',
+    arguments: { base },
+  },
+  {
+    name: 'linear',
+    about: 'The pause grows by base with each retry.',
+    example: 'linear(100ms)',
+    arguments: { base },
+  },
+  {
+    name: 'exponential',
+    about:
+      'Multiplies the pause by factor with each retry, up to cap. Clients that failed together also retry together, unless there is a random part: jitter is a share in both directions, extra a share on top, noise a time on top.',
+    example: 'exponential(10ms, 2s)',
+    arguments: {
+      ...growing,
+      jitter: { is: 'ratio', byDefault: '0%' },
+      extra: { is: 'ratio', byDefault: '0%' },
+      noise: { is: 'duration', byDefault: '0s' },
+    },
+  },
+  {
+    name: 'full-jitter',
+    about:
+      'A random pause between zero and the exponential one, rounded down to a multiple of step. throttled is the base after throttling.',
+    example: 'full-jitter(10ms, 2s)',
+    arguments: {
+      ...growing,
+      throttled: { ...base, or: 'same', byDefault: 'same' },
+      step: { ...base, byDefault: '1ns' },
+    },
+  },
+  {
+    name: 'equal-jitter',
+    about: 'Half of the exponential pause plus a random part of the other half.',
+    example: 'equal-jitter(10ms, 2s)',
+    arguments: growing,
+  },
+  {
+    name: 'decorrelated',
+    about: 'A random pause between base and three times the previous one, up to cap.',
+    example: 'decorrelated(10ms, 2s)',
+    arguments: { base, cap },
+  },
+  {
+    name: 'smooth-jitter',
+    about:
+      'Retries at random points of an exponential curve, so that their rate has no peaks. Polly and cockatiel call this decorrelated jitter.',
+    example: 'smooth-jitter(128ms)',
+    arguments: growing,
+  },
+];
+
+/** The successive pauses of one operation. */
+export class Pauses {
+  private count = 0;
+  /** The last pause; for smooth jitter, the last point of the curve. */
+  private last = 0;
+
+  /** `random.uniform` draws from [0, 1); it is called only if there is jitter. */
+  constructor(
+    private readonly backoff: Backoff,
+    private readonly random: { uniform(): number },
+  ) {}
+
+  /** The next pause, in ns. */
+  next(isThrottled = false): Duration {
+    const { backoff, random, last } = this;
+    const before = this.count++;
+    switch (backoff.kind) {
+      case 'none':
+        return 0;
+      case 'constant':
+        return backoff.base;
+      case 'linear':
+        return backoff.base * this.count;
+      case 'exponential': {
+        const { jitter = 0, extra = 0, noise = 0 } = backoff;
+        const pause = grown(backoff, before);
+        const range = pause * (2 * jitter + extra) + noise;
+        return Math.round(pause * (1 - jitter) + (range > 0 ? random.uniform() * range : 0));
+      }
+      case 'full-jitter': {
+        const { throttled = 'same', step = 1 } = backoff;
+        const growth = isThrottled && throttled !== 'same' ? { ...backoff, base: throttled } : backoff;
+        const pause = Math.round(random.uniform() * grown(growth, before));
+        return pause - (pause % step);
+      }
+      case 'equal-jitter':
+        return Math.round(((1 + random.uniform()) / 2) * grown(backoff, before));
+      case 'decorrelated': {
+        const range = 3 * Math.max(backoff.base, last) - backoff.base;
+        this.last = Math.min(backoff.cap, Math.round(backoff.base + random.uniform() * range));
+        return this.last;
+      }
+      case 'smooth-jitter': {
+        const t = before + random.uniform();
+        this.last = (backoff.base * pow(backoff.factor ?? 2, t) * tanh(2 * Math.sqrt(t))) / 1.4;
+        return this.last - last < backoff.cap ? Math.max(0, Math.round(this.last - last)) : backoff.cap;
+      }
+    }
+  }
+}
+
+/** An upper limit on the first `count` pauses, in ns. */
+export function longestPause(backoff: Exclude<Backoff, { kind: 'none' }>, count: number): Duration {
+  if (!('cap' in backoff)) return backoff.base * (backoff.kind === 'linear' ? count : 1);
+  if (backoff.kind !== 'exponential') return backoff.cap;
+  const { jitter = 0, extra = 0, noise = 0 } = backoff;
+  const pause = backoff.cap === Infinity ? Math.max(backoff.base, grown(backoff, count - 1)) : backoff.cap;
+  return Math.round(pause * (1 + jitter + extra)) + noise;
+}
+
+const grown = ({ base: first, cap: most, factor = 2 }: Growth, times: number): number =>
+  Math.min(most, END_OF_TIME, factor === 1 ? first : first * pow(factor, times));
+
+const tanh = (x: number): number => 1 - 2 / (exp(2 * x) + 1);

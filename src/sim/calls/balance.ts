@@ -1,0 +1,308 @@
+/**
+ * Load balancing: chooses the member of a group to call.
+ *
+ * Each caller uses only its own observations. Sources: smooth weighted round robin as in nginx; M. Mitzenmacher, "The
+ * Power of Two Choices in Randomized Load Balancing", IEEE TPDS 12(10), 2001; moving averages of latency as in
+ * Finagle's "peak EWMA".
+ */
+import type { Json } from '../../kernel/json.js';
+import { exp } from '../../kernel/math.js';
+import { shuffleFront } from '../../kernel/random.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Variant } from '../../language/variants.js';
+import type { Ask, NodeId } from '../../model/message.js';
+import type { Router } from '../../model/model.js';
+import type { Balance, Cause } from '../../model/policy.js';
+import { hashOf, mix } from './identity.js';
+import { withPenalties } from './penalties.js';
+
+export const BALANCES: readonly Variant[] = [
+  {
+    name: 'sticky',
+    about: 'The member that answered last; if it fails, the next one, or the one that it redirects to.',
+    example: 'sticky',
+    arguments: {},
+  },
+  {
+    name: 'pinned',
+    about: 'Each caller always uses the same member.',
+    example: 'pinned',
+    arguments: {},
+  },
+  {
+    name: 'in-order',
+    about: 'The first member; the others only if it does not answer.',
+    example: 'in-order',
+    arguments: {},
+  },
+  {
+    name: 'pick-first',
+    about:
+      'As in gRPC: the first member that accepts a connection, for all requests and retries, until it refuses one.',
+    example: 'pick-first',
+    arguments: {},
+  },
+  { name: 'random', about: 'Any.', example: 'random', arguments: {} },
+  {
+    name: 'round-robin',
+    about:
+      'Each in turn; retries are spread over the other members. Operations that are redirected go to the member that was named, until that one fails.',
+    example: 'round-robin',
+    arguments: {},
+  },
+  {
+    name: 'weighted',
+    about: 'All members in turn, in proportion to their weights.',
+    example: 'weighted(5, 1, 1)',
+    arguments: { weights: { is: 'counts' } },
+  },
+  {
+    name: 'penalties',
+    about:
+      'As the BalancedPool of undici: in turn by weight. A connection error costs a member penalty, and only a new connection returns it. Connections close after idle without a request.',
+    example: 'penalties(100, 15)',
+    arguments: {
+      weight: { is: 'count', byDefault: '100', positive: true },
+      penalty: { is: 'count', byDefault: '15' },
+      idle: { is: 'duration', byDefault: '4s', unlimited: true },
+    },
+  },
+  {
+    name: 'fewest-requests',
+    about: 'The member with the fewest pending requests of this caller.',
+    example: 'fewest-requests',
+    arguments: {},
+  },
+  {
+    name: 'choices',
+    about: 'Of this many random members, the one with the fewest pending requests of this caller.',
+    example: 'choices(2)',
+    arguments: { of: { is: 'count', byDefault: '2', positive: true } },
+  },
+  {
+    name: 'latency',
+    about:
+      'The member with the lowest product of latency, as a moving average over decay, and pending requests.',
+    example: 'latency(decay=10s)',
+    arguments: { decay: { is: 'duration', byDefault: '10s', positive: true } },
+  },
+  { name: 'hash', about: 'The same member for the same key.', example: 'hash', arguments: {} },
+  {
+    name: 'by-key',
+    about: 'The owner of the key, as far as the caller knows it: only for models with a router.',
+    example: 'by-key',
+    arguments: {},
+  },
+];
+
+/** Chooses members, and learns from the outcomes of requests. */
+export interface Balancer {
+  pick(ask: Ask): NodeId;
+  /** The member for a retry, if not chosen like the first: round robin and keys apply only to first attempts. */
+  next?(member: NodeId): NodeId;
+  sent?(to: NodeId): void;
+  /** `latency`: `undefined` without an answer. */
+  ended?(by: NodeId, latency: Duration | undefined, now: Instant): void;
+  /** A redirect named the member for this operation. */
+  named?(member: NodeId, ask: Ask): void;
+  /** The member answered. */
+  prefer?(member: NodeId): void;
+  /** The member did not answer. */
+  avoid?(member: NodeId): void;
+  /** The member for the second request of an operation, if not that of `next`. */
+  second?(first: NodeId): NodeId;
+  /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
+  failed?(member: NodeId, cause: Cause, ask: Ask): NodeId | undefined;
+  /** Whether the caller knows that no member accepts connections. */
+  isDown?(): boolean;
+  /** Whether its choice for a retry stands, even if that member was already asked. */
+  readonly isFinal?: true;
+  /** The `news` of a redirect, for routers. */
+  learned?(news: Json): void;
+}
+
+export interface BalancePort {
+  readonly members: readonly NodeId[];
+  /** Index of the caller in its group, so that callers start with different members. */
+  readonly place: number;
+  readonly uniform: () => number;
+  readonly router: () => Router;
+  readonly now: () => Instant;
+}
+
+/** The next member in order, for a retry. */
+export const after = (members: readonly NodeId[], member: NodeId): NodeId =>
+  members[(members.indexOf(member) + 1) % members.length]!;
+
+export function createBalancer(data: Balance, port: BalancePort): Balancer {
+  const { members, place, uniform } = port;
+  const next = (member: NodeId): NodeId => after(members, member);
+  const any = (): NodeId => members[Math.floor(uniform() * members.length)]!;
+  switch (data.kind) {
+    case 'sticky':
+      return sticky(members, any());
+    case 'pinned':
+      return { pick: () => members[place % members.length]!, isFinal: true };
+    case 'pick-first':
+      return pickFirst(members);
+    case 'penalties':
+      return withPenalties(data, members, port.now);
+    case 'in-order':
+      return { pick: () => members[0]!, next };
+    case 'random':
+      return { pick: any };
+    case 'round-robin':
+      return inTurn(members, place);
+    case 'weighted':
+      return { pick: smoothly(members, data.weights) };
+    case 'fewest-requests':
+      return leastLoaded(members, members.length, uniform);
+    case 'choices':
+      return leastLoaded(members, data.of, uniform);
+    case 'latency':
+      return fastest(members, data.decay);
+    case 'hash':
+      return { pick: ({ key }) => members[placeOf(key) % members.length]!, next };
+    case 'by-key': {
+      let router = port.router();
+      return {
+        pick: (ask) => router.whom(ask),
+        next,
+        learned(news) {
+          router = router.learn(news);
+        },
+      };
+    }
+  }
+}
+
+function sticky(members: readonly NodeId[], first: NodeId): Balancer {
+  let contact = first;
+  const prefer = (member: NodeId): void => {
+    contact = member;
+  };
+  return {
+    pick: () => contact,
+    named: prefer,
+    prefer,
+    avoid(member) {
+      if (contact === member) contact = after(members, member);
+    },
+  };
+}
+
+function pickFirst(members: readonly NodeId[]): Balancer {
+  let current = members[0]!;
+  let isConnected = false;
+  return {
+    isFinal: true,
+    pick: () => current,
+    prefer(member) {
+      if (!isConnected) current = member;
+      isConnected = true;
+    },
+    failed(member, cause) {
+      if (cause !== 'refused' || member !== current) return;
+      // After a lost connection, the search starts at the top of the list.
+      current = isConnected && member !== members[0] ? members[0]! : after(members, member);
+      isConnected = false;
+    },
+  };
+}
+
+/** A group with a leader redirects writes to it, and perhaps reads: each operation follows its own redirects. */
+function inTurn(members: readonly NodeId[], place: number): Balancer {
+  const leaders = new Map<string, NodeId>();
+  let turn = place;
+  let second = place;
+  return {
+    pick: ({ f }) => (leaders.size === 0 ? undefined : leaders.get(f)) ?? members[turn++ % members.length]!,
+    // Not always the neighbour, which would get the whole share of a member that is down.
+    second: (first) =>
+      members[(members.indexOf(first) + 1 + (second++ % (members.length - 1))) % members.length]!,
+    next: (member) => after(members, member),
+    named: (member, { f }) => void leaders.set(f, member),
+    avoid(member) {
+      for (const [f, leader] of leaders) if (leader === member) leaders.delete(f);
+    },
+  };
+}
+
+function smoothly(members: readonly NodeId[], weights: readonly number[]): () => NodeId {
+  const weightOf = (i: number): number => weights[i % weights.length]!;
+  const all = members.reduce((sum, _, i) => sum + weightOf(i), 0);
+  const credit = members.map(() => 0);
+  return () => {
+    let best = 0;
+    for (let i = 0; i < members.length; i++) {
+      credit[i]! += weightOf(i);
+      if (credit[i]! > credit[best]!) best = i;
+    }
+    credit[best]! -= all;
+    return members[best]!;
+  };
+}
+
+/** The member with the fewest outstanding requests among `of` random ones; ties are broken at random. */
+function leastLoaded(members: readonly NodeId[], of: number, uniform: () => number): Balancer {
+  const drawn = [...members];
+  const count = Math.min(of, drawn.length);
+  const underWay = new Map<NodeId, number>();
+  const change = (member: NodeId, by: number) => underWay.set(member, (underWay.get(member) ?? 0) + by);
+  return {
+    pick() {
+      if (count < drawn.length) shuffleFront(drawn, count, uniform);
+      let best = drawn[0]!;
+      let least = Infinity;
+      let equals = 0;
+      for (let i = 0; i < count; i++) {
+        const has = underWay.get(drawn[i]!) ?? 0;
+        if (has > least) continue;
+        equals = has < least ? 1 : equals + 1;
+        least = has;
+        // The k-th of equal members replaces the chosen one with probability 1/k.
+        if (equals === 1 || uniform() * equals < 1) best = drawn[i]!;
+      }
+      return best;
+    },
+    sent: (to) => change(to, 1),
+    ended: (by) => change(by, -1),
+  };
+}
+
+interface Seen {
+  latency: number;
+  at: Instant;
+  underWay: number;
+}
+
+/**
+ * Members without any request yet come first. The average follows an increase of latency at once, and a decrease
+ * slowly.
+ */
+function fastest(members: readonly NodeId[], decay: Duration): Balancer {
+  const seen = new Map<NodeId, Seen>(members.map((id) => [id, { latency: 0, at: 0, underWay: 0 }]));
+  const cost = (member: NodeId): number => {
+    const { latency, underWay } = seen.get(member)!;
+    return latency === 0 ? underWay : latency * (underWay + 1);
+  };
+  return {
+    pick: () => members.reduce((best, member) => (cost(member) < cost(best) ? member : best)),
+    sent(to) {
+      const member = seen.get(to);
+      if (member !== undefined) member.underWay++;
+    },
+    ended(by, latency, now) {
+      const member = seen.get(by);
+      if (member === undefined) return;
+      member.underWay--;
+      if (latency === undefined) return;
+      const kept = exp(-(now - member.at) / decay);
+      member.latency = latency > member.latency ? latency : member.latency * kept + latency * (1 - kept);
+      member.at = now;
+    },
+  };
+}
+
+const placeOf = (key: Json | undefined): number =>
+  mix(typeof key === 'number' ? key : hashOf(JSON.stringify(key ?? null)), 0);

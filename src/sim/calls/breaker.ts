@@ -1,0 +1,132 @@
+/**
+ * Circuit breaker: stops calls to a callee that fails, and retries it after a while.
+ *
+ * M. Nygard, "Release It!", 2nd ed., 2018, chapter 5. Closed: counts failures; open: refuses calls; half-open: lets a
+ * few probes through and closes if they succeed. An attempt counts only if the state has not changed since it began,
+ * unless the policy says `late`.
+ */
+import type { Instant } from '../../kernel/time.js';
+import type { Variant } from '../../language/variants.js';
+import type { Breaker as BreakerData } from '../../model/policy.js';
+import { createWindow } from './breaker/windows.js';
+
+const habits = {
+  open: { is: 'duration', byDefault: '30s', positive: true },
+  probes: { is: 'count', byDefault: '1', positive: true },
+  slow: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
+  timeouts: { is: 'flag', byDefault: 'true' },
+  tolerate: { is: 'ratio', byDefault: '0%' },
+  wait: { is: 'flag', byDefault: 'false' },
+  late: { is: 'name', options: ['ignored', 'counted', 'probes'], byDefault: 'ignored' },
+  full: { is: 'flag', byDefault: 'false' },
+} as const;
+
+const HABITS =
+  'Stays open for this time, then this many probes must succeed, except for the share tolerate. Answers slower than slow count as failures; timeouts=false: timeouts do not count, as if they were outside the breaker. wait=true: other calls wait for the probes. late: attempts that began before the last change of state are ignored, counted, or even taken for probes. full=true: calls that a full pool rejects count as failures.';
+
+export const BREAKERS: readonly Variant[] = [
+  { name: 'none', about: 'No breaker.', example: 'none', arguments: {} },
+  {
+    name: 'failures',
+    about: `Opens after this many consecutive failures. ${HABITS}`,
+    example: 'failures(5, open=10s)',
+    arguments: { inRow: { is: 'count', positive: true }, ...habits },
+  },
+  {
+    name: 'share',
+    about: `Opens when this share of the last calls, or of those within a time, failed, if there were at least min. min=auto is last, or 5 / share calls per second of within. window=rolling counts as opossum does, rejected calls included, and window=sampled as cockatiel does; both open only above the share. The other arguments are those of failures.`,
+    example: 'share(50%, last=20, open=10s)',
+    arguments: {
+      share: { is: 'ratio', positive: true },
+      last: { is: 'count', byDefault: '100', unlimited: true, positive: true },
+      within: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
+      min: { is: 'count', or: 'auto', byDefault: '10', positive: true },
+      ...habits,
+      window: { is: 'name', options: ['exact', 'rolling', 'sampled'], byDefault: 'exact' },
+      buckets: { is: 'count', byDefault: '10', positive: true },
+    },
+  },
+];
+
+/** Number of state changes so far, to ignore attempts that began in an earlier state. */
+export type Period = number;
+
+export interface Breaker {
+  isClosed(): boolean;
+  /** Returns the current period if an attempt may begin, else `undefined`. */
+  admits(now: Instant): Period | undefined;
+  /** An attempt of that period ended. `ok`: the callee answered, and not too slowly. */
+  ended(period: Period, ok: boolean, now: Instant): void;
+  /** An attempt was cancelled before it had a result. */
+  withdrawn(period: Period): void;
+  /** A full pool rejected an attempt. */
+  overflowed(period: Period, now: Instant): void;
+  /** Whether a call must wait for the probes. If so, `wake` is called once, when it should ask again. */
+  holds(now: Instant, wake: () => void): boolean;
+}
+
+export function createBreaker(data: BreakerData): Breaker | undefined {
+  if (data.kind === 'none') return undefined;
+  const window = createWindow(data);
+  let state: 'closed' | 'open' | 'half-open' = 'closed';
+  const { late = 'ignored' } = data;
+  let period = 0;
+  let opened = 0;
+  let probing = 0;
+  let probed = 0;
+  let failed = 0;
+  const held: (() => void)[] = [];
+  const wakeAll = (): void => {
+    for (const wake of held.splice(0)) wake();
+  };
+  const enter = (next: typeof state, now: Instant): void => {
+    state = next;
+    period++;
+    probing = 0;
+    probed = 0;
+    failed = 0;
+    if (next === 'open') opened = now;
+    if (next === 'closed') window.clear(now);
+    wakeAll();
+  };
+  const update = (now: Instant): void => {
+    if (state === 'open' && now - opened >= data.open) enter('half-open', now);
+  };
+  const hasAllProbes = (): boolean => state === 'half-open' && probing + probed >= data.probes;
+  return {
+    isClosed: () => state === 'closed',
+    admits(now) {
+      window.called?.(now);
+      if (state === 'closed') return period;
+      update(now);
+      if (state === 'open' || hasAllProbes()) return undefined;
+      probing++;
+      return period;
+    },
+    ended(of, ok, now) {
+      if (of !== period && late === 'ignored') return;
+      if (late === 'probes') update(now);
+      const isTooMany = window.add(ok, now);
+      if (state === 'half-open' && (of === period || late === 'probes')) {
+        if (of === period) probing--;
+        if (!ok && ++failed > (data.tolerate ?? 0) * data.probes) enter('open', now);
+        else if (++probed >= data.probes) enter('closed', now);
+      } else if (state !== 'open' && isTooMany) enter('open', now);
+    },
+    withdrawn(of) {
+      if (of !== period || state !== 'half-open') return;
+      probing--;
+      wakeAll();
+    },
+    overflowed(of, now) {
+      if (data.full) this.ended(of, false, now);
+      else this.withdrawn(of);
+    },
+    holds(now, wake) {
+      update(now);
+      if (!data.wait || !hasAllProbes()) return false;
+      held.push(wake);
+      return true;
+    },
+  };
+}

@@ -1,0 +1,146 @@
+/**
+ * The windows of circuit breakers: they count recent attempts, and tell when to open.
+ *
+ * `rolling` is opossum's way to count and `sampled` is cockatiel's, both as measured.
+ */
+import { type Instant, SECOND } from '../../../kernel/time.js';
+import type { Breaker } from '../../../model/policy.js';
+
+interface Window {
+  /** A call arrives at the breaker, which may reject it. */
+  called?(now: Instant): void;
+  /** Counts an outcome; returns whether the breaker should open. */
+  add(ok: boolean, now: Instant): boolean;
+  /** The breaker closes again. */
+  clear(now: Instant): void;
+}
+
+type Share = Extract<Breaker, { readonly kind: 'share' }> & { readonly min: number };
+
+/** `min=auto` asks for enough calls that the share is this many failures per second. */
+const FAILURES_PER_S = 5;
+const SAMPLED_BUCKETS_MIN = 5;
+
+export function createWindow(data: Exclude<Breaker, { readonly kind: 'none' }>): Window {
+  if (data.kind === 'failures') return inRow(data.inRow);
+  const { share, last, within, window } = data;
+  const auto = within === Infinity ? last : (FAILURES_PER_S * within) / SECOND / share;
+  const settings = { ...data, min: data.min === 'auto' ? auto : data.min };
+  if (window === 'rolling') return rolling(settings);
+  if (window !== 'sampled') return recent(settings);
+  const counted = within === Infinity ? recent(settings) : sampled(settings);
+  return {
+    add: counted.add,
+    clear(now) {
+      // The probe that closed the breaker is the first sample.
+      counted.clear(now);
+      counted.add(true, now);
+    },
+  };
+}
+
+function inRow(most: number): Window {
+  let failed = 0;
+  return {
+    add(ok) {
+      failed = ok ? 0 : failed + 1;
+      return failed >= most;
+    },
+    clear() {
+      failed = 0;
+    },
+  };
+}
+
+function recent({ share, last, within, min, window }: Share): Window {
+  let seen: { readonly ok: boolean; readonly at: Instant }[] = [];
+  let head = 0;
+  let failed = 0;
+  const forget = (): void => {
+    if (!seen[head++]!.ok) failed--;
+    if (head < 1024 || head * 2 < seen.length) return;
+    seen = seen.slice(head);
+    head = 0;
+  };
+  return {
+    add(ok, now) {
+      seen.push({ ok, at: now });
+      if (!ok) failed++;
+      while (seen.length - head > last || seen[head]!.at <= now - within) forget();
+      const count = seen.length - head;
+      return count >= min && (window === 'sampled' ? !ok && failed > share * count : failed >= share * count);
+    },
+    clear() {
+      seen = [];
+      head = 0;
+      failed = 0;
+    },
+  };
+}
+
+/** Buckets move with the clock. Calls count when they arrive, rejected ones too, and closing forgets nothing. */
+function rolling({ share, within, min, buckets = 10 }: Share): Window {
+  const counts = new Buckets(buckets);
+  let current = 0;
+  const count = (now: Instant, calls: number, failures: number): void => {
+    const bucket = Math.floor(now / (within / buckets));
+    for (let i = Math.min(buckets, bucket - current); i > 0; i--) counts.advance();
+    current = bucket;
+    counts.add(calls, failures);
+  };
+  return {
+    called: (now) => count(now, 1, 0),
+    add(ok, now) {
+      if (ok) return false;
+      count(now, 0, 1);
+      // Without a minimum, a call that is older than the window still opens the breaker.
+      return (min === 1 || counts.calls >= min) && counts.failures / counts.calls > share;
+    },
+    clear() {},
+  };
+}
+
+/** Buckets of up to a second. Each outcome moves them by at most one, so idle time forgets nothing. */
+function sampled({ share, within, min }: Share): Window {
+  const buckets = Math.max(SAMPLED_BUCKETS_MIN, Math.ceil(within / SECOND));
+  let counts = new Buckets(buckets);
+  let began = -Infinity;
+  return {
+    add(ok, now) {
+      if (now - began >= within / buckets) {
+        counts.advance();
+        began = now;
+      }
+      counts.add(1, ok ? 0 : 1);
+      return !ok && counts.calls >= min && counts.failures > share * counts.calls;
+    },
+    clear() {
+      counts = new Buckets(buckets);
+      began = -Infinity;
+    },
+  };
+}
+
+/** Sums over the last `size` buckets. */
+class Buckets {
+  calls = 0;
+  failures = 0;
+  private readonly all = [{ calls: 0, failures: 0 }];
+
+  constructor(private readonly size: number) {}
+
+  add(calls: number, failures: number): void {
+    const newest = this.all.at(-1)!;
+    newest.calls += calls;
+    newest.failures += failures;
+    this.calls += calls;
+    this.failures += failures;
+  }
+
+  advance(): void {
+    if (this.all.push({ calls: 0, failures: 0 }) <= this.size) return;
+    const oldest = this.all.shift()!;
+    this.calls -= oldest.calls;
+    this.failures -= oldest.failures;
+  }
+}

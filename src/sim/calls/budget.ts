@@ -1,0 +1,113 @@
+/**
+ * Retry budgets: limit the retries of a caller, so that they cannot multiply the load of a failing callee.
+ *
+ * As a share of calls: Beyer et al., "Site Reliability Engineering", 2016, chapter 21; as tokens with costs and
+ * refunds: the standard retry mode of the AWS SDKs; throttling: gRFC A6, "gRPC Retry Design".
+ */
+import type { Variant } from '../../language/variants.js';
+import type { Budget as BudgetData, Cause } from '../../model/policy.js';
+
+export const BUDGETS: readonly Variant[] = [
+  { name: 'none', about: 'No limit except attempts.', example: 'none', arguments: {} },
+  {
+    name: 'share',
+    about: 'Retries may add this share to the load: each operation earns this part of a retry, up to saved.',
+    example: 'share(10%)',
+    arguments: {
+      share: { is: 'ratio', positive: true },
+      saved: { is: 'count', byDefault: '10', positive: true },
+    },
+  },
+  {
+    name: 'tokens',
+    about:
+      'A retry costs tokens, another number after a timeout or throttling; they are returned if it succeeds, and an operation without a retry returns refund.',
+    example: 'tokens(500)',
+    arguments: {
+      tokens: { is: 'count', positive: true },
+      retry: { is: 'count', byDefault: '5', positive: true },
+      timeout: { is: 'count', byDefault: '10', positive: true },
+      refund: { is: 'count', byDefault: '1' },
+      throttled: { is: 'count', or: 'same', byDefault: 'same', positive: true },
+    },
+  },
+  {
+    name: 'throttling',
+    about:
+      'As in gRPC: each retryable failure costs a token, and each success adds ratio. A retry is sent if more than half of the tokens are left after its pause.',
+    example: 'throttling(10, 0.1)',
+    arguments: { tokens: { is: 'count', positive: true }, ratio: { is: 'number' } },
+  },
+];
+
+/** Shares are counted in millionths, so that ten tenths are exactly one. */
+const ONE = 1_000_000;
+
+export interface Budget {
+  /** An operation begins. */
+  began(): void;
+  /** Pays for a retry and returns its cost; `undefined` if the budget is not sufficient. */
+  take(cause: Cause): number | undefined;
+  /** An attempt failed for a retryable cause. */
+  failed?(): void;
+  /** Whether a retry whose pause is over may be sent. */
+  allows?(): boolean;
+  /** An operation succeeded; `paid`: the cost of its last retry, 0 without one. */
+  succeeded(paid: number): void;
+}
+
+/** `undefined` if retries are not limited. */
+export function createBudget(data: BudgetData): Budget | undefined {
+  if (data.kind === 'none') return undefined;
+  if (data.kind === 'throttling') return throttling(data.tokens, data.ratio);
+  if (data.kind === 'share') {
+    const most = data.saved * ONE;
+    const earned = Math.round(data.share * ONE);
+    let saved = most;
+    return {
+      began() {
+        saved = Math.min(most, saved + earned);
+      },
+      take() {
+        if (saved < ONE) return undefined;
+        saved -= ONE;
+        return ONE;
+      },
+      succeeded() {},
+    };
+  }
+  const { tokens: most, retry, timeout, refund, throttled = 'same' } = data;
+  const costs: Partial<Record<Cause, number>> = {
+    timeout,
+    throttled: throttled === 'same' ? retry : throttled,
+  };
+  let tokens = most;
+  return {
+    began() {},
+    take(cause) {
+      const cost = costs[cause] ?? retry;
+      if (tokens < cost) return undefined;
+      tokens -= cost;
+      return cost;
+    },
+    succeeded(paid) {
+      tokens = Math.min(most, tokens + (paid === 0 ? refund : paid));
+    },
+  };
+}
+
+/** Rounding errors add up as in grpc-js: five successes at 0.2 earn slightly more than one token. */
+function throttling(most: number, ratio: number): Budget {
+  let tokens = most;
+  return {
+    began() {},
+    take: () => 0,
+    failed() {
+      tokens = Math.max(0, tokens - 1);
+    },
+    allows: () => tokens > most / 2,
+    succeeded() {
+      tokens = Math.min(most, tokens + ratio);
+    },
+  };
+}

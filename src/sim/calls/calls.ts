@@ -1,0 +1,400 @@
+/**
+ * The engine for calls: sends an operation to a group of nodes under a policy.
+ *
+ * Used by clients, services and models, so that policies mean the same everywhere. Layers from the outside in:
+ * deadline, fallback, attempts with backoff and budget, pace, hedging, breaker, limit, timeout, balancing. Outcomes
+ * are values; simulated failures never throw.
+ */
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Ask, Message, NodeId, Reply } from '../../model/message.js';
+import type { Cause, Policy } from '../../model/policy.js';
+import { after } from './balance.js';
+import type { Edge } from './edge.js';
+import { type Engine, nothing, TIMEOUT } from './engine.js';
+import { joined, wasAsked } from './fallback.js';
+import { passGates } from './gates.js';
+import { joinTokens } from './identity.js';
+import {
+  type Answer,
+  Attempt,
+  add,
+  firstOf,
+  Operation,
+  type Question,
+  remove,
+  underWay,
+} from './operation.js';
+import type { CallsPort } from './port.js';
+import { choose, oneWayRequest, requestOf } from './request.js';
+import { goesOn, REST, sendHedge } from './retry.js';
+import { Timeouts } from './timeouts.js';
+import { Waiting } from './waiting.js';
+
+/** Maximum number of redirects; after that, the attempt waits for its timeout. */
+const HOPS_MAX = 1000;
+/** Maximum depth of nested calls, to stop endless recursion. */
+const DEPTH_MAX = 100;
+const TOO_DEEP = `calls are more than ${DEPTH_MAX} deep, as in a circle`;
+/** Kinds of messages between engines: an attempt is no longer needed; work on one has begun. */
+export const CANCEL = 'cancel call';
+export const BEGUN = 'call begun';
+
+export class Calls implements Engine {
+  private readonly waiting = new Waiting();
+  private readonly kernel: Kernel;
+  private nextId = 1;
+  private readonly timeouts: Timeouts;
+  private readonly event: number;
+
+  constructor(readonly port: CallsPort) {
+    const { kernel } = port;
+    this.kernel = kernel;
+    this.timeouts = new Timeouts(kernel, this.waiting, (attempt) =>
+      this.run(attempt.operation.edge, () => this.timedOut(attempt)),
+    );
+    this.event = kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go));
+    kernel.describe(this.event, { tell: () => 'a call goes on' });
+  }
+
+  /** Starts an operation. `answered` is called once, after this function has returned. */
+  ask(edge: Edge, question: Question, answered: Operation['answered'], given?: Partial<Policy>): Operation {
+    const policy = edge.with(given);
+    const until =
+      policy.deadline === Infinity
+        ? question.until
+        : Math.min(question.until, this.inTime(edge, policy.deadline));
+    const operation = new Operation(edge, policy, question, until, answered);
+    this.port.spans?.callBegan(operation);
+    edge.budget?.began();
+    this.attempt(operation);
+    return operation;
+  }
+
+  /** Sends a request without waiting for an answer. */
+  tell(edge: Edge, ask: Ask, session: number): void {
+    const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(ask);
+    this.port.send(edge.asker, to, oneWayRequest(edge, ask, this.nextId++, session));
+  }
+
+  /** Handles a reply. Late ones, whose attempt is over, are ignored. */
+  reply(to: NodeId, reply: Reply): void {
+    const attempt = this.attemptOf(to, reply.id);
+    if (attempt === undefined) return;
+    const { status } = reply;
+    if (reply.twice) attempt.operation.doubt ??= 'the other copy of the request may have arrived';
+    if (status === 'redirect') this.redirected(attempt, reply);
+    else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Answer);
+    else if (status === 'fail' || status === 'unknown')
+      this.failed(attempt, reply as Answer, reply.failure?.kind ?? 'error');
+    // Anything else is a corrupted message.
+  }
+
+  /** The callee has started to work on the request, so other attempts can be cancelled. */
+  started(to: NodeId, id: number): void {
+    const attempt = this.attemptOf(to, id);
+    if (attempt === undefined) return;
+    attempt.begun = true;
+    for (const other of underWay(attempt.operation)) if (other !== attempt) this.withdraw(other);
+  }
+
+  /** The caller is no longer interested in the operation. */
+  abandon(operation: Operation): void {
+    this.port.spans?.callEnded(operation);
+    operation.over = true;
+    for (const attempt of underWay(operation)) this.withdraw(attempt);
+  }
+
+  /** The caller has crashed: drops its operations without notifying it. */
+  crash(edges: Iterable<Edge>): void {
+    for (const edge of edges) edge.alive = false;
+    for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
+  }
+
+  /** The callee has crashed: resets the connections of relayed requests, and of callers that retry by cause. */
+  reset(from: NodeId): void {
+    if (this.waiting.size === 0) return;
+    const reply = {
+      kind: 'reply',
+      from,
+      ...nothing('unknown', 'connection reset'),
+      failure: { kind: 'reset' },
+    };
+    for (const { operation, to, id } of this.waiting.all())
+      if (to === from && (operation.relayed || typeof operation.policy.retry !== 'string'))
+        this.port.send(from, operation.edge.asker, { ...reply, id } as Reply);
+  }
+
+  get underWay(): number {
+    return this.waiting.size;
+  }
+
+  attemptOf(asker: NodeId, id: number): Attempt | undefined {
+    const attempt = this.waiting.find(id);
+    return attempt === undefined || attempt.operation.edge.asker !== asker ? undefined : attempt;
+  }
+
+  // ---- attempts
+
+  attempt(operation: Operation): void {
+    operation.tries++;
+    if (operation.edge.hasGates) passGates(this, operation);
+    else this.start(operation);
+  }
+
+  start(operation: Operation): void {
+    const isTooDeep = operation.question.depth > DEPTH_MAX;
+    const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
+    if (why === undefined) return;
+    this.port.spans?.attemptRefused(operation, why);
+    this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), 'unsent'));
+  }
+
+  begin(operation: Operation): string | undefined {
+    const { edge, policy } = operation;
+    const period = edge.breaker === undefined ? 0 : edge.breaker.admits(this.kernel.now);
+    if (period === undefined) return `the circuit to ${edge.group} is open`;
+    const attempt = new Attempt(operation, period);
+    const place = edge.pool?.enter(attempt);
+    if (place === 'refused') {
+      edge.breaker?.overflowed(period, this.kernel.now);
+      return edge.pool!.adapt ? `over the limit for ${edge.group}` : `no connection to ${edge.group} is free`;
+    }
+    this.port.spans?.attemptBegan(attempt);
+    add(operation, attempt);
+    if (place !== 'waits') this.send(attempt);
+    else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
+    return undefined;
+  }
+
+  private waitForPool(attempt: Attempt, patience: Duration): void {
+    const { edge, until } = attempt.operation;
+    this.laterAt(edge, Math.min(until, this.inTime(edge, patience)), () => {
+      if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} came free`);
+    });
+  }
+
+  private send(attempt: Attempt): void {
+    const { operation } = attempt;
+    const { edge, policy, until, tries, hedges } = operation;
+    const { now } = this.kernel;
+    attempt.sentAt = now;
+    attempt.endsAt = Math.min(until, this.inTime(edge, policy.timeout));
+    this.transmit(attempt, choose(operation));
+    const { hedge } = edge;
+    const delay = hedge !== undefined && hedges < hedge.most ? hedge.delay() : undefined;
+    if (delay !== undefined) this.later(edge, delay, sendHedge.bind(null, this, operation, tries + hedges));
+  }
+
+  private transmit(attempt: Attempt, to: NodeId): void {
+    const { operation } = attempt;
+    const { edge, policy, question, until } = operation;
+    attempt.id = this.nextId++;
+    attempt.to = to;
+    operation.asked = to;
+    this.waiting.add(attempt);
+    this.timeouts.add(attempt);
+    this.port.spans?.attemptSent(attempt);
+    edge.balancer.sent?.(to);
+    const isPassed = until !== Infinity && policy.passDeadline;
+    const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
+    this.port.send(edge.asker, to, requestOf(edge, question, attempt.id, policy, left));
+  }
+
+  private redirected(attempt: Attempt, { to, news }: Reply): void {
+    const { edge, policy } = attempt.operation;
+    const { balancer, members } = edge;
+    this.waiting.remove(attempt);
+    balancer.ended?.(attempt.to, undefined, this.kernel.now);
+    if (news !== undefined) balancer.learned?.(news);
+    this.timeouts.arm(attempt);
+    if (++attempt.hops > HOPS_MAX) return;
+    // A corrupted reply may name a node that does not exist or is not a server.
+    if (to !== undefined && to !== attempt.to && this.port.answers(to)) {
+      balancer.named?.(to, attempt.operation.question.ask);
+      this.transmit(attempt, to);
+      return;
+    }
+    balancer.avoid?.(attempt.to);
+    const next = policy.balance.kind === 'pinned' ? attempt.to : after(members, attempt.to);
+    this.later(edge, REST, this.rested.bind(this, attempt, next));
+  }
+
+  private rested(attempt: Attempt, next: NodeId): void {
+    if (!attempt.over) this.transmit(attempt, next);
+  }
+
+  // ---- how attempts end
+
+  private answered(attempt: Attempt, answer: Answer): void {
+    const { operation, period, to, sentAt } = attempt;
+    const { edge, policy } = operation;
+    const { now } = this.kernel;
+    const latency = now - sentAt;
+    const isSlow = policy.breaker.kind !== 'none' && latency >= policy.breaker.slow;
+    edge.breaker?.ended(period, !isSlow, now);
+    edge.pace?.ended(undefined);
+    edge.pool?.adapt?.(attempt, latency);
+    edge.hedge?.answered(now - firstOf(operation).sentAt);
+    edge.budget?.succeeded(operation.paid);
+    // A redirect may lead to a node that is no member.
+    if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
+    this.close(attempt, latency);
+    this.finish(operation, answer);
+  }
+
+  /** An attempt ended without an answer. */
+  private failed(attempt: Attempt, answer: Answer, cause: Cause): void {
+    const { operation, period, to } = attempt;
+    const { edge, policy } = operation;
+    const other = edge.balancer.failed?.(to, cause, operation.question.ask);
+    if (other !== undefined && attempt.hops++ < edge.members.length) {
+      this.waiting.remove(attempt);
+      edge.balancer.ended?.(to, undefined, this.kernel.now);
+      this.transmit(attempt, other);
+      return;
+    }
+    edge.pace?.ended(cause);
+    edge.pool?.adapt?.(attempt, this.kernel.now - attempt.sentAt, cause);
+    const seen = cause !== 'timeout' || policy.breaker.kind === 'none' || policy.breaker.timeouts;
+    if (seen) edge.breaker?.ended(period, false, this.kernel.now);
+    else edge.breaker?.withdrawn(period);
+    edge.balancer.avoid?.(to);
+    this.port.spans?.attemptEnded(attempt, answer);
+    this.close(attempt, undefined);
+    this.ended(operation, answer, cause);
+  }
+
+  private timedOut(attempt: Attempt): void {
+    if (attempt.over) return;
+    this.takeBack(attempt);
+    this.failed(attempt, nothing('unknown', TIMEOUT), 'timeout');
+  }
+
+  /** An attempt was never sent. */
+  private lost(attempt: Attempt, why: string): void {
+    const { operation, period } = attempt;
+    operation.edge.breaker?.withdrawn(period);
+    this.port.spans?.attemptEnded(attempt, nothing('fail', why));
+    attempt.over = true;
+    remove(operation, attempt);
+    this.ended(operation, nothing('fail', why), 'unsent');
+  }
+
+  /** Cancels an attempt that is no longer needed. */
+  private withdraw(attempt: Attempt): void {
+    const { edge } = attempt.operation;
+    edge.breaker?.withdrawn(attempt.period);
+    this.port.spans?.attemptEnded(attempt);
+    if (edge.pool?.giveUp(attempt) === true) {
+      attempt.over = true;
+      remove(attempt.operation, attempt);
+      return;
+    }
+    // The cancellation may arrive too late.
+    attempt.operation.doubt ??= 'taken back';
+    this.takeBack(attempt);
+    this.close(attempt, undefined);
+  }
+
+  private takeBack({ operation, id, to }: Attempt): void {
+    const { edge, policy } = operation;
+    if (policy.cancel !== 'never' && this.waiting.find(id) !== undefined)
+      this.port.send(edge.asker, to, { kind: CANCEL, id } as Message);
+  }
+
+  /** Ends an attempt: stops waiting for its reply, and passes its connection to the next waiting one. */
+  private close(attempt: Attempt, latency: Duration | undefined): void {
+    const { operation, to } = attempt;
+    const { edge } = operation;
+    attempt.over = true;
+    if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.kernel.now);
+    remove(operation, attempt);
+    let next = edge.pool?.leave();
+    for (; next !== undefined && this.isLate(next.operation); next = edge.pool?.leave())
+      this.lost(next, `no connection to ${edge.group} came free`);
+    if (next !== undefined) this.send(next);
+  }
+
+  // ---- how operations go on
+
+  ended(operation: Operation, answer: Answer, cause: Cause): void {
+    if (operation.over || operation.retries?.givenUp) return;
+    operation.tokens = joinTokens(operation.tokens, answer.tokens);
+    if (answer.status === 'unknown') operation.doubt = answer.error ?? TIMEOUT;
+    if (!goesOn(this, operation, answer, cause)) this.giveUp(operation, answer);
+  }
+
+  giveUp(operation: Operation, answer: Answer): void {
+    if (operation.retries !== undefined) operation.retries.givenUp = true;
+    // A hedged request that is still in progress may take effect.
+    if (operation.last !== undefined) operation.doubt ??= answer.error;
+    while (operation.last !== undefined) this.withdraw(operation.last);
+    const { doubt, tokens } = operation;
+    const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };
+    this.fallBack(operation, weakest.tokens === tokens ? weakest : { ...weakest, tokens });
+  }
+
+  private fallBack(operation: Operation, answer: Answer): void {
+    const { edge, policy, question } = operation;
+    const { fallback } = policy;
+    if (fallback.kind === 'none') this.finish(operation, answer);
+    else if (fallback.kind === 'value')
+      this.finish(operation, {
+        ...answer,
+        status: 'ok',
+        value: fallback.value,
+        degraded: true,
+        http: undefined,
+      });
+    else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
+    else {
+      const rest = { ...question, until: operation.until };
+      this.port.spans?.fallsBack(operation);
+      const other = this.ask(this.port.edge(edge.asker, fallback.group), rest, (substitute) => {
+        if (!operation.over) this.finish(operation, joined(answer, substitute));
+      });
+      other.insteadOf = operation;
+    }
+  }
+
+  private finish(operation: Operation, answer: Answer): void {
+    this.port.spans?.callEnded(operation, answer);
+    operation.over = true;
+    if (operation.last !== undefined) this.abandon(operation);
+    operation.answered(answer, operation);
+  }
+
+  // ---- time
+
+  /**
+   * Whether the deadline is over. A delayed node may process an event after the deadline, but before the event that
+   * ends the operation.
+   */
+  isLate({ until }: Operation): boolean {
+    return this.kernel.now >= until;
+  }
+
+  inTime(edge: Edge, duration: Duration): Instant {
+    return this.kernel.now + edge.clock.inVirtualTime(duration);
+  }
+
+  later(edge: Edge, duration: Duration, go: () => void): void {
+    this.laterAt(edge, this.inTime(edge, duration), go);
+  }
+
+  laterAt(edge: Edge, at: Instant, go: () => void): void {
+    this.kernel.post(at, this.event, edge.asker, 0, { edge, go } satisfies Step);
+  }
+
+  /** Runs a function in the context of the caller, unless it has crashed. */
+  private run(edge: Edge, go: () => void): void {
+    if (edge.alive) this.port.run(edge.asker, go);
+  }
+}
+
+interface Step {
+  readonly edge: Edge;
+  readonly go: () => void;
+}

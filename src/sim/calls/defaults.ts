@@ -1,0 +1,39 @@
+/** Default policies: only a timeout. */
+import { SECOND } from '../../kernel/time.js';
+import type { Policy } from '../../model/policy.js';
+
+const none = { kind: 'none' } as const;
+
+export const POLICY_DEFAULTS: Policy = {
+  like: 'none',
+  timeout: SECOND,
+  deadline: Infinity,
+  passDeadline: true,
+  attempts: 1,
+  retry: 'any',
+  backoff: none,
+  pushback: { kind: 'ignore' },
+  budget: none,
+  pace: none,
+  hedge: none,
+  cancel: 'never',
+  breaker: none,
+  limit: none,
+  balance: { kind: 'round-robin' },
+  eject: none,
+  reconnect: none,
+  fallback: none,
+  idempotencyKeys: true,
+};
+
+/** Clients keep using the member that answers them. */
+export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 'sticky' } };
+
+const KEYS = Object.keys(POLICY_DEFAULTS) as readonly (keyof Policy)[];
+
+/** The fields of a policy among other values, without undefined ones. */
+export function policyOf(values: { readonly [K in keyof Policy]?: Policy[K] | undefined }): Partial<Policy> {
+  const policy: Record<string, unknown> = {};
+  for (const key of KEYS) if (values[key] !== undefined) policy[key] = values[key];
+  return policy;
+}

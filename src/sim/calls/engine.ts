@@ -1,0 +1,39 @@
+/** What retries, hedges and gates need from the engine for calls. */
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Cause } from '../../model/policy.js';
+import type { Edge } from './edge.js';
+import type { Answer, Operation } from './operation.js';
+import type { CallsPort } from './port.js';
+
+export interface Engine {
+  readonly port: CallsPort;
+  /** Counts the next attempt, and starts it as soon as the edge's gates allow. */
+  attempt(operation: Operation): void;
+  /** Starts an attempt now; fails it if that is impossible. */
+  start(operation: Operation): void;
+  /** Starts an attempt now; returns the reason if that is impossible. */
+  begin(operation: Operation): string | undefined;
+  /** An attempt has failed. */
+  ended(operation: Operation, answer: Answer, cause: Cause): void;
+  /** The operation has failed, unless it has a fallback. */
+  giveUp(operation: Operation, answer: Answer): void;
+  isLate(operation: Operation): boolean;
+  /** The instant after `duration` on the caller's clock. */
+  inTime(edge: Edge, duration: Duration): Instant;
+  later(edge: Edge, duration: Duration, go: () => void): void;
+  laterAt(edge: Edge, at: Instant, go: () => void): void;
+}
+
+export const TIMEOUT = 'timeout';
+/** The error of a node that is down. */
+export { REFUSED } from '../../model/message.js';
+
+/** The outcome without a reply. */
+export const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({
+  status,
+  value: null,
+  error,
+  // Copies set these. V8 gives each copy a shape of its own if it has more fields than the original.
+  tokens: undefined,
+  degraded: undefined,
+});

@@ -1,0 +1,38 @@
+/** Gates before an attempt: the pace, a breaker whose probes others wait for, and connections that are all down. */
+
+import type { Cause } from '../../model/policy.js';
+import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
+import type { Operation } from './operation.js';
+
+/** Starts the operation's next attempt when all gates are open, or fails it when its time is over. */
+export function passGates(engine: Engine, operation: Operation): void {
+  const { edge, policy, until } = operation;
+  const { kernel } = engine.port;
+  let isHeld = true;
+  const isWanted = (): boolean => isHeld && !operation.over;
+  const refuse = (error: string, cause: Cause): void => {
+    if (operation.over) return;
+    engine.port.spans?.attemptRefused(operation, error);
+    engine.ended(operation, nothing('fail', error), cause);
+  };
+  const go = (): void => {
+    if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;
+    isHeld = false;
+    if (edge.balancer.isDown?.()) engine.later(edge, 0, () => refuse(REFUSED, 'refused'));
+    else engine.start(operation);
+  };
+  const reject = (): void => {
+    isHeld = false;
+    engine.later(edge, 0, () => refuse('throttled by the caller', 'unsent'));
+  };
+  if (edge.pace === undefined) go();
+  else edge.pace.enter({ isWanted, go, reject }, (pause, wake) => engine.later(edge, pause, wake));
+  if (!isHeld) return;
+  // A timeout outside the breaker runs while the call waits for a probe.
+  const timeout = policy.breaker.kind === 'none' || policy.breaker.timeouts ? Infinity : policy.timeout;
+  engine.laterAt(edge, Math.max(kernel.now, Math.min(until, engine.inTime(edge, timeout))), () => {
+    if (!isWanted()) return;
+    isHeld = false;
+    refuse(TIMEOUT, 'timeout');
+  });
+}

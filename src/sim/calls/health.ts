@@ -1,0 +1,58 @@
+/**
+ * Makes a balancer skip members that are ejected, or that refused a connection (`reconnect`).
+ *
+ * gRPC, "Connection Backoff Protocol". A real client reconnects in the background. Here the first request after the
+ * pause tries the connection, and moves on to another member if it is refused.
+ */
+import { type Instant, MILLISECOND } from '../../kernel/time.js';
+import type { NodeId } from '../../model/message.js';
+import type { Policy } from '../../model/policy.js';
+import { Pauses } from './backoff.js';
+import { after, type BalancePort, type Balancer } from './balance.js';
+import { createEjector } from './eject.js';
+
+export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: BalancePort): Balancer {
+  if (eject.kind === 'none' && reconnect.kind === 'none') return inner;
+  const { members, now } = port;
+  const ejector = createEjector(eject, members, now);
+  const down = new Map<NodeId, { readonly pauses: Pauses; until: Instant }>();
+  const isOut = (member: NodeId): boolean =>
+    (down.get(member)?.until ?? 0) > now() || ejector?.isOut(member) === true;
+  const isDown = (): boolean => members.every(isOut);
+  const usableFrom = (first: NodeId): NodeId => {
+    let member = first;
+    for (let i = 0; i < members.length && isOut(member); i++) member = after(members, member);
+    return member;
+  };
+  const pick: Balancer['pick'] = (ask) => {
+    // Picking again spreads the load; only balancers that insist on one member fall back to its neighbour.
+    let member = inner.pick(ask);
+    for (let i = 1; i < members.length && isOut(member); i++) member = inner.pick(ask);
+    return usableFrom(member);
+  };
+  return {
+    ...inner,
+    ...(!inner.isFinal && { next: (member) => usableFrom(after(members, member)) }),
+    isFinal: true,
+    pick,
+    isDown,
+    prefer(member) {
+      down.delete(member);
+      ejector?.ended(member, true);
+      inner.prefer?.(member);
+    },
+    failed(member, cause, ask) {
+      inner.failed?.(member, cause, ask);
+      if (cause !== 'refused' || reconnect.kind === 'none') {
+        if (cause !== 'timeout') down.delete(member);
+        ejector?.ended(member, false);
+        return undefined;
+      }
+      const state = down.get(member) ?? { pauses: new Pauses(reconnect, port), until: now() };
+      down.set(member, state);
+      // Reconnects that were due since the last request would have been refused too.
+      while (state.until <= now()) state.until += Math.max(MILLISECOND, state.pauses.next());
+      return isDown() ? undefined : pick(ask);
+    },
+  };
+}

@@ -1,0 +1,78 @@
+/**
+ * Hedging: when to send the same request to another member, because the first has not answered yet.
+ *
+ * J. Dean and L. A. Barroso, "The Tail at Scale", CACM 56(2), 2013.
+ */
+import type { Duration } from '../../kernel/time.js';
+import type { Variant } from '../../language/variants.js';
+import type { Hedge as HedgeData } from '../../model/policy.js';
+
+const most = { is: 'count', byDefault: '1', positive: true } as const;
+
+export const HEDGES: readonly Variant[] = [
+  { name: 'none', about: 'No second request.', example: 'none', arguments: {} },
+  {
+    name: 'after',
+    about:
+      'After this time without an answer, and again after the same time, at most this often. onFailure=true, as in gRPC: a retryable failure starts the next request at once, and any other failure ends the call.',
+    example: 'after(20ms)',
+    arguments: { delay: { is: 'duration' }, most, onFailure: { is: 'flag', byDefault: 'false' } },
+  },
+  {
+    name: 'percentile',
+    about:
+      'After a percentile of how long the last so many answers took from the first request on, so that 95% asks twice for one operation in twenty. Begins as soon as five answers are expected beyond it: after 100 answers for 95%, 500 for 99%, or last if that is fewer.',
+    example: 'percentile(95%, last=1000)',
+    arguments: {
+      quantile: { is: 'ratio', positive: true },
+      last: { is: 'count', byDefault: '1000', positive: true },
+      most,
+    },
+  },
+];
+
+export interface Hedge {
+  readonly most: number;
+  /** Time to wait for the first answer; `undefined` if unknown yet. */
+  delay(): Duration | undefined;
+  /**
+   * `latency`: time since the first attempt, whichever was answered. Otherwise fast hedges would hide slow first
+   * attempts.
+   */
+  answered(latency: Duration): void;
+}
+
+/** The percentile is recomputed after this share of its latencies is new. */
+const RENEW = 0.05;
+/** Minimum number of latencies beyond the percentile, as in histograms. */
+const BEYOND_MIN = 5;
+
+export function createHedge(data: HedgeData): Hedge | undefined {
+  if (data.kind === 'none') return undefined;
+  if (data.kind === 'after') return { most: data.most, delay: () => data.delay, answered() {} };
+  const { quantile, last } = data;
+  const enough = Math.min(last, answersFor(quantile));
+  const latencies: Duration[] = [];
+  let next = 0;
+  let fresh = 0;
+  let delay: Duration | undefined;
+  return {
+    most: data.most,
+    delay: () => delay,
+    answered(latency) {
+      latencies[next] = latency;
+      next = (next + 1) % last;
+      fresh++;
+      const { length } = latencies;
+      if (length < enough || (delay !== undefined && fresh < Math.floor(length * RENEW))) return;
+      fresh = 0;
+      const ascending = latencies.toSorted((a, b) => a - b);
+      delay = ascending[Math.min(length, Math.ceil(quantile * length)) - 1];
+    },
+  };
+}
+
+/** Number of answers of which {@link BEYOND_MIN} are expected beyond the quantile; `Infinity` for 100 %. */
+const answersFor = (quantile: number): number =>
+  // Allows for rounding: 1 - 0.9 is slightly below 0.1.
+  Math.ceil((BEYOND_MIN * (1 - 8 * Number.EPSILON)) / Math.min(quantile, 1 - quantile));

@@ -1,0 +1,74 @@
+/**
+ * The identity of an operation, which is the same in all attempts, hedged requests and redirects, across services and
+ * restarts.
+ *
+ * Stores recognise a repeated request by its session and sequence. For each call that a service makes on behalf of a
+ * request, it derives a session from that request, so that any server that handles a repeated request repeats the same
+ * calls with the same identities. C. Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL),
+ * SOSP 2015, uses similar ids.
+ */
+import type { Json } from '../../kernel/json.js';
+
+export interface Identity {
+  /** A session has one operation in progress at a time. */
+  readonly session: number;
+  /** Number of the operation in its session, from 1. */
+  readonly sequence: number;
+  /** Seed for random decisions that must be equal in all attempts. A whole number below 2^53. */
+  readonly dice: number;
+}
+
+const HALF = 2 ** 32;
+/** Derived sessions have larger numbers than all others, so that they never collide with them. */
+const STEPS_FROM = 2 ** 52;
+
+/** Mixes two whole numbers into one below 2^52. Collisions are as rare as for random numbers. */
+export function mix(a: number, b: number): number {
+  // Operators on bits take the lowest 32 of a whole number.
+  const low = scramble(scramble(a | 0) ^ b);
+  const high = scramble(low ^ (a / HALF) ^ Math.imul(b / HALF, 0x9e3779b1));
+  return (low >>> 0) + ((high ^ scramble(b | 0)) & 0xfffff) * HALF;
+}
+
+/** The finaliser of MurmurHash3 (A. Appleby), after a step that changes 0. */
+function scramble(word: number): number {
+  let h = (word + 0x9e3779b9) | 0;
+  h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
+  h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
+  return h ^ (h >>> 16);
+}
+
+/** FNV-1a, 32 bits. */
+export function hashOf(text: string): number {
+  let h = 0x811c9dc5;
+  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  return h >>> 0;
+}
+
+/** The identity of one of several calls for an operation, distinguished by `step` and `round`. */
+export function stepOf({ session, sequence, dice }: Identity, step: number, round: number): Identity {
+  const place = mix(step, round);
+  return { session: STEPS_FROM + mix(session, place), sequence, dice: mix(dice, place) };
+}
+
+/** A uniform number in [0, 1) that is the same in every attempt. */
+export const drawFrom = (dice: number, purpose: string): number => mix(dice, hashOf(purpose)) / STEPS_FROM;
+
+/** Tokens of a session, by node group; see `ctx.token`. */
+export type Tokens = Readonly<Record<string, Json>>;
+
+/** Merges tokens: the later one for each store. */
+export function joinTokens(a: Tokens | undefined, b: Tokens | undefined): Tokens | undefined {
+  if (a === undefined || b === undefined || a === b) return a ?? b;
+  const joined: Record<string, Json> = { ...a };
+  for (const [store, token] of Object.entries(b))
+    joined[store] = store in joined ? later(joined[store]!, token) : token;
+  return joined;
+}
+
+/** The later of two tokens: numbers, or lists that are compared lexicographically. */
+function later(a: Json, b: Json): Json {
+  const [left, right] = [a, b].map((token) => (Array.isArray(token) ? token : [token]));
+  const at = left!.findIndex((part, i) => part !== right![i]);
+  return at >= 0 && (left![at] as number) > ((right![at] ?? 0) as number) ? a : b;
+}

@@ -1,0 +1,88 @@
+/** Limits concurrent calls from one caller to one callee: a connection pool, a bulkhead, or an adaptive limit. */
+import type { Duration } from '../../kernel/time.js';
+import type { Variant } from '../../language/variants.js';
+import type { AdaptiveLimit, Cause, Limit } from '../../model/policy.js';
+import { ADAPTIVE_LIMITS, createAdapt } from './limit/adaptive.js';
+
+export const LIMITS: readonly Variant[] = [
+  { name: 'none', about: 'No limit.', example: 'none', arguments: {} },
+  {
+    name: 'pool',
+    about:
+      'This many concurrent calls; others wait for one to end, at most queue of them and for at most patience, and then fail without being sent.',
+    example: 'pool(20, queue=100, patience=1s)',
+    arguments: {
+      size: { is: 'count', positive: true },
+      queue: { is: 'count', byDefault: 'unlimited', unlimited: true },
+      patience: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
+    },
+  },
+  ...ADAPTIVE_LIMITS,
+];
+
+/** `W`: type of the waiting items. */
+export interface Pool<W> {
+  /** The present limit. */
+  size: number;
+  /** Adaptive limits only: an item was answered, or failed with this cause. */
+  adapt?(who: W, latency: Duration, cause?: Cause): void;
+  /** `in`: may proceed; `waits`: queued; `refused`: the queue is full. */
+  enter(who: W): 'in' | 'waits' | 'refused';
+  /** Releases a place; returns the waiting item that gets it, if any. */
+  leave(): W | undefined;
+  /** Removes a waiting item; false if it is not waiting. */
+  giveUp(who: W): boolean;
+}
+
+export function createPool<W extends object>(data: Limit, uniform: () => number): Pool<W> | undefined {
+  if (data.kind === 'none') return undefined;
+  if (data.kind !== 'pool') return adaptivePool(data, uniform);
+  const { size, queue } = data;
+  const waiting = new Set<W>();
+  let taken = 0;
+  return {
+    size,
+    enter(who) {
+      if (taken < size) {
+        taken++;
+        return 'in';
+      }
+      if (waiting.size >= queue) return 'refused';
+      waiting.add(who);
+      return 'waits';
+    },
+    leave() {
+      for (const next of waiting) {
+        waiting.delete(next);
+        return next;
+      }
+      taken--;
+      return undefined;
+    },
+    giveUp: (who) => waiting.delete(who),
+  };
+}
+
+/** Has no queue. If the limit falls, calls in progress go on. */
+function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => number): Pool<W> {
+  const adapt = createAdapt(data, uniform);
+  const inFlight = new WeakMap<W, number>();
+  let taken = 0;
+  return {
+    size: Math.min(data.initial, data.max),
+    enter(who) {
+      if (taken >= this.size) return 'refused';
+      inFlight.set(who, ++taken);
+      return 'in';
+    },
+    adapt(who, latency, cause) {
+      // A bad request says nothing about the load.
+      if (cause !== 'permanent') this.size = adapt(latency, inFlight.get(who)!, cause !== undefined);
+    },
+    leave() {
+      taken--;
+      return undefined;
+    },
+    giveUp: () => false,
+  };
+}

@@ -1,0 +1,117 @@
+/**
+ * Concurrency limits that adapt to latency and failures, with the rules and defaults of Netflix' concurrency-limits
+ * (`AIMDLimit`, `VegasLimit`, `Gradient2Limit`). Each attempt is one sample.
+ */
+import type { Duration } from '../../../kernel/time.js';
+import type { Variant } from '../../../language/variants.js';
+import type { AdaptiveLimit } from '../../../model/policy.js';
+
+const whole = (byDefault: number) => ({ is: 'count', byDefault: String(byDefault), positive: true }) as const;
+const ratio = (byDefault: string) => ({ is: 'ratio', byDefault, positive: true }) as const;
+const range = (min: number, max: number) => ({ initial: whole(20), min: whole(min), max: whole(max) });
+
+export const ADAPTIVE_LIMITS: readonly Variant[] = [
+  {
+    name: 'aimd',
+    about:
+      'An adaptive limit: calls above it fail at once. It grows by 1 with each answer while half of it is in use. It falls to the share keep with each failure, and each answer slower than slow. It is raised to min, then cut to max.',
+    example: 'aimd(min=2, slow=100ms)',
+    arguments: {
+      ...range(20, 200),
+      keep: ratio('90%'),
+      slow: { is: 'duration', byDefault: '5s', unlimited: true },
+    },
+  },
+  {
+    name: 'vegas',
+    about:
+      'An adaptive limit that estimates the callee’s queue from the latency and the least latency seen. It grows below alpha waiting calls and falls above beta, both times log10 of the limit. The least latency is forgotten after at most probe times limit answers.',
+    example: 'vegas(max=100)',
+    arguments: {
+      ...range(1, 1000),
+      alpha: whole(3),
+      beta: whole(6),
+      smoothing: ratio('100%'),
+      probe: { ...whole(30), unlimited: true },
+    },
+  },
+  {
+    name: 'gradient',
+    about:
+      'An adaptive limit that grows by headroom, and falls when the latency exceeds tolerance times its average over window calls. The share smoothing of each change is applied.',
+    example: 'gradient(min=4)',
+    arguments: {
+      ...range(20, 200),
+      tolerance: { is: 'number', byDefault: '1.5' },
+      headroom: whole(4),
+      smoothing: ratio('20%'),
+      window: whole(600),
+    },
+  },
+];
+
+/** Returns the new limit. `inFlight`: attempts in progress when this one began, itself included. */
+export type Adapt = (latency: Duration, inFlight: number, dropped: boolean) => number;
+
+type Data<K> = Extract<AdaptiveLimit, { kind: K }>;
+/** The next estimate, which may be a fraction. */
+type Rule = (limit: number, ...sample: Parameters<Adapt>) => number;
+
+export function createAdapt(data: AdaptiveLimit, uniform: () => number): Adapt {
+  const rule =
+    data.kind === 'aimd' ? aimd(data) : data.kind === 'vegas' ? vegas(data, uniform) : gradient(data);
+  let limit = Math.min(data.initial, data.max);
+  return (latency, inFlight, dropped) => {
+    limit = rule(limit, Math.max(1, latency), inFlight, dropped);
+    return Math.max(1, Math.floor(limit));
+  };
+}
+
+const within = ({ min, max }: AdaptiveLimit, limit: number) => Math.min(max, Math.max(min, limit));
+const blend = (old: number, next: number, weight: number) => old * (1 - weight) + next * weight;
+/** A caller that uses less than half of its limit learns nothing about it. */
+const isUsed = (limit: number, inFlight: number) => 2 * inFlight >= limit;
+
+const aimd =
+  (data: Data<'aimd'>): Rule =>
+  (limit, latency, inFlight, dropped) =>
+    within(
+      data,
+      dropped || latency > data.slow
+        ? Math.floor(limit * data.keep)
+        : limit + Number(isUsed(limit, inFlight)),
+    );
+
+function vegas(data: Data<'vegas'>, uniform: () => number): Rule {
+  const { alpha, beta, smoothing, probe } = data;
+  const draw = () => (probe * (1 + uniform())) / 2;
+  let [least, samples, rounds] = [Infinity, 0, draw()];
+  return (limit, latency, inFlight, dropped) => {
+    if (++samples >= rounds * limit) [least, samples, rounds] = [Infinity, 0, draw()];
+    if (latency < least) {
+      least = latency;
+      return limit;
+    }
+    if (!dropped && !isUsed(limit, inFlight)) return limit;
+    // log10, rounded down.
+    const step = Math.max(1, String(Math.floor(limit)).length - 1);
+    const queue = Math.ceil(limit * (1 - least / latency)) / step;
+    const steps = dropped || queue > beta ? -1 : queue <= 1 ? beta : Number(queue < alpha);
+    return steps === 0 ? limit : blend(limit, within(data, limit + steps * step), smoothing);
+  };
+}
+
+/** The average is a plain mean of this many samples, and exponential after them. */
+const FIRST_SAMPLES = 10;
+
+function gradient(data: Data<'gradient'>): Rule {
+  const { tolerance, headroom, smoothing, window } = data;
+  let [average, samples] = [0, 0];
+  return (limit, latency, inFlight) => {
+    average += (latency - average) * (++samples <= FIRST_SAMPLES ? 1 / samples : 2 / (window + 1));
+    const slope = Math.max(0.5, Math.min(1, (tolerance * average) / latency));
+    // The average comes down faster after an overload.
+    if (average > 2 * latency) average *= 0.95;
+    return isUsed(limit, inFlight) ? within(data, blend(limit, limit * slope + headroom, smoothing)) : limit;
+  };
+}

@@ -1,0 +1,15 @@
+/** The maximum duration of an operation under a policy. */
+import { END_OF_TIME, MILLISECOND } from '../../kernel/time.js';
+import type { Policy } from '../../model/policy.js';
+import { longestPause } from './backoff.js';
+import { CLIENT_DEFAULTS } from './defaults.js';
+
+/** In ns; `Infinity` for no limit. Without pauses that servers ask for. */
+export function longestOf({ timeout, deadline, attempts, backoff }: Policy): number {
+  const pause = backoff.kind === 'none' ? 10 * MILLISECOND : longestPause(backoff, attempts - 1);
+  const longest = Math.min(deadline, attempts === 1 ? timeout : attempts * timeout + (attempts - 1) * pause);
+  return longest > END_OF_TIME ? Infinity : longest;
+}
+
+/** The simplest client policy with the same maximum duration: one attempt, default balancing. */
+export const plainClients = (policy: Policy): Policy => ({ ...CLIENT_DEFAULTS, timeout: longestOf(policy) });

@@ -1,0 +1,121 @@
+/**
+ * Pacing: the caller limits its rate of attempts once the callee has throttled it.
+ *
+ * The adaptive retry mode of the AWS SDKs, as measured. The limit follows the curve of CUBIC (RFC 9438 §4.2).
+ */
+import { Fifo } from '../../kernel/fifo.js';
+import { pow } from '../../kernel/math.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import type { Variant } from '../../language/variants.js';
+import type { Cause, Pace as PaceData } from '../../model/policy.js';
+
+export const PACES: readonly Variant[] = [
+  { name: 'none', about: 'No limit.', example: 'none', arguments: {} },
+  {
+    name: 'cubic',
+    about:
+      'No limit until an attempt is throttled. Then the limit falls to the share keep of the measured rate, and grows along a cubic curve that is flat at the old rate. Attempts above the limit wait.',
+    example: 'cubic(70%)',
+    arguments: {
+      keep: { is: 'ratio', byDefault: '70%', positive: true },
+      growth: { is: 'number', byDefault: '0.4' },
+    },
+  },
+  {
+    name: 'throttle',
+    about:
+      'Client-side throttling as in Google’s SRE book: an attempt fails unsent with the probability (requests − k × accepts) / (requests + 1), counted over window. Answers and permanent errors are accepts.',
+    example: 'throttle(2, window=2min)',
+    arguments: {
+      k: { is: 'number', byDefault: '2' },
+      window: { is: 'duration', byDefault: '2min', positive: true },
+    },
+  },
+];
+
+const LIMIT_PER_S_MIN = 0.5;
+/** The rate is measured in periods of this length; the latest has this weight. */
+const PERIOD = SECOND / 2;
+const WEIGHT = 0.8;
+
+interface Waiter {
+  isWanted(): boolean;
+  go(): void;
+}
+type Sleep = (pause: Duration, wake: () => void) => void;
+
+export class Pace {
+  limitPerS = Infinity;
+  private measuredPerS = 0;
+  private answers = 0;
+  private period: number;
+  /** The last throttling: when, the rate before it, and the seconds until the limit is back at that rate. */
+  private cut: { readonly at: Instant; readonly perS: number; readonly backS: number } | undefined;
+  /** A token bucket for one second, which starts full. */
+  private tokens = Infinity;
+  private filledAt: Instant = 0;
+  private readonly waiting = new Fifo<Waiter>();
+
+  constructor(
+    private readonly data: Extract<PaceData, { kind: 'cubic' }>,
+    private readonly now: () => Instant,
+  ) {
+    this.period = Math.floor(now() / PERIOD);
+  }
+
+  /** Lets the waiter go when it is its turn, which may be at once. */
+  enter(waiter: Waiter, sleep: Sleep): void {
+    const isFirst = this.waiting.first === undefined;
+    this.waiting.push(waiter);
+    if (isFirst) this.release(sleep);
+  }
+
+  /** An attempt has ended; without a cause if it was answered. */
+  ended(cause: Cause | undefined): void {
+    const now = this.now();
+    const { keep, growth } = this.data;
+    this.measure(now);
+    this.fill();
+    if (cause === 'throttled') {
+      const perS = Math.min(this.measuredPerS, this.limitPerS);
+      this.cut = { at: now, perS, backS: pow((perS * (1 - keep)) / growth, 1 / 3) };
+    }
+    if (this.cut === undefined) return;
+    const t = (now - this.cut.at) / SECOND - this.cut.backS;
+    this.limitPerS = Math.max(
+      LIMIT_PER_S_MIN,
+      Math.min(this.cut.perS + growth * t * t * t, 2 * this.measuredPerS),
+    );
+  }
+
+  private release(sleep: Sleep): void {
+    this.fill();
+    for (let next = this.waiting.first; next !== undefined; next = this.waiting.first) {
+      if (this.tokens < 1) {
+        sleep(Math.ceil(((1 - this.tokens) / this.limitPerS) * SECOND), () => this.release(sleep));
+        return;
+      }
+      this.waiting.shift();
+      if (!next.isWanted()) continue;
+      this.tokens--;
+      next.go();
+    }
+  }
+
+  private fill(): void {
+    if (this.cut === undefined) return;
+    const earned = ((this.now() - this.filledAt) / SECOND) * this.limitPerS;
+    this.tokens = Math.min(Math.max(1, this.limitPerS), this.tokens + earned);
+    this.filledAt = this.now();
+  }
+
+  private measure(now: Instant): void {
+    this.answers++;
+    const period = Math.floor(now / PERIOD);
+    if (period === this.period) return;
+    const perS = (this.answers * SECOND) / ((period - this.period) * PERIOD);
+    this.measuredPerS = WEIGHT * perS + (1 - WEIGHT) * this.measuredPerS;
+    this.answers = 0;
+    this.period = period;
+  }
+}

@@ -1,0 +1,225 @@
+/**
+ * The properties of a call policy: their syntax in scenario files, and their defaults.
+ *
+ * The same under `calls:` of a node group and for clients.
+ */
+import type { z } from 'zod';
+import { rounderAbove } from '../../kernel/figures.js';
+import type { Json } from '../../kernel/json.js';
+import type { Duration } from '../../kernel/time.js';
+import { andThen } from '../../language/arguments.js';
+import { ok } from '../../language/expression.js';
+import { choice, durationOrUnlimited, expression, flag, wholeOrUnlimited } from '../../language/field.js';
+import { durationNotation } from '../../language/quantity-format.js';
+import {
+  defaultingTo,
+  durationsIn,
+  plainerVariants,
+  printVariant,
+  readVariant,
+  type Variant,
+} from '../../language/variants.js';
+import type { Policy, RetryOn, RetryRule } from '../../model/policy.js';
+import { BACKOFFS } from './backoff.js';
+import { BALANCES } from './balance.js';
+import { BREAKERS } from './breaker.js';
+import { BUDGETS } from './budget.js';
+import { EJECTS } from './eject.js';
+import { FALLBACKS } from './fallback.js';
+import { HEDGES } from './hedge.js';
+import { LIMITS } from './limit.js';
+import { PACES } from './pace.js';
+import { argumentsOf, LIKES, type Program, programOf, readLike } from './programs.js';
+import { PUSHBACKS } from './pushback.js';
+import { RETRY_RULES } from './retry-rule.js';
+
+interface PolicyWord<T> {
+  readonly field: z.ZodType<T>;
+  readonly print: (value: T) => Json;
+  /** Durations in the value. */
+  readonly times?: (value: T) => readonly Duration[];
+  /** Simpler values, the simplest first; those that are not simpler are filtered out later. */
+  readonly simpler?: (value: T) => Iterable<T>;
+  /** The same property with other defaults for the arguments of its variants. */
+  readonly adapted?: (adapt: (variant: Variant) => Variant) => PolicyWord<T>;
+}
+
+/** A property whose value is one of several expressions. */
+const oneOfMany = <T extends { readonly kind: string }>(
+  variants: readonly Variant[],
+  what: string,
+  doc: string,
+): PolicyWord<T> => ({
+  field: expression(
+    `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
+    variants.map(({ example }) => example),
+    doc,
+    (text) => readVariant<T>(text, variants, what),
+  ),
+  print: (value) => printVariant(value, variants),
+  times: (value) => durationsIn(value, variants),
+  simpler: (value) => plainerVariants(value, variants),
+  adapted: (adapt) => oneOfMany(variants.map(adapt), what, doc),
+});
+
+/** Rules without arguments are plain strings. */
+const retryRule = (variants: readonly Variant[]): PolicyWord<RetryRule> => ({
+  field: expression(
+    'any, safe, failed or on(…)',
+    variants.map(({ example }) => example),
+    'Which failures are retried.',
+    (text) =>
+      andThen(
+        readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'),
+        (rule) => ok(rule.kind === 'on' ? rule : rule.kind),
+      ),
+  ),
+  print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
+  simpler: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
+  adapted: (adapt) => retryRule(variants.map(adapt)),
+});
+
+const same = <T extends Json>(value: T): Json => value;
+const time = (value: number): Json => (value === Infinity ? 'unlimited' : durationNotation(value));
+const itself = (value: Duration): readonly Duration[] => [value];
+/** Only longer durations, because more timeouts are no simplification. */
+const rounder = (value: Duration): readonly Duration[] => (value === Infinity ? [] : rounderAbove(value));
+const amount = (value: number): Json => (value === Infinity ? 'unlimited' : value);
+
+export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
+  like: {
+    field: expression(
+      'a library such as got@16',
+      LIKES.map(({ example }) => example),
+      'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.',
+      readLike,
+    ),
+    print: same,
+  },
+  timeout: {
+    field: durationOrUnlimited('Timeout of one attempt, including redirects.'),
+    print: time,
+    times: itself,
+    simpler: rounder,
+  },
+  deadline: {
+    field: durationOrUnlimited('Limit on the whole operation, including all attempts and pauses.'),
+    print: time,
+    times: itself,
+    simpler: rounder,
+  },
+  passDeadline: {
+    field: flag(
+      'The time left goes along with each request, so that services and stations further down begin nothing after it. Time on the way does not count: no clock sees it. Only a deadline goes along, a timeout does not.',
+    ),
+    print: same,
+  },
+  attempts: {
+    field: wholeOrUnlimited('Limit on the number of attempts, including the first.'),
+    print: amount,
+    simpler: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
+  },
+  retry: retryRule(RETRY_RULES),
+  backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
+  pushback: oneOfMany(PUSHBACKS, 'a rule', 'What to do when a server asks for a pause before the retry.'),
+  budget: oneOfMany(BUDGETS, 'a budget', 'A limit on the number of retries.'),
+  pace: oneOfMany(PACES, 'a pace', 'A limit on the rate of attempts, which adapts to throttling.'),
+  hedge: oneOfMany(
+    HEDGES,
+    'a hedge',
+    'When to send a second request to another member before the first has answered.',
+  ),
+  cancel: {
+    field: choice(
+      ['never', 'on-answer', 'on-start'],
+      'When attempts that are no longer needed are cancelled: never, when another one is answered, or when the service of another one begins, after which no more are sent.',
+    ),
+    print: same,
+  },
+  breaker: oneOfMany(BREAKERS, 'a breaker', 'When to stop sending requests for a while.'),
+  limit: oneOfMany(LIMITS, 'a limit', 'Limit on concurrent calls, as with a pool of connections.'),
+  balance: oneOfMany(BALANCES, 'a balance', 'Which member gets the request.'),
+  eject: oneOfMany(EJECTS, 'an ejection', 'When a member that fails gets no requests for a while.'),
+  reconnect: oneOfMany(
+    BACKOFFS,
+    'a backoff',
+    'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail at once if none is left. none: a refusal is an ordinary failure.',
+  ),
+  fallback: oneOfMany(
+    FALLBACKS,
+    'a fallback',
+    'The substitute when no member answers. It counts as answered, and as degraded.',
+  ),
+  idempotencyKeys: {
+    field: flag(
+      'All attempts carry the id of their operation, so that a store applies it once. Without it each attempt is an operation of its own.',
+    ),
+    print: same,
+  },
+};
+
+const KEYS = Object.keys(POLICY) as readonly (keyof Policy)[];
+
+type PolicyFields = { readonly [K in keyof Policy]: z.ZodOptional<z.ZodType<Policy[K]>> };
+
+/** The fields of a section, all optional, with their defaults. */
+export function policyFields(defaults: Policy): PolicyFields {
+  const field = <K extends keyof Policy>(key: K) => {
+    const { field: read, print } = POLICY[key];
+    return read.optional().meta({ ...read.meta(), ifLeftOut: print(defaults[key]) });
+  };
+  return Object.fromEntries(KEYS.map((key) => [key, field(key)])) as unknown as PolicyFields;
+}
+
+/** A property whose arguments default to those of the program. */
+const wordLike = <K extends keyof Policy>(key: K, program: Program | undefined): PolicyWord<Policy[K]> =>
+  (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ??
+  POLICY[key];
+
+/** The fields of a section that names this program. */
+export const fieldsLike = (program: Program): PolicyFields =>
+  Object.fromEntries(
+    KEYS.map((key) => [key, wordLike(key, program).field.optional()]),
+  ) as unknown as PolicyFields;
+
+/** The properties that are stated and differ from the defaults. */
+export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
+  KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key]));
+
+/** The values that are stated and differ from the program's or else the defaults, in the notation of the file. */
+export function printPolicy(
+  policy: Partial<Policy>,
+  defaults: Partial<Policy> = {},
+): Readonly<Record<string, Json>> {
+  const program = programOf(policy.like);
+  const print = <K extends keyof Policy>(key: K): Json => wordLike(key, program).print(policy[key]!);
+  return Object.fromEntries(
+    changedIn(policy, { ...defaults, ...program?.policy }).map((key) => [key, print(key)]),
+  );
+}
+
+/** Durations in a policy by property: timeouts, pauses, how long a breaker stays open. */
+export function timesOf(
+  policy: Partial<Policy>,
+): readonly { readonly word: string; readonly length: Duration }[] {
+  const times = <K extends keyof Policy>(key: K) => POLICY[key].times?.(policy[key]!) ?? [];
+  return KEYS.filter((key) => policy[key] !== undefined).flatMap((word) =>
+    times(word).map((length) => ({ word, length })),
+  );
+}
+
+/** Policies with a simpler value of one property. */
+export function* simplerPolicies(
+  policy: Partial<Policy>,
+): Iterable<{ readonly word: string; readonly policy: Partial<Policy> }> {
+  const simpler = <K extends keyof Policy>(key: K) => POLICY[key].simpler?.(policy[key]!) ?? [];
+  for (const word of KEYS)
+    if (policy[word] !== undefined)
+      for (const value of simpler(word)) yield { word, policy: { ...policy, [word]: value } };
+}
+
+/** Complexity of a policy: the number of ways to simplify its values. */
+export const weightOfPolicy = (policy: Partial<Policy>): number => [...simplerPolicies(policy)].length;
+
+const isSame = (a: Policy[keyof Policy], b: Policy[keyof Policy] | undefined): boolean =>
+  a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));

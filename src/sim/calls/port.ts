@@ -1,0 +1,19 @@
+/** What the engine for calls needs from the world. */
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Message, NodeId } from '../../model/message.js';
+import type { Edge } from './edge.js';
+import type { CallObserver } from './observer.js';
+
+export interface CallsPort {
+  readonly kernel: Kernel;
+  readonly spans?: CallObserver | undefined;
+  readonly send: (from: NodeId, to: NodeId, message: Message) => void;
+  /** Runs a function in the context of a node: now, or when its pause ends. */
+  readonly run: (node: NodeId, run: () => void) => void;
+  /** Increments a counter of the node: `retries`, `hedges`. */
+  readonly count: (node: NodeId, what: string) => void;
+  /** Whether the node exists and can answer. */
+  readonly answers: (node: NodeId) => boolean;
+  /** The node's state for calls to that group. */
+  readonly edge: (node: NodeId, group: string) => Edge;
+}

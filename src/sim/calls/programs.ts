@@ -1,0 +1,84 @@
+/** `like`: the list of programs, and how a program fills in what a policy leaves out. */
+import { fail, ok } from '../../language/expression.js';
+import type { Read } from '../../language/problem.js';
+import { nearest, oneOf } from '../../language/suggest.js';
+import type { Word } from '../../language/word.js';
+import type { Policy } from '../../model/policy.js';
+import { awsSdkJs, awsSdkJsBefore } from './programs/aws-sdk-js.js';
+import { axiosRetry } from './programs/axios-retry.js';
+import { cockatiel } from './programs/cockatiel.js';
+import { got } from './programs/got.js';
+import { grpcJs } from './programs/grpc-js.js';
+import { opossum } from './programs/opossum.js';
+import type { Program } from './programs/program.js';
+import { undici } from './programs/undici.js';
+
+export type { Program };
+
+/** The newest version of a library comes first. */
+export const PROGRAMS: readonly Program[] = [
+  awsSdkJs,
+  awsSdkJsBefore,
+  axiosRetry,
+  cockatiel,
+  got,
+  grpcJs,
+  opossum,
+  undici,
+];
+
+export const LIKES: readonly Word[] = [{ name: 'none', about: 'No library.' }, ...PROGRAMS].map(
+  ({ name, about }) => ({ name, about, example: name }),
+);
+
+const libraryOf = (name: string): string => name.split('@')[0]!;
+
+/** Finds `got@16` also as `got`, its newest version, and as `got@16.3.2`. */
+export const programOf = (like: string | undefined): Program | undefined =>
+  like === undefined || like === 'none'
+    ? undefined
+    : PROGRAMS.find(({ name }) => like === name || like === libraryOf(name) || like.startsWith(`${name}.`));
+
+/** Parses the value of `like` to the program's full name, or `none`. */
+export function readLike(text: string): Read<string> {
+  const found = text === 'none' ? text : programOf(text)?.name;
+  if (found !== undefined) return ok(found);
+  const names = PROGRAMS.map(({ name }) => name);
+  const library = nearest(libraryOf(text), names.map(libraryOf)) ?? libraryOf(text);
+  const meant = names.filter((name) => name.startsWith(library));
+  return fail(
+    { offset: 0 },
+    `a library: ${oneOf(names)}`,
+    text,
+    meant.length === 0 ? undefined : `did you mean ${oneOf(meant)}?`,
+  );
+}
+
+/** The program's default arguments for one variant of a property, such as `share` of `breaker`. */
+export const argumentsOf = ({ policy, features }: Program, key: keyof Policy, kind: string): object =>
+  [policy[key], ...(features?.[key] ?? [])]
+    .filter((each) => typeof each === 'object')
+    .find((each) => each.kind === kind) ?? {};
+
+/**
+ * The policy with its program's properties and arguments wherever it has none of its own.
+ *
+ * @throws if `like` names no program
+ */
+export function withProgram(policy: Partial<Policy>): Partial<Policy> {
+  if (policy.like === undefined || policy.like === 'none') return policy;
+  const read = readLike(policy.like);
+  if (!read.ok)
+    throw new Error(
+      `like: there is no library "${policy.like}"; ${read.problem.hint ?? `expected ${read.problem.expected}`}`,
+    );
+  const program = programOf(read.value)!;
+  const own = Object.entries(policy).map(([key, value]) => [
+    key,
+    typeof value === 'object'
+      ? { ...argumentsOf(program, key as keyof Policy, value.kind), ...value }
+      : value,
+  ]);
+  // `like` comes first, so that shrinking replaces it by its words before it tries to drop those.
+  return { like: policy.like, ...program.policy, ...Object.fromEntries(own) };
+}

@@ -1,0 +1,38 @@
+/** axios with the plugin axios-retry. */
+import { MILLISECOND } from '../../../kernel/time.js';
+import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+
+export const axiosRetry: Program = {
+  name: 'axios-retry@4',
+  about:
+    'axios with its retry plugin: 4 attempts without a pause; repeats even a POST after a connection error; no timeout.',
+  source: 'measured with axios-retry 4.5.0 and axios 1.22.0 in December 2026; its README',
+  leavesOut: `the jitter that exponentialDelay adds to Retry-After, ${HTTP_LEAVES_OUT}`,
+  policy: {
+    ...BARE,
+    attempts: 4,
+    retry: {
+      kind: 'on',
+      causes: ['error', 'throttled', 'refused', 'reset'],
+      operations: IDEMPOTENT,
+      others: ['refused', 'reset'],
+    },
+    pushback: { kind: 'at-least', extra: Infinity },
+  },
+  features: {
+    backoff: [
+      { kind: 'exponential', base: 200 * MILLISECOND, cap: Infinity, extra: 0.2 },
+      { kind: 'linear', base: 100 * MILLISECOND },
+    ],
+  },
+  options: {
+    'retries: 5': 'attempts: 6',
+    'retryDelay: exponentialDelay': 'backoff: exponential',
+    'retryDelay: linearDelay(500)': 'backoff: linear(500ms)',
+    'timeout: 300': 'deadline: 300ms',
+    'timeout: 300, shouldResetTimeout: true': 'timeout: 300ms',
+    'retryCondition: isRetryableError': 'retry: on(operations=all)',
+    'maxSockets: 10': 'limit: pool(10)',
+    'keep-alive, to a name with several addresses': 'balance: pinned',
+  },
+};

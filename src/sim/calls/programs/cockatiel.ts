@@ -1,0 +1,44 @@
+/** cockatiel, a set of resilience policies for Node.js. Each is off until the scenario names it. */
+import { MILLISECOND, SECOND } from '../../../kernel/time.js';
+import { CAUSES } from '../retry-rule.js';
+import type { Program } from './program.js';
+
+const breaker = { wait: true, full: true, late: 'counted' } as const;
+const backoff = { base: 128 * MILLISECOND, cap: 30 * SECOND };
+
+export const cockatiel: Program = {
+  name: 'cockatiel@4',
+  about:
+    'Retry, breaker, bulkhead and timeout, each off until named. Calls wait for the probe of a half-open breaker; its sampling breaker needs 5 failures per second.',
+  source: 'measured with cockatiel 4.0.0 in December 2026; its README',
+  leavesOut:
+    'a backoff for halfOpenAfter, lists of delays, a breaker outside the retries. With the timeout outside, the breaker does not see how a call ends after its timeout. With several probes, the breaker opens again without waiting for all of them',
+  policy: { timeout: Infinity, passDeadline: false, retry: { kind: 'on', causes: CAUSES, failEarly: false } },
+  features: {
+    backoff: [
+      { kind: 'smooth-jitter', ...backoff },
+      { kind: 'exponential', ...backoff },
+      { kind: 'full-jitter', ...backoff },
+      { kind: 'equal-jitter', ...backoff },
+    ],
+    breaker: [
+      { kind: 'failures', ...breaker },
+      { kind: 'share', min: 'auto', window: 'sampled', ...breaker },
+    ],
+    limit: [{ kind: 'pool', queue: 0 }],
+  },
+  options: {
+    'retry without options': 'attempts: unlimited',
+    'retry: maxAttempts 6': 'attempts: 7',
+    ExponentialBackoff: 'backoff: smooth-jitter',
+    'initialDelay 1000, maxDelay 20000, exponent 3': 'backoff: smooth-jitter(1s, 20s, factor=3)',
+    'ConsecutiveBreaker(3), halfOpenAfter 10000': 'breaker: failures(3, open=10s)',
+    'SamplingBreaker: threshold 0.2, duration 30000': 'breaker: share(20%, within=30s)',
+    'the same with minimumRps 2': 'breaker: share(20%, within=30s, min=60)',
+    'CountBreaker: threshold 0.2, size 50': 'breaker: share(20%, last=50)',
+    'halfOpenSampling: calls 4, threshold 0.25': 'breaker: failures(3, probes=4, tolerate=25%)',
+    'wrap(breaker, timeout)': 'timeout: 1s, breaker: failures(3)',
+    'wrap(timeout, breaker)': 'timeout: 1s, breaker: failures(3, timeouts=false)',
+    'bulkhead(10, 5)': 'limit: pool(10, queue=5)',
+  },
+};

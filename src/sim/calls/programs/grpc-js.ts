@@ -1,0 +1,38 @@
+/** grpc-js, the gRPC client for Node.js. `error` stands for the status UNAVAILABLE. */
+import { SECOND } from '../../../kernel/time.js';
+import { BARE, type Program } from './program.js';
+
+export const grpcJs: Program = {
+  name: 'grpc-js@1.14',
+  about:
+    'gRPC for Node.js: one attempt and no deadline unless configured; all calls go to the first server that accepts a connection.',
+  source: 'measured with @grpc/grpc-js 1.14.7 in December 2026; gRFC A6 and A50',
+  leavesOut:
+    'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection at once. A server that is down is noticed by the next request, at the cost of a round trip. The limit of streams is for all servers together',
+  policy: {
+    ...BARE,
+    retry: { kind: 'on', causes: ['error', 'refused', 'reset'], most: 5, failEarly: false },
+    pushback: { kind: 'exactly', cap: Infinity, giveUp: Infinity, restart: true },
+    balance: { kind: 'pick-first' },
+    reconnect: { kind: 'exponential', base: SECOND, cap: 120 * SECOND, factor: 1.6, jitter: 0.2 },
+  },
+  features: {
+    backoff: [{ kind: 'exponential', jitter: 0.2 }],
+    hedge: [{ kind: 'after', delay: 0, onFailure: true }],
+  },
+  options: {
+    'retryPolicy: maxAttempts 4, backoff 0.1s to 1s, multiplier 3':
+      'attempts: 4, backoff: exponential(100ms, 1s, factor=3)',
+    'status codes UNAVAILABLE and RESOURCE_EXHAUSTED': 'retry: on([error, refused, reset, throttled])',
+    'retryThrottling: maxTokens 10, tokenRatio 0.1': 'budget: throttling(10, 0.1)',
+    'hedgingPolicy: maxAttempts 3, hedgingDelay 0.1s': 'hedge: after(100ms, most=2)',
+    'grpc-node.retry_max_attempts_limit: 8': 'retry: on(most=8)',
+    'deadline in 400 ms': 'deadline: 400ms',
+    'the server passes { parent: call }': 'passDeadline: true',
+    round_robin: 'balance: round-robin',
+    'failure_percentage_ejection: threshold 50, request_volume 10': 'eject: share(50%, min=10)',
+    'success_rate_ejection: stdev_factor 1900': 'eject: outliers(1.9)',
+    'grpc.max_reconnect_backoff_ms: 5000': 'reconnect: exponential(cap=5s)',
+    'grpc.max_concurrent_streams: 10': 'limit: pool(10)',
+  },
+};

@@ -1,0 +1,29 @@
+/** A program: the habits of a real client library, as the words of a policy. */
+import { READS } from '../../../model/message.js';
+import type { Policy } from '../../../model/policy.js';
+
+type Arguments<V> = V extends { readonly kind: string } ? Partial<V> & Pick<V, 'kind'> : never;
+
+export interface Program {
+  /** As written after `like`: `name@version`. */
+  readonly name: string;
+  readonly about: string;
+  /** The exact versions that were measured, and the documents used. */
+  readonly source: string;
+  readonly leavesOut: string;
+  /** What the library does without options. */
+  readonly policy: Partial<Policy>;
+  /** Default arguments of the features that are off until a scenario names them. */
+  readonly features?: { readonly [K in keyof Policy]?: readonly Arguments<Policy[K]>[] };
+  /** Examples of the library's options, each with the words that say the same beside `like`. */
+  readonly options: Readonly<Record<string, string>>;
+}
+
+/** A client without options waits for ever, and sends neither its deadline nor an idempotency key. */
+export const BARE = { timeout: Infinity, passDeadline: false, idempotencyKeys: false } as const;
+
+/** Operations that stand for idempotent HTTP methods. All others are treated as POST. */
+export const IDEMPOTENT = [...READS, 'head', 'options', 'put', 'delete'];
+
+export const HTTP_LEAVES_OUT =
+  'the time to connect, DNS, the race with a server that closes an idle connection';

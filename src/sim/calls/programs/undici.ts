@@ -1,0 +1,35 @@
+/** undici, the HTTP client of Node.js, with its `RetryAgent`. */
+import { MILLISECOND, SECOND } from '../../../kernel/time.js';
+import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+
+export const undici: Program = {
+  name: 'undici@8',
+  about:
+    'The HTTP client of Node.js with its RetryAgent: 6 attempts, with pauses from 0.5 s to 8 s and no jitter; never repeats a POST or a timeout.',
+  source: 'measured with undici 8.14.1 in December 2026; its API documentation',
+  leavesOut: `pipelining, ${HTTP_LEAVES_OUT}. With six requests at a time, a BalancedPool gave a server that was back 21 to 25 % of them; with equal latencies the model gives it 13 %`,
+  policy: {
+    ...BARE,
+    timeout: 300 * SECOND,
+    attempts: 6,
+    retry: {
+      kind: 'on',
+      causes: ['error', 'throttled', 'refused', 'reset'],
+      operations: IDEMPOTENT,
+      failEarly: false,
+    },
+    backoff: { kind: 'exponential', base: 500 * MILLISECOND, cap: 30 * SECOND },
+    pushback: { kind: 'exactly', cap: 30 * SECOND, giveUp: Infinity, restart: false },
+  },
+  options: {
+    'maxRetries: 3': 'attempts: 4',
+    'minTimeout: 100, timeoutFactor: 3': 'backoff: exponential(100ms, factor=3)',
+    'maxTimeout: 5000': 'backoff: exponential(cap=5s), pushback: exactly(cap=5s)',
+    'retryAfter: false': 'pushback: ignore',
+    'methods: GET, POST': 'retry: on(operations=[get, post])',
+    'headersTimeout: 2000': 'timeout: 2s',
+    'connections: 10': 'limit: pool(10)',
+    'BalancedPool, without RetryAgent': 'balance: penalties, attempts: 1',
+    'an Agent, to a name with several addresses': 'balance: pinned',
+  },
+};

@@ -1,0 +1,45 @@
+/** Retry rules: which failures of which operations may be retried. */
+import type { Variant } from '../../language/variants.js';
+import { READS } from '../../model/message.js';
+import type { Cause, RetryRule } from '../../model/policy.js';
+
+export const CAUSES: readonly Cause[] = [
+  'error',
+  'throttled',
+  'permanent',
+  'refused',
+  'reset',
+  'timeout',
+  'unsent',
+];
+
+export const RETRY_RULES: readonly Variant[] = [
+  { name: 'any', about: 'Everything without an answer.', example: 'any', arguments: {} },
+  { name: 'safe', about: 'Reads, and what certainly did not happen.', example: 'safe', arguments: {} },
+  { name: 'failed', about: 'Only what certainly did not happen.', example: 'failed', arguments: {} },
+  {
+    name: 'on',
+    about:
+      'These causes for the named operations, and others for the rest. Causes: error (as HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke; under this rule, a crash resets the requests in progress), timeout, unsent (stopped by the breaker or the pool). most limits attempts and hedged requests together. failEarly=false: a pause that outlasts the deadline fails the call at the deadline, not at once.',
+    example: 'on([error, refused], operations=[get, put])',
+    arguments: {
+      causes: { is: 'names', options: CAUSES },
+      operations: { is: 'names', or: 'all', byDefault: 'all' },
+      others: { is: 'names', options: CAUSES, byDefault: 'none' },
+      most: { is: 'count', byDefault: 'unlimited', unlimited: true, positive: true },
+      failEarly: { is: 'flag', byDefault: 'true' },
+    },
+  },
+];
+
+/** `f`: name of the operation. `hadNoEffect`: the attempt certainly did not happen. */
+export function isRetryable(retry: RetryRule, f: string, cause: Cause, hadNoEffect: boolean): boolean {
+  if (typeof retry === 'string')
+    return retry === 'any' || hadNoEffect || (retry === 'safe' && READS.includes(f));
+  const { causes, operations = 'all', others = [] } = retry;
+  return (operations === 'all' || operations.includes(f) ? causes : others).includes(cause);
+}
+
+/** The rule's limit on the requests of one operation. */
+export const mostRequests = (retry: RetryRule): number =>
+  typeof retry === 'string' ? Infinity : (retry.most ?? Infinity);

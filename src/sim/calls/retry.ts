@@ -1,0 +1,105 @@
+/** Further requests of an operation: retries after a failure, and hedged requests. */
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
+import type { Cause } from '../../model/policy.js';
+import { Pauses } from './backoff.js';
+import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
+import type { Answer, Operation } from './operation.js';
+import { agreedPause } from './pushback.js';
+import { isRetryable, mostRequests } from './retry-rule.js';
+
+/** Pause after a redirect without a target, or after all members refused: there may be an election. */
+export const REST: Duration = 10 * MILLISECOND;
+
+/** An attempt has failed. Schedules the next request if there is one; returns whether the operation goes on. */
+export function goesOn(engine: Engine, operation: Operation, answer: Answer, cause: Cause): boolean {
+  const { edge, policy, question } = operation;
+  const mayRepeat = isRetryable(policy.retry, question.ask.f, cause, answer.status === 'fail');
+  if (mayRepeat) edge.budget?.failed?.();
+  if (policy.hedge.kind === 'after' && policy.hedge.onFailure)
+    return mayRepeat && hedgeAtOnce(engine, operation, answer, policy.hedge.most);
+  return operation.last !== undefined || (mayRepeat && again(engine, operation, answer, cause));
+}
+
+/**
+ * Sends the same request to another member, if the `nth` request is still the latest and no member has answered or,
+ * depending on the policy, started.
+ */
+export function sendHedge(engine: Engine, operation: Operation, nth: number): void {
+  const { over, tries, hedges, last } = operation;
+  if (over || tries + hedges !== nth || last === undefined || last.begun || !mayAdd(engine, operation))
+    return;
+  countHedge(engine, operation);
+  engine.begin(operation);
+}
+
+function hedgeAtOnce(engine: Engine, operation: Operation, answer: Answer, most: number): boolean {
+  const { edge, policy, hedges, until } = operation;
+  const retries = retriesOf(operation);
+  const pause = agreedPause(policy, 0, answer.failure?.retryAfter);
+  if (pause === Infinity) operation.hedges = most;
+  else if (hedges < most && mayAdd(engine, operation)) {
+    countHedge(engine, operation);
+    retries.scheduled++;
+    engine.laterAt(edge, Math.min(until, engine.inTime(edge, pause)), () => {
+      retries.scheduled--;
+      if (!operation.over && !retries.givenUp) engine.start(operation);
+    });
+  }
+  return operation.last !== undefined || retries.scheduled > 0;
+}
+
+function countHedge(engine: Engine, operation: Operation): void {
+  operation.hedges++;
+  engine.port.count(operation.edge.asker, 'hedges');
+}
+
+function again(engine: Engine, operation: Operation, answer: Answer, cause: Cause): boolean {
+  const { edge, policy, tries, until } = operation;
+  if (tries >= policy.attempts || !mayAdd(engine, operation)) return false;
+  const pause = nextPause(operation, answer, cause);
+  const at = engine.inTime(edge, pause);
+  const failsEarly = typeof policy.retry === 'string' || policy.retry.failEarly !== false;
+  if (pause === Infinity || (at >= until && failsEarly)) return false;
+  const paid = edge.budget === undefined ? 0 : edge.budget.take(cause);
+  if (paid === undefined) return false;
+  operation.paid = paid;
+  const retry = (): void => {
+    if (operation.over) return;
+    if (at >= until) engine.giveUp(operation, nothing('fail', TIMEOUT));
+    else if (edge.budget?.allows?.() === false) engine.giveUp(operation, answer);
+    else {
+      engine.port.count(edge.asker, 'retries');
+      engine.attempt(operation);
+    }
+  };
+  if (pause === 0) retry();
+  else engine.laterAt(edge, Math.min(at, until), retry);
+  return true;
+}
+
+/** In ns; `Infinity` if the server's answer rules out a retry. */
+function nextPause(operation: Operation, { failure, error }: Answer, cause: Cause): Duration {
+  const { edge, policy, tries } = operation;
+  const { retry, pushback, backoff, attempts } = policy;
+  const retries = retriesOf(operation);
+  const pause = agreedPause(policy, retries.pauses.next(cause === 'throttled'), failure?.retryAfter);
+  if (failure?.retryAfter !== undefined && pushback.kind === 'exactly' && pushback.restart)
+    retries.pauses = new Pauses(backoff, edge);
+  if (pause > 0 || cause === 'timeout') return pause;
+  // Virtual time must advance. Libraries do not rest, but an endless loop needs more than a nanosecond per round.
+  if (typeof retry !== 'string') return attempts === Infinity ? MILLISECOND : 1;
+  // All members share the breaker and the pool, so another member would not help an attempt that was never sent.
+  return cause === 'unsent' || (error === REFUSED && tries % edge.members.length === 0) ? REST : 1;
+}
+
+const mayAdd = (engine: Engine, operation: Operation): boolean =>
+  operation.tries + operation.hedges < mostRequests(operation.policy.retry) && !engine.isLate(operation);
+
+function retriesOf(operation: Operation) {
+  operation.retries ??= {
+    pauses: new Pauses(operation.policy.backoff, operation.edge),
+    scheduled: 0,
+    givenUp: false,
+  };
+  return operation.retries;
+}

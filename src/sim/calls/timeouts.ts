@@ -1,0 +1,64 @@
+/**
+ * Timeouts of all attempts. Most are answered long before, and never get an event.
+ *
+ * One timer is set to the earliest timeout of the attempts that were sent since it last fired. When it fires, those of
+ * them that still wait get an event of their own.
+ */
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Attempt } from './operation.js';
+import type { Waiting } from './waiting.js';
+
+export class Timeouts {
+  private readonly event: number;
+  private readonly timer: number;
+  private earliest: Instant = Infinity;
+  /** Ids of the last attempt that the timer has seen, and of the last one sent. */
+  private seenId = 0;
+  private lastId = 0;
+
+  /** `expired` is called for an attempt that is not over at its `endsAt`. */
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly waiting: Waiting,
+    private readonly expired: (attempt: Attempt) => void,
+  ) {
+    this.event = kernel.handler((_asker, _, attempt) => {
+      if (!(attempt as Attempt).over) expired(attempt as Attempt);
+    });
+    const sweep = kernel.handler(() => this.sweep());
+    this.timer = kernel.timer(sweep, 0, 0);
+    kernel.describe(this.event, { tell: () => 'a call may have timed out' });
+    kernel.describe(sweep, { tell: () => 'the oldest call may have timed out' });
+  }
+
+  /** An attempt has begun to wait for a reply, under a new id. */
+  add(attempt: Attempt): void {
+    this.lastId = attempt.id;
+    if (attempt.endsAt >= this.earliest || attempt.armed) return;
+    this.earliest = attempt.endsAt;
+    this.kernel.setTimer(this.timer, attempt.endsAt);
+  }
+
+  /** Gives an attempt its own event. Needed if it goes on without waiting for a reply. */
+  arm(attempt: Attempt): void {
+    if (attempt.armed) return;
+    attempt.armed = true;
+    this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.asker, 0, attempt);
+  }
+
+  private sweep(): void {
+    const { seenId, lastId, waiting } = this;
+    this.seenId = lastId;
+    this.earliest = Infinity;
+    for (let id = seenId + 1; id <= lastId && waiting.size > 0; id++) {
+      const attempt = waiting.find(id);
+      if (attempt === undefined || attempt.armed) continue;
+      if (attempt.endsAt > this.kernel.now) this.arm(attempt);
+      else {
+        attempt.armed = true;
+        this.expired(attempt);
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+/** The groups of a scenario, and checks that the nodes in a selector exist. */
+
+import type { Node } from '../language/document.js';
+import type { ParseContext } from '../language/section.js';
+import type { Selector } from '../language/selectors/selector.js';
+import { didYouMean, oneOf } from '../language/suggest.js';
+import type { AnyModel } from '../model/model.js';
+
+/** A group as far as it could be parsed; parts with problems are `undefined` and not checked again. */
+export interface Group {
+  readonly name: string;
+  readonly kind: 'nodes' | 'clients';
+  readonly count: number | undefined;
+  readonly model: AnyModel | undefined;
+  /** For clients: operations that they send. For nodes: operations that they accept, if the file lists them. */
+  readonly operations: readonly string[] | undefined;
+  /** For clients: the node group that they send requests to. */
+  readonly target: string | undefined;
+  /** For clients: the type of object behind each key, if stated. */
+  readonly object: string | undefined;
+  /** For clients: whether a history is kept. */
+  readonly history: boolean | undefined;
+  /** The parsed lines, for clients with a script. */
+  readonly script?: unknown;
+  /** For clients with transactions: the kind of each, and the data that it writes. */
+  readonly transactions?:
+    | readonly { readonly name: string; readonly kind: string; readonly data: string | undefined }[]
+    | undefined;
+}
+
+export type Groups = ReadonlyMap<string, Group>;
+
+/** What a selector may contain at its position in the file. */
+interface Allowed {
+  /** Client groups, whose nodes can be partitioned but not crashed. */
+  readonly clients: boolean;
+  /** Roles, which exist only during a run. */
+  readonly roles: boolean;
+  /** The model that the nodes must have, if any. */
+  readonly model?: string | undefined;
+}
+
+export const namesOf = (groups: Groups, kind?: Group['kind']): readonly string[] =>
+  [...groups.values()].filter((group) => kind === undefined || group.kind === kind).map(({ name }) => name);
+
+/** Reports all groups, nodes and roles in a selector that do not exist. */
+export function checkSelector(
+  context: ParseContext,
+  selector: Selector,
+  groups: Groups,
+  allowed: Allowed,
+  node: Node,
+  path: string,
+): void {
+  for (const one of partsOf(selector, groups)) checkSelector(context, one, groups, allowed, node, path);
+  if ('group' in selector) checkNamed(context, selector, groups, allowed, node, path);
+}
+
+/** Nested selectors. */
+function partsOf(selector: Selector, groups: Groups): readonly Selector[] {
+  switch (selector.kind) {
+    case 'random':
+    case 'majority':
+    case 'minority':
+      return [selector.of];
+    case 'others': {
+      // `others(leader(db))` is parsed as `others(db, leader(db))`; report a missing group once.
+      const missing = selector.of.kind === 'group' && !groups.has(selector.of.group);
+      return missing ? [selector.of] : [selector.of, selector.but];
+    }
+    case 'union':
+      return selector.of;
+    default:
+      return [];
+  }
+}
+
+function checkNamed(
+  context: ParseContext,
+  selector: Extract<Selector, { group: string }>,
+  groups: Groups,
+  allowed: Allowed,
+  node: Node,
+  path: string,
+): void {
+  const group = groups.get(selector.group);
+  const report = (word: string, expected: string, received: string, hint?: string): void =>
+    context.report(node, path, { expected, received, hint, offset: offsetOf(word, node) });
+  const eligible = namesOf(groups, allowed.clients && selector.kind !== 'role' ? undefined : 'nodes');
+  if (group === undefined) {
+    const hint = didYouMean(selector.group, eligible);
+    report(selector.group, `a node group: ${oneOf(eligible)}`, selector.group, hint);
+  } else if (group.kind === 'clients' && (!allowed.clients || selector.kind === 'role')) {
+    const hint = 'clients can be cut off with partition, hold and degrade, nothing else';
+    report(group.name, `a node group: ${oneOf(eligible)}`, `the client group ${group.name}`, hint);
+  } else if (allowed.model !== undefined && group.model !== undefined && group.model.name !== allowed.model) {
+    report(group.name, `nodes of the model ${allowed.model}`, `${group.name}, a ${group.model.name}`);
+  } else if (selector.kind === 'node' && group.count !== undefined && selector.index > group.count) {
+    const written = `${group.name}/${selector.index}`;
+    report(written, `a node of ${group.name}: ${rangeOf(group.name, group.count)}`, written);
+  } else if (selector.kind === 'role') checkRole(selector, group, allowed, report);
+}
+
+const rangeOf = (name: string, count: number): string =>
+  count === 1 ? `${name}/1` : `${name}/1 to ${name}/${count}`;
+
+function checkRole(
+  { role }: Extract<Selector, { kind: 'role' }>,
+  { model, name }: Group,
+  allowed: Allowed,
+  report: (word: string, expected: string, received: string, hint?: string) => void,
+): void {
+  if (!allowed.roles) {
+    report(role, 'nodes that stay the same', `${role}(${name})`, 'use a degrade fault for those');
+    return;
+  }
+  if (model === undefined) return;
+  const roles = Object.keys(model.selectors ?? {});
+  if (roles.includes(role)) return;
+  const general = ['random', 'majority', 'minority', 'others'];
+  const known = [...roles, ...general];
+  const has =
+    roles.length === 0 ? `${model.name} has no roles` : `roles of ${model.name}: ${roles.join(', ')}`;
+  report(
+    role,
+    `one of ${known.map((word) => `${word}(…)`).join(', ')}`,
+    role,
+    didYouMean(role, known) ?? has,
+  );
+}
+
+/** The position of a word in an expression, for the error message. */
+function offsetOf(word: string, node: Node): number {
+  if (node.kind !== 'scalar') return 0;
+  const escaped = word.replace(/[^\w]/g, '\\$&');
+  return Math.max(0, node.text.search(new RegExp(`(?<![\\w-])${escaped}(?![\\w-])`)));
+}

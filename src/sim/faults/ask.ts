@@ -1,0 +1,98 @@
+/** An administrator's request to one node, such as a change of membership. */
+import * as z from 'zod';
+import { type Choose, chance, oneOf, weighted } from '../../kernel/choose.js';
+import type { Json } from '../../kernel/json.js';
+import { text } from '../../language/field.js';
+import { selector } from '../../language/selectors/field.js';
+import type { Selector } from '../../language/selectors/selector.js';
+import type { Target } from './drawing/cluster.js';
+import { drawMembers, drawNode, groupOf, nodeOf } from './drawing/nodes.js';
+import { type Action, type FaultWord, printNodes } from './fault.js';
+import { simplerSelectors, weightOfSelector } from './simpler/selectors.js';
+
+export interface Ask extends Action {
+  readonly kind: 'ask';
+  readonly node: Selector;
+  readonly f: string;
+  readonly value: Json;
+  /** Nodes whose ids are the request's value. */
+  readonly nodes: Selector | undefined;
+}
+
+export const ask: FaultWord<Ask> = {
+  name: 'ask',
+  about: 'An administrator sends a node a request, such as a change of membership.',
+  example: 'ask: leader(db), f: transfer',
+  fields: () => ({
+    ask: selector('The node that gets the request.'),
+    f: text('the name of a request', 'The name of the request, such as transfer.'),
+    value: z.unknown().optional().meta({ description: 'The value in the request.' }),
+    nodes: selector('Nodes whose ids are sent in the request.').optional(),
+  }),
+  read({ ask: node, f, value = null, nodes }) {
+    if (node === undefined || f === undefined) return undefined;
+    return {
+      kind: 'ask',
+      node: node as Selector,
+      f: f as string,
+      value: value as Json,
+      nodes: nodes as Selector | undefined,
+    };
+  },
+  print: ({ node, f, value, nodes }) => ({
+    ask: printNodes(node),
+    f,
+    value: value === null ? undefined : value,
+    nodes: nodes && printNodes(nodes),
+  }),
+  selectors: ({ node, nodes }) => (nodes === undefined ? [node] : [node, nodes]),
+  withSelectors: (action, other) => ({
+    ...action,
+    node: other(action.node),
+    nodes: action.nodes && other(action.nodes),
+  }),
+  instant: true,
+  inject: (_, action, draw, administrator) => administrator.ask(action, draw),
+  weight: 3,
+  canDraw: (_, { admin }) => admin.length > 0,
+  draw(choose, _, group) {
+    const { f, of, nodesMin } = oneOf(choose, group.admin);
+    const node: Selector =
+      of === undefined ? drawAnyone(choose, group) : { kind: 'role', role: of, group: group.name };
+    const nodes = nodesMin === undefined ? undefined : drawMemberSet(choose, group, nodesMin);
+    return { kind: 'ask', node, f, value: null, nodes };
+  },
+  *simpler(action, scope) {
+    // The nodes are the argument of the request, and not every set of them makes sense.
+    for (const node of simplerSelectors(action.node, scope)) yield { ...action, node };
+  },
+  complexity: ({ node, nodes }) =>
+    weightOfSelector(node) + (nodes === undefined ? 0 : weightOfSelector(nodes)),
+};
+
+const drawAnyone = (choose: Choose, group: Target): Selector =>
+  chance(choose, 0.5) ? drawNode(choose, group) : { kind: 'random', of: groupOf(group), count: 1 };
+
+/** Draws the argument of a membership change: all, all but one, a majority or any number of members. */
+function drawMemberSet(choose: Choose, group: Target, min: number): Selector {
+  const { count } = group;
+  const least = Math.min(count, Math.max(1, min));
+  const most = Math.max(least, Math.min(count, Math.floor(count / 2) + 1));
+  switch (
+    weighted(choose, [
+      [0.3, 'all'],
+      [count > least ? 0.3 : 0, 'but one'],
+      [0.3, 'most'],
+      [0.1, 'any'],
+    ] as const)
+  ) {
+    case 'all':
+      return groupOf(group);
+    case 'but one':
+      return { kind: 'others', of: groupOf(group), but: nodeOf(group, choose.integer(1, count)) };
+    case 'most':
+      return drawMembers(choose, group, choose.integer(most, count));
+    case 'any':
+      return drawMembers(choose, group, choose.integer(least, count));
+  }
+}

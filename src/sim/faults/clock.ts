@@ -1,0 +1,117 @@
+/** Clock faults: a jump moves the wall clock for good, a drift lasts as long as the fault. */
+import { type Choose, chance, spread, weighted } from '../../kernel/choose.js';
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
+import { quantity } from '../../language/field.js';
+import { durationNotation, notation } from '../../language/quantity-format.js';
+import type { Selector } from '../../language/selectors/selector.js';
+import { drawDrift } from './drawing/clocks.js';
+import type { Cluster, Moment, Target } from './drawing/cluster.js';
+import { drawNode, drawNodes, groupOf } from './drawing/nodes.js';
+import { drawNear, rounded } from './drawing/times.js';
+import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
+
+export interface ClockFault extends OnNodes {
+  readonly kind: 'clock';
+  /** Added to the wall clock at once, in ns. */
+  readonly jump: Duration;
+  /** Change of the rate of both clocks: 0.01 runs 1 % fast. */
+  readonly drift: number;
+}
+
+export const clock = hitsNodes<ClockFault>({
+  name: 'clock',
+  about: 'Clocks jump, or run too fast or too slowly.',
+  example: 'clock: db/1, jump: -2s',
+  hits: 'Nodes whose clocks are affected.',
+  fields: () => ({
+    jump: quantity('duration', 'Moves the wall clock by this much at once; backwards if negative.', {
+      signed: true,
+    }).optional(),
+    drift: quantity(
+      'ratio',
+      'Changes the rate of the wall clock and the monotonic clock while the fault lasts.',
+      { signed: true },
+    ).optional(),
+  }),
+  oneOf: ['jump', 'drift'],
+  read: ({ jump = 0, drift = 0 }, nodes) => ({
+    kind: 'clock',
+    nodes,
+    jump: jump as number,
+    drift: drift as number,
+  }),
+  print: ({ jump, drift }) => ({
+    jump: jump === 0 && drift !== 0 ? undefined : durationNotation(jump),
+    drift: drift === 0 ? undefined : notation('ratio', drift),
+  }),
+  canHit: hasModel,
+  hit({ kernel }, nodes, { jump, drift }) {
+    for (const node of nodes) {
+      node.clock.jump(jump);
+      node.clock.addDrift(drift, kernel.now);
+    }
+    return {
+      nodes: ids(nodes),
+      unit: 'clocks changed',
+      touched: () => (jump === 0 && drift === 0 ? 0 : nodes.length),
+      end: () => {
+        for (const node of nodes) node.clock.addDrift(-drift, kernel.now);
+      },
+      left: () => ({
+        clocks: nodes.map(({ name, clock: own }) => ({
+          node: name,
+          ahead: own.wall(kernel.now) - kernel.now,
+          gain: own.gain,
+        })),
+      }),
+    };
+  },
+  isInstant: ({ drift }) => drift === 0,
+  weight: 2,
+  canDraw: (_, group) => canJump(group) || (group.driftMax >= 1e-6 && mindsDrift(group)),
+  draw,
+  *simpler(action) {
+    if (action.drift !== 0) yield { ...action, jump: 0 };
+    if (action.jump !== 0) yield { ...action, drift: 0 };
+  },
+  complexity: ({ jump, drift }) => 10 + Number(jump !== 0) + Number(drift !== 0),
+});
+
+/** Whether the group tolerates jumps of its wall clocks, and reads them at all. */
+export const canJump = ({ never, readsWallClock }: Target): boolean =>
+  readsWallClock && !never.has('clock-jump');
+
+/** Whether drift has an effect: in a service that reads no wall clock it changes only timeouts. */
+const mindsDrift = ({ readsWallClock, edges }: Target): boolean => readsWallClock || edges.length === 0;
+
+/** Share of clock faults that are only a jump, where drift is possible too. */
+const JUMP_ALONE = 0.8;
+
+function draw(
+  choose: Choose,
+  { times }: Cluster,
+  group: Target,
+  { others, nodes: given, jumps: far = false, ...when }: Moment,
+): ClockFault | undefined {
+  // Leases break when one node's clock differs from the others'.
+  const one = drawNode(choose, group);
+  const nodes =
+    given ??
+    weighted<Selector>(choose, [
+      [2, one],
+      [group.count > 1 ? 1 : 0, { kind: 'others', of: groupOf(group), but: one }],
+      [2, drawNodes(choose, group)],
+    ]);
+  const jumps = canJump(group);
+  const drift =
+    jumps && (far || chance(choose, JUMP_ALONE)) ? 0 : drawDrift(choose, group, { ...when, nodes }, others);
+  const jumping = jumps && (drift === 0 || chance(choose, 0.3));
+  const jump = jumping
+    ? rounded(far ? drawNear(choose, times) : drawJump(choose, times)) * (chance(choose, 0.5) ? 1 : -1)
+    : 0;
+  return jump === 0 && drift === 0 ? undefined : { kind: 'clock', nodes, jump, drift };
+}
+
+/** Draws a jump of any order of magnitude, or about as long as the models' own times. */
+const drawJump = (choose: Choose, times: readonly Duration[]): Duration =>
+  times.length > 0 && chance(choose, 0.6) ? drawNear(choose, times) : spread(choose, 1, 10_000) * MILLISECOND;

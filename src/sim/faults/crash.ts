@@ -1,0 +1,67 @@
+/** Crash: nodes lose their memory and the unsynced part of their disks. They restart when the fault ends. */
+
+import type { Leftovers } from '../../analysis/run-record.js';
+import { oneOf } from '../../kernel/choose.js';
+import { choice } from '../../language/field.js';
+import { crash as crashNode, start } from '../world/lifecycle.js';
+import { drawTargets } from './drawing/nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
+
+export interface Crash extends OnNodes {
+  readonly kind: 'crash';
+  readonly disk: 'lose' | 'tear' | undefined;
+}
+
+export const crash = hitsNodes<Crash>({
+  name: 'crash',
+  about: 'Nodes crash, and start again when it ends.',
+  example: 'crash: random(db)',
+  hits: 'Nodes that crash, and start again when it ends.',
+  fields: () => ({
+    disk: choice(
+      ['lose', 'tear'],
+      'Fate of unsynced writes; that of the group’s disk if left out.',
+    ).optional(),
+  }),
+  read: ({ disk }, nodes) => ({ kind: 'crash', nodes, disk: disk as Crash['disk'] }),
+  print: ({ disk }) => ({ disk }),
+  canHit: (node) => node.mode !== 'down' && hasModel(node),
+  hit(world, nodes, { disk }, draw) {
+    const records = nodes.map((node) => ({
+      node: node.name,
+      lost: crashNode(world, node, (disk ?? node.group.onCrash) === 'tear' ? draw() : 0),
+    }));
+    const crashed = remember(nodes);
+    const stillDown = () =>
+      crashed.filter(({ node, incarnation }) => node.mode === 'down' && node.incarnation === incarnation);
+    return {
+      nodes: ids(nodes),
+      unit: 'nodes crashed',
+      touched: () => nodes.length,
+      end: () => {
+        for (const { node } of stillDown()) start(world, node);
+      },
+      isOver: () => stillDown().length === 0,
+      left: () => lostRecords(records),
+    };
+  },
+  isMarked: true,
+  weight: 3,
+  canDraw: (_, { never }) => !never.has('crash'),
+  draw: (choose, _, group, moment) => ({
+    kind: 'crash',
+    // A power failure hits all nodes at once.
+    nodes: drawTargets(choose, group, moment, 0.2),
+    disk: oneOf(choose, [undefined, 'lose', 'tear']),
+  }),
+  *simpler(action) {
+    yield { ...action, disk: undefined };
+    yield { ...action, disk: 'lose' };
+  },
+  complexity: ({ disk }) => (disk === undefined ? 0 : disk === 'lose' ? 1 : 2),
+});
+
+export function lostRecords(records: NonNullable<Leftovers['records']>): Leftovers | undefined {
+  const some = records.filter(({ lost }) => lost > 0);
+  return some.length === 0 ? undefined : { records: some };
+}

@@ -1,0 +1,55 @@
+/** Delay: nodes handle everything late and one at a time: messages, timers, completions. */
+import { distribution } from '../../language/distributions/field.js';
+import { type Distribution, printDistribution } from '../../language/distributions/index.js';
+import { compileDraw } from '../world/draw.js';
+import { delay as delayNode, endDelay } from '../world/lifecycle.js';
+import { drawDelay } from './drawing/links.js';
+import { drawTargets } from './drawing/nodes.js';
+import { hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
+import { constantOf, weightOfDraw } from './simpler/constants.js';
+
+export interface Delay extends OnNodes {
+  readonly kind: 'delay';
+  readonly by: Distribution;
+}
+
+export const delay = hitsNodes<Delay>({
+  name: 'delay',
+  about: 'Nodes handle every message, timer and completion later, one at a time.',
+  example: 'delay: db/1, by: 20ms',
+  hits: 'Nodes that handle every message, timer and completion later.',
+  fields: (outside) => ({
+    by: distribution('duration', 'How much later each of them is handled.', outside),
+  }),
+  read: ({ by }, nodes) => (by === undefined ? undefined : { kind: 'delay', nodes, by: by as Distribution }),
+  print: ({ by }) => ({ by: printDistribution(by) }),
+  canHit: (node) => node.delay === undefined,
+  hit(world, nodes, { by }, draw) {
+    const late = compileDraw(by).bind(() => draw);
+    const effects = nodes.map((node) => {
+      const effect = { by: late, touched: 0 };
+      delayNode(node, effect);
+      return effect;
+    });
+    return {
+      nodes: ids(nodes),
+      unit: 'messages and timers delayed',
+      touched: () => sum(effects.map(({ touched }) => touched)),
+      end: () => {
+        for (const node of nodes) endDelay(world, node);
+      },
+    };
+  },
+  weight: 1,
+  canDraw: (_, { never }) => !never.has('pause'),
+  draw: (choose, _, group, moment) => ({
+    kind: 'delay',
+    nodes: drawTargets(choose, group, moment),
+    by: drawDelay(choose, 0.5, 100),
+  }),
+  *simpler(action) {
+    yield { kind: 'pause', nodes: action.nodes } as OnNodes;
+    yield { ...action, by: constantOf(action.by) };
+  },
+  complexity: ({ by }) => 100 + weightOfDraw(by),
+});

@@ -1,0 +1,104 @@
+/** Disk faults: syncs are slow or never complete, records are lost at the next restart. */
+
+import { weighted } from '../../kernel/choose.js';
+import { distribution } from '../../language/distributions/field.js';
+import { type Distribution, printDistribution } from '../../language/distributions/index.js';
+import { flag, quantity } from '../../language/field.js';
+import { notation } from '../../language/quantity-format.js';
+import type { DiskTrouble } from '../world/disk.js';
+import { compileDraw } from '../world/draw.js';
+import { lostRecords } from './crash.js';
+import { drawDelay, drawShare } from './drawing/links.js';
+import { drawTargets } from './drawing/nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes, remember, sum } from './hits-nodes.js';
+import { constantOf, weightOfDraw } from './simpler/constants.js';
+
+export interface DiskFault extends OnNodes {
+  readonly kind: 'disk';
+  /** Duration of each sync. */
+  readonly sync: Distribution | undefined;
+  /** Whether syncs never complete. */
+  readonly full: boolean;
+  /** Share of records that are lost at the next restart. */
+  readonly corrupt: number;
+}
+
+export const disk = hitsNodes<DiskFault>({
+  name: 'disk',
+  about: 'Disks become slow, full or corrupt.',
+  example: 'disk: db/1, sync: 200ms',
+  hits: 'Nodes whose disks are affected.',
+  fields: (outside) => ({
+    sync: distribution('duration', 'How long each sync takes.', outside).optional(),
+    full: flag('Syncs never complete.').optional(),
+    corrupt: quantity('ratio', 'Share of records that is lost at the next restart.').optional(),
+  }),
+  oneOf: ['sync', 'full', 'corrupt'],
+  read: ({ sync, full = false, corrupt = 0 }, nodes) => ({
+    kind: 'disk',
+    nodes,
+    sync: sync as Distribution | undefined,
+    full: full as boolean,
+    corrupt: corrupt as number,
+  }),
+  print: ({ sync, full, corrupt }) => ({
+    sync: sync && printDistribution(sync),
+    full: full || (sync === undefined && corrupt === 0) ? full : undefined,
+    corrupt: corrupt === 0 ? undefined : notation('ratio', corrupt),
+  }),
+  canHit: hasModel,
+  hit(_, nodes, { sync, full, corrupt }, draw) {
+    const slow = sync && compileDraw(sync).bind(() => draw);
+    const effects = nodes.map((node) => {
+      const effect: DiskTrouble = { sync: slow, full, corrupt, draw, syncs: 0, records: 0 };
+      node.disk.troubles.push(effect);
+      return effect;
+    });
+    /** Nodes that wait for a sync that never completes; they wait until they restart. */
+    let waiting: ReturnType<typeof remember> = [];
+    return {
+      nodes: ids(nodes),
+      unit: corrupt > 0 ? 'records lost' : 'syncs slowed or refused',
+      touched: () => sum(effects.map(({ syncs, records }) => (corrupt > 0 ? records : syncs))),
+      settledAt: () =>
+        waiting.some(({ node, incarnation }) => node.incarnation === incarnation) ? Infinity : 0,
+      end: () => {
+        waiting = remember(nodes.filter((__, i) => full && effects[i]!.syncs > 0));
+        nodes.forEach((node, i) => {
+          node.disk.troubles.splice(node.disk.troubles.indexOf(effects[i]!), 1);
+        });
+      },
+      left: () => lostRecords(nodes.map(({ name }, i) => ({ node: name, lost: effects[i]!.records }))),
+    };
+  },
+  weight: 1,
+  canDraw: (_, { syncsDisk, never }) => syncsDisk || !never.has('record-lost'),
+  draw(choose, { healedAt }, group, moment) {
+    const nodes = drawTargets(choose, group, moment, 0.15);
+    const trouble = weighted(choose, [
+      [0.6, 'slow'],
+      // A node may wait for ever for a sync that never completes; that is no violation.
+      [healedAt === undefined ? 0.25 : 0, 'full'],
+      [group.never.has('record-lost') ? 0 : 0.4, 'corrupt'],
+    ] as const);
+    const sync = trouble === 'slow' ? drawDelay(choose, 2, 500) : undefined;
+    const corrupt = trouble === 'corrupt' ? drawShare(choose, 0.005, 0.5) : 0;
+    return { kind: 'disk', nodes, sync, full: trouble === 'full', corrupt };
+  },
+  *simpler(action) {
+    const { sync, full, corrupt } = action;
+    const one = { ...action, sync: undefined, full: false, corrupt: 0 };
+    if (full) yield { ...one, full };
+    if (corrupt > 0) yield { ...one, corrupt };
+    if (sync === undefined) return;
+    yield { ...one, sync };
+    if (full || corrupt > 0) yield { ...action, sync: undefined };
+    if (full) yield { ...action, full: false };
+    if (corrupt > 0) yield { ...action, corrupt: 0 };
+    yield { ...action, sync: constantOf(sync) };
+  },
+  complexity({ sync, full, corrupt }) {
+    const stated = Number(sync !== undefined) + Number(full) + Number(corrupt > 0);
+    return 10 + 2 * stated + (sync === undefined ? 0 : weightOfDraw(sync));
+  },
+});

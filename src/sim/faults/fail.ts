@@ -1,0 +1,92 @@
+/** Failing requests: nodes answer a share of their requests with an error. */
+import type { Duration } from '../../kernel/time.js';
+import { byDefault, choice, quantity } from '../../language/field.js';
+import { notation } from '../../language/quantity-format.js';
+import { failRequests, stopFailing } from '../world/lifecycle.js';
+import { drawShare } from './drawing/links.js';
+import { drawTargets } from './drawing/nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
+
+const ERRORS = {
+  error: 'internal error',
+  throttled: 'throttled',
+  permanent: 'bad request',
+  reset: 'connection reset',
+};
+type Kind = keyof typeof ERRORS;
+
+export interface Fail extends OnNodes {
+  readonly kind: 'fail';
+  /** Share of requests, 0..1. */
+  readonly share: number;
+  /** An ordinary error if absent. */
+  readonly as?: Kind | undefined;
+  readonly retryAfter?: Duration | undefined;
+}
+
+export const fail = hitsNodes<Fail>({
+  name: 'fail',
+  about: 'Nodes reject a share of the requests that they get, without executing them.',
+  example: 'fail: payments, share: 20%',
+  hits: 'Nodes that reject requests without executing them, decided at random for each attempt. Hunts draw this fault only where kinds names it.',
+  fields: () => ({
+    share: byDefault(quantity('ratio', 'Share of the requests that fail.', { positive: true }), '100%'),
+    as: byDefault(
+      choice(
+        Object.keys(ERRORS),
+        'What callers see. error: as HTTP 503; throttled: as 429; permanent: as 400; reset: the connection breaks, but the node executes the request.',
+      ),
+      'error',
+    ),
+    retryAfter: quantity('duration', 'The pause that the nodes ask for before a retry.').optional(),
+  }),
+  read: ({ share, as, retryAfter }, nodes) =>
+    share === undefined
+      ? undefined
+      : {
+          kind: 'fail',
+          nodes,
+          share: share as number,
+          ...(as !== 'error' && { as: as as Kind }),
+          ...(retryAfter !== undefined && { retryAfter: retryAfter as Duration }),
+        },
+  print: ({ share, as, retryAfter }) => ({
+    share: share === 1 ? undefined : notation('ratio', share),
+    as,
+    retryAfter: retryAfter === undefined ? undefined : notation('duration', retryAfter),
+  }),
+  canHit: hasModel,
+  hit(_, nodes, { share, as = 'error', retryAfter }, draw) {
+    const effects = nodes.map((node) => {
+      const effect = { share, draw, touched: 0, error: ERRORS[as], failure: { kind: as, retryAfter } };
+      failRequests(node, effect);
+      return effect;
+    });
+    return {
+      nodes: ids(nodes),
+      unit: 'requests failed',
+      touched: () => sum(effects.map(({ touched }) => touched)),
+      end: () => {
+        nodes.forEach((node, i) => {
+          stopFailing(node, effects[i]!);
+        });
+      },
+    };
+  },
+  isDrawnByDefault: false,
+  weight: 1,
+  // Requests to a node that is down fail too.
+  canDraw: (_, { never }) => !never.has('crash'),
+  draw: (choose, _, group, moment) => ({
+    kind: 'fail',
+    nodes: drawTargets(choose, group, moment),
+    share: drawShare(choose, 0.02, 1),
+  }),
+  *simpler(action) {
+    if (action.share < 1) yield { ...action, share: 1 };
+    if (action.as !== undefined) yield { ...action, as: undefined };
+    if (action.retryAfter !== undefined) yield { ...action, retryAfter: undefined };
+  },
+  complexity: ({ share, as, retryAfter }) =>
+    (share === 1 ? 5 : 10) + [as, retryAfter].filter((each) => each !== undefined).length,
+});

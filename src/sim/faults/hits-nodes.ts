@@ -1,0 +1,72 @@
+/** Defines faults that hit nodes: a selector, the nodes it resolves to, and how to simplify it. */
+import { filtered, mapped } from '../../kernel/collect.js';
+import type { Stream } from '../../kernel/random.js';
+import type { Outside } from '../../language/outside.js';
+import type { Fields, Values } from '../../language/section.js';
+import { selector } from '../../language/selectors/field.js';
+import type { Selector } from '../../language/selectors/selector.js';
+import type { Node } from '../world/node.js';
+import { resolve } from '../world/selector.js';
+import type { World } from '../world/world.js';
+import { type Action, type Active, type FaultWord, type Printed, printNodes } from './fault.js';
+import { type Scope, simplerSelectors, weightOfSelector } from './simpler/selectors.js';
+
+export interface OnNodes extends Action {
+  readonly nodes: Selector;
+}
+
+type Shared =
+  | 'fields'
+  | 'read'
+  | 'print'
+  | 'selectors'
+  | 'withSelectors'
+  | 'inject'
+  | 'simpler'
+  | 'complexity';
+
+interface Own<A extends OnNodes> extends Omit<FaultWord<A>, Shared> {
+  /** Documentation of its own key, for editors. */
+  readonly hits: string;
+  /** Its other properties. */
+  fields?(outside: Outside): Fields;
+  read?(values: Values<Fields>, nodes: Selector): A | undefined;
+  print?(action: A): Printed;
+  /** Whether it would affect this node now. */
+  canHit(node: Node): boolean;
+  hit(world: World, nodes: readonly Node[], action: A, draw: Stream): Active;
+  simpler?(action: A): Iterable<Action>;
+  /** Complexity without the nodes; 0 if omitted. */
+  complexity?(action: A): number;
+}
+
+export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultWord<A> => ({
+  ...own,
+  fields: (outside) => ({ [own.name]: selector(own.hits), ...own.fields?.(outside) }),
+  read(values) {
+    const nodes = values[own.name] as Selector | undefined;
+    if (nodes === undefined) return undefined;
+    return own.read === undefined ? ({ kind: own.name, nodes } as A) : own.read(values, nodes);
+  },
+  print: (action) => ({ [own.name]: printNodes(action.nodes), ...own.print?.(action) }),
+  selectors: ({ nodes }) => [nodes],
+  withSelectors: (action, other) => ({ ...action, nodes: other(action.nodes) }),
+  inject(world, action, draw) {
+    const matching = mapped(resolve(world, action.nodes, draw), (id) => world.nodes[id]!);
+    const nodes = filtered(matching, (node) => own.canHit(node));
+    return nodes.length === 0 ? undefined : own.hit(world, nodes, action, draw);
+  },
+  *simpler(action, scope: Scope) {
+    if (own.simpler !== undefined) yield* own.simpler(action);
+    for (const nodes of simplerSelectors(action.nodes, scope)) yield { ...action, nodes };
+  },
+  complexity: (action) => (own.complexity?.(action) ?? 0) + weightOfSelector(action.nodes),
+});
+
+export const hasModel = (node: Node): boolean => node.group.model !== undefined;
+export const ids = (nodes: readonly Node[]) => mapped(nodes, (node) => node.id);
+export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+
+/** Nodes with their current incarnation, to tell later whether they have restarted. */
+export const remember = (nodes: readonly Node[]) =>
+  nodes.map((node) => ({ node, incarnation: node.incarnation }));

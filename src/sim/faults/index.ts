@@ -1,0 +1,153 @@
+/** Faults: what is injected, and when. One file per kind. */
+
+import type { Choose } from '../../kernel/choose.js';
+import { filtered, mapped } from '../../kernel/collect.js';
+import type { Json } from '../../kernel/json.js';
+import type { Stream } from '../../kernel/random.js';
+import { durationNotation } from '../../language/quantity-format.js';
+import type { Selector } from '../../language/selectors/selector.js';
+import { type Own, wordOf } from '../../language/word.js';
+import type { World } from '../world/world.js';
+import type { Administrator } from './administrator.js';
+import { ask } from './ask.js';
+import { clock } from './clock.js';
+import { crash } from './crash.js';
+import { degrade } from './degrade.js';
+import { delay } from './delay.js';
+import { disk } from './disk.js';
+import type { Cluster, Moment, Target } from './drawing/cluster.js';
+import { fail } from './fail.js';
+import type { Active, FaultWord, When } from './fault.js';
+import { dropNext, holdNext } from './next-message.js';
+import { hold, partition } from './partition.js';
+import { pause } from './pause.js';
+import { respond } from './respond.js';
+import { restart } from './restart.js';
+import type { Scope } from './simpler/selectors.js';
+import { slow } from './slow.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyFault = FaultWord<any>;
+
+export interface Fault extends When {
+  /** Printed form: `partition isolate(leader(db)) at 10s for 10s`. */
+  readonly text: string;
+  readonly action: FaultAction;
+  /** Mean time between its occurrences in ns, if that is too long to repeat it within a run. */
+  readonly every?: number;
+}
+
+/** Whether it is in effect for the whole run. */
+export const isPermanent = ({ at, duration, action }: Fault): boolean =>
+  at === 0 && duration === undefined && !isInstant(action);
+
+/** In the order of the documentation. */
+const BUILT_IN = [
+  partition,
+  hold,
+  crash,
+  restart,
+  pause,
+  slow,
+  fail,
+  respond,
+  delay,
+  degrade,
+  clock,
+  disk,
+  ask,
+  holdNext,
+  dropNext,
+] as const;
+export const FAULTS: readonly AnyFault[] = BUILT_IN;
+
+export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;
+type DataOf<W> = W extends FaultWord<infer A> ? A : never;
+
+/** The key that names the kind in a file; also works for kinds defined by a scenario's `words`. */
+export const kindOf = (action: FaultAction): string => wordOf(FAULTS, action)[0].name;
+
+/** The fault as in a file, without its times. */
+export function printAction(action: FaultAction): Readonly<Record<string, Json | undefined>> {
+  const [word, data] = wordOf(FAULTS, action);
+  return word.print(data);
+}
+
+/** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. */
+export function faultText({ at, duration, action }: Omit<Fault, 'text'>): string {
+  const printed = printAction(action);
+  const keys = filtered(Object.keys(printed), (key) => printed[key] !== undefined);
+  const kind = keys.shift()!;
+  const isBy = keys.length === 1 && keys[0] === 'by';
+  const options = mapped(keys, (key) =>
+    printed[key] === true && key !== 'checksum' ? key : `${key}: ${shown(printed[key]!)}`,
+  );
+  const details = isBy ? ` by ${printed.by}` : keys.length === 0 ? '' : ` (${options.join(', ')})`;
+  const lasts = duration === undefined ? '' : ` for ${durationNotation(duration)}`;
+  return `${kind} ${shown(printed[kind]!)}${details} at ${durationNotation(at)}${lasts}`;
+}
+
+function shown(value: Json): string {
+  if (Array.isArray(value)) return `[${mapped(value, shown).join(', ')}]`;
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}
+
+/** All selectors in a fault. */
+export function selectorsOf(action: FaultAction): readonly Selector[] {
+  const [word, data] = wordOf(FAULTS, action);
+  return word.selectors(data);
+}
+
+/** The same fault with each selector replaced. */
+export const withSelectors = (action: FaultAction, other: (selector: Selector) => Selector): FaultAction =>
+  changed(action, (word, data) => word.withSelectors(data, other));
+
+function changed(
+  action: FaultAction,
+  change: (word: AnyFault, data: { readonly kind: string }) => FaultAction,
+): FaultAction {
+  const [word, data] = wordOf(FAULTS, action);
+  const other = change(word, data);
+  return action.kind === 'own' && other.kind === (data.kind as string) ? { ...action, of: other } : other;
+}
+
+/** Whether it takes effect in an instant, provided that it has no duration. */
+export function isInstant(action: FaultAction): boolean {
+  const [word, data] = wordOf(FAULTS, action);
+  return word.instant ?? word.isInstant?.(data) ?? false;
+}
+
+/** Starts a fault; `undefined` if no node matches at this instant. */
+export function inject(
+  world: World,
+  action: FaultAction,
+  draw: Stream,
+  administrator: Administrator,
+): Active | undefined {
+  const [word, data] = wordOf(FAULTS, action);
+  return word.inject(world, data, draw, administrator);
+}
+
+/** Proposes simpler actions, the simplest first. */
+export function* simplerActions(action: FaultAction, scope: Scope): Iterable<FaultAction> {
+  const [word, data] = wordOf(FAULTS, action);
+  for (const simpler of word.simpler(data, scope)) yield changed(action, () => simpler as FaultAction);
+}
+
+/** Complexity for shrinking. */
+export function complexityOf(action: FaultAction): number {
+  const [word, data] = wordOf(FAULTS, action);
+  return word.complexity(data);
+}
+
+/** Draws an action for a group; `undefined` if none is possible at that moment. */
+export function drawAction(
+  choose: Choose,
+  word: AnyFault,
+  cluster: Cluster,
+  group: Target,
+  moment: Moment,
+): FaultAction | undefined {
+  const data = word.draw(choose, cluster, group, moment);
+  return data === undefined || FAULTS.includes(word) ? data : { kind: 'own', word, of: data };
+}

@@ -1,0 +1,139 @@
+/** Partitions: messages between nodes are lost (`partition`), or held back until it ends (`hold`). */
+import { expression } from '../../language/field.js';
+import {
+  PARTITIONS,
+  parsePartition,
+  printPartition,
+  type Partition as Shape,
+  selectorsIn,
+  withSelectorsIn,
+} from '../../language/selectors/partition.js';
+import type { Selector } from '../../language/selectors/selector.js';
+import type { Rule } from '../world/network.js';
+import { cut } from '../world/partition.js';
+import { canCut, drawShape } from './drawing/shapes.js';
+import type { Action, FaultWord } from './fault.js';
+import { type Scope, simplerSelectors, weightOfSelector } from './simpler/selectors.js';
+
+export interface Partition extends Action {
+  readonly kind: 'partition';
+  readonly shape: Shape;
+}
+
+export interface Hold extends Action {
+  readonly kind: 'hold';
+  readonly shape: Shape;
+}
+
+type Cut = Partition | Hold;
+type Shared = 'fields' | 'read' | 'print' | 'selectors' | 'withSelectors' | 'inject' | 'draw' | 'complexity';
+
+interface Own<A extends Cut> extends Omit<FaultWord<A>, Shared> {
+  readonly cuts: string;
+  readonly does: Rule['action'];
+  readonly base: number;
+}
+
+const cuts = <A extends Cut>(own: Own<A>): FaultWord<A> => ({
+  ...own,
+  hitsClients: true,
+  fields: () => ({
+    [own.name]: expression(
+      `a shape of partition: ${PARTITIONS.map(({ name }) => name).join(', ')}`,
+      PARTITIONS.map(({ example }) => example),
+      own.cuts,
+      parsePartition,
+    ),
+  }),
+  read(values) {
+    const shape = values[own.name] as Shape | undefined;
+    return shape && ({ kind: own.name, shape } as A);
+  },
+  print: ({ shape }) => ({ [own.name]: printPartition(shape) }),
+  selectors: ({ shape }) => selectorsIn(shape),
+  withSelectors: (action, other) => ({ ...action, shape: withSelectorsIn(action.shape, other) }),
+  inject(world, { shape }, draw) {
+    const { blocks, nodes } = cut(world, shape, draw);
+    if (nodes.length === 0) return undefined;
+    const rule: Rule = { action: own.does, blocks, touched: 0, held: [] };
+    world.network.rules.push(rule);
+    return {
+      nodes,
+      unit: own.does === 'drop' ? 'messages dropped' : 'messages held',
+      touched: () => rule.touched,
+      end: () => world.network.lift(rule),
+    };
+  },
+  draw: (choose, cluster, group, { nodes }) =>
+    ({ kind: own.name, shape: drawShape(choose, cluster, group, nodes) }) as A,
+  complexity: ({ shape }) => own.base + weightOfShape(shape),
+});
+
+export const partition = cuts<Partition>({
+  name: 'partition',
+  about: 'Messages between some nodes are lost.',
+  example: 'partition: isolate(leader(db))',
+  cuts: 'Which nodes cannot reach each other; messages between them are lost.',
+  does: 'drop',
+  base: 0,
+  weight: 3,
+  canDraw: (cluster) => canCut(cluster) && !cluster.never.has('message-lost'),
+  *simpler(action, scope) {
+    for (const shape of simplerShapes(action.shape, scope)) yield { ...action, shape };
+  },
+});
+
+export const hold = cuts<Hold>({
+  name: 'hold',
+  about: 'Messages between some nodes are held back until the fault ends.',
+  example: 'hold: one-way(db/1, db/2)',
+  cuts: 'Which nodes cannot reach each other; messages between them arrive when the fault ends.',
+  does: 'hold',
+  base: 100,
+  weight: 2,
+  canDraw: canCut,
+  *simpler(action, scope) {
+    yield { ...action, kind: 'partition' };
+    for (const shape of simplerShapes(action.shape, scope)) yield { ...action, shape };
+  },
+});
+
+function* simplerShapes(shape: Shape, scope: Scope): Iterable<Shape> {
+  const isolate = (of: Selector): Shape => ({ kind: 'isolate', of });
+  const simpler = (of: Selector): Iterable<Selector> => simplerSelectors(of, scope);
+  switch (shape.kind) {
+    case 'isolate':
+      for (const of of simpler(shape.of)) yield isolate(of);
+      return;
+    case 'split':
+      yield isolate(shape.left);
+      yield isolate(shape.right);
+      for (const left of simpler(shape.left)) yield { ...shape, left };
+      for (const right of simpler(shape.right)) yield { ...shape, right };
+      return;
+    case 'one-way':
+      yield isolate(shape.from);
+      yield isolate(shape.to);
+      for (const from of simpler(shape.from)) yield { ...shape, from };
+      for (const to of simpler(shape.to)) yield { ...shape, to };
+      return;
+    case 'halves':
+    case 'bridge':
+    case 'ring':
+      for (const of of simpler(shape.of)) yield isolate(of);
+      yield { kind: 'halves', of: shape.of };
+      if (shape.kind === 'ring') yield { kind: 'bridge', of: shape.of };
+  }
+}
+
+const SHAPES: Readonly<Record<Shape['kind'], number>> = {
+  isolate: 0,
+  split: 5,
+  'one-way': 10,
+  halves: 20,
+  bridge: 30,
+  ring: 40,
+};
+
+const weightOfShape = (shape: Shape): number =>
+  selectorsIn(shape).reduce((total, selector) => total + weightOfSelector(selector), SHAPES[shape.kind]);

@@ -1,0 +1,187 @@
+/** Reads the section `faults`: a key names the kind of each entry, and repeated faults are expanded. */
+import type { Node } from '../../language/document.js';
+import { quantity } from '../../language/field.js';
+import type { ParseContext } from '../../language/section.js';
+import { type Fields, itemsOf, join, readFields, received, type Section } from '../../language/section.js';
+import type { Selector } from '../../language/selectors/selector.js';
+import { nearest, oneOf } from '../../language/suggest.js';
+import { withWord } from '../../language/word.js';
+import { checkSelector, type Groups } from '../declared-groups.js';
+import { printNodes } from './fault.js';
+import type { Fault, FaultAction } from './index.js';
+import { type AnyFault, FAULTS, faultText } from './index.js';
+
+/** Maximum number of faults in a plan, repetitions included. */
+const MOST_FAULTS = 10_000;
+
+const EXAMPLE = '- { at: 10s, for: 10s, partition: halves(db) }';
+
+export function readFaults(
+  context: ParseContext,
+  node: Node | undefined,
+  groups: Groups,
+  duration: number | undefined,
+): readonly Fault[] {
+  const words = [...FAULTS, ...((context.words.fault ?? []) as readonly AnyFault[])];
+  const faults: Fault[] = [];
+  for (const [index, item] of itemsOf(context, node, 'faults', EXAMPLE).entries()) {
+    const path = join('faults', index);
+    const word = wordIn(context, item, path, words);
+    if (word === undefined) continue;
+    const fields = { ...word.fields(context), ...timeFields(word) };
+    const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
+    const read: Reading = { context, section, groups, path, item };
+    const times = readTimes(read, duration);
+    const action = readAction(read, word);
+    if (times === undefined || action === undefined) continue;
+    for (const at of times.at) {
+      if (faults.length >= MOST_FAULTS) {
+        const expected = `at most ${MOST_FAULTS} faults, repeats counted`;
+        context.report(item, path, { expected, received: 'more', hint: 'use a longer period' });
+        return faults;
+      }
+      const fault = { at, duration: times.duration, action, ...(times.every && { every: times.every }) };
+      faults.push({ text: faultText(fault), ...fault });
+    }
+  }
+  return faults;
+}
+
+const at = quantity('duration', 'When it begins.');
+const duration = quantity('duration', 'How long it lasts; until the end of the run if left out.', {
+  positive: true,
+}).optional();
+const every = quantity(
+  'time',
+  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, 2w or 1y, it happens once, and the report states the minutes that it costs per year.',
+  {
+    positive: true,
+  },
+).optional();
+const until = quantity('duration', 'When repeating stops.').optional();
+
+const lasting = { at, for: duration, every, until };
+const instant = { at, every, until };
+
+/** The fields `at`, `for`, `every` and `until`; instant faults have no `for`. */
+export const timeFields = (word: AnyFault): Fields => (word.instant ? instant : lasting);
+
+interface Reading {
+  readonly context: ParseContext;
+  readonly section: Section<Fields>;
+  readonly groups: Groups;
+  readonly path: string;
+  readonly item: Node;
+}
+
+/** Finds the kind by the entry's keys. `disk` beside `crash` is a property of the crash. */
+function wordIn(
+  context: ParseContext,
+  item: Node,
+  path: string,
+  words: readonly AnyFault[],
+): AnyFault | undefined {
+  const names = words.map(({ name }) => name);
+  const report = (expected: string, received_: string, hint: string | undefined): undefined =>
+    context.report(item, path, { expected, received: received_, hint }) as undefined;
+  if (item.kind !== 'map') return report('a fault', received(item), `such as ${EXAMPLE}`);
+  const keys = item.entries.map((entry) => entry.key);
+  const crash = keys.includes('crash');
+  const kinds = names.filter((kind) => keys.includes(kind) && !(crash && kind === 'disk'));
+  const [kind, second] = kinds;
+  if (kind === 'slow' && second === 'delay') {
+    const delay = item.entries.find(({ key }) => key === 'delay')!;
+    context.reportAt(delay.keyOffset, join(path, 'delay'), {
+      expected: 'by: the factor by which work takes longer, such as by: 3',
+      received: 'a delay',
+      hint: 'to delay each message, write { delay: db/1, by: 20ms }, without slow',
+    });
+    return undefined;
+  }
+  if (second !== undefined)
+    return report('one fault in each entry', kinds.join(' and '), 'make them two entries');
+  if (kind !== undefined) return words.find(({ name }) => name === kind);
+  const known = new Set(['at', 'for', 'every', 'until']);
+  const unknown = item.entries.find((entry) => !known.has(entry.key) && nearest(entry.key, names));
+  const meant = unknown === undefined ? undefined : nearest(unknown.key, names);
+  context.reportAt(
+    unknown?.keyOffset ?? item.offset,
+    unknown === undefined ? path : join(path, unknown.key),
+    {
+      expected: `a kind of fault: ${oneOf(names)}`,
+      received: unknown?.key ?? oneOf(keys.filter((key) => !known.has(key))),
+      hint: meant === undefined ? `such as ${EXAMPLE}` : `did you mean ${meant}?`,
+    },
+  );
+  return undefined;
+}
+
+interface Times {
+  readonly at: readonly number[];
+  readonly duration: number | undefined;
+  /** A period that is longer than the run. */
+  readonly every?: number;
+}
+
+/** The begin of each repetition. A fault may end after the run, but not begin there. */
+function readTimes(
+  { context, section, path, item }: Reading,
+  runDuration: number | undefined,
+): Times | undefined {
+  const { at, for: lasts, every, until } = section.values as Partial<Record<string, number>>;
+  const end = runDuration ?? Infinity;
+  const report = (key: string, expected: string, hint?: string): undefined => {
+    const node = section.node(key) ?? item;
+    return context.report(node, join(path, key), { expected, received: received(node), hint }) as undefined;
+  };
+  if (at === undefined) return undefined;
+  if (at >= end)
+    return report(
+      'at',
+      'an instant before the run ends',
+      'the run ends at duration; --set faults=[] leaves all faults out',
+    );
+  if (until !== undefined && every === undefined)
+    return report('until', 'every beside until', 'say for how long it lasts with for');
+  if (every === undefined) return { at: [at], duration: lasts };
+  if (lasts !== undefined && lasts > every)
+    return report('for', 'no longer than every', 'it would overlap itself');
+  if (until !== undefined && until <= at) return report('until', 'an instant after at');
+  if (every > end) return { at: [at], duration: lasts, every };
+  const stop = Math.min(end, until ?? end);
+  if (stop === Infinity) return undefined;
+  const repeats = Math.min(MOST_FAULTS + 1, Math.ceil((stop - at) / every));
+  return {
+    at: Array.from({ length: repeats }, (_, index) => at + Math.round(index * every)),
+    duration: lasts,
+  };
+}
+
+/** Reads the action; `undefined` if a value of it had a problem. */
+function readAction(
+  { context, section, groups, path, item }: Reading,
+  word: AnyFault,
+): FaultAction | undefined {
+  const { name, oneOf: needed = [] } = word;
+  if (needed.length > 0 && needed.every((key) => section.node(key) === undefined)) {
+    const expected = `${name} with ${oneOf(needed)}`;
+    context.report(section.node(name) ?? item, join(path, name), {
+      expected,
+      received: 'none of them',
+      hint: undefined,
+    });
+    return undefined;
+  }
+  const data = word.read(section.values);
+  if (data === undefined) return undefined;
+  const printed: Readonly<Record<string, unknown>> = word.print(data);
+  for (const selector of word.selectors(data) as readonly Selector[]) {
+    // A selector stands under the key that prints as it does, or inside the shape that names the fault.
+    const key = Object.keys(printed).find((each) => same(printed[each], printNodes(selector))) ?? name;
+    const allowed = { clients: word.hitsClients ?? false, roles: true, model: word.hitsModel };
+    checkSelector(context, selector, groups, allowed, section.node(key) ?? item, join(path, key));
+  }
+  return withWord(FAULTS, word, data) as FaultAction;
+}
+
+const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,0 +1,154 @@
+/**
+ * Carries out a fault plan in a world, and records what each fault affected.
+ *
+ * Selectors are resolved when a fault starts. If they match no node (there is no leader, say), the fault retries for as
+ * long as it would have lasted. Each fault draws from its own stream, so removing one does not change the others.
+ */
+
+import type { FaultRecord, Leftovers } from '../../analysis/run-record.js';
+import { mapped } from '../../kernel/collect.js';
+import { createDigest } from '../../kernel/digest.js';
+import { onFirstUse, type Stream } from '../../kernel/random.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { wordOf } from '../../language/word.js';
+import type { World } from '../world/world.js';
+import { type Administrator, createAdministrator } from './administrator.js';
+import type { Active } from './fault.js';
+import { FAULTS, type Fault, inject, isInstant, kindOf } from './index.js';
+
+interface Planned {
+  readonly fault: Fault;
+  readonly draw: Stream;
+  active: Active | undefined;
+  startedAt: Instant | undefined;
+  /** When its duration was over, or its effect ended early. */
+  endedAt: Instant | undefined;
+  left: Leftovers | undefined;
+  syncedAt: Instant;
+}
+
+/** While no node matches, retry at this interval, or at a shorter one for short faults… */
+const LOOK_AGAIN: Duration = 5 * MILLISECOND;
+const MAX_LOOKS = 2000;
+/** …and, if the fault has no duration, for this long. */
+const PATIENCE: Duration = 5 * SECOND;
+
+export interface FaultPlan {
+  /** One record per fault, in the order of the plan; `end` is the end of the run. */
+  records(end: Instant): readonly FaultRecord[];
+  /** Whether any fault was in effect at some time from `from` until now. */
+  activeSince(from: Instant): boolean;
+}
+
+/** Schedules the whole plan, and adds the administrator's node, which sends its requests. */
+export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPlan {
+  const { kernel } = world;
+  const admin = createAdministrator(world);
+  const plan = planned(world, faults);
+  const end = kernel.handler((i) => {
+    plan[i]!.active?.end();
+    if (plan[i]!.endedAt !== undefined) return;
+    ends(world, plan[i]!);
+    markFault(world, plan[i]!, 'end');
+  });
+  const begin: number = kernel.handler((i, _, lookUntil) => {
+    const { duration, at } = plan[i]!.fault;
+    if (starts(world, plan[i]!, admin)) {
+      for (const each of plan) if (each.endedAt === undefined && each.active?.isOver?.()) ends(world, each);
+      if (duration !== undefined) kernel.schedule(kernel.now + duration, end, i, 0, undefined);
+      return;
+    }
+    const until = lookUntil as Instant;
+    const step = Math.max(LOOK_AGAIN, Math.ceil((until - at) / MAX_LOOKS));
+    if (kernel.now < until) kernel.schedule(kernel.now + step, begin, i, 0, until);
+  });
+  kernel.describe(begin, { tell: (i) => `fault: ${plan[i]!.fault.text}` });
+  kernel.describe(end, { tell: (i) => `end of fault: ${plan[i]!.fault.text}` });
+  faults.forEach((fault, i) => {
+    kernel.schedule(fault.at, begin, i, 0, patienceEnds(fault));
+  });
+  return {
+    records: (runEnd) => mapped(plan, (each) => recordOf(world, each, runEnd)),
+    activeSince: (from) =>
+      plan.some(({ active, endedAt = Infinity }) => active !== undefined && endedAt >= from),
+  };
+}
+
+/** Each fault with its stream, named by its time and action, so that it does not depend on other faults in the plan. */
+function planned(world: World, faults: readonly Fault[]): Planned[] {
+  return mapped(faults, (fault, i) => {
+    const draw = onFirstUse(() => {
+      const name = nameOf(fault);
+      const alike = faults.slice(0, i).filter((other) => other.at === fault.at && nameOf(other) === name);
+      return world.stream(`faults/${name}/${alike.length}`);
+    });
+    return {
+      fault,
+      draw,
+      active: undefined,
+      startedAt: undefined,
+      endedAt: undefined,
+      left: undefined,
+      syncedAt: 0,
+    };
+  });
+}
+
+function nameOf({ at, action }: Fault): string {
+  const digest = createDigest();
+  digest.text(JSON.stringify([at, action]));
+  return digest.hex();
+}
+
+function starts(world: World, fault: Planned, admin: Administrator): boolean {
+  fault.active = inject(world, fault.fault.action, fault.draw, admin);
+  if (fault.active === undefined) return false;
+  fault.startedAt = world.kernel.now;
+  world.conditions.faultBegins(kindOf(fault.fault.action));
+  if (fault.fault.duration === undefined && isInstant(fault.fault.action)) ends(world, fault);
+  markFault(world, fault, 'begin');
+  return true;
+}
+
+function ends(world: World, fault: Planned): void {
+  fault.endedAt = world.kernel.now;
+  fault.left = fault.active?.left?.();
+  for (const id of fault.active?.nodes ?? [])
+    fault.syncedAt = Math.max(fault.syncedAt, world.nodes[id]!.disk.busyUntil);
+  world.conditions.faultEnds(kindOf(fault.fault.action));
+}
+
+function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
+  const { fault, active, startedAt, endedAt, left, syncedAt } = planned;
+  const notReached = startedAt === undefined && world.stopped !== undefined && end < patienceEnds(fault);
+  const from = notReached ? fault.at : Math.min(startedAt ?? fault.at, end);
+  const to = active === undefined ? from : (endedAt ?? end);
+  const settledAt = active?.settledAt?.() ?? 0;
+  const doneAt = active?.doneAt?.();
+  return {
+    text: fault.text,
+    kind: kindOf(fault.action),
+    from,
+    to,
+    ...(syncedAt > to && { syncedAt }),
+    ...(settledAt > to && { settledAt }),
+    ...(doneAt !== undefined && { doneAt }),
+    nodes: mapped(active?.nodes ?? [], (id) => world.nodes[id]!.name),
+    touched: active?.touched() ?? 0,
+    unit: active?.unit ?? 'nothing found to hit',
+    ...(active?.whyIdle && active.touched() === 0 && { whyIdle: active.whyIdle() }),
+    ...(notReached && { notReached }),
+    ...(left && { left }),
+  };
+}
+
+/** Until then it retries to find a matching node. */
+const patienceEnds = ({ at, duration }: Fault): Instant => at + (duration ?? PATIENCE);
+
+function markFault(world: World, { fault, active }: Planned, edge: 'begin' | 'end'): void {
+  if (world.trace === undefined || wordOf(FAULTS, fault.action)[0].isMarked) return;
+  const kind = kindOf(fault.action);
+  for (const id of active?.nodes ?? []) {
+    world.trace.mark(id, world.kernel.now, edge === 'begin' ? kind : `${kind} ends`);
+  }
+}

@@ -1,0 +1,58 @@
+/** Slow nodes: their jobs and disk syncs take several times as long. Timers and clocks are not affected. */
+import { spread } from '../../kernel/choose.js';
+import { roundedDown } from '../../kernel/figures.js';
+import { factor } from '../../language/field.js';
+import { slowDown, speedUp } from '../world/lifecycle.js';
+import { drawTargets } from './drawing/nodes.js';
+import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
+
+export interface Slow extends OnNodes {
+  readonly kind: 'slow';
+  /** Factor by which work takes longer. */
+  readonly by: number;
+}
+
+/** Simpler factors to try when shrinking. */
+const ROUND_FACTORS = [2, 10];
+
+export const slow = hitsNodes<Slow>({
+  name: 'slow',
+  about: 'Nodes become slower by a factor.',
+  example: 'slow: db/1, by: 3',
+  hits: 'Nodes that become slower.',
+  fields: () => ({
+    by: factor('The factor by which jobs and disk syncs take longer; timers are not affected.'),
+  }),
+  read: ({ by }, nodes) => (by === undefined ? undefined : { kind: 'slow', nodes, by: by as number }),
+  print: ({ by }) => ({ by }),
+  canHit: hasModel,
+  hit(world, nodes, { by }) {
+    const effects = nodes.map((node) => {
+      const effect = { factor: by, touched: 0 };
+      slowDown(world, node, effect);
+      return effect;
+    });
+    return {
+      nodes: ids(nodes),
+      unit: 'jobs and disk syncs slowed',
+      touched: () => (by === 1 ? 0 : sum(effects.map(({ touched }) => touched))),
+      end: () => {
+        nodes.forEach((node, i) => {
+          speedUp(world, node, effects[i]!);
+        });
+      },
+    };
+  },
+  weight: 1,
+  canDraw: (_, { never, works }) => !never.has('pause') && works,
+  draw: (choose, _, group, moment) => ({
+    kind: 'slow',
+    nodes: drawTargets(choose, group, moment),
+    by: roundedDown(Math.floor(spread(choose, 2, 200)), 1),
+  }),
+  *simpler(action) {
+    yield { kind: 'pause', nodes: action.nodes } as OnNodes;
+    for (const by of ROUND_FACTORS) if (by < action.by) yield { ...action, by };
+  },
+  complexity: ({ by }) => 10 + String(by).length,
+});

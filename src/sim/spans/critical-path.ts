@@ -1,0 +1,43 @@
+/**
+ * The critical path of a span: for each instant, the one thing that its end was waiting for.
+ *
+ * Walks back from the end, always into the child that ended last. Z. Zhang et al., "CRISP: Critical Path Analysis of
+ * Large-Scale Microservice Architectures", USENIX ATC 2022. Work that outlasts its parent is cut off there, so a
+ * timeout is charged to the place where the request was stuck.
+ */
+import type { Instant } from '../../kernel/time.js';
+import type { Hop, Span } from './span.js';
+
+/** Receives the periods of the path, the last first. They add up to the duration of the span. */
+export type OnPath = (span: Span, hop: Hop, from: Instant, to: Instant) => void;
+
+/** @param depth `own`: a nested call is one period; `whole`: the path goes through it */
+export function walkPath(span: Span, depth: 'own' | 'whole', on: OnPath, until: Instant = span.to): void {
+  const { children } = span;
+  let hop = span.silence ?? span.hop;
+  let at = until;
+  let last = children.length - 1;
+  while (at > span.from) {
+    while (last >= 0 && children[last]!.from >= at) last--;
+    const child = awaited(children, last, at);
+    const end = child === undefined ? span.from : Math.min(child.to, at);
+    if (end < at) on(span, hop, end, at);
+    if (child === undefined) return;
+    if (depth === 'own' && child.kind === 'call') on(child, child.hop, child.from, end);
+    else walkPath(child, depth, on, end);
+    hop = span.hop;
+    at = child.from;
+  }
+}
+
+/** The child that ended at that instant; else one that was in progress; else the one that ended last. */
+function awaited(children: readonly Span[], last: number, at: Instant): Span | undefined {
+  let best: Span | undefined;
+  for (let i = last; i >= 0; i--) {
+    const child = children[i]!;
+    // The loser of a race is cancelled at the instant at which the winner ends.
+    if (child.to === at && child.outcome !== 'cancelled') return child;
+    if (best === undefined || child.to > best.to) best = child;
+  }
+  return best;
+}

@@ -1,0 +1,90 @@
+/** How much of a limited resource of one node is in use over time: threads, cores, a pool, a breaker. */
+
+import type { ResourceFigures } from '../../analysis/results/system.js';
+import { sumOf } from '../../kernel/collect.js';
+import type { Instant } from '../../kernel/time.js';
+import { addValue, createSeries, type Period, ratio, type Series, windowAt } from './series.js';
+
+export class Gauge {
+  busy = 0;
+  private waiting = 0;
+  /** Integrals over the measured time, in ns. */
+  busyTime = 0;
+  waitingTime = 0;
+  fullTime = 0;
+  waitingMax = 0;
+  /** Sums: the time with everything in use. Peaks: the longest queue. */
+  readonly full: Series;
+  /** The values of an adaptive limit. After the run, its `size` is the mean over the measured time. */
+  sizes: Series | undefined = undefined;
+  private sizeTime = 0;
+  private changedAt: Instant = 0;
+  private fullSince: Instant | undefined = undefined;
+
+  /** @param size 0 for a mere queue, which counts as full while it is not empty */
+  constructor(
+    readonly node: string,
+    readonly name: string,
+    public size: number,
+    private readonly period: Period,
+  ) {
+    this.full = createSeries(period);
+  }
+
+  shift(now: Instant, waiting: number, busy: number): void {
+    if (now > this.changedAt) this.advance(Math.min(now, this.period.duration));
+    this.waiting += waiting;
+    this.busy += busy;
+  }
+
+  resize(now: Instant, size: number): void {
+    this.shift(now, 0, 0);
+    if (now < this.period.duration) this.size = size;
+    this.sizes ??= createSeries(this.period);
+    addValue(this.sizes, now, size);
+  }
+
+  /** The run is over: each window weighs as much as it lasted. */
+  close(end: Instant): void {
+    this.advance(end);
+    const { full, period } = this;
+    if (this.sizes !== undefined && end > period.warmUp) this.size = this.sizeTime / (end - period.warmUp);
+    if (full.windows.length === 0) return;
+    for (let at = 0; at < end; at += full.width) windowAt(full, at)!.weight = Math.min(full.width, end - at);
+  }
+
+  private advance(to: Instant): void {
+    const { changedAt: from, full, waiting, busy, size } = this;
+    const measured = Math.max(0, to - Math.max(from, this.period.warmUp));
+    this.changedAt = to;
+    this.busyTime += measured * Math.min(busy, size);
+    this.sizeTime += measured * size;
+    this.waitingTime += measured * waiting;
+    if (measured > 0) this.waitingMax = Math.max(this.waitingMax, waiting);
+    this.fullSince = busy < size || busy + waiting === 0 ? undefined : (this.fullSince ?? from);
+    if (this.fullSince === undefined) return;
+    this.fullTime += measured;
+    for (let at = from; at < to; ) {
+      const next = Math.min(to, (Math.floor(at / full.width) + 1) * full.width);
+      const window = windowAt(full, at)!;
+      window.sum += next - at;
+      window.peak = Math.max(window.peak, waiting);
+      window.onset ??= this.fullSince;
+      at = next;
+    }
+  }
+}
+
+/** The figures of the same resource on one or more nodes. `time`: the measured time, ns. */
+export function resourceFigures(gauges: readonly Gauge[], time: number): ResourceFigures {
+  const { name } = gauges[0]!;
+  const mean = (of: (gauge: Gauge) => number) => ratio(sumOf(gauges, of), time);
+  return {
+    name,
+    size: Math.round(sumOf(gauges, ({ size }) => size) / gauges.length),
+    utilisation: mean((gauge) => ratio(gauge.busyTime, gauge.size)) / gauges.length,
+    saturation: mean((gauge) => gauge.fullTime) / gauges.length,
+    queue: mean((gauge) => gauge.waitingTime),
+    queueMax: gauges.reduce((most, gauge) => Math.max(most, gauge.waitingMax), 0),
+  };
+}

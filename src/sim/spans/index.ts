@@ -1,0 +1,109 @@
+/**
+ * Observes one run as a system. It schedules no event and draws no random number, so the run stays the same.
+ *
+ * The spans of an operation are added up when it ends, and then dropped, except for a bounded number of examples.
+ */
+
+import type { OperationTrace, System } from '../../analysis/results/system.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import type { Instant } from '../../kernel/time.js';
+import type { ClientGroup } from '../workload/client-group.js';
+import type { Node } from '../world/node.js';
+import type { JobObserver, Observer } from '../world/observer.js';
+import type { World } from '../world/world.js';
+import { CallSpans } from './calls.js';
+import { edgeFigures, nodeFigures } from './figures.js';
+import { findingsOf } from './findings.js';
+import { Gauge } from './gauge.js';
+import { Jobs } from './jobs.js';
+import { Ledger } from './ledger.js';
+import { chosenOf, Operations, pathsOf } from './operations.js';
+import { Sample } from './sample.js';
+import { triggersOf } from './story/triggers.js';
+import { storyOf } from './story.js';
+import { prune, traceOf } from './trace.js';
+import { Visits } from './visits.js';
+
+/** `system`: figures, paths and story. `spans`: also many whole operations, for other tools. */
+export type Follow = 'system' | 'spans';
+
+export interface Followed {
+  readonly system: System;
+  /** With `spans`: the operations that `system` shows, then an even sample of all. */
+  readonly traces: readonly OperationTrace[] | undefined;
+}
+
+/** The parts of a scenario that spans need. */
+interface FollowedScenario {
+  readonly warmUp: Instant;
+  readonly duration: Instant;
+  readonly nodes: readonly { readonly name: string }[];
+  readonly clients: readonly ClientGroup[];
+}
+
+export class Spans implements Observer {
+  readonly calls: CallSpans;
+  readonly requests: Visits;
+  private readonly ledger: Ledger;
+  private readonly operations: Operations;
+  private readonly sample: Sample | undefined;
+
+  constructor(
+    private readonly world: World,
+    private readonly scenario: FollowedScenario,
+    follow: Follow,
+  ) {
+    const period = { warmUp: scenario.warmUp, duration: scenario.duration };
+    this.sample = follow === 'spans' ? new Sample() : undefined;
+    this.ledger = new Ledger(period);
+    this.operations = new Operations(period, this.sample);
+    this.requests = new Visits(world, this.ledger);
+    this.calls = new CallSpans(world, this.ledger, this.requests, this.operations);
+  }
+
+  station(node: Node, resource: string, servers: number): JobObserver {
+    const { ledger } = this;
+    const gauge = servers === Infinity ? undefined : new Gauge(node.name, resource, servers, ledger.period);
+    if (gauge !== undefined) ledger.group(node).resources.push(gauge);
+    const hops = { queue: ledger.queue(node, resource, servers === 0), work: ledger.group(node).work };
+    return new Jobs(this.world.kernel, this.requests, hops, gauge);
+  }
+
+  crashed(node: Node): void {
+    this.calls.crashed(node);
+    this.requests.crashed(node);
+  }
+
+  /** Called once, after the run. */
+  conclude({ seed, faults, endedAt }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt'>): Followed {
+    const { scenario, ledger, world, sample } = this;
+    this.calls.close();
+    this.requests.close();
+    const end = Math.min(endedAt, scenario.duration);
+    const time = Math.max(0, end - scenario.warmUp);
+    const { edges } = ledger;
+    const groups = scenario.nodes
+      .flatMap(({ name }) => ledger.groups.get(name) ?? [])
+      .filter(
+        ({ name, visits }) => visits.began > 0 || edges.some(({ from, to }) => name === from || name === to),
+      );
+    const clients = scenario.clients.flatMap(({ name }) => this.operations.clients.get(name) ?? []);
+    for (const { resources } of groups) for (const gauge of resources) gauge.close(end);
+    for (const { pools, breakers } of edges) for (const gauge of [...pools, ...breakers]) gauge.close(end);
+    const chosen = new Map(clients.flatMap((client) => [...chosenOf(client)]));
+    const exported = sample && [...new Set([...chosen.keys(), ...sample.kept])];
+    const traces = exported?.map((span) => traceOf(span, chosen.get(span) ?? [], endedAt));
+    const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
+    const seen = {
+      story: storyOf({ edges, groups, clients }, triggersOf(scenario.clients, faults, end), {
+        warmUp: scenario.warmUp,
+        duration: end,
+      }),
+      edges: edges.map((edge) => edgeFigures(edge, time)),
+      nodes: groups.map((group) => nodeFigures(group, membersOf(group.name), time)),
+      paths: clients.flatMap(pathsOf),
+      traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),
+    };
+    return { system: { seed, findings: findingsOf(seen), ...seen }, traces };
+  }
+}

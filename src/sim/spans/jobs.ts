@@ -1,0 +1,56 @@
+/** Follows the jobs at one resource of a node: their waiting and working become steps of visits. */
+import type { Kernel } from '../../kernel/kernel.js';
+import type { JobObserver } from '../world/observer.js';
+import type { Job } from '../world/resource/job.js';
+import type { Gauge } from './gauge.js';
+import { type Hop, type Span, stepOf } from './span.js';
+import type { Visits } from './visits.js';
+
+interface Followed {
+  /** 1 or 0. */
+  waiting: number;
+  busy: number;
+  visit: Span | undefined;
+  step: Span | undefined;
+}
+
+export class Jobs implements JobObserver {
+  /** By slot of the job. */
+  private readonly jobs: Followed[] = [];
+
+  /** @param gauge `undefined` if the resource is unlimited */
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly visits: Visits,
+    private readonly hops: { readonly queue: Hop; readonly work: Hop },
+    private readonly gauge: Gauge | undefined,
+  ) {}
+
+  waits(job: Job): void {
+    this.change(job, 1, 0, this.hops.queue);
+  }
+
+  began(job: Job): void {
+    if (this.gauge?.size === 0) this.waits(job);
+    // Holding a thread is no step: the steps are what the request does meanwhile.
+    else this.change(job, 0, 1, job.work === Infinity ? undefined : this.hops.work);
+  }
+
+  left(job: Job, why: string | undefined): void {
+    const { step } = this.jobs[job.slot]!;
+    this.change(job, 0, 0, undefined);
+    if (why === 'cancelled') step?.end(step.to, why);
+  }
+
+  private change({ slot }: Job, waiting: number, busy: number, hop: Hop | undefined): void {
+    const { now } = this.kernel;
+    this.jobs[slot] ??= { waiting: 0, busy: 0, visit: undefined, step: undefined };
+    const job = this.jobs[slot];
+    if (job.waiting + job.busy === 0) job.visit = this.visits.serving;
+    this.gauge?.shift(now, waiting - job.waiting, busy - job.busy);
+    job.waiting = waiting;
+    job.busy = busy;
+    job.step?.end(now);
+    job.step = hop && job.visit && stepOf(job.visit, hop, now);
+  }
+}

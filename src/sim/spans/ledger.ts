@@ -1,0 +1,91 @@
+/** What is recorded for each edge and each node group during a run. */
+
+import { edgeName } from '../../analysis/format.js';
+import type { Part } from '../../analysis/results/system.js';
+import { put } from '../../kernel/collect.js';
+import type { Node } from '../world/node.js';
+import type { Gauge } from './gauge.js';
+import { createSeries, type Period } from './series.js';
+import type { Hop } from './span.js';
+import { Tally } from './tally.js';
+
+export type EdgeRecord = ReturnType<typeof edgeRecord>;
+export type GroupRecord = ReturnType<typeof groupRecord>;
+
+export class Ledger {
+  /** In order of first use. */
+  readonly edges: EdgeRecord[] = [];
+  readonly groups = new Map<string, GroupRecord>();
+
+  constructor(readonly period: Period) {}
+
+  group({ group: { name } }: Node): GroupRecord {
+    return this.groups.get(name) ?? put(this.groups, name, groupRecord(name, this.period));
+  }
+
+  edge(from: Node, to: string): EdgeRecord {
+    const { name, edges } = this.group(from);
+    if (!edges.has(to)) this.edges.push(put(edges, to, edgeRecord(name, to, this.period)));
+    return edges.get(to)!;
+  }
+
+  /** The tally of a node; `undefined` if it is the only one of its group. */
+  member(node: Node): Tally | undefined {
+    if (node.group.members.length === 1) return undefined;
+    const { members } = this.group(node);
+    return members.get(node) ?? put(members, node, new Tally());
+  }
+
+  /** The hop for waiting at a resource of the node's group. */
+  queue(node: Node, resource: string, isOwnQueue: boolean): Hop {
+    const { name: at, queues } = this.group(node);
+    const hop = isOwnQueue ? `${resource} at ${at}` : `queue for ${resource} at ${at}`;
+    return queues.get(resource) ?? put(queues, resource, { hop, at, part: 'queue' });
+  }
+}
+
+function edgeRecord(from: string, to: string, period: Period) {
+  const name = edgeName({ from, to });
+  const hop = (what: string, part: Part): Hop => ({ hop: `${what} ${name}`, at: name, part });
+  return {
+    from,
+    to,
+    name,
+    hops: {
+      network: hop('network', 'network'),
+      redirects: hop('redirects', 'network'),
+      pool: hop('wait for a connection', 'pool'),
+      backoff: hop('backoff', 'backoff'),
+      silence: hop('no answer', 'silence'),
+    },
+    calls: new Tally(),
+    counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, repeated: 0, hedges: 0 },
+    /** One for each caller and callee. */
+    pools: [] as Gauge[],
+    breakers: [] as Gauge[],
+    /** For each attempt: whether it failed, whether it is a retry, and how long it held a connection of a pool. */
+    failing: createSeries(period),
+    retrying: createSeries(period),
+    holding: createSeries(period),
+  };
+}
+
+function groupRecord(name: string, period: Period) {
+  return {
+    name,
+    /** Time at a node outside its queues and calls, which includes protocols such as replication. */
+    work: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
+    /** The same time at a queue, which waits for its disk, its replicas or room. */
+    confirm: { hop: `wait for a confirm at ${name}`, at: name, part: 'queue' } satisfies Hop,
+    inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
+    queues: new Map<string, Hop>(),
+    edges: new Map<string, EdgeRecord>(),
+    visits: new Tally(),
+    members: new Map<Node, Tally>(),
+    resources: [] as Gauge[],
+    /** For each visit: its arrival, its working time (causes: work and calls), and whether it was abandoned. */
+    arriving: createSeries(period),
+    working: createSeries(period),
+    abandoned: createSeries(period),
+  };
+}

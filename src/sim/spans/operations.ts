@@ -1,0 +1,127 @@
+/** The operations of clients as they end: their critical paths, their outcomes over time, and those to show. */
+
+import type { CriticalPath, OperationTrace } from '../../analysis/results/system.js';
+import { put } from '../../kernel/collect.js';
+import { walkPath } from './critical-path.js';
+import { countIn, enter, exampleAt, fastestFirst, meanPath, type Ranking } from './ranking.js';
+import type { Sample } from './sample.js';
+import {
+  addCause,
+  addTo,
+  addValue,
+  createSeries,
+  isMeasured,
+  type Period,
+  type Series,
+  windowAt,
+} from './series.js';
+import { causeOf, hasFailed, type Span } from './span.js';
+import { prune } from './trace.js';
+
+/** An operation that outlasts the run, and takes this share of its duration, counts in the last window. */
+const STUCK = 0.05;
+
+/** The operations of one client group with one name. */
+export interface OperationRecord {
+  readonly operation: string;
+  readonly answered: Ranking;
+  readonly unanswered: Ranking;
+  readonly failing: Series;
+  readonly degraded: Series;
+  /** Of all outcomes; causes: the hops of the critical path. */
+  readonly latency: Series;
+}
+
+export interface ClientRecord {
+  readonly client: string;
+  readonly operations: Map<string, OperationRecord>;
+  slowest?: Span;
+  firstFailed?: Span;
+}
+
+export class Operations {
+  readonly clients = new Map<string, ClientRecord>();
+
+  /** @param sample keeps operations for export */
+  constructor(
+    private readonly period: Period,
+    private readonly sample: Sample | undefined,
+  ) {}
+
+  add(span: Span): void {
+    const { period, clients } = this;
+    const { name } = span.node.group;
+    const client: ClientRecord =
+      clients.get(name) ?? put(clients, name, { client: name, operations: new Map() });
+    const record =
+      client.operations.get(span.name) ?? put(client.operations, span.name, this.record(span.name));
+    const took = span.to - span.from;
+    const failed = hasFailed(span);
+    const degraded = span.outcome === 'degraded';
+    const measured = isMeasured(period, span.from);
+    const isStuck = measured && took > STUCK * period.duration;
+    const at = isStuck ? Math.min(span.to, period.duration - 1) : span.to;
+    // A run that is stopped early cuts off healthy operations too.
+    if (isStuck || span.outcome !== 'unfinished')
+      addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
+    addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
+    addValue(record.latency, at, took);
+    const window = windowAt(record.latency, at);
+    const bucket = measured ? enter(failed ? record.unanswered : record.answered, span) : undefined;
+    walkPath(span, 'whole', (_, hop, from, to) => {
+      addCause(window, hop.hop, to - from);
+      if (bucket !== undefined) addTo(bucket.hops, hop, to - from);
+    });
+    if (bucket === undefined) return;
+    if (failed) client.firstFailed ??= span;
+    if (client.slowest === undefined || took > client.slowest.to - client.slowest.from) client.slowest = span;
+    if (this.sample !== undefined) this.sample.offer(span);
+    else if (bucket.example === span) prune(span);
+  }
+
+  private record(operation: string): OperationRecord {
+    return {
+      operation,
+      answered: new Map(),
+      unanswered: new Map(),
+      failing: createSeries(this.period),
+      degraded: createSeries(this.period),
+      latency: createSeries(this.period),
+    };
+  }
+}
+
+const bucketsOf = (records: readonly OperationRecord[]) => ({
+  answered: fastestFirst(records.map(({ answered }) => answered)),
+  unanswered: fastestFirst(records.map(({ unanswered }) => unanswered)),
+});
+
+/** The critical paths of all operations of a client group, and of each kind if there are several. */
+export function pathsOf({ client, operations }: ClientRecord): readonly CriticalPath[] {
+  const paths = (operation: string, records: readonly OperationRecord[]): CriticalPath[] => {
+    const { answered, unanswered } = bucketsOf(records);
+    return [
+      { client, operation, among: 'all', ...meanPath([...answered, ...unanswered]) },
+      { client, operation, among: 'slowest', ...meanPath(answered, Math.ceil(countIn(answered) / 100)) },
+      { client, operation, among: 'unanswered', ...meanPath(unanswered) },
+    ];
+  };
+  const names = operations.size > 1 ? [...operations.keys()].sort() : [];
+  const each = names.flatMap((name) => paths(name, [operations.get(name)!]));
+  return [...paths('all', [...operations.values()]), ...each].filter((path) => path.operations > 0);
+}
+
+/** The operations to show, with the reasons. */
+export function chosenOf(client: ClientRecord): ReadonlyMap<Span, OperationTrace['roles']> {
+  const { answered, unanswered } = bucketsOf([...client.operations.values()]);
+  const all = [...answered, ...unanswered];
+  const chosen = new Map<Span, OperationTrace['roles']>();
+  for (const [role, span] of [
+    ['median', exampleAt(all, 50)],
+    ['p99', exampleAt(all, 99)],
+    ['slowest', client.slowest],
+    ['first failed', client.firstFailed],
+  ] as const)
+    if (span !== undefined) chosen.set(span, [...(chosen.get(span) ?? []), role]);
+  return chosen;
+}

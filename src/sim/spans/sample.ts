@@ -1,0 +1,25 @@
+/** Operations for export: all of a short run, and every second, fourth, … of a longer one. */
+import { sumOf } from '../../kernel/collect.js';
+import type { Span } from './span.js';
+
+/** Maximum number of spans, counted when their operations end. */
+export const SPANS_MAX = 30_000;
+
+export class Sample {
+  kept: Span[] = [];
+  private every = 1;
+  private offered = 0;
+  private spans = 0;
+
+  offer(operation: Span): void {
+    if (this.offered++ % this.every !== 0) return;
+    this.kept.push(operation);
+    this.spans += sizeOf(operation);
+    if (this.spans <= SPANS_MAX) return;
+    this.every *= 2;
+    this.kept = this.kept.filter((_, i) => i % 2 === 0);
+    this.spans = sumOf(this.kept, sizeOf);
+  }
+}
+
+const sizeOf = ({ children }: Span): number => 1 + sumOf(children, sizeOf);

@@ -1,0 +1,77 @@
+/** Values over time, in a fixed number of windows, so that memory does not grow with the run. */
+import type { Instant } from '../../kernel/time.js';
+
+export const WINDOWS = 240;
+/** Maximum number of different keys that are counted, because errors are free text. */
+const KEYS_MAX = 200;
+
+/** The measured part of a run. */
+export interface Period {
+  readonly warmUp: Instant;
+  readonly duration: Instant;
+}
+
+export const isMeasured = ({ warmUp, duration }: Period, at: Instant): boolean =>
+  at >= warmUp && at < duration;
+
+export interface Window {
+  /** Number of values, or length of time. */
+  weight: number;
+  sum: number;
+  peak: number;
+  /** The first instant with a high value, to order events within a window. */
+  onset: Instant | undefined;
+  /** What the sum consists of: errors, or hops, in order of first appearance. */
+  causes: Map<string, number> | undefined;
+}
+
+export interface Series {
+  /** Length of a window, ns. */
+  readonly width: number;
+  /** Windows without values are missing. */
+  readonly windows: (Window | undefined)[];
+  weight: number;
+  sum: number;
+}
+
+export const createSeries = ({ duration }: Period): Series => ({
+  width: Math.ceil(duration / WINDOWS),
+  windows: [],
+  weight: 0,
+  sum: 0,
+});
+
+/** `undefined` after the end of the run. */
+export function windowAt({ width, windows }: Series, at: Instant): Window | undefined {
+  const index = Math.floor(at / width);
+  if (index >= WINDOWS) return undefined;
+  windows[index] ??= { weight: 0, sum: 0, peak: 0, onset: undefined, causes: undefined };
+  return windows[index];
+}
+
+export function addValue(series: Series, at: Instant, value: number, cause?: string): void {
+  const window = windowAt(series, at);
+  if (window === undefined) return;
+  if (value > 0 && value * series.weight >= 2 * series.sum) window.onset ??= at;
+  window.weight++;
+  window.sum += value;
+  series.weight++;
+  series.sum += value;
+  if (cause !== undefined) addCause(window, cause, value);
+}
+
+export function addCause(window: Window | undefined, cause: string, amount: number): void {
+  if (window === undefined) return;
+  window.causes ??= new Map();
+  addBounded(window.causes, cause, amount);
+}
+
+export function addTo<K>(sums: Map<K, number>, key: K, amount: number): void {
+  sums.set(key, (sums.get(key) ?? 0) + amount);
+}
+
+export const addBounded = (sums: Map<string, number>, key: string, amount: number): void =>
+  addTo(sums, sums.size < KEYS_MAX || sums.has(key) ? key : 'others', amount);
+
+/** A quotient that is 0 if there is nothing to divide by. */
+export const ratio = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);

@@ -1,0 +1,98 @@
+/**
+ * Spans: the tree of what happened for one operation.
+ *
+ * A call has attempts and perhaps a fallback. An attempt has visits to nodes. A visit has steps (waiting, working) and
+ * further calls. B. Sigelman et al., "Dapper, a Large-Scale Distributed Systems Tracing Infrastructure", 2010.
+ */
+
+import type { Part, SpanRow } from '../../analysis/results/system.js';
+import type { Instant } from '../../kernel/time.js';
+import { CONNECT, type Reply } from '../../model/message.js';
+import type { Node } from '../world/node.js';
+
+export type Outcome = SpanRow['outcome'];
+
+/** A place where time is spent. There is one object for each, so hops can be keys. */
+export interface Hop {
+  readonly hop: string;
+  /** A node group or an edge. */
+  readonly at: string;
+  readonly part: Part;
+}
+
+export class Span {
+  /** `Infinity` while it is open. */
+  to: Instant = Infinity;
+  outcome: Outcome = 'unfinished';
+  error: string | undefined = undefined;
+  /** In order of their starts. */
+  children: Span[] = [];
+  /** Number of children that were dropped to save memory. */
+  omitted = 0;
+  /** Of an attempt that timed out: the hop for the time after its last child. */
+  silence: Hop | undefined = undefined;
+
+  /** @param hop accounts for the time that no child accounts for */
+  constructor(
+    readonly kind: SpanRow['kind'],
+    public name: string,
+    readonly node: Node,
+    public hop: Hop,
+    readonly from: Instant,
+    readonly parent: Span | undefined,
+  ) {
+    if (parent === undefined) return;
+    // Most spans have one child, and the first push would allocate room for seventeen.
+    if (parent.children.length === 0) parent.children = [this];
+    else parent.children.push(this);
+  }
+
+  end(at: Instant, outcome: Outcome = 'ok', error?: string): void {
+    this.to = at;
+    this.outcome = outcome;
+    if (hasFailed(this)) this.error = error ?? 'no answer';
+  }
+}
+
+export const stepOf = (parent: Span, hop: Hop, from: Instant): Span =>
+  new Span('step', hop.hop, parent.node, hop, from, parent);
+
+export const isOpen = ({ to }: Span): boolean => to === Infinity;
+
+export const hasFailed = ({ outcome }: Span): boolean =>
+  outcome === 'failed' || outcome === 'timeout' || outcome === 'unfinished';
+
+/** A `no` and a redirect are answers. */
+export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded'>): Outcome =>
+  status === 'fail' || status === 'unknown' ? 'failed' : degraded ? 'degraded' : 'ok';
+
+/** Whether a call or an attempt succeeded without reaching a handler: it only opened a connection. */
+export const isHandshake = ({ kind, outcome, children }: Span): boolean =>
+  outcome === 'ok' && (kind === 'call' ? children.every(isHandshake) : children.length === 0);
+
+/** Whether a call is to open a connection. */
+export const connects = ({ name }: Span): boolean => name === CONNECT.f;
+
+/** Whether the model makes this call because the same one, or its handshake, has just failed, as a load balancer does. */
+export function isRepeated(call: Span): boolean {
+  if (call.parent?.kind !== 'visit') return false;
+  const before = call.parent.children.findLast(
+    (each) => each !== call && each.kind === 'call' && !isHandshake(each),
+  );
+  if (before?.hop !== call.hop || isOpen(before) || !hasFailed(before)) return false;
+  return before.name === call.name || connects(before) || connects(call);
+}
+
+/** Whether a caller anywhere above has stopped waiting for it. */
+export function isAbandoned({ parent }: Span): boolean {
+  for (let above = parent; above !== undefined; above = above.parent)
+    if (above.outcome === 'cancelled' || (!isOpen(above) && hasFailed(above))) return true;
+  return false;
+}
+
+/** Where a failure or a fallback began, and its error: `timeout (shop → payments)`. */
+export function causeOf(span: Span): string {
+  const isCause = (child: Span) => child.to <= span.to && (hasFailed(child) || child.outcome === 'degraded');
+  const below = span.children.findLast(isCause);
+  return below === undefined ? `${span.error ?? 'fallback'} (${span.hop.at})` : causeOf(below);
+}

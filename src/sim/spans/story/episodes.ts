@@ -1,0 +1,100 @@
+/**
+ * Finds the periods in which a series is above a threshold for more than a moment.
+ *
+ * The excess over the threshold is added up from window to window, and an episode ends where that sum is highest:
+ * E. S. Page, "Continuous Inspection Schemes", Biometrika 41, 1954 (CUSUM).
+ */
+import { greatest, sumOf } from '../../../kernel/collect.js';
+import type { Instant } from '../../../kernel/time.js';
+import { addTo, ratio, type Series } from '../series.js';
+
+/** An episode is over after this many windows with values that add nothing to it. */
+const QUIET = 12;
+/** An episode with fewer windows of values after it has not been seen to end. */
+const AFTER_MIN = 4;
+
+/** Indices of windows, both included. */
+export interface Range {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface Episode extends Range {
+  readonly from: Instant;
+  /** `Infinity` if it lasts to the end. */
+  readonly to: Instant;
+}
+
+/**
+ * @param evidence the least total excess of an episode, in the unit of the sums
+ * @param horizon the last window with any load; a series that stops well before it has no lasting episode
+ */
+export function episodesOf(
+  { windows, width }: Series,
+  threshold: number,
+  evidence: number,
+  horizon: number,
+): Episode[] {
+  const used = windows.flatMap((window, index) =>
+    window !== undefined && window.weight > 0
+      ? [{ index, excess: window.sum - threshold * window.weight }]
+      : [],
+  );
+  const episodes: Episode[] = [];
+  for (let start = 0; start < used.length; start++) {
+    let [sum, best, top] = [0, 0, start];
+    for (let i = start; i < used.length && i - top <= QUIET; i++) {
+      sum += used[i]!.excess;
+      if (sum <= 0) break;
+      if (sum > best) [best, top] = [sum, i];
+    }
+    if (best <= evidence) continue;
+    const [first, last] = [used[start]!.index, used[top]!.index];
+    const lasts = used.length - top <= AFTER_MIN && used.at(-1)!.index >= horizon - QUIET;
+    const to = lasts ? Infinity : (last + 1) * width;
+    episodes.push({ first, last, from: windows[first]!.onset ?? first * width, to });
+    start = top;
+  }
+  return episodes;
+}
+
+/** The largest total excess over the threshold of any consecutive windows in a range. */
+export function largestExcess({ windows }: Series, { first, last }: Range, threshold: number): number {
+  let [sum, best] = [0, 0];
+  for (const window of windows.slice(first, last + 1)) {
+    if (window !== undefined) sum = Math.max(0, sum + window.sum - threshold * window.weight);
+    best = Math.max(best, sum);
+  }
+  return best;
+}
+
+/** One episode from the start of the first to the end of the last. */
+export const spanning = (episodes: readonly Episode[]): Episode =>
+  episodes.reduce((a, b) => ({
+    first: Math.min(a.first, b.first),
+    last: Math.max(a.last, b.last),
+    from: Math.min(a.from, b.from),
+    to: Math.max(a.to, b.to),
+  }));
+
+/** What a series holds in a range: the number of values, their mean, their rate per ns, and the largest cause. */
+export function summaryOf({ windows, width }: Series, { first, last }: Range) {
+  const within = windows.slice(first, last + 1).filter((window) => window !== undefined);
+  const causes = new Map<string, number>();
+  for (const window of within) for (const [name, amount] of window.causes ?? []) addTo(causes, name, amount);
+  const [cause, amount] = greatest(causes, ([, size]) => size) ?? ['', 0];
+  const weight = sumOf(within, (window) => window.weight);
+  const sum = sumOf(within, (window) => window.sum);
+  const explained = sumOf([...causes], ([, size]) => size);
+  const peak = Math.max(0, ...within.map((window) => window.peak));
+  return {
+    weight,
+    mean: ratio(sum, weight),
+    rate: ratio(weight, (last + 1 - first) * width),
+    peak,
+    peakWindow: windows.findLastIndex((window, i) => i <= last && window?.peak === peak),
+    firstCause: [...causes.keys()][0],
+    cause,
+    causeShare: ratio(amount, explained),
+  };
+}

@@ -1,0 +1,71 @@
+/** What strikes a system from outside: faults, and rises of the load. */
+
+import { formatInstant, formatRate } from '../../../analysis/format.js';
+import { type FaultRecord, isIdle } from '../../../analysis/run-record.js';
+import type { Instant } from '../../../kernel/time.js';
+import type { ClientGroup } from '../../workload/client-group.js';
+
+export interface Trigger {
+  readonly kind: 'fault' | 'load';
+  readonly at: string;
+  readonly text: string;
+  readonly from: Instant;
+  /** At or after the end of the run if it lasts. */
+  readonly to: Instant;
+}
+
+/** In order of time. */
+export function triggersOf(
+  clients: readonly ClientGroup[],
+  faults: readonly FaultRecord[],
+  end: Instant,
+): readonly Trigger[] {
+  const struck = faults
+    .filter((fault) => !isIdle(fault) && fault.notReached !== true)
+    .map(
+      ({ text, nodes, from, to }): Trigger => ({
+        kind: 'fault',
+        at: nodes.join(', '),
+        text: `Fault: ${text}.${nodes.length === 1 && text.includes('(') && !text.includes(nodes[0]!) ? ` It hit ${nodes[0]} at ${formatInstant(from)}.` : ''}`,
+        from,
+        to,
+      }),
+    );
+  const joining = clients
+    .filter(({ from }) => clients.some((other) => other.from < from))
+    .map(
+      ({ name, from, until }): Trigger => ({
+        kind: 'load',
+        at: name,
+        text: `The load of ${name} begins.`,
+        from,
+        to: until,
+      }),
+    );
+  return [...struck, ...joining, ...clients.flatMap(peaksOf)]
+    .filter(({ from }) => from < end)
+    .sort((a, b) => a.from - b.from);
+}
+
+/** A peak lasts from the start of a rise to the end of the next fall. */
+function peaksOf({ name, arrivals }: ClientGroup): readonly Trigger[] {
+  if (arrivals.kind !== 'profile') return [];
+  const { points } = arrivals;
+  const slope = (i: number) => (points[i + 1]?.rate ?? Number.NaN) - points[i]!.rate;
+  const peaks: Trigger[] = [];
+  for (let i = 0; i < points.length; ) {
+    if (!(slope(i) > 0)) {
+      i++;
+      continue;
+    }
+    const start = points[i]!;
+    while (slope(i) >= 0) i++;
+    const top = points[i]!;
+    while (slope(i) < 0) i++;
+    const low = points[i]!;
+    const falls = low === top ? '' : `, and is down to ${formatRate(low.rate)} at ${formatInstant(low.at)}`;
+    const text = `The load of ${name} rises from ${formatRate(start.rate)} to ${formatRate(top.rate)}${falls}.`;
+    peaks.push({ kind: 'load', at: name, text, from: start.at, to: low === top ? Infinity : low.at });
+  }
+  return peaks;
+}

@@ -1,0 +1,64 @@
+/** Converts the spans of one operation to plain rows, with its critical path. */
+
+import type { OperationTrace, SpanRow } from '../../analysis/results/system.js';
+import { pushTo } from '../../kernel/collect.js';
+import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { walkPath } from './critical-path.js';
+import type { Span } from './span.js';
+
+/** A span with more children than this is a wide fan-out, of which the first few stand for the rest. */
+const WIDE = 8;
+const FIRST = 3;
+
+/** `end`: the end of the run, where open spans are cut off. */
+export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant): OperationTrace {
+  const period = (from: Instant, to: Instant) => ({
+    start_ms: (from - root.from) / MILLISECOND,
+    duration_ms: (Math.min(to, end) - from) / MILLISECOND,
+  });
+  const critical = new Map<Span, SpanRow['critical'][number][]>();
+  walkPath(root, 'whole', (span, { part }, from, to) =>
+    pushTo(critical, span, { part, ...period(from, to) }),
+  );
+  const spans: SpanRow[] = [];
+  const add = (span: Span, parent?: number): void => {
+    const { kind, from, to, outcome, error, omitted } = span;
+    if (kind === 'step' && from === to) return;
+    const index = spans.length;
+    spans.push({
+      ...(parent !== undefined && { parent }),
+      kind,
+      name: kind === 'call' ? `${span.hop.at}: ${span.name}` : span.name,
+      node: span.node.name,
+      ...period(from, to),
+      outcome,
+      ...(error !== undefined && { error }),
+      critical: critical.get(span)?.reverse() ?? [],
+      ...(omitted > 0 && { omitted }),
+    });
+    for (const child of span.children) add(child, index);
+  };
+  add(root);
+  return { client: root.node.group.name, operation: root.name, roles, start_s: root.from / SECOND, spans };
+}
+
+/** Drops most calls of wide fan-outs. The critical path stays, and so does all that outlasted the operation. */
+export function prune(root: Span): Span {
+  const critical = new Set<Span>();
+  walkPath(root, 'whole', (span) => {
+    for (let each: Span | undefined = span; each && !critical.has(each); each = each.parent)
+      critical.add(each);
+  });
+  const thin = (span: Span): void => {
+    const { children } = span;
+    if (children.length > WIDE && span.to <= root.to) {
+      span.children = children.filter(
+        (child, i) => i < FIRST || child.kind !== 'call' || critical.has(child),
+      );
+      span.omitted += children.length - span.children.length;
+    }
+    for (const child of span.children) thin(child);
+  };
+  thin(root);
+  return root;
+}

@@ -1,0 +1,82 @@
+/** `by chance`: takes one of several branches at random. A repeated request takes the same one, on any server. */
+import { fail, ok } from '../../language/expression.js';
+import { parseQuantity } from '../../language/quantity.js';
+import { notation } from '../../language/quantity-format.js';
+import { join } from '../../language/section.js';
+import { SHARE_TOLERANCE } from '../../model/params.js';
+import { nothing } from './execution.js';
+import type { Phrase, Step, StepWord } from './step.js';
+
+interface ByChance {
+  readonly kind: 'by chance';
+  readonly ways: readonly { readonly share: number; readonly steps: readonly Step[] }[];
+}
+
+const EXAMPLE = 'by chance: { 90%: [ call cache ], 10%: [ call database ] }';
+
+export const byChance: StepWord<ByChance> = {
+  name: 'by chance',
+  about:
+    'Takes one of these branches at random; a repeated request takes the same. The rest up to 100% does nothing. Equal shares are a list: [ 50%: [ … ], 50%: [ … ] ].',
+  example: EXAMPLE,
+  inside: true,
+  read(phrase) {
+    const { text, inside, path, context } = phrase;
+    const alone = text((args) => (args === '' ? ok(true) : fail({ offset: 0 }, EXAMPLE, args)));
+    const ways = waysOf(phrase);
+    if (alone === undefined || ways === undefined) return undefined;
+    const sum = ways.reduce((total, { share }) => total + share, 0);
+    if (sum <= 1 + SHARE_TOLERANCE) return { kind: 'by chance', ways };
+    const received = `${Number((sum * 100).toPrecision(6))}%`;
+    context.report(inside, path, {
+      expected: 'shares with a sum of at most 100%',
+      received,
+      hint: undefined,
+    });
+    return undefined;
+  },
+  contains({ ways }) {
+    const rest = 1 - ways.reduce((sum, { share }) => sum + share, 0);
+    const possible = ways.filter(({ share }) => share > 0).map(({ steps }) => steps);
+    return { how: 'one of', ways: rest > SHARE_TOLERANCE ? [...possible, []] : possible };
+  },
+  print: ({ ways }, inner) => ({
+    inside: ways.map(({ share, steps }) => ({ [notation('ratio', share)]: inner(steps) })),
+  }),
+  compile({ ways }, node) {
+    const all = ways.map(({ share, steps }) => ({ share, go: node.inOrder(steps) }));
+    return (execution) => {
+      execution.rounds.byStep ??= new Map();
+      const round = (execution.rounds.byStep.get(node.name) ?? 0) + 1;
+      execution.rounds.byStep.set(node.name, round);
+      let draw = execution.ctx.draw(execution.request, `${node.name}/${round}`);
+      for (const { share, go } of all) {
+        if (draw < share) return go(execution);
+        draw -= share;
+      }
+      return nothing();
+    };
+  },
+  withParts: ({ kind, ways }, other) => ({
+    kind,
+    ways: ways.map(({ share, steps }) => ({ share, steps: other.steps(steps) })),
+  }),
+};
+
+/** Reads a section of shares, or a list of them. */
+function waysOf({ inside, path, context, steps }: Phrase): ByChance['ways'] | undefined {
+  const maps = inside.kind === 'list' ? inside.items : [inside];
+  const entries = maps.flatMap((each) => (each.kind === 'map' ? each.entries : []));
+  if (entries.length === 0 || maps.some(({ kind }) => kind !== 'map')) {
+    context.report(inside, path, { expected: EXAMPLE, received: 'no shares', hint: undefined });
+    return undefined;
+  }
+  const ways = entries.flatMap(({ key, keyOffset, value }) => {
+    const at = join(path, key);
+    const share = parseQuantity('ratio', key);
+    if (!share.ok) context.reportAt(keyOffset, at, share.problem);
+    const inner = steps(value, at);
+    return share.ok && inner !== undefined ? [{ share: share.value, steps: inner }] : [];
+  });
+  return ways.length === entries.length ? ways : undefined;
+}

@@ -1,0 +1,68 @@
+/** Which operations services receive, and which of their steps call which others. */
+import type { ParseContext } from '../../language/section.js';
+import { oneOf } from '../../language/suggest.js';
+import type { Groups } from '../declared-groups.js';
+import { type OperationSteps, OTHER } from './compile.js';
+import { allSteps } from './parts.js';
+import type { Step } from './step.js';
+import { wordOf } from './words.js';
+
+/** The steps of each service, by node group. */
+export type Services = ReadonlyMap<string, readonly OperationSteps[]>;
+
+/** An operation of a node group. */
+export interface Operation {
+  readonly group: string;
+  readonly f: string;
+}
+
+/** An operation of a service, and those of its steps that call other services. */
+export interface ServiceOperation extends Operation {
+  readonly steps: readonly Step[];
+  readonly calls: Map<Step, ServiceOperation>;
+}
+
+/** All operations that services can receive. Reports calls of operations that the callee does not have. */
+export function callGraph(
+  context: ParseContext,
+  groups: Groups,
+  services: Services,
+  asked: readonly Operation[],
+): readonly ServiceOperation[] {
+  const known = new Map<string, ServiceOperation>();
+  const visit = ({ group, f }: Operation): ServiceOperation | undefined => {
+    const name = `${group}.${f}`;
+    const operations = services.get(group) ?? [];
+    const own = operations.find(({ operation }) => operation === f);
+    const steps = (own ?? operations.find(({ operation }) => operation === OTHER))?.steps;
+    if (steps !== undefined && !known.has(name)) known.set(name, { group, f, steps, calls: new Map() });
+    return known.get(name);
+  };
+  for (const one of asked) visit(one);
+  for (const [group, operations] of services) for (const { operation: f } of operations) visit({ group, f });
+  const missing = new Map<Step, string>();
+  // The loop also visits items added during it.
+  for (const { f, steps, calls } of known.values())
+    for (const step of allSteps(steps)) {
+      const callee = wordOf(step).asks?.(step);
+      if (callee === undefined) continue;
+      const next = visit({ group: callee.group, f: callee.f ?? f });
+      if (next !== undefined) calls.set(step, next);
+      const has = groups.get(callee.group)?.operations;
+      const isMissing = callee.f === undefined && f !== OTHER && has !== undefined && !has.includes(f);
+      if (isMissing && !missing.has(step)) missing.set(step, f);
+    }
+  for (const [step, f] of missing) reportMissing(context, groups, step, f);
+  return [...known.values()];
+}
+
+function reportMissing(context: ParseContext, groups: Groups, step: Step, f: string): void {
+  const { group } = wordOf(step).asks!(step);
+  const operations = groups.get(group)!.operations!;
+  const example = `${step.kind} ${group}.${operations.at(-1)}`;
+  context.reportOn(step, {
+    expected: `an operation of ${group}: ${oneOf(operations)}`,
+    received: f,
+    hint: `without a name the request’s own operation is handed on; name another, as in ${example}`,
+  });
+}

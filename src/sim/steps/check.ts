@@ -1,0 +1,42 @@
+/** Checks steps against the whole file: which groups they call, and for which operations. */
+import type { ParseContext } from '../../language/section.js';
+import type { Groups } from '../declared-groups.js';
+import { callGraph, type Operation, type Services } from './call-graph.js';
+import { checkCycles } from './cycles.js';
+import type { Step } from './step.js';
+import { insideOf, wordOf } from './words.js';
+
+/** `asked`: operations that clients send. */
+export function checkSteps(
+  context: ParseContext,
+  groups: Groups,
+  services: Services,
+  asked: readonly Operation[],
+): void {
+  for (const operations of services.values())
+    for (const { steps } of operations)
+      for (const step of looksAtNothing(steps)) {
+        const expected = `a call before it, as in [ call database, ${step.kind}: [ … ] ]`;
+        context.reportOn(step, { expected, received: `${step.kind} without one`, hint: undefined });
+      }
+  checkCycles(context, callGraph(context, groups, services, asked));
+}
+
+/** Yields each `if` without a preceding call. `before`: whether a call precedes these steps. */
+export function* looksAtNothing(steps: readonly Step[], before = false): Iterable<Step> {
+  let called = before;
+  for (const step of steps) {
+    const { testsResult = false } = wordOf(step);
+    if (testsResult && !called) yield step;
+    const { how, ways } = insideOf(step);
+    const known = how !== 'at once' && (called || testsResult || (how === 'again' && calls(step)));
+    for (const way of ways) yield* looksAtNothing(way, known);
+    called ||= calls(step);
+  }
+}
+
+/** Whether a following `if` has a result to test. */
+const calls = (step: Step): boolean => {
+  const { how, ways } = insideOf(step);
+  return wordOf(step).asks !== undefined || how === 'at once' || ways.some((way) => way.some(calls));
+};

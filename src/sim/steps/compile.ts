@@ -1,0 +1,132 @@
+/** Compiles steps into what one node runs for each operation. */
+
+import type { Instant } from '../../kernel/time.js';
+import type { Distribution } from '../../language/distributions/index.js';
+import type { CallResult, NodeId, Request } from '../../model/message.js';
+import type { Caller, Draw, StepsByOperation } from '../../model/params.js';
+import type { Process } from '../../model/process.js';
+import { answerOf, newExecution } from './execution.js';
+import { groupsAsked } from './parts.js';
+import type { Execution, OnNode, RunStep, Step } from './step.js';
+import { insideOf, wordOf } from './words.js';
+
+/** What steps need from their node. */
+export interface StepsPort {
+  /** `purpose` names the random stream. */
+  readonly draw: (distribution: Distribution, purpose: string) => Draw;
+  readonly uniform: (purpose: string) => () => number;
+  readonly members: (group: string) => readonly NodeId[];
+  readonly exit: OnNode['exit'];
+  readonly now: () => Instant;
+  /** Returns what records how long a step took, given when it began. */
+  readonly timeOf: (step: string) => (began: Instant) => void;
+}
+
+export interface OperationSteps {
+  readonly operation: string;
+  readonly steps: readonly Step[];
+}
+
+/** Steps for all operations that are not named. */
+export const OTHER = 'other';
+
+/** Compiles the steps of one node. */
+export function compileSteps(operations: readonly OperationSteps[], port: StepsPort): StepsByOperation {
+  const all = new Map(
+    operations.map(({ operation, steps }) => [operation, inOrder(steps, operation, port, new Map())]),
+  );
+  const other = all.get(OTHER);
+  const run = (request: Request, ctx: Execution['ctx'], caller?: Caller) =>
+    runOperation(all.get(request.f) ?? other, request, ctx, caller);
+  return Object.assign(run, { operations: [...all.keys()] });
+}
+
+/** Not a closure: the generators of each closure have a hidden class of their own, which makes resuming them slow. */
+function* runOperation(
+  go: RunStep | undefined,
+  request: Request,
+  ctx: Execution['ctx'],
+  caller: Caller | undefined,
+): Process<CallResult> {
+  if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
+  const execution = newExecution(request, ctx, caller);
+  yield* go(execution);
+  return answerOf(execution);
+}
+
+/** The result when the deadline is over: no further step begins. */
+const LATE: CallResult = { ok: false, status: 'failed', error: 'no time is left' };
+
+/** `seen`: number of steps of each word in the operation so far, to name their random streams. */
+function inOrder(
+  steps: readonly Step[],
+  operation: string,
+  port: StepsPort,
+  seen: Map<string, number>,
+): RunStep {
+  const all = steps.map((step) => {
+    const { compile, testsResult = false } = wordOf(step);
+    const go = compile(step, onNode(step, operation, port, seen));
+    return { testsResult, go, record: isTimed(step) ? port.timeOf(titleOf(step)) : undefined };
+  });
+  return (execution) => runInOrder(all, port.now, execution);
+}
+
+interface CompiledStep {
+  readonly testsResult: boolean;
+  readonly go: RunStep;
+  readonly record: ((began: Instant) => void) | undefined;
+}
+
+function* runInOrder(steps: readonly CompiledStep[], now: () => Instant, execution: Execution): Process {
+  for (let i = 0; i < steps.length; i++) {
+    const { testsResult, go, record } = steps[i]!;
+    if (execution.open && !testsResult) execution.answer = execution.last;
+    else if (execution.answer === undefined && execution.ctx.timeLeft(execution.request) === 0)
+      execution.answer = LATE;
+    if (execution.answer !== undefined) return;
+    const began = now();
+    yield* go(execution);
+    record?.(began);
+  }
+}
+
+/** Whether the step takes time as a whole: not if its nested steps do, one after the other. */
+function isTimed(step: Step): boolean {
+  const { how, ways } = insideOf(step);
+  return ways.length === 0 || how === 'at once';
+}
+
+/** The titles of steps that call others begin with it. */
+export const CALL = 'call ';
+
+/** `compute`, `call payments`; `call stock, prices` for concurrent calls. */
+function titleOf(step: Step): string {
+  const groups = groupsAsked([step]);
+  return groups.length === 0 ? step.kind : `${CALL}${groups.join(', ')}`;
+}
+
+function onNode({ kind }: Step, operation: string, port: StepsPort, seen: Map<string, number>): OnNode {
+  const nth = (seen.get(kind) ?? 0) + 1;
+  seen.set(kind, nth);
+  const name = `${operation}/${kind}/${nth}`;
+  // Times of concurrent branches overlap, so only the step that contains them is timed.
+  const inBranch: StepsPort = { ...port, timeOf: () => () => {} };
+  return {
+    name,
+    draw: (distribution) => port.draw(distribution, name),
+    uniform: port.uniform(name),
+    members: port.members,
+    exit: port.exit,
+    inOrder: (inner) => inOrder(inner, operation, port, seen),
+    branches: (inner) =>
+      inner.flatMap((step) => {
+        const { branches } = wordOf(step);
+        return (
+          branches?.(step, onNode(step, operation, inBranch, seen)) ?? [
+            inOrder([step], operation, inBranch, seen),
+          ]
+        );
+      }),
+  };
+}

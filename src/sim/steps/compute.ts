@@ -1,0 +1,26 @@
+/** `compute`: occupies one of the node's cores. */
+import { type Distribution, printDistribution } from '../../language/distributions/index.js';
+import { durationIn } from './shared-syntax.js';
+import type { StepWord } from './step.js';
+
+interface Compute {
+  readonly kind: 'compute';
+  readonly time: Distribution;
+}
+
+export const compute: StepWord<Compute> = {
+  name: 'compute',
+  about: 'Uses one of the node’s cores for this long, after waiting for one if all are busy.',
+  example: 'compute 3ms',
+  inside: false,
+  read(phrase) {
+    const time = durationIn(phrase);
+    return time && { kind: 'compute', time };
+  },
+  print: ({ time }) => ({ args: printDistribution(time) }),
+  compile({ time }, node) {
+    const draw = node.draw(time);
+    return ({ ctx }) => ctx.work('cores', draw());
+  },
+  withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
+};

@@ -1,0 +1,31 @@
+/** `crash`: the request kills its node, as a poison message or a query of death does. */
+import { type Distribution, printDistribution } from '../../language/distributions/index.js';
+import { durationIn } from './shared-syntax.js';
+import type { StepWord } from './step.js';
+
+interface Crash {
+  readonly kind: 'crash for';
+  readonly time: Distribution;
+}
+
+export const crash: StepWord<Crash> = {
+  name: 'crash for',
+  about: 'Crashes the node with all requests that it holds. It starts again after this time.',
+  example: 'crash for 1s',
+  inside: false,
+  read(phrase) {
+    const time = durationIn(phrase);
+    return time && { kind: 'crash for', time };
+  },
+  mayEnd: () => true,
+  print: ({ time }) => ({ args: printDistribution(time) }),
+  compile({ time }, node) {
+    const draw = node.draw(time);
+    return ({ ctx }) => {
+      node.exit(ctx.self, draw());
+      // The crash comes before this sleep ends.
+      return ctx.sleep(1);
+    };
+  },
+  withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
+};

@@ -1,0 +1,78 @@
+/** Finds cycles of calls: operations whose steps always lead back to themselves, so that no request ever ends. */
+import type { ParseContext } from '../../language/section.js';
+import type { ServiceOperation } from './call-graph.js';
+import { OTHER } from './compile.js';
+import type { Step } from './step.js';
+import { insideOf, wordOf } from './words.js';
+
+/**
+ * How steps can continue: the operation ends, the next step follows, or neither, because every branch calls an endless
+ * operation.
+ */
+type Way = 'end' | 'next' | 'nowhere';
+
+/** Reports each cycle once, at a call in it. */
+export function checkCycles(context: ParseContext, all: readonly ServiceOperation[]): void {
+  const endless = endlessOf(all);
+  const reported = new Set<ServiceOperation>();
+  const calls = new Set<Step>();
+  for (const one of endless) {
+    const path: ServiceOperation[] = [];
+    let at = one;
+    while (!path.includes(at) && !reported.has(at)) {
+      path.push(at);
+      at = callOf(at, endless)[1];
+    }
+    for (const each of path) reported.add(each);
+    const [call] = callOf(at, endless);
+    if (!path.includes(at) || calls.has(call)) continue;
+    calls.add(call);
+    context.reportOn(call, {
+      expected: 'steps that come to an end',
+      received: [...path.slice(path.indexOf(at)), at].map(nameOf).join(' → '),
+      hint: 'each request leads to another one; by chance and if can let some of them end',
+    });
+  }
+}
+
+const nameOf = ({ group, f }: ServiceOperation): string => (f === OTHER ? group : `${group}.${f}`);
+
+/** A call of an endless operation, and that operation. */
+const callOf = (
+  { calls }: ServiceOperation,
+  endless: ReadonlySet<ServiceOperation>,
+): readonly [Step, ServiceOperation] => [...calls].find(([, callee]) => endless.has(callee))!;
+
+/** Endless operations: those left after repeatedly removing each operation that can end when the removed ones end. */
+function endlessOf(all: readonly ServiceOperation[]): ReadonlySet<ServiceOperation> {
+  const endless = new Set(all);
+  for (let before = Infinity; endless.size < before; ) {
+    before = endless.size;
+    // Callees are found after their callers, so going backwards needs fewer rounds.
+    for (const one of all.toReversed())
+      if (endless.has(one) && wayThrough(one.steps, one.calls, endless) !== 'nowhere') endless.delete(one);
+  }
+  return endless;
+}
+
+function wayThrough(
+  steps: readonly Step[],
+  calls: ServiceOperation['calls'],
+  endless: ReadonlySet<ServiceOperation>,
+): Way {
+  for (const step of steps) {
+    const way = wayPast(step, calls, endless);
+    if (way !== 'next') return way;
+  }
+  return 'next';
+}
+
+function wayPast(step: Step, calls: ServiceOperation['calls'], endless: ReadonlySet<ServiceOperation>): Way {
+  const callee = calls.get(step);
+  if (callee !== undefined && endless.has(callee)) return 'nowhere';
+  if (wordOf(step).mayEnd?.(step) === true) return 'end';
+  const { how, ways } = insideOf(step);
+  const all = ways.map((way) => wayThrough(way, calls, endless));
+  if (how === 'at once') return all.includes('nowhere') ? 'nowhere' : 'next';
+  return (['end', 'next', 'nowhere'] as const).find((way) => all.includes(way)) ?? 'next';
+}

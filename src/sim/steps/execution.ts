@@ -1,0 +1,52 @@
+/** The state of one request while its steps run: results of calls, and the answer. */
+import { type CallResult, doubt, type Request } from '../../model/message.js';
+import type { Process } from '../../model/process.js';
+import type { Execution } from './step.js';
+
+export const newExecution = (
+  request: Request,
+  ctx: Execution['ctx'],
+  caller: Execution['caller'] = ctx,
+  rounds: Execution['rounds'] = {},
+): Execution => ({
+  request,
+  ctx,
+  caller,
+  rounds,
+  last: undefined,
+  open: false,
+  answer: undefined,
+  value: null,
+  degraded: false,
+  changed: false,
+});
+
+/**
+ * Records the result of a call or branch, for the next `if`. Writes often return nothing, which keeps the earlier
+ * value.
+ */
+export function recordResult(execution: Execution, result: CallResult, reads: boolean): void {
+  execution.last = result;
+  execution.open = !result.ok;
+  if (!result.ok) return;
+  if (reads || result.value !== null) execution.value = result.value;
+  if (result.degraded) execution.degraded = true;
+}
+
+/** The result of a call to a cache that has cached the answer null. */
+export const KNOWN_NULL: CallResult = { ok: true, value: null, degraded: false };
+
+/** The result of the steps so far. */
+export function outcomeOf({ answer, open, last, value, degraded }: Execution): CallResult {
+  return answer ?? (open ? last! : { ok: true, value, degraded });
+}
+
+/** The answer to the request. A failure becomes `unknown` if an earlier call may have changed something. */
+export function answerOf(execution: Execution): CallResult {
+  const outcome = outcomeOf(execution);
+  if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;
+  return { ok: false, status: 'unknown', error: doubt(outcome.error) };
+}
+
+/** The process of a step that has nothing to do. */
+export function* nothing(): Process {}

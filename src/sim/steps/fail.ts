@@ -1,0 +1,34 @@
+/** `fail`: the service itself fails, always or for a share of attempts. */
+import { ok } from '../../language/expression.js';
+import { parseQuantity } from '../../language/quantity.js';
+import { notation } from '../../language/quantity-format.js';
+import type { StepWord } from './step.js';
+
+interface Fail {
+  readonly kind: 'fail';
+  readonly share: number;
+}
+
+export const fails: StepWord<Fail> = {
+  name: 'fail',
+  about:
+    'Ends the operation with a failure: always, or in this share of all attempts, decided for each attempt, so that a retry may succeed. For a limited time use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
+  example: 'fail 1%',
+  inside: false,
+  read({ text }) {
+    const share = text((args) => {
+      if (args === '') return ok(1);
+      const read = parseQuantity('ratio', args);
+      return read.ok ? read : { ok: false, problem: { ...read.problem, offset: 0 } };
+    });
+    return share === undefined ? undefined : { kind: 'fail', share };
+  },
+  mayEnd: ({ share }) => share > 0,
+  print: ({ share }) => (share === 1 ? {} : { args: notation('ratio', share) }),
+  compile: ({ share }, node) =>
+    // biome-ignore lint/correctness/useYield: it takes no time
+    function* (execution) {
+      if (share < 1 && node.uniform() >= share) return;
+      execution.answer = { ok: false, status: 'failed', error: 'internal error' };
+    },
+};

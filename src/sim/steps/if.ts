@@ -1,0 +1,59 @@
+/** `if`: steps that run only after a certain result of the last call. */
+import type { CallResult } from '../../model/message.js';
+import { KNOWN_NULL, nothing } from './execution.js';
+import { stepsIn } from './shared-syntax.js';
+import type { Step, StepWord } from './step.js';
+
+interface If<K extends string> {
+  readonly kind: K;
+  readonly steps: readonly Step[];
+}
+
+const word = <K extends `if ${string}`>(
+  name: K,
+  about: string,
+  example: string,
+  isSo: (last: CallResult) => boolean,
+): StepWord<If<K>> => ({
+  name,
+  about,
+  example,
+  inside: true,
+  read(phrase) {
+    const steps = stepsIn(phrase, example);
+    return steps && { kind: name, steps };
+  },
+  testsResult: true,
+  contains: ({ steps }) => ({ how: 'one of', ways: [steps, []] }),
+  print: ({ steps }, inner) => ({ inside: inner(steps) }),
+  compile({ steps }, node) {
+    const go = node.inOrder(steps);
+    return (execution) => {
+      if (execution.last === undefined || !isSo(execution.last)) return nothing();
+      execution.open = false;
+      return go(execution);
+    };
+  },
+  withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
+});
+
+export const ifFailed = word(
+  'if failed',
+  'These steps if the last call failed. Without this step, the operation ends with that failure.',
+  'if failed: [ call replica ]',
+  (last) => !last.ok && last.status !== 'no',
+);
+
+export const ifNo = word(
+  'if no',
+  'These steps if the last call got a negative answer: sold out, locked by another client, changed meanwhile. Without this step, the operation ends with that answer.',
+  'if no: [ answer no ]',
+  (last) => !last.ok && last.status === 'no',
+);
+
+export const ifMissing = word(
+  'if missing',
+  'These steps if the last call was answered with null, as by a cache that does not have the key.',
+  'if missing: [ call database, call cache.fill ]',
+  (last) => last.ok && last.value === null && last !== KNOWN_NULL,
+);

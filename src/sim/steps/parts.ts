@@ -1,0 +1,64 @@
+/** Functions over the parts of steps: nested steps, callees, durations; and how to replace them. */
+import type { Distribution } from '../../language/distributions/index.js';
+import type { OtherParts, Step } from './step.js';
+import { insideOf, wordOf } from './words.js';
+
+const SAME: OtherParts = { steps: (inside) => inside, group: (name) => name, time: (time) => time };
+
+export const changed = (step: Step, other: Partial<OtherParts>): Step =>
+  wordOf(step).withParts?.(step, { ...SAME, ...other }) ?? step;
+
+/** These steps and all nested ones. */
+export function* allSteps(steps: readonly Step[]): Iterable<Step> {
+  for (const step of steps) {
+    yield step;
+    for (const way of insideOf(step).ways) yield* allSteps(way);
+  }
+}
+
+/** The node group that the step itself calls. */
+const groupOf = (step: Step): string | undefined => wordOf(step).asks?.(step).group;
+
+/** Node groups that the steps call, each once. */
+export const groupsAsked = (steps: readonly Step[]): readonly string[] => [
+  ...new Set([...allSteps(steps)].flatMap((step) => groupOf(step) ?? [])),
+];
+
+/** Durations of a step, without those of nested steps. */
+export function timesOf(step: Step): readonly Distribution[] {
+  const times: Distribution[] = [];
+  const time = (each: Distribution): Distribution => {
+    times.push(each);
+    return each;
+  };
+  changed(step, { time });
+  return times;
+}
+
+/** Whether it should contain steps and has none. */
+export function isHollow(step: Step): boolean {
+  const { ways } = insideOf(step);
+  return ways.length > 0 && ways.every((steps) => steps.length === 0);
+}
+
+/** Removes one step, and the following ones that only test its result. */
+export function withoutStep(steps: readonly Step[], gone: number): readonly Step[] {
+  const testsResult = (step: Step): boolean => wordOf(step).testsResult === true;
+  const next = steps.findIndex((step, i) => i > gone && (testsResult(steps[gone]!) || !testsResult(step)));
+  return [...steps.slice(0, gone), ...steps.slice(next < 0 ? steps.length : next)];
+}
+
+/** The same steps with other callees; steps whose callee becomes `undefined` are removed. */
+export function asking(
+  steps: readonly Step[],
+  other: (group: string) => string | undefined,
+): readonly Step[] {
+  const gone = steps.findIndex((step) => {
+    const group = groupOf(step);
+    return group !== undefined && other(group) === undefined;
+  });
+  if (gone >= 0) return asking(withoutStep(steps, gone), other);
+  return steps
+    .map((step) => changed(step, { group: (name) => other(name)!, steps: (inside) => asking(inside, other) }))
+    .filter((step) => !isHollow(step));
+}

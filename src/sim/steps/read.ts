@@ -1,0 +1,104 @@
+/** Parses the steps of a scenario file. */
+import type { Node } from '../../language/document.js';
+import { join, type ParseContext, received } from '../../language/section.js';
+import { didYouMean } from '../../language/suggest.js';
+import type { Groups } from '../declared-groups.js';
+import { call } from './call.js';
+import { compute } from './compute.js';
+import { ifFailed } from './if.js';
+import type { Phrase, Step } from './step.js';
+import { wait } from './wait.js';
+import { inOrderOf, STEPS, wordOf } from './words.js';
+
+const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')}`;
+
+/** Parses a list of steps, or a single one; `undefined` after an error, which is reported. */
+export function readSteps(
+  context: ParseContext,
+  node: Node,
+  path: string,
+  groups: Groups,
+): readonly Step[] | undefined {
+  if (node.kind !== 'list') {
+    const step = readStep(context, node, path, groups);
+    return step && [step];
+  }
+  const steps: Step[] = [];
+  let sound = true;
+  for (const [i, item] of node.items.entries()) {
+    const step = readStep(context, item, join(path, i), groups);
+    if (step !== undefined) steps.push(step);
+    else sound = false;
+    // The following items belong to this one.
+    if (step === undefined && isCutOff(item)) break;
+  }
+  return sound ? steps : undefined;
+}
+
+/** Whether a bracket is left open: YAML splits list items at commas, also inside brackets. */
+const isCutOff = (item: Node): boolean =>
+  item.kind === 'scalar' && item.text.lastIndexOf('(') > item.text.lastIndexOf(')');
+
+function readStep(context: ParseContext, node: Node, path: string, groups: Groups): Step | undefined {
+  const wrong = (expected: string, hint?: string): undefined =>
+    context.report(node, path, { expected, received: received(node), hint }) as undefined;
+  if (node.kind === 'list') {
+    const steps = readSteps(context, node, path, groups);
+    return steps && inOrderOf(steps);
+  }
+  if (node.kind === 'map' && node.entries.length !== 1) return wrong('one step for each dash');
+  const [entry] = node.kind === 'map' ? node.entries : [];
+  const written = entry?.key ?? (node.kind === 'scalar' ? node.text : '');
+  const word = STEPS.findLast(({ name }) => written === name || written.startsWith(`${name} `));
+  const begins: Node = {
+    ...{ kind: 'scalar', value: written, text: written, exact: true },
+    offset: entry?.keyOffset ?? node.offset,
+  };
+  if (word === undefined) {
+    const hint = meant(written);
+    context.report(begins, path, {
+      expected: EXPECTED,
+      received: written === '' ? 'nothing' : received(begins),
+      hint,
+    });
+    return undefined;
+  }
+  const { name, example } = word;
+  if (word.inside && entry === undefined) return wrong(example, 'the steps stand behind a colon');
+  if (!word.inside && entry !== undefined) return wrong(example, `write ${name} without a colon`);
+  const args = written.slice(name.length).trimStart();
+  const phrase: Phrase = {
+    ...{ context, groups, args, inside: entry?.value ?? node, path: join(path, name) },
+    text(read) {
+      const result = read(args);
+      if (result.ok) return result.value;
+      const { offset, hint, ...problem } = result.problem;
+      const [, , unquoted] = /^(['"])(.+)\1$/.exec(args) ?? [];
+      context.report(begins, path, {
+        ...problem,
+        hint: unquoted === undefined ? hint : `without these quotes: ${name} ${unquoted}`,
+        offset: offset + written.length - args.length,
+      });
+      return undefined;
+    },
+    steps: (inside, at) => readSteps(context, inside, at, groups),
+    size: (steps) => sizeOf(steps, groups),
+  };
+  const step: Step | undefined = word.read(phrase);
+  if (step !== undefined) context.remember(step, begins.offset, path);
+  return step;
+}
+
+function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
+  const sizes = steps.map((step) => {
+    const { size } = wordOf(step);
+    return size === undefined ? 1 : size(step, groups);
+  });
+  return sizes.reduce((sum, each) => (sum === undefined || each === undefined ? undefined : sum + each), 0);
+}
+
+function meant(written: string): string | undefined {
+  const names = STEPS.map(({ name }) => name);
+  const [one = '', two = ''] = written.split(' ');
+  return didYouMean(`${one} ${two}`, names) ?? didYouMean(one, names);
+}

@@ -1,0 +1,40 @@
+/** `repeat`: runs the same steps several times. */
+import { wholeOf } from '../../language/arguments.js';
+import { fail, parseExpression } from '../../language/expression.js';
+import type { Step, StepWord } from './step.js';
+
+interface Repeat {
+  readonly kind: 'repeat';
+  readonly times: number;
+  readonly steps: readonly Step[];
+}
+
+const EXAMPLE = 'repeat 3: [ call database ]';
+
+export const repeat: StepWord<Repeat> = {
+  name: 'repeat',
+  about: 'Repeats these steps this many times, one after the other.',
+  example: EXAMPLE,
+  inside: true,
+  read({ text, inside, path, steps }) {
+    const times = text((args) => {
+      const read = parseExpression(args);
+      return read.ok ? wholeOf(read.value, 'how often', 1, 1_000_000) : fail({ offset: 0 }, EXAMPLE, args);
+    });
+    const read = steps(inside, path);
+    return times === undefined || read === undefined ? undefined : { kind: 'repeat', times, steps: read };
+  },
+  contains: ({ steps }) => ({ how: 'again', ways: [steps] }),
+  print: ({ times, steps }, inner) => ({ args: String(times), inside: inner(steps) }),
+  compile({ times, steps }, node) {
+    const go = node.inOrder(steps);
+    return function* (execution) {
+      for (let round = 0; round < times && execution.answer === undefined; round++) {
+        // A failure ends the repetition.
+        if (execution.open) return;
+        yield* go(execution);
+      }
+    };
+  },
+  withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
+};

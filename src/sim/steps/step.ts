@@ -1,0 +1,131 @@
+/**
+ * Definition of a step: its syntax, its printed form, and how to run it.
+ *
+ * A step is a line such as `compute 3ms`, or a section such as `if failed: [ … ]`: a word, its arguments, and nested
+ * steps if it takes any.
+ */
+
+import type { Json } from '../../kernel/json.js';
+import type { Distribution } from '../../language/distributions/index.js';
+import type { Node } from '../../language/document.js';
+import type { Read } from '../../language/problem.js';
+import type { ParseContext } from '../../language/section.js';
+import type { Word } from '../../language/word.js';
+import type { Context } from '../../model/context.js';
+import type { CallResult, NodeId, Request } from '../../model/message.js';
+import type { Caller, Draw } from '../../model/params.js';
+import type { Process } from '../../model/process.js';
+import type { Groups } from '../declared-groups.js';
+
+/** Data of a step; each word adds its own fields. */
+export interface Step {
+  readonly kind: string;
+}
+
+/** A node group, and the operation that it is called for. */
+export interface Callee {
+  readonly group: string;
+  /** The operation; that of the request if `undefined`. */
+  readonly f: string | undefined;
+}
+
+/** Nested steps, and how they run: in order, repeatedly, concurrently, or one branch of several. */
+export interface Inside {
+  readonly how: 'in turn' | 'again' | 'at once' | 'one of';
+  readonly ways: readonly (readonly Step[])[];
+}
+
+export interface StepWord<S extends Step> extends Word {
+  /** One or more words that begin the step; also the `kind` of its data. */
+  readonly name: S['kind'];
+  /** Whether it takes nested steps, after a colon. */
+  readonly inside: boolean;
+  /** Parses the step; `undefined` after an error, which is reported. */
+  read(phrase: Phrase): S | undefined;
+  /** The callee, if the step itself calls one. */
+  asks?(step: S): Callee;
+  /** The nested steps; none if omitted. */
+  contains?(step: S): Inside;
+  /** Whether the operation can end with it. */
+  mayEnd?(step: S): boolean;
+  /** Whether it tests the result of the last call. */
+  readonly testsResult?: true;
+  /** Prints the arguments and the nested steps. */
+  print(step: S, inner: (steps: readonly Step[]) => Json): { readonly args?: string; readonly inside?: Json };
+  /** Compiles the step for one node. */
+  compile(step: S, node: OnNode): RunStep;
+  /** The concurrent branches of a step that runs several; the step itself if omitted. */
+  branches?(step: S, node: OnNode): readonly RunStep[];
+  /** Number of concurrent branches; `undefined` if the callee is invalid. */
+  size?(step: S, groups: Groups): number | undefined;
+  /** The same step with other parts; omitted if it has none. Used by hunts to simplify steps. */
+  withParts?(step: S, other: OtherParts): S;
+}
+
+/** Replacements for the parts of a step; each function returns the new part. */
+export interface OtherParts {
+  /** Replaces nested steps. */
+  steps(inside: readonly Step[]): readonly Step[];
+  /** Replaces the callee. */
+  group(name: string): string;
+  /** Replaces a duration. */
+  time(time: Distribution): Distribution;
+}
+
+/** The text of a step in a file. */
+export interface Phrase {
+  readonly context: ParseContext;
+  readonly groups: Groups;
+  /** The arguments. */
+  readonly args: string;
+  /** Parses the arguments and reports errors. */
+  text<T>(read: (args: string) => Read<T>): T | undefined;
+  /** The nested steps, not parsed yet, and their path in the file. */
+  readonly inside: Node;
+  readonly path: string;
+  /** Parses nested steps. */
+  steps(inside: Node, path: string): readonly Step[] | undefined;
+  /** Number of concurrent branches that these steps make; `undefined` if unknown. */
+  size(steps: readonly Step[]): number | undefined;
+}
+
+/** What a step needs from its node. */
+export interface OnNode {
+  /** Name of the step, unique in its operation and the same on every node. Names its random stream. */
+  readonly name: string;
+  /** Draws durations from the step's own stream. */
+  draw(distribution: Distribution): Draw;
+  /** Draws from [0, 1) from the step's own stream. */
+  readonly uniform: () => number;
+  members(group: string): readonly NodeId[];
+  /** Crashes the node after the current event, for that many ns. */
+  exit(node: NodeId, down: number): void;
+  /** Compiles nested steps to run in order. */
+  inOrder(steps: readonly Step[]): RunStep;
+  /** Compiles nested steps to run concurrently. */
+  branches(steps: readonly Step[]): readonly RunStep[];
+}
+
+/** Runs one step for one request. */
+export type RunStep = (execution: Execution) => Process<unknown>;
+
+/** State of one request while its steps run. */
+export interface Execution {
+  readonly request: Request;
+  // biome-ignore lint/suspicious/noExplicitAny: of the model only its resources matter
+  readonly ctx: Context<any>;
+  readonly caller: Caller;
+  /** Result of the last call. */
+  last: CallResult | undefined;
+  /** Whether that call failed or was answered `no`, and no `if` has tested it yet. */
+  open: boolean;
+  /** The answer, as soon as it is known; no further step begins then. */
+  answer: CallResult | undefined;
+  /** Value returned by the calls so far. */
+  value: Json;
+  degraded: boolean;
+  /** Whether a call has changed something, or may have. */
+  changed: boolean;
+  /** Number of draws for each random choice so far. */
+  readonly rounds: { byStep?: Map<string, number> };
+}

@@ -1,0 +1,98 @@
+/** `together`: runs several steps concurrently, and waits for all or for the first few that succeed. */
+import { wholeOf } from '../../language/arguments.js';
+import { fail, parseExpression } from '../../language/expression.js';
+import type { Read } from '../../language/problem.js';
+import { parseQuantity } from '../../language/quantity.js';
+import { notation } from '../../language/quantity-format.js';
+import { SHARE_TOLERANCE } from '../../model/params.js';
+import { concurrently } from './concurrently.js';
+import { stepsIn } from './shared-syntax.js';
+import type { Inside, Step, StepWord } from './step.js';
+
+interface Together {
+  readonly kind: 'together';
+  readonly steps: readonly Step[];
+}
+
+interface First {
+  readonly kind: 'first';
+  readonly need: Need;
+  readonly steps: readonly Step[];
+}
+
+/** How many steps must succeed: a number, or a share of them. */
+type Need = { readonly steps: number } | { readonly share: number };
+
+export const together: StepWord<Together> = {
+  name: 'together',
+  about:
+    'Executes these steps in parallel and waits for all. A list among them is a sequence of steps. Fails with the first failure.',
+  example: 'together: [ call stock, call prices ]',
+  inside: true,
+  read(phrase) {
+    const steps = stepsIn(phrase, 'together: [ … ]');
+    return steps && { kind: 'together', steps };
+  },
+  contains: concurrentIn,
+  print: ({ steps }, inner) => ({ inside: inner(steps) }),
+  compile: ({ steps }, node) => concurrently(node.branches(steps), undefined),
+  withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
+};
+
+export const first: StepWord<First> = {
+  name: 'first',
+  about:
+    'Executes these steps in parallel and goes on when this many have succeeded, or this share of them, as in first 95% of: [ call every shards ]. The others are abandoned, though the nodes they have called go on working. Missing answers do not make the answer degraded.',
+  example: 'first 2 of: [ call a, call b, call c ]',
+  inside: true,
+  read({ text, inside, path, steps, size, context }) {
+    const need = text(readNeed);
+    const read = steps(inside, path);
+    if (need === undefined || read === undefined) return undefined;
+    const all = size(read);
+    if ('share' in need || all === undefined || need.steps <= all)
+      return { kind: 'first', need, steps: read };
+    const expected = `at least ${need.steps} steps, to have the first ${need.steps} of them`;
+    context.report(inside, path, { expected, received: String(all), hint: undefined });
+    return undefined;
+  },
+  contains: concurrentIn,
+  print: ({ need, steps }, inner) => ({
+    args: `${'share' in need ? notation('ratio', need.share) : need.steps} of`,
+    inside: inner(steps),
+  }),
+  compile({ need, steps }, node) {
+    const branches = node.branches(steps);
+    return concurrently(branches, countOf(need, branches.length));
+  },
+  withParts({ kind, need, steps }, other) {
+    const inside = other.steps(steps);
+    if ('share' in need) return { kind, need, steps: inside };
+    return { kind, need: { steps: Math.min(need.steps, Math.max(1, inside.length)) }, steps: inside };
+  },
+};
+
+function concurrentIn({ steps }: { readonly steps: readonly Step[] }): Inside {
+  return { how: 'at once', ways: steps.map((step) => [step]) };
+}
+
+const countOf = (need: Need, all: number): number =>
+  'share' in need ? Math.ceil(need.share * all - SHARE_TOLERANCE) : need.steps;
+
+function readNeed(args: string): Read<Need> {
+  const [, amount] = /^(\S+) of$/.exec(args) ?? [];
+  if (amount === undefined)
+    return fail({ offset: 0 }, 'how many, as in first 2 of: [ … ]', args || 'nothing');
+  if (amount.endsWith('%')) {
+    const share = parseQuantity('ratio', amount);
+    if (!share.ok) return { ok: false, problem: { ...share.problem, offset: 0 } };
+    return share.value > 0
+      ? { ok: true, value: { share: share.value } }
+      : fail({ offset: 0 }, 'more than 0%', amount);
+  }
+  const read = parseExpression(amount);
+  const steps = read.ok ? wholeOf(read.value, 'how many', 1, MOST) : read;
+  return steps.ok ? { ok: true, value: { steps: steps.value } } : steps;
+}
+
+const MOST = 100_000;

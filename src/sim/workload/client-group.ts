@@ -1,0 +1,37 @@
+/** A group of clients as a scenario describes it. Durations in ns. */
+import type { Instant } from '../../kernel/time.js';
+import type { Arrivals } from '../../language/arrivals/index.js';
+import type { Keys } from '../../language/keys/index.js';
+import type { Policy } from '../../model/policy.js';
+import type { TransactionKinds } from './transaction-kinds/index.js';
+import type { Line } from './transaction-kinds/script.js';
+
+export interface ClientGroup extends Policy {
+  readonly name: string;
+  /** Number of client nodes. With open-loop arrivals, each has as many sessions as it needs. */
+  readonly count: number;
+  readonly target: string;
+  readonly arrivals: Arrivals;
+  /** Shares by operation name; their sum is 1. */
+  readonly operations: readonly { readonly f: string; readonly weight: number }[];
+  /** The operations that are transactions, if any. */
+  readonly transactions?: TransactionKinds;
+  /** With transactions: how often an aborted one is started again; may be `Infinity`. */
+  readonly restarts?: number;
+  /** Statements that run once, in place of arrivals and operations. */
+  readonly script?: readonly Line[];
+  readonly keys: Keys;
+  /** Object type of each key for the linearizability checker: `cas-register` (read, write, cas), `list-append`, … */
+  readonly object: string;
+  /** Priority of requests; smaller is more urgent. */
+  readonly priority: number | undefined;
+  /** Start and end of the clients' activity. */
+  readonly from: Instant;
+  readonly until: Instant;
+  /** Maximum number of concurrent operations in the group; further ones fail at once as `shed`. */
+  readonly maxInFlight: number;
+  /** Maximum number of operations; `Infinity` for no limit. */
+  readonly maxOperations: number;
+  /** Whether to keep a history; otherwise only metrics. */
+  readonly history: boolean;
+}

@@ -1,0 +1,263 @@
+/**
+ * Clients: nodes that send operations under a call policy and record a history.
+ *
+ * An operation without an answer in time is recorded as `info`, because its outcome is unknown. Latency counts from the
+ * intended arrival. `src/sim/calls` implements policies.
+ */
+
+import { isAbort, type Told } from '../../analysis/history/history.js';
+import type { ClientRecord } from '../../analysis/run-record.js';
+import { cached } from '../../kernel/cached.js';
+import { mapped } from '../../kernel/collect.js';
+import type { Json } from '../../kernel/json.js';
+import type { Stream } from '../../kernel/random.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { openLoop } from '../../language/arrivals/index.js';
+import type { Ask } from '../../model/message.js';
+import { policyOf } from '../calls/defaults.js';
+import type { Edge } from '../calls/edge.js';
+import { joinTokens } from '../calls/identity.js';
+import type { Answer, Operation, Question } from '../calls/operation.js';
+import { compileDraw } from '../world/draw.js';
+import { nodeName } from '../world/node.js';
+import type { World } from '../world/world.js';
+import type { ClientGroup } from './client-group.js';
+import { Mix } from './mix.js';
+import type { Recorder } from './recorder.js';
+import { type Session, Sessions } from './sessions.js';
+import { type Keyspace, shown, type Transaction, Transactions } from './transactions.js';
+
+/** Seeds of `ctx.draw` are unique for this many groups, with this many operations each. */
+const OPERATIONS_MAX = 2 ** 26;
+
+/** An operation in progress. */
+interface PendingOperation extends Question {
+  /** Number of the client in its group, from 0. */
+  readonly client: number;
+  readonly of: Session;
+  /** Numbers of the operation in the record and in the group. */
+  readonly recorded: number;
+  readonly ordinal: number;
+  readonly transaction: Transaction | undefined;
+}
+
+export interface Clients {
+  /**
+   * The measured window is over: returns the number of operations still in progress, and calls `ended` when each of
+   * them ends.
+   */
+  close(ended: () => void): number;
+  /** The group's results, at the end of the run. */
+  record(): ClientRecord;
+}
+
+/**
+ * Adds the group's client nodes to the world and schedules their operations. `allocate` returns new session numbers.
+ */
+export function addClients(
+  world: World,
+  group: ClientGroup,
+  recorder: Recorder,
+  allocate: () => number,
+  keyspace?: Keyspace,
+): Clients {
+  const driver = new Driver(world, group, recorder, allocate, keyspace);
+  driver.start();
+  return {
+    close: (ended) => driver.close(ended),
+    record() {
+      recorder.end(world.kernel.now);
+      return recorder.record();
+    },
+  };
+}
+
+const callsOf = cached((group: ClientGroup) => ({ [group.target]: policyOf(group) }));
+
+const nothing = () => undefined;
+
+class Driver {
+  /** A copy with one hidden class in all runs. */
+  private readonly group: Pick<
+    ClientGroup,
+    'name' | 'count' | 'arrivals' | 'from' | 'until' | 'maxOperations' | 'maxInFlight' | 'priority'
+  >;
+  private readonly isClosed: boolean;
+  private readonly edges: readonly Edge[];
+  private readonly mix: Mix;
+  private readonly transactions: Transactions | undefined;
+  private readonly sessions: Sessions;
+  /** Seed of the first operation, less one. The ranges of groups do not overlap. */
+  private readonly dice: number;
+  private underWay = 0;
+  /** `ended` is called for operations with lower numbers. */
+  private awaitedBelow = 0;
+  private awaited: () => void = nothing;
+  private asked = 0;
+  private readonly event: { readonly arrive: number; readonly think: number };
+  private readonly thinkTime: () => Duration;
+  /** In an open loop: when somebody asks next, and who. */
+  private next: (previous: Instant) => Instant | undefined = nothing;
+  private readonly who: Stream;
+
+  constructor(
+    private readonly world: World,
+    group: ClientGroup,
+    private readonly recorder: Recorder,
+    allocate: () => number,
+    keyspace: Keyspace | undefined,
+  ) {
+    const stream = (purpose: string) => world.stream(`workload/${group.name}/${purpose}`);
+    const { name, count, target, arrivals, from, until, maxOperations, maxInFlight, priority } = group;
+    this.group = { name, count, arrivals, from, until, maxOperations, maxInFlight, priority };
+    this.isClosed = arrivals.kind === 'closed';
+    const { members } = world.addGroup({ name, count, calls: callsOf(group) });
+    const targets = world.groups.get(target)!.members;
+    this.edges = mapped(members, (id) => world.callers.edge(world.nodes[id]!, targets, undefined));
+    this.mix = new Mix(group, stream);
+    this.transactions = keyspace && new Transactions(group, keyspace, stream);
+    this.sessions = new Sessions(group.count, allocate);
+    this.dice = Math.floor(stream('dice')() * OPERATIONS_MAX) * OPERATIONS_MAX;
+    const { kernel } = world;
+    this.event = {
+      arrive: kernel.handler((client) => this.arrive(client)),
+      think: kernel.handler((client) => this.ask(client, kernel.now)),
+    };
+    const clientName = (index: number) => nodeName(name, index + 1);
+    kernel.describe(this.event.arrive, { tell: (index) => `an operation arrives at ${clientName(index)}` });
+    kernel.describe(this.event.think, { tell: (index) => `${clientName(index)} asks` });
+    this.who = stream('client');
+    const think = group.arrivals.kind === 'closed' ? group.arrivals.think : undefined;
+    this.thinkTime = think === undefined ? () => 0 : compileDraw(think).bind(() => stream('think'));
+  }
+
+  close(ended: () => void): number {
+    this.awaitedBelow = this.asked + 1;
+    this.awaited = ended;
+    return this.underWay;
+  }
+
+  start(): void {
+    const { group, world } = this;
+    if (group.arrivals.kind === 'closed') {
+      for (let client = 0; client < group.count; client++) {
+        world.kernel.post(group.from + this.thinkTime(), this.event.think, client, 0, undefined);
+      }
+      return;
+    }
+    this.next = openLoop(group.arrivals, world.stream(`workload/${group.name}/arrivals`));
+    this.nextArrival(group.from);
+  }
+
+  private nextArrival(previous: Instant): void {
+    const { group, world } = this;
+    const at = this.next(previous);
+    if (at === undefined || at >= group.until || this.asked >= group.maxOperations) return;
+    const client = group.count === 1 ? 0 : Math.floor(this.who() * group.count);
+    world.kernel.post(Math.max(at, world.kernel.now), this.event.arrive, client, 0, undefined);
+  }
+
+  private arrive(client: number): void {
+    const now = this.world.kernel.now;
+    this.ask(client, now);
+    this.nextArrival(now);
+  }
+
+  private ask(client: number, intendedAt: Instant): void {
+    const { world, group, recorder } = this;
+    const { now } = world.kernel;
+    if (now >= group.until || this.asked >= group.maxOperations) return;
+    const ordinal = ++this.asked;
+    const drawn = this.mix.next();
+    const transaction = this.transactions?.begin(drawn.f, intendedAt);
+    const ask = transaction === undefined ? drawn : this.transactions!.ask(transaction);
+    const session = this.sessions.take(client);
+    const recorded = recorder.invoke(session.number, shown(ask, transaction), now, intendedAt);
+    if (this.underWay >= group.maxInFlight) {
+      world.spans?.calls.shed(this.edges[client]!, ask.f);
+      recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations under way');
+      this.finish(client, session, true);
+      return;
+    }
+    this.underWay++;
+    const question: PendingOperation = {
+      ask,
+      session: session.number,
+      sequence: ++session.sequence,
+      dice: this.dice + ordinal,
+      tokens: session.tokens,
+      priority: group.priority,
+      parent: undefined,
+      depth: 0,
+      until: Infinity,
+      client,
+      of: session,
+      recorded,
+      ordinal,
+      transaction,
+    };
+    world.callers.calls.ask(this.edges[client]!, question, this.answered);
+  }
+
+  private readonly answered = this.onAnswer.bind(this);
+
+  private onAnswer(answer: Answer, { question, doubt }: Operation): void {
+    const { ask, of: session, client, recorded, ordinal, transaction } = question as PendingOperation;
+    const { status, value, error, from, tokens, degraded } = answer;
+    const { world } = this;
+    const node = from === undefined ? undefined : world.nodes[from]!.name;
+    let outcome: Told = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
+    if (transaction !== undefined && status === 'no' && isAbort(error)) {
+      // An earlier attempt may have committed.
+      outcome = doubt === undefined ? 'fail' : 'info';
+      if (outcome === 'fail' && this.restart(question as PendingOperation, node, error)) return;
+    }
+    this.underWay--;
+    if (ordinal < this.awaitedBelow) this.awaited();
+    this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error);
+    if (outcome === 'ok' && this.mix.compares) this.learn(ask, value);
+    if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
+    this.finish(client, session, outcome !== 'info' && outcome !== 'degraded');
+  }
+
+  /** Schedules the restart of an aborted transaction, if the policy allows one. */
+  private restart(aborted: PendingOperation, node: string | undefined, error: string): boolean {
+    const {
+      recorder,
+      world: { kernel, callers },
+    } = this;
+    const { of: session, client } = aborted;
+    const [transactions, transaction, edge] = [this.transactions!, aborted.transaction!, this.edges[client]!];
+    const at = transactions.restartAt(transaction, kernel.now);
+    if (at === undefined) return false;
+    recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error);
+    // It is invoked before the pause, so that it counts if the run ends meanwhile.
+    const ask = transactions.ask(transaction);
+    const recorded = recorder.invoke(
+      session.number,
+      shown(ask, transaction),
+      kernel.now,
+      transaction.intendedAt,
+    );
+    const until = transactions.deadlineOf(transaction);
+    const question = { ...aborted, ask, sequence: ++session.sequence, until, recorded };
+    callers.calls.laterAt(edge, at, () => callers.calls.ask(edge, question, this.answered));
+    return true;
+  }
+
+  /** Ends an operation. Its session continues only if the outcome is known. */
+  private finish(client: number, session: Session, known: boolean): void {
+    if (known) this.sessions.release(client, session);
+    if (!this.isClosed) return;
+    const { kernel } = this.world;
+    // At least one nanosecond, so that virtual time advances even without think time.
+    kernel.post(kernel.now + Math.max(1, this.thinkTime()), this.event.think, client, 0, undefined);
+  }
+
+  private learn(ask: Ask, value: Json): void {
+    if (ask.key === undefined) return;
+    if (ask.f === 'read') this.mix.saw(ask.key, value);
+    else if (ask.f === 'write') this.mix.saw(ask.key, ask.value ?? null);
+    else if (ask.f === 'cas') this.mix.saw(ask.key, (ask.value as readonly Json[])[1]!);
+  }
+}

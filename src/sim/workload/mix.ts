@@ -1,0 +1,62 @@
+/**
+ * Draws the operations of clients: type by weight, key by popularity, and value.
+ *
+ * Written values are unique per client group, so that checkers can tell writes apart. One uniform per draw.
+ */
+import { mapped } from '../../kernel/collect.js';
+import type { Json } from '../../kernel/json.js';
+import type { Stream } from '../../kernel/random.js';
+import { keyPicker } from '../../language/keys/index.js';
+import type { Ask } from '../../model/message.js';
+import type { ClientGroup } from './client-group.js';
+
+/** Operations without a value; all others carry a unique one. */
+const WITHOUT_VALUE = ['read', 'get', 'request', 'dequeue', 'generate', 'pop', 'peek', 'acquire', 'release'];
+
+interface Kind {
+  readonly f: string;
+  readonly weight: number;
+  readonly value: 'none' | 'new' | 'seen and new';
+}
+
+export class Mix {
+  /** Whether any operation depends on {@link saw}. */
+  readonly compares: boolean;
+  private readonly kinds: readonly Kind[];
+  private readonly draw: Stream;
+  private readonly key: () => number;
+  private readonly lastSeen = new Map<Json, Json>();
+  private written = 0;
+
+  constructor(group: ClientGroup, stream: (purpose: string) => Stream) {
+    this.kinds = mapped(group.operations, ({ f, weight }) => ({
+      f,
+      weight,
+      value: f === 'cas' ? 'seen and new' : WITHOUT_VALUE.includes(f) ? 'none' : 'new',
+    }));
+    this.compares = this.kinds.some(({ f }) => f === 'cas');
+    this.draw = stream('operations');
+    this.key = keyPicker(group.keys, stream('keys'));
+  }
+
+  /** The next operation. */
+  next(): Ask {
+    const { f, value } = this.kinds.length === 1 ? this.kinds[0]! : this.pick();
+    const key = this.key();
+    if (value === 'none') return { f, key, value: null };
+    this.written++;
+    return { f, key, value: value === 'new' ? this.written : [this.lastSeen.get(key) ?? null, this.written] };
+  }
+
+  /** Records the value that a client has read, which the next `cas` on the key will expect. */
+  saw(key: Json, value: Json): void {
+    this.lastSeen.set(key, value);
+  }
+
+  private pick(): Kind {
+    const { kinds } = this;
+    let i = 0;
+    for (let u = this.draw(); i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
+    return kinds[i]!;
+  }
+}

@@ -1,0 +1,208 @@
+/**
+ * Records the operations of a client group: as a history, or only for metrics.
+ *
+ * Positions in the history are shared by all groups of a run and so define a total order. Every record enters the
+ * digest, whether or not the history is kept.
+ */
+
+import type { Operation, Outcome, Told } from '../../analysis/history/history.js';
+import type { Observed } from '../../analysis/metrics/metrics.js';
+import type { ClientRecord } from '../../analysis/run-record.js';
+import { objectList } from '../../kernel/collect.js';
+import type { Digest } from '../../kernel/digest.js';
+import type { Json } from '../../kernel/json.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Ask } from '../../model/message.js';
+
+export interface Recorder {
+  /** Records the start of an operation; returns its number. */
+  invoke(session: number, ask: Ask, now: Instant, intendedAt: Instant): number;
+  /** Records the end of an operation. */
+  complete(
+    operation: number,
+    told: Told,
+    value: Json,
+    now: Instant,
+    node: string | undefined,
+    error: string | undefined,
+  ): void;
+  /** The run is over: operations in progress stay open. */
+  end(now: Instant): void;
+  record(): ClientRecord;
+}
+
+/** Observes operations as they start and end. */
+export interface Watch {
+  /** An operation should have started at this instant. */
+  began?(intendedAt: Instant): void;
+  /** An operation that should have started at `from` ended with `ok`. */
+  ok(f: string, from: Instant, now: Instant): void;
+  /** An operation ended in another way, or the run did. */
+  other(operation: Observed, now: Instant): void;
+  /** The last operation has been reported. */
+  flush(): void;
+}
+
+type Recording = { -readonly [K in keyof Operation]: Operation[K] };
+
+/** Counts events in the history of a run, of all groups together. */
+export interface Positions {
+  next: number;
+}
+
+export function createRecorder(name: string, positions: Positions, digest: Digest): Recorder {
+  const operations = objectList<Recording>();
+  return {
+    invoke(process, ask, now, intendedAt) {
+      const id = operations.length;
+      digestAsk(digest, ask);
+      operations.push({
+        id,
+        process,
+        f: ask.f,
+        key: ask.key,
+        input: ask.value ?? null,
+        output: null,
+        outcome: 'info',
+        start: positions.next++,
+        end: Number.POSITIVE_INFINITY,
+        invokedAt: now,
+        intendedAt,
+        completedAt: undefined,
+        node: undefined,
+      });
+      return id;
+    },
+    complete(id, told, value, now, node, error) {
+      const operation = operations[id]!;
+      const outcome = outcomeOf(told);
+      operation.outcome = outcome;
+      if (told === 'no') operation.no = true;
+      if (told === 'degraded') operation.degraded = true;
+      if (told === 'restarted') operation.restarted = true;
+      operation.completedAt = now;
+      if (outcome === 'ok') operation.output = value;
+      if (outcome !== 'info') operation.end = positions.next;
+      positions.next++;
+      operation.node = node;
+      if (error !== undefined) operation.error = error;
+      digestAnswer(digest, told, value);
+    },
+    end() {}, // operations without a completion stay open
+    record: () => ({ name, operations }),
+  };
+}
+
+/** An operation in progress, or a free place for one. */
+interface Place {
+  readonly id: number;
+  f: string;
+  invokedAt: Instant;
+  intendedAt: Instant;
+  open: boolean;
+  nextFree: Place | undefined;
+}
+
+/** Keeps only operations in progress, so that their total number is not limited by memory. */
+export class PassingRecorder implements Recorder {
+  private readonly places: Place[] = [];
+  private free: Place | undefined = undefined;
+
+  constructor(
+    private readonly name: string,
+    private readonly positions: Positions,
+    private readonly digest: Digest,
+    private readonly watch: Watch,
+  ) {}
+
+  invoke(_session: number, ask: Ask, now: Instant, intendedAt: Instant): number {
+    digestAsk(this.digest, ask);
+    this.positions.next++;
+    this.watch.began?.(intendedAt);
+    const place = this.free ?? this.addPlace();
+    this.free = place.nextFree;
+    place.f = ask.f;
+    place.invokedAt = now;
+    place.intendedAt = intendedAt;
+    place.open = true;
+    return place.id;
+  }
+
+  complete(
+    id: number,
+    told: Told,
+    value: Json,
+    now: Instant,
+    node: string | undefined,
+    error: string | undefined,
+  ): void {
+    digestAnswer(this.digest, told, value);
+    this.positions.next++;
+    const place = this.places[id]!;
+    place.open = false;
+    place.nextFree = this.free;
+    this.free = place;
+    if (told === 'ok') this.watch.ok(place.f, place.intendedAt, now);
+    else this.watch.other(observed(place, told, now, node, error), now);
+  }
+
+  end(now: Instant): void {
+    for (const place of this.places) if (place.open) this.watch.other(observed(place, 'info'), now);
+    this.watch.flush();
+  }
+
+  record(): ClientRecord {
+    return { name: this.name, operations: [] };
+  }
+
+  private addPlace(): Place {
+    const place = {
+      id: this.places.length,
+      f: '',
+      invokedAt: Infinity,
+      intendedAt: Infinity,
+      open: false,
+      nextFree: undefined,
+    };
+    this.places.push(place);
+    return place;
+  }
+}
+
+function observed(
+  { f, invokedAt, intendedAt }: Place,
+  told: Told,
+  completedAt?: Instant,
+  node?: string,
+  error?: string,
+): Observed {
+  const no = told === 'no' || undefined;
+  const degraded = told === 'degraded' || undefined;
+  const restarted = told === 'restarted' || undefined;
+  return {
+    f,
+    outcome: outcomeOf(told),
+    no,
+    degraded,
+    restarted,
+    error,
+    node,
+    invokedAt,
+    intendedAt,
+    completedAt,
+  };
+}
+
+const outcomeOf = (told: Told): Outcome =>
+  told === 'no' || told === 'restarted' ? 'fail' : told === 'degraded' ? 'info' : told;
+
+function digestAsk(digest: Digest, ask: Ask): void {
+  digest.name(ask.f);
+  digest.value(ask.key);
+  digest.value(ask.value);
+}
+
+function digestAnswer(digest: Digest, told: Told, value: Json): void {
+  digest.word(told === 'ok' ? 1 : told === 'info' ? 3 : told === 'degraded' ? 4 : 2);
+  digest.value(value);
+}

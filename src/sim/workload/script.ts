@@ -1,0 +1,213 @@
+/**
+ * Clients that run a script, as a person with several terminals would: the next line starts when the previous one has
+ * ended or is blocked. Lines of a blocked connection wait for it.
+ *
+ * The history has each line as a `STATEMENT`, and each transaction as a `txn`.
+ */
+
+import type { Told } from '../../analysis/history/history.js';
+import { STATEMENT } from '../../analysis/history/transaction.js';
+import type { ClientRecord } from '../../analysis/run-record.js';
+import type { Json } from '../../kernel/json.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import type { Ask } from '../../model/message.js';
+import { type Access, TXN } from '../../model/transaction.js';
+import { policyOf } from '../calls/defaults.js';
+import type { Edge } from '../calls/edge.js';
+import { joinTokens, type Tokens } from '../calls/identity.js';
+import type { Answer } from '../calls/operation.js';
+import type { World } from '../world/world.js';
+import type { ClientGroup } from './client-group.js';
+import type { Clients } from './clients.js';
+import type { Recorder } from './recorder.js';
+import { DUPLICATE, isDependency, runQuery, type Step } from './transaction-kinds/script/query.js';
+import type { Statement } from './transaction-kinds/script/sql.js';
+import { idsOf, LAST_LINE, type Line, SKIPPED } from './transaction-kinds/script.js';
+
+/** Statements count as blocked when no connection has had an answer for this long. */
+const BLOCKED_AFTER = 250 * MILLISECOND;
+
+type Work<Result = void> = Generator<Ask, Result, Answer>;
+
+interface Connection {
+  readonly session: number;
+  sequence: number;
+  /** The first is in progress. */
+  readonly queue: Work[];
+  isBlocked: boolean;
+  /** Its transaction: the store's id, and its number in the history. */
+  open: { readonly id: Json; readonly recorded: number; hasEnded: boolean } | undefined;
+}
+
+export class ScriptedClients implements Clients {
+  private readonly connections = new Map<string, Connection>();
+  /** By the number of the transaction in the history. */
+  private readonly steps = new Map<number, Step[]>();
+  private readonly names = new Map<number, string>();
+  private readonly lines: readonly Line[];
+  private readonly ids: readonly number[];
+  private readonly edge: Edge;
+  private readonly silence: number;
+  private started = 0;
+  /** Shared by all connections, so that snapshots follow the order of the script. */
+  private tokens: Tokens | undefined;
+
+  constructor(
+    private readonly world: World,
+    group: ClientGroup,
+    private readonly recorder: Recorder,
+    private readonly allocate: () => number,
+  ) {
+    const { name, count, target, script = [] } = group;
+    const { kernel } = world;
+    const policy = { ...policyOf(group), attempts: Infinity };
+    const { members } = world.addGroup({ name, count, calls: { [target]: policy } });
+    this.edge = world.callers.edge(world.nodes[members[0]!]!, world.groups.get(target)!.members, undefined);
+    this.ids = idsOf(script);
+    // The first line waits until every shard has a leader.
+    this.lines = [{ ...LAST_LINE, text: 'select * from test; -- at the start' }, ...script, LAST_LINE];
+    const goOn = kernel.handler(() => this.goOn(true));
+    kernel.describe(goOn, { tell: () => `the script of ${name} goes on` });
+    this.silence = kernel.timer(goOn, 0, 0);
+    kernel.setTimer(this.silence, group.from);
+  }
+
+  close(): number {
+    return 0;
+  }
+
+  record(): ClientRecord {
+    const record = this.recorder.record();
+    const last = new Map(
+      [...this.steps.values()].at(-1)?.map(({ op }) => [op[1], op[0] === 'append' ? null : op[2]]),
+    );
+    const operations = record.operations.map((operation) => {
+      const steps = this.steps.get(operation.id)?.filter((step) => isDependency(step, last.get(step.op[1])));
+      if (steps === undefined) return operation;
+      const input = steps.map(({ op }) => (op[0] === 'append' ? op : op.with(2, null)));
+      return {
+        ...operation,
+        connection: this.names.get(operation.id)!,
+        input,
+        output: operation.outcome === 'ok' ? steps.map(({ op }) => op) : null,
+      };
+    });
+    return { ...record, operations };
+  }
+
+  /** Starts the next line if all connections are idle, or have been silent. */
+  private goOn(isSilent: boolean): void {
+    const { kernel } = this.world;
+    const line = this.lines[this.started];
+    if (line === undefined) return;
+    const busy = [...this.connections.values()].filter(({ queue }) => queue.length > 0);
+    const mayOvertake = isSilent && this.started > 1;
+    if (mayOvertake) for (const each of busy) each.isBlocked = true;
+    kernel.setTimer(this.silence, kernel.now + BLOCKED_AFTER);
+    if (busy.length > 0 && (!mayOvertake || line === LAST_LINE)) return;
+    const connection = this.connections.get(line.connection) ?? {
+      session: this.allocate(),
+      sequence: 0,
+      queue: [],
+      isBlocked: false,
+      open: undefined,
+    };
+    this.connections.set(line.connection, connection);
+    if (connection.queue.push(this.runLine(connection, line, this.started++)) === 1) this.resume(connection);
+    else this.goOn(true);
+  }
+
+  private resume(connection: Connection, answer?: Answer): void {
+    const { queue, session } = connection;
+    this.tokens = joinTokens(this.tokens, answer?.tokens);
+    const next = queue[0]?.next(answer!);
+    if (next?.done === true) {
+      queue.shift();
+      this.resume(connection);
+      return;
+    }
+    if (next !== undefined) {
+      const ask = { ...next.value, key: this.ids[0] };
+      const sequence = ++connection.sequence;
+      const question = {
+        ask,
+        session,
+        sequence,
+        dice: sequence,
+        tokens: this.tokens,
+        priority: undefined,
+        parent: undefined,
+        depth: 0,
+        until: Infinity,
+      };
+      this.world.callers.calls.ask(this.edge, question, (reply) => this.resume(connection, reply));
+    }
+    this.goOn(false);
+  }
+
+  private *runLine(connection: Connection, { text, statement }: Line, number: number): Work {
+    const { kernel } = this.world;
+    const recorded = this.recorder.invoke(
+      this.allocate(),
+      { f: STATEMENT, value: text },
+      kernel.now,
+      kernel.now,
+    );
+    const commitsItself = connection.open === undefined && statement.verb !== 'begin';
+    connection.isBlocked = false;
+    const effects: string[] = [];
+    for (const each of commitsItself
+      ? ([{ verb: 'begin' }, statement, { verb: 'commit' }] as const)
+      : [statement])
+      effects.push(yield* this.runStatement(connection, each, number));
+    const effect = effects.find((each) => each.startsWith('ERROR')) ?? effects[commitsItself ? 1 : 0]!;
+    this.recorder.complete(
+      recorded,
+      'ok',
+      connection.isBlocked ? `BLOCKS, ${effect}` : effect,
+      kernel.now,
+      undefined,
+      undefined,
+    );
+  }
+
+  private *runStatement(connection: Connection, statement: Statement, number: number): Work<string> {
+    const { kernel } = this.world;
+    if (statement.verb === 'begin') {
+      const recorded = this.recorder.invoke(this.allocate(), { f: TXN, value: [] }, kernel.now, kernel.now);
+      this.steps.set(recorded, []);
+      this.names.set(recorded, this.lines[number]!.connection);
+      const { status, value, error } = yield { f: 'begin' };
+      connection.open = { id: value, recorded, hasEnded: false };
+      return status === 'ok' ? 'done' : this.end(connection.open, 'fail', error);
+    }
+    const open = connection.open!;
+    const { id } = open;
+    if (statement.verb === 'commit' || statement.verb === 'rollback') {
+      connection.open = undefined;
+      if (open.hasEnded) return SKIPPED;
+      const { status, error } = yield { f: statement.verb, value: { id } };
+      return statement.verb === 'rollback'
+        ? this.end(open, 'no', undefined)
+        : this.end(open, status === 'ok' ? 'ok' : status === 'unknown' ? 'info' : 'fail', error);
+    }
+    if (open.hasEnded) return SKIPPED;
+    const query = runQuery(statement, number, this.ids, this.steps.get(open.recorded)!);
+    let next = query.next();
+    while (next.done !== true) {
+      const { status, value, error } = yield { f: 'execute', value: { id, ops: [next.value] } };
+      if (status !== 'ok') return this.end(open, 'fail', error);
+      next = query.next((value as readonly Access[])[0]![2]);
+    }
+    if (next.value !== DUPLICATE) return next.value;
+    yield { f: 'rollback', value: { id } };
+    return this.end(open, 'no', DUPLICATE);
+  }
+
+  /** Records the end of a transaction, and returns the effect of its last statement. */
+  private end(open: NonNullable<Connection['open']>, told: Told, error: string | undefined): string {
+    open.hasEnded = true;
+    this.recorder.complete(open.recorded, told, null, this.world.kernel.now, undefined, error);
+    return error === undefined ? 'done' : `ERROR: ${error}`;
+  }
+}

@@ -1,0 +1,68 @@
+/** Transactions that add one to a counter. With n rows, those of key k are the keys k × n to k × n + n - 1. */
+import type { MicroOp } from '../../../model/transaction.js';
+import { type By, by, read, some, type TransactionWord, tooLong } from './word.js';
+
+export interface Increment {
+  readonly kind: 'increment';
+  readonly rows: number;
+  readonly by: By;
+}
+
+export interface IncrementAll {
+  readonly kind: 'increment-all';
+  readonly rows: number;
+}
+
+export interface Reserve extends Omit<Increment, 'kind'> {
+  readonly kind: 'reserve';
+  readonly stock: number;
+}
+
+export const increment: TransactionWord<Increment> = {
+  name: 'increment',
+  about: 'Adds one to a random row of a counter. by: as for transfer.',
+  example: 'increment(8)',
+  arguments: { rows: some(1), by: by('add') },
+  data: () => 'numbers',
+  draw(kind, source) {
+    const row = source.key() * kind.rows + Math.floor(source.uniform() * kind.rows);
+    return kind.by === 'add' ? [['add', row, 1]] : [read(row, kind.by === 'for-update'), ['w+', row, 1]];
+  },
+};
+
+export const incrementAll: TransactionWord<IncrementAll> = {
+  name: 'increment-all',
+  about:
+    'Adds one to each of the adjacent rows of a key. With as many rows as shards, it writes to every shard.',
+  example: 'increment-all(3)',
+  arguments: { rows: { is: 'count', positive: true } },
+  data: () => 'numbers',
+  misfit: ({ rows }) => tooLong(rows),
+  draw({ rows }, source) {
+    const first = source.key() * rows;
+    return Array.from({ length: rows }, (_, i) => ['add', first + i, 1]);
+  },
+};
+
+export const reserve: TransactionWord<Reserve> = {
+  name: 'reserve',
+  about:
+    'Takes one unit of an item, or is answered no if its stock is sold. Sums the sales in all rows of the item and adds to one, so several rows allow write skew. by: as for transfer.',
+  example: 'reserve(5000, by=add)',
+  arguments: { stock: { is: 'count', positive: true }, rows: some(1), by: by('read-write') },
+  data: () => 'numbers',
+  misfit: ({ rows }) => tooLong(rows),
+  draw(kind, source): readonly MicroOp[] {
+    const first = source.key() * kind.rows;
+    const rows = Array.from({ length: kind.rows }, (_, i) => first + i);
+    const row = rows[Math.floor(source.uniform() * kind.rows)]!;
+    const check: MicroOp[] = [
+      ...rows.map((each) => read(each, kind.by === 'for-update')),
+      ['at-most', rows, kind.stock - 1],
+    ];
+    // As in UPDATE … WHERE sold < stock: the condition is tested before the row is locked, and again after.
+    return kind.by === 'add'
+      ? [...check, ['add', row, 1], ['at-most', rows, kind.stock]]
+      : [...check, ['w+', row, 1]];
+  },
+};

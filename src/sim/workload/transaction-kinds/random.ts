@@ -1,0 +1,50 @@
+/** Transactions of random reads and writes: the workloads of Elle (Kingsbury and Alvaro, VLDB 2020). */
+import type { Access } from '../../../model/transaction.js';
+import { forUpdate, read, some, type TransactionWord, tooLong } from './word.js';
+
+export interface Random {
+  readonly kind: 'list-append' | 'registers';
+  readonly length: number;
+  readonly reads: number;
+  readonly forUpdate: boolean;
+}
+
+export interface ReadOnly {
+  readonly kind: 'read-only';
+  readonly length: number;
+}
+
+const random = (name: Random['kind'], write: 'append' | 'w', about: string): TransactionWord<Random> => ({
+  name,
+  about,
+  example: `${name}(6, reads=80%)`,
+  arguments: { length: some(4), reads: { is: 'ratio', byDefault: '50%' }, forUpdate },
+  data: () => (write === 'w' ? 'registers' : 'lists'),
+  misfit: ({ length }) => tooLong(length),
+  draw(kind, source) {
+    const ops: Access[] = [];
+    for (let i = 0; i < kind.length; i++) {
+      const key = source.key();
+      ops.push(source.uniform() < kind.reads ? read(key, kind.forUpdate) : [write, key, null]);
+    }
+    return ops;
+  },
+});
+
+export const listAppend = random(
+  'list-append',
+  'append',
+  'Reads of lists and appends to them, on random keys. Shows the most anomalies. After 32 appends, a new key takes the place of a key.',
+);
+
+export const registers = random('registers', 'w', 'Reads and blind writes of registers, on random keys.');
+
+export const readOnly: TransactionWord<ReadOnly> = {
+  name: 'read-only',
+  about: 'Reads of random keys.',
+  example: 'read-only(10)',
+  arguments: { length: some(4) },
+  data: () => undefined,
+  misfit: ({ length }) => tooLong(length),
+  draw: ({ length }, source) => Array.from({ length }, () => read(source.key())),
+};

@@ -1,0 +1,26 @@
+/** `read-modify-write`: the shape of lost updates and of write skew (Berenson et al., SIGMOD 1995: P4, A5B). */
+import type { Access } from '../../../model/transaction.js';
+import { distinctKeys, forUpdate, read, some, type TransactionWord, tooLong } from './word.js';
+
+export interface ReadModifyWrite {
+  readonly kind: 'read-modify-write';
+  readonly reads: number;
+  readonly writes: number;
+  readonly forUpdate: boolean;
+}
+
+export const readModifyWrite: TransactionWord<ReadModifyWrite> = {
+  name: 'read-modify-write',
+  about: 'Reads different registers, then writes some of them.',
+  example: 'read-modify-write(3, 2, forUpdate=true)',
+  arguments: { reads: some(2), writes: some(1), forUpdate },
+  data: () => 'registers',
+  misfit: ({ reads, writes }) => (writes > reads ? 'no more writes than reads' : tooLong(reads)),
+  draw(kind, source) {
+    const keys = distinctKeys(kind.reads, source);
+    return [
+      ...keys.map((key) => read(key, kind.forUpdate)),
+      ...keys.slice(0, kind.writes).map((key): Access => ['w', key, null]),
+    ];
+  },
+};

@@ -1,0 +1,267 @@
+/**
+ * Calls between nodes: the state of each caller, and the data that accompanies requests and answers.
+ *
+ * Connects the engine for calls with models, which see no sessions, tokens or deadlines.
+ */
+
+import { invariant } from '../../kernel/invariant.js';
+import type { Json } from '../../kernel/json.js';
+import type { Ask, Failure, Message, Ping, Received, Reply, Request } from '../../model/message.js';
+import type { Callee, Policy } from '../../model/policy.js';
+import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
+import { Edge } from '../calls/edge.js';
+import { REFUSED } from '../calls/engine.js';
+import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
+import type { Answer, Operation, Question } from '../calls/operation.js';
+import { HANDSHAKE } from '../calls/request.js';
+import { handlerOf } from './handlers.js';
+import { type Node, ownSession } from './node.js';
+import type { World } from './world.js';
+
+const NOT_STATED: Partial<Policy> = {};
+
+export class Callers {
+  readonly calls: Calls;
+  /** Tokens received while a request was processed, until it is answered. */
+  private readonly seen = new Map<number, Tokens>();
+  /** How to stop the work for a request that may be cancelled. */
+  private readonly undo = new Map<number, { readonly node: Node; readonly stop: () => void }[]>();
+
+  constructor(private readonly world: World) {
+    const { kernel, nodes } = world;
+    this.calls = new Calls({
+      kernel,
+      send: (from, to, message) => world.send(from, to, message),
+      run: (node, run) => world.callback(nodes[node]!, run),
+      count(node, what) {
+        const { counters } = nodes[node]!;
+        counters.set(what, (counters.get(what) ?? 0) + 1);
+      },
+      answers: (node) => nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
+      edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
+      spans: world.spans?.calls,
+    });
+  }
+
+  /** A node's state for a callee, created with the first call. */
+  edge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
+    if (node.lastEdge?.callee !== to) node.lastEdge = node.edges.get(to) ?? this.addEdge(node, to, given);
+    return node.lastEdge;
+  }
+
+  private addEdge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
+    const { world } = this;
+    const members = typeof to === 'number' ? [to] : to;
+    const first = world.nodes[members[0]!];
+    if (first === undefined) throw new Error(`${node.name} asks nobody: there is no node to call`);
+    const { name: group, model } = first.group;
+    const edge: Edge = new Edge(
+      {
+        asker: node.id,
+        clock: node.clock,
+        callee: to,
+        place: node.id - node.group.members[0]!,
+        group,
+        members,
+        stream: () => world.stream(`calls/${node.name}/${group}`),
+        router() {
+          const router = model?.router?.(first.ctx);
+          invariant(router !== undefined, `whoever asks ${group} can find keys`);
+          return router;
+        },
+        now: () => world.kernel.now,
+      },
+      node.group.calls[group] ?? NOT_STATED,
+      given,
+    );
+    node.edges.set(to, edge);
+    return edge;
+  }
+
+  /** Sends a request on behalf of another one, or of none. */
+  ask(
+    node: Node,
+    to: Callee,
+    ask: Ask,
+    identity: Identity,
+    request: Request | undefined,
+    policy: Partial<Policy> | undefined,
+    answered: (answer: Answer) => void,
+  ): Operation {
+    const edge = this.edge(node, to, policy);
+    const question = this.question(ask, identity, request);
+    return this.calls.ask(
+      edge,
+      question,
+      (answer) => {
+        if (request !== undefined) this.keepTokens(request, answer);
+        answered(answer);
+      },
+      policy,
+    );
+  }
+
+  private keepTokens({ id }: Request, { tokens }: Answer): void {
+    if (tokens !== undefined) this.seen.set(id, joinTokens(this.seen.get(id), tokens)!);
+  }
+
+  /** The request with its identity, and the data inherited from the request that caused it. */
+  private question(ask: Ask, { session, sequence, dice }: Identity, request: Request | undefined): Question {
+    const seen = request === undefined || this.seen.size === 0 ? undefined : this.seen.get(request.id);
+    return {
+      ask,
+      session,
+      sequence,
+      dice,
+      tokens: joinTokens(request?.tokens, seen),
+      priority: request?.priority,
+      parent: request?.id,
+      depth: request === undefined ? 0 : (request.depth ?? 0) + 1,
+      until: request?.until ?? Infinity,
+    };
+  }
+
+  /** Forwards a request unchanged, and answers it with the callee's answer. */
+  forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
+    const question = this.question(request, request, request);
+    const operation = this.calls.ask(this.edge(node, to, policy), question, this.forwarded, policy);
+    if (request.revocable !== undefined)
+      this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
+  }
+
+  private readonly forwarded = this.passOn.bind(this);
+
+  private passOn(answer: Answer, { edge, question }: Operation): void {
+    const node = this.world.nodes[edge.asker]!;
+    const request = question.ask as Request;
+    const { status, value, error, degraded, failure, http } = answer;
+    // The connection to this node is intact, whatever happened to the next one.
+    const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
+    this.keepTokens(request, answer);
+    const details = isPassed ? { failure, http } : http && { http };
+    this.answer(node, request, status, value, error, undefined, degraded, details);
+  }
+
+  /** Sends a request without waiting for an answer. */
+  tell(node: Node, to: Callee, ask: Ask): void {
+    const session = ownSession(node.id, node.taken.sessions++);
+    this.calls.tell(this.edge(node, to, undefined), ask, session);
+  }
+
+  /** Sends an answer with the tokens received meanwhile. `where`: details of a redirect or a failure. */
+  answer(
+    node: Node,
+    request: Request,
+    status: Reply['status'],
+    value: Json,
+    error?: string,
+    token?: Json,
+    degraded?: true,
+    where?: Pick<Reply, 'to' | 'news' | 'failure' | 'http'>,
+  ): void {
+    const { id, twice } = request;
+    let tokens: Tokens | undefined;
+    if (this.seen.size > 0) {
+      tokens = this.seen.get(id);
+      this.seen.delete(id);
+    }
+    if (token !== undefined) {
+      const { name } = node.group;
+      tokens = tokens === undefined ? { [name]: token } : { ...tokens, [name]: token };
+    }
+    if (request.revocable !== undefined) this.undo.delete(id);
+    const reply = {
+      kind: 'reply',
+      from: node.id,
+      id,
+      status,
+      value,
+      error,
+      tokens,
+      degraded,
+      twice,
+      to: where?.to,
+      news: where?.news,
+    };
+    if (where?.failure !== undefined) Object.assign(reply, { failure: where.failure });
+    if (where?.http !== undefined) Object.assign(reply, { http: where.http });
+    this.world.send(node.id, request.from, reply);
+  }
+
+  /** The request as a handler receives it, with its deadline on this node's clock. */
+  received(node: Node, request: Request): Request {
+    this.world.spans?.requests.received(node, request);
+    this.world.deliveries?.received(node, request);
+    const { left } = request;
+    if (left === undefined) return request;
+    return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
+  }
+
+  /** Handles messages of the engine for calls; false for all others. */
+  receive(node: Node, message: Message): boolean {
+    switch (message.kind) {
+      case 'reply':
+        this.calls.reply(node.id, message as Reply);
+        return true;
+      case HANDSHAKE:
+        if (node.mode === 'down') this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
+        else this.answer(node, message as Request, 'ok', null);
+        return true;
+      case 'ping':
+        node.ctx.send((message as Received<Ping>).from, { ...message, kind: 'pong' });
+        return true;
+      case CANCEL:
+        this.cancelled(node, (message as Message & { readonly id: number }).id);
+        return true;
+      case BEGUN:
+        this.calls.started(node.id, (message as Message & { readonly id: number }).id);
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  /** Answers a request without a handler, because the node is down or a fault makes it fail. */
+  refuse(node: Node, { id, from, twice }: Request, error: string, failure: Failure): void {
+    const status = failure.kind === 'reset' ? 'unknown' : 'fail';
+    const refusal = { kind: 'reply', from: node.id, id, status, value: null, error, twice, failure };
+    this.world.send(node.id, from, refusal);
+  }
+
+  /** Registers how to stop the work for a request, in case it is cancelled. */
+  mayStop(node: Node, request: Request, stop: () => void): void {
+    if (request.revocable === undefined) return;
+    const steps = this.undo.get(request.id);
+    if (steps === undefined) this.undo.set(request.id, [{ node, stop }]);
+    else steps.push({ node, stop });
+  }
+
+  /** A request was cancelled by its sender. */
+  private cancelled(node: Node, id: number): void {
+    const steps = this.undo.get(id);
+    if (steps === undefined) return;
+    this.undo.delete(id);
+    this.seen.delete(id);
+    // A forwarded request cannot be cancelled here.
+    for (const step of steps) if (step.node === node) step.stop();
+    this.world.spans?.requests.cancelled(node, id);
+  }
+
+  /** Notifies the sender that work on a request has begun, so that it can cancel the others. */
+  begun(node: Node, { id, from, revocable }: Request): void {
+    if (revocable === 'on-start') this.world.send(node.id, from, { kind: BEGUN, id } as Message);
+  }
+
+  /** Number of calls that wait for an answer, and of requests that can still be cancelled. */
+  held(): { readonly underWay: number; readonly revocable: number } {
+    return { underWay: this.calls.underWay, revocable: this.undo.size };
+  }
+
+  crash(node: Node): void {
+    this.calls.reset(node.id);
+    if (node.edges.size === 0) return;
+    this.calls.crash(node.edges.values());
+    node.edges.clear();
+    node.lastEdge = undefined;
+  }
+}

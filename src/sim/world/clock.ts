@@ -1,0 +1,80 @@
+/**
+ * A node's two clocks: a monotonic one that drifts, and a wall clock that also jumps.
+ *
+ * Timers that are already set keep their instant when the drift changes.
+ */
+import type { Duration, Instant } from '../../kernel/time.js';
+
+/** Limit of the rate: clocks run between half and twice the rate of virtual time. */
+const SLOWEST = -0.5;
+const FASTEST = 1;
+
+export class Clock {
+  // -0 is no integer to V8. So these are doubles from the start, and a fault does not make it compile all models anew.
+  private rate = -0;
+  private since: Instant = -0;
+  /** Time on the node's clock up to `since`. */
+  private passed: Duration = -0;
+  private bootedAt: Duration = -0;
+  private ahead: Duration = -0;
+  /** Sum of all drifts, possibly beyond the limit, so that ending one fault restores the others' effect. */
+  private drifts = -0;
+
+  constructor(ahead: Duration, drifts: number) {
+    this.ahead = ahead;
+    this.drifts = drifts;
+    this.rate = 1 + clamp(drifts);
+  }
+
+  /** Relative rate difference of both clocks to virtual time; negative if they are slow. */
+  get gain(): number {
+    return this.rate - 1;
+  }
+
+  /** Time since the node started, by its own clock, in ns. */
+  monotonic(now: Instant): Duration {
+    return Math.floor(this.elapsed(now) - this.bootedAt);
+  }
+
+  /** The node's wall clock, in ns of virtual time. */
+  wall(now: Instant): Instant {
+    return Math.floor(this.elapsed(now) + this.ahead);
+  }
+
+  /** Converts a duration on the node's clock to virtual time; rounded up to whole ns. */
+  inVirtualTime(duration: Duration): Duration {
+    return Math.ceil(this.rate === 1 ? duration : duration / this.rate);
+  }
+
+  /** Converts a duration in virtual time to the node's clock; rounded down to whole ns. */
+  onClock(duration: Duration): Duration {
+    return Math.floor(duration * this.rate);
+  }
+
+  /** Restarts the monotonic clock from 0. */
+  restart(now: Instant): void {
+    this.bootedAt = this.elapsed(now);
+  }
+
+  /** Changes the wall clock. */
+  jump(by: Duration): void {
+    this.ahead += by;
+  }
+
+  /** Changes the rate of both clocks: positive is fast; 1e-4 is 100 ppm. */
+  addDrift(ratio: number, now: Instant): void {
+    this.passed = this.elapsed(now);
+    this.since = now;
+    this.drifts += ratio;
+    this.rate = 1 + clamp(this.drifts);
+  }
+
+  private elapsed(now: Instant): Duration {
+    return this.passed + (now - this.since) * this.rate;
+  }
+}
+
+/** A clock that is `offset` ns ahead at instant 0, and runs `1 + drift` times as fast as virtual time. */
+export const createClock = (offset: Duration, drift: number): Clock => new Clock(offset, drift);
+
+const clamp = (drift: number) => Math.max(SLOWEST, Math.min(FASTEST, drift));

@@ -1,0 +1,72 @@
+/** Records conditions that tests should reach, and the kinds of faults that were active at the time. */
+
+import type { ConditionRecord } from '../../analysis/run-record.js';
+import { mapped } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+
+interface Condition {
+  readonly group: string;
+  readonly condition: string;
+  times: number;
+  readonly during: string[];
+}
+
+/** Events that can happen to nodes of any model. Recorded if they occur, but not required. */
+export type Misfortune =
+  | 'a crash loses unsynced writes'
+  /** Some unsynced writes survive, and others do not. */
+  | 'a crash tears unsynced writes'
+  | 'a record is lost from the disk';
+
+export class Conditions {
+  /** The kind of each active fault. */
+  private readonly active: string[] = [];
+  private readonly groups = new Map<string, Condition[]>();
+
+  /** Registers conditions with count 0, to report those that are never reached. */
+  declare(group: string, conditions: readonly string[]): void {
+    this.groups.set(
+      group,
+      mapped(conditions, (name) => never(group, name)),
+    );
+  }
+
+  /** A condition was reached in the group. */
+  reached(group: string, condition: string): void {
+    const found = this.groups.get(group)?.find((each) => each.condition === condition);
+    if (found === undefined)
+      invariant(false, `"${condition}" is not among what the model of ${group} lists as sometimes`);
+    found.times += 1;
+    for (const kind of this.active) {
+      if (found.during.includes(kind)) continue;
+      found.during.push(kind);
+      found.during.sort();
+    }
+  }
+
+  /** An event happened to a node of the group; it need not be declared. */
+  befell(group: string, misfortune: Misfortune): void {
+    const conditions = this.groups.get(group);
+    invariant(conditions !== undefined, `group ${group} declared its conditions`);
+    if (!conditions.some(({ condition }) => condition === misfortune))
+      conditions.push(never(group, misfortune));
+    this.reached(group, misfortune);
+  }
+
+  faultBegins(kind: string): void {
+    this.active.push(kind);
+  }
+
+  faultEnds(kind: string): void {
+    const at = this.active.indexOf(kind);
+    invariant(at >= 0, 'a fault ends once, after it has begun');
+    this.active.splice(at, 1);
+  }
+
+  records(): readonly ConditionRecord[] {
+    const records: ConditionRecord[] = [];
+    return records.concat(...this.groups.values());
+  }
+}
+
+const never = (group: string, condition: string): Condition => ({ group, condition, times: 0, during: [] });

@@ -1,0 +1,110 @@
+/**
+ * Long-lived connections between nodes, like TCP; see `ctx.connect`.
+ *
+ * A lost message blocks those behind it until a retransmission gets through. The pauses between retransmissions double
+ * (RFC 6298 §5.5, with the bounds of Linux), so a connection can stay silent after a partition for as long again.
+ */
+import { put } from '../../kernel/collect.js';
+import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { ConnectionEvent, Message, NodeId, Received } from '../../model/message.js';
+import type { Rule } from './network.js';
+import type { Node } from './node.js';
+import type { World } from './world.js';
+
+const PAUSE_MIN: Duration = 200 * MILLISECOND;
+const PAUSE_MAX: Duration = 120 * SECOND;
+
+/** One direction of a connection. */
+interface Pipe {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** Whether the receiver has called `connect`, and so gets `connected` and `disconnected`. */
+  watched: boolean;
+  /** A lost or held message and all later ones. */
+  blocked: Message[] | undefined;
+  pause: Duration;
+}
+
+export class Connections {
+  /** By sender and receiver. */
+  private readonly pipes = new Map<NodeId, Map<NodeId, Pipe>>();
+  private readonly retransmission: number;
+
+  constructor(private readonly world: World) {
+    const { kernel } = world;
+    this.retransmission = kernel.handler((from, to, blocked) =>
+      this.retransmit(this.pipe(from, to), blocked),
+    );
+    kernel.describe(this.retransmission, { tell: () => 'a connection retransmits' });
+  }
+
+  connect(self: NodeId, peer: Node): void {
+    this.pipe(self, peer.id);
+    this.pipe(peer.id, self).watched = true;
+    if (peer.mode !== 'down') this.notify(peer, self, 'connected');
+  }
+
+  /** Sends over the connection of the two nodes; false if they have none. */
+  send(from: NodeId, to: NodeId, message: Message): boolean {
+    const pipe = this.pipes.get(from)?.get(to);
+    if (pipe === undefined) return false;
+    if (pipe.blocked !== undefined) pipe.blocked.push(message);
+    else {
+      const sent = this.world.network.sendInOrder(from, to, message, true);
+      if (sent !== true) this.wait(pipe, [message], sent || PAUSE_MIN);
+    }
+    return true;
+  }
+
+  started(node: Node): void {
+    for (const { to, watched } of this.pipes.get(node.id)?.values() ?? []) {
+      this.pipe(to, node.id).blocked = undefined;
+      if (watched) this.notify(node, to, 'connected');
+    }
+  }
+
+  crashed(node: Node): void {
+    for (const pipe of this.pipes.get(node.id)?.values() ?? []) {
+      pipe.blocked = undefined;
+      this.pipe(pipe.to, node.id).watched = false;
+      if (pipe.watched) this.notify(node, pipe.to, 'disconnected');
+    }
+  }
+
+  private notify({ id, incarnation }: Node, to: NodeId, kind: 'connected' | 'disconnected'): void {
+    const event: Received<ConnectionEvent> = { kind, incarnation, from: id };
+    this.send(id, to, event);
+  }
+
+  /** Only the first of the blocked messages can be lost by chance. */
+  private retransmit(pipe: Pipe, blocked: unknown): void {
+    if (pipe.blocked !== blocked) return;
+    for (const [i, message] of pipe.blocked!.entries()) {
+      const sent = this.world.network.sendInOrder(pipe.from, pipe.to, message, i === 0);
+      if (sent === true) continue;
+      const pause = i > 0 ? PAUSE_MIN : Math.min(PAUSE_MAX, 2 * pipe.pause);
+      this.wait(pipe, pipe.blocked!.slice(i), sent || pause);
+      return;
+    }
+    pipe.blocked = undefined;
+  }
+
+  /** Waits for a pause, or for the end of a hold. */
+  private wait(pipe: Pipe, blocked: Message[], until: Duration | Rule): void {
+    const { kernel } = this.world;
+    pipe.blocked = blocked;
+    if (typeof until === 'number') {
+      pipe.pause = until;
+      kernel.post(kernel.now + until, this.retransmission, pipe.from, pipe.to, blocked);
+    } else {
+      pipe.pause = PAUSE_MIN / 2;
+      until.resumes ??= [];
+      until.resumes.push(() => this.retransmit(pipe, blocked));
+    }
+  }
+
+  private pipe(from: NodeId, to: NodeId): Pipe {
+    const pipes = this.pipes.get(from) ?? put(this.pipes, from, new Map<NodeId, Pipe>());
+    return pipes.get(to) ?? put(pipes, to, { from, to, watched: false, blocked: undefined, pause: 0 });
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * Samples the contents of a group's members at intervals, between events.
+ *
+ * Only for groups with expectations about them. Sampling schedules and changes nothing, so it does not affect events or
+ * the digest.
+ */
+
+import type { ContentsRecord } from '../../analysis/run-record.js';
+import { createDigest } from '../../kernel/digest.js';
+import type { Json } from '../../kernel/json.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { type NodeId, READS, type Request } from '../../model/message.js';
+import { handlerOf } from './handlers.js';
+import type { Group, Node } from './node.js';
+import type { World } from './world.js';
+
+export interface Looks {
+  /** Takes a sample. */
+  look(): void;
+  /** The record at the end of the run. `every`: interval between samples. */
+  record(every: Duration): ContentsRecord;
+}
+
+export function createLooks(world: World, group: Group): Looks {
+  const members = group.members.map((id) => ({
+    id,
+    series: [] as { at: Instant; digest: string | undefined }[],
+  }));
+  const asked = { at: 0 };
+  noteRequests(world, group, asked);
+  return {
+    look() {
+      const at = world.kernel.now;
+      for (const { id, series } of members) {
+        const digest = digestOf(contentsOf(world, world.nodes[id]!));
+        if (series.length === 0 || series.at(-1)!.digest !== digest) series.push({ at, digest });
+      }
+    },
+    record(every) {
+      const cutOff = cutOffFromOthers(world, group.members);
+      const replicas = replicasOf(world, group);
+      return {
+        group: group.name,
+        every,
+        askedAt: asked.at,
+        members: members.map(({ id, series }) => {
+          const node = world.nodes[id]!;
+          const cut = cutOff.has(id) ? 'cut off' : undefined;
+          const out = node.mode !== 'up' ? node.mode : replicas.has(id) ? cut : 'no replica';
+          return { node: node.name, series, out, last: contentsOf(world, node) };
+        }),
+      };
+    },
+  };
+}
+
+/** Wraps the group's handlers to record when nodes start processing a request that may change something. */
+function noteRequests(world: World, group: Group, asked: { at: Instant }): void {
+  const handler = handlerOf(group, 'request');
+  if (handler === undefined) return;
+  group.handlers[handler.id] = {
+    ...handler,
+    run(state, message, ctx) {
+      if (!READS.includes((message as Request).f)) asked.at = world.kernel.now;
+      return handler.run(state, message, ctx);
+    },
+  };
+}
+
+/** Members that should hold a copy, according to the model. */
+function replicasOf(world: World, { members, model }: Group): ReadonlySet<NodeId> {
+  const views = members.map((id) => ({ id, state: world.nodes[id]!.state }));
+  return new Set(model?.replicas?.(views) ?? members);
+}
+
+/** `undefined` if the node is down or holds no copy. Exceptions are the model's, and fail the run. */
+function contentsOf(world: World, node: Node): Json | undefined {
+  const { model } = node.group;
+  if (node.state === undefined || model?.contents === undefined) return undefined;
+  try {
+    const contents = model.contents(node.state) as unknown;
+    if (contents === undefined || isJson(contents)) return contents;
+    complain(world, node, 'are no JSON: a Map, a Set or a class is in them');
+  } catch (error) {
+    complain(world, node, `could not be told: ${error instanceof Error ? error.message : String(error)}`);
+  }
+  return undefined;
+}
+
+function complain(world: World, node: Node, what: string): void {
+  const explanation = `the contents of ${node.name} ${what}`;
+  if (world.violations.some((each) => each.explanation === explanation)) return;
+  world.violations.push({
+    group: node.group.name,
+    rule: 'contents',
+    at: world.kernel.now,
+    node: node.name,
+    explanation,
+  });
+}
+
+function isJson(value: unknown): value is Json {
+  if (value === null || ['string', 'number', 'boolean'].includes(typeof value)) return true;
+  if (typeof value !== 'object') return false;
+  if (Array.isArray(value)) return value.every(isJson);
+  const proto: unknown = Object.getPrototypeOf(value);
+  return (proto === Object.prototype || proto === null) && Object.values(value as object).every(isJson);
+}
+
+function digestOf(contents: Json | undefined): string | undefined {
+  if (contents === undefined) return undefined;
+  const digest = createDigest();
+  digest.json(contents);
+  return digest.hex();
+}
+
+/**
+ * Members that a fault still separates from others at the end: removes those that reach the fewest, until all remaining
+ * ones reach each other in both directions.
+ */
+function cutOffFromOthers({ network, nodes }: World, members: readonly NodeId[]): ReadonlySet<NodeId> {
+  const cutOff = new Set<NodeId>();
+  const { rules } = network;
+  if (rules.length === 0) return cutOff;
+  const apart = (a: NodeId, b: NodeId) => rules.some((rule) => rule.blocks(a, b) || rule.blocks(b, a));
+  const left = members.filter((id) => nodes[id]!.mode === 'up');
+  for (;;) {
+    const kept = left.filter((id) => !cutOff.has(id));
+    const unreached = kept.map((id) => kept.filter((other) => other !== id && apart(id, other)).length);
+    const most = Math.max(0, ...unreached);
+    if (most === 0) return cutOff;
+    cutOff.add(kept[unreached.lastIndexOf(most)]!);
+  }
+}

@@ -1,0 +1,371 @@
+/**
+ * Implements the `ctx` of one node.
+ *
+ * Each call becomes a message, an event or a record in the world. One object per node, created once.
+ */
+
+import { ABORTED } from '../../analysis/history/history.js';
+import { reportVersion } from '../../analysis/history/version-order.js';
+import type { Json } from '../../kernel/json.js';
+import type { Stream } from '../../kernel/random.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type {
+  Context,
+  Disk,
+  FigureOptions,
+  Occupancy,
+  ServeOptions,
+  Ticket,
+  WorkOptions,
+} from '../../model/context.js';
+import type { InjectedResponse } from '../../model/http.js';
+import type {
+  Ask,
+  CallResult,
+  Doubt,
+  Failure,
+  Message,
+  NodeId,
+  Relayed,
+  Reply,
+  Request,
+} from '../../model/message.js';
+import type { Callee, Policy } from '../../model/policy.js';
+import type { Call, Process } from '../../model/process.js';
+import type { SagaEvent } from '../../model/saga.js';
+import { drawFrom } from '../calls/identity.js';
+import { Connections } from './connections.js';
+import { ContextDisk } from './context-disk.js';
+import { deepCopy, deepFreeze, type Node } from './node.js';
+import { NodeTimers } from './node-timers.js';
+import type { Station } from './resource/station.js';
+import { signed, signedIn } from './signed.js';
+import { track } from './track.js';
+import type { World } from './world.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: see `params`
+export class NodeContext implements Context<any> {
+  readonly self: NodeId;
+  readonly members: readonly NodeId[];
+  readonly disk: Disk<Message>;
+  // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's parameters
+  params: any = undefined;
+  readonly timers: NodeTimers;
+  private uniform: Stream | undefined = undefined;
+  private lastStation: Station | undefined = undefined;
+  private node!: Node;
+
+  constructor(
+    private readonly world: World,
+    id: NodeId,
+    members: readonly NodeId[],
+  ) {
+    this.self = id;
+    this.members = members;
+    this.timers = new NodeTimers(world, id);
+    this.disk = new ContextDisk(world, id);
+  }
+
+  /** For the world: the node has been added. */
+  attach(): void {
+    this.node = this.world.nodes[this.self]!;
+  }
+
+  name(node: NodeId): string {
+    return this.world.nodes[node]?.name ?? `node ${node}`;
+  }
+
+  send(to: NodeId, message: Message): void {
+    this.world.send(this.self, to, signed(message, this.self));
+  }
+
+  broadcast(message: Message): void {
+    const sent = signed(message, this.self);
+    for (let i = 0; i < this.members.length; i++) {
+      const member = this.members[i]!;
+      if (member !== this.self) this.world.send(this.self, member, sent);
+    }
+  }
+
+  connect(peer: NodeId): void {
+    this.world.connections ??= new Connections(this.world);
+    this.world.connections.connect(this.self, this.world.nodes[peer]!);
+  }
+
+  randomPeer(): NodeId {
+    const others = this.members.length - 1;
+    if (others <= 0) return this.self;
+    // Members are numbered without gaps, so skipping the node itself needs no search.
+    const drawn = this.members[0]! + Math.floor(this.random() * others);
+    return drawn >= this.self ? drawn + 1 : drawn;
+  }
+
+  ok(request: Request, value: Json, token?: Json): void {
+    this.reply(request, 'ok', value, undefined, token);
+  }
+
+  degraded(request: Request, value: Json): void {
+    this.world.callers.answer(this.node, request, 'ok', value, undefined, undefined, true);
+  }
+
+  no(request: Request, why: string): void {
+    this.reply(request, 'no', null, why);
+  }
+
+  abort(request: Request, why: string): void {
+    this.no(request, ABORTED + why);
+  }
+
+  fail(request: Request, error: string, failure?: Failure): void {
+    if (typeof error !== 'string')
+      throw new Error('what may have happened cannot be answered with fail: use ctx.answer or ctx.unknown');
+    this.world.callers.answer(
+      this.node,
+      request,
+      'fail',
+      null,
+      error,
+      undefined,
+      undefined,
+      failure && { failure },
+    );
+  }
+
+  unknown(request: Request, error: string | Doubt, failure?: Failure): void {
+    const details = failure && { failure };
+    this.world.callers.answer(
+      this.node,
+      request,
+      'unknown',
+      null,
+      String(error),
+      undefined,
+      undefined,
+      details,
+    );
+  }
+
+  answer(request: Request, result: Relayed): void {
+    const { callers } = this.world;
+    const { failure, http } = result;
+    const details = (failure ?? http) && { failure, http };
+    if (result.ok)
+      callers.answer(
+        this.node,
+        request,
+        'ok',
+        result.value,
+        undefined,
+        undefined,
+        result.degraded || undefined,
+        details,
+      );
+    else {
+      const status = result.status === 'unknown' || result.status === 'no' ? result.status : 'fail';
+      callers.answer(this.node, request, status, null, String(result.error), undefined, undefined, details);
+    }
+  }
+
+  redirect(request: Request, to: NodeId | undefined, news?: Json): void {
+    this.world.callers.answer(this.node, request, 'redirect', null, undefined, undefined, undefined, {
+      to,
+      news,
+    });
+  }
+
+  private reply(request: Request, status: Reply['status'], value: Json, error?: string, token?: Json): void {
+    this.world.callers.answer(this.node, request, status, value, error, token);
+  }
+
+  forward(request: Request, to: Callee, policy?: Partial<Policy>): void {
+    this.world.callers.forward(this.node, request, to, policy);
+  }
+
+  token({ tokens }: Request): Json | undefined {
+    return tokens?.[this.node.group.name];
+  }
+
+  draw({ dice }: Request, purpose: string): number {
+    return drawFrom(dice, purpose);
+  }
+
+  timeLeft({ until }: Request): Duration {
+    if (until === undefined) return Infinity;
+    return Math.max(0, this.node.clock.onClock(until - this.world.kernel.now));
+  }
+
+  injectedResponse(): InjectedResponse | undefined {
+    const effect = this.node.responding?.at(-1);
+    if (effect !== undefined) effect.touched++;
+    return effect?.response;
+  }
+
+  tell(to: Callee, ask: Ask): void {
+    this.world.callers.tell(this.node, to, ask);
+  }
+
+  setTimer(message: Message, after: Duration): void {
+    this.timers.set(message, after);
+  }
+
+  cancelTimer(kind: string): void {
+    this.timers.cancel(kind);
+  }
+
+  after(delay: Duration, message: Message): void {
+    this.world.tellSelfLater(this.self, delay, signed(message, this.self));
+  }
+
+  serve(
+    resource: string,
+    service: Duration,
+    told: Message | undefined,
+    options?: ServeOptions<Message>,
+  ): Ticket | undefined {
+    const done = told && signed(told, this.self);
+    const request = (done as { readonly request?: Request } | undefined)?.request;
+    this.world.spans?.requests.serves(this.node, request);
+    const { operation, freeze } = this.world;
+    return options === undefined && operation === undefined && !freeze && request?.revocable === undefined
+      ? this.station(resource).serve(service, done, undefined, undefined)
+      : this.serveWith(resource, service, done, options, request);
+  }
+
+  private serveWith(
+    resource: string,
+    service: Duration,
+    done: Message | undefined,
+    options: ServeOptions<Message> | undefined,
+    request: Request | undefined,
+  ): Ticket | undefined {
+    const signedToo =
+      options && (options.gaveUp || options.started || options.comesBack)
+        ? signedIn(options, this.self)
+        : options;
+    if (this.world.freeze) deepFreeze([done, signedToo?.gaveUp, signedToo?.started]);
+    const { operation, callers } = this.world;
+    const all = operation === undefined ? signedToo : { class: operation, ...signedToo };
+    if (request?.revocable === undefined) return this.station(resource).serve(service, done, all);
+    const begun = () => callers.begun(this.node, request);
+    const ticket = this.station(resource).serve(service, done, all, begun);
+    if (ticket !== undefined)
+      callers.mayStop(this.node, request, () => this.release(resource, ticket, 'cancelled'));
+    return ticket;
+  }
+
+  release(resource: string, ticket: Ticket, how: 'finished' | 'cancelled'): boolean {
+    return this.station(resource).release(ticket, how);
+  }
+
+  turnAway(resource: string, why: string): void {
+    this.station(resource).turnAway(why);
+  }
+
+  occupancy(resource: string): Occupancy {
+    return this.station(resource).occupancy();
+  }
+
+  wallClock(): Instant {
+    return this.node.clock.wall(this.world.kernel.now);
+  }
+
+  monotonicClock(): Duration {
+    return this.node.clock.monotonic(this.world.kernel.now);
+  }
+
+  random(): number {
+    this.uniform ??= this.world.stream(`node/${this.name(this.self)}`);
+    return this.uniform();
+  }
+
+  persist(value: unknown): void {
+    this.node.persisted = deepCopy(value);
+  }
+
+  count(name: string, by = 1): void {
+    const { counters } = this.node;
+    counters.set(name, (counters.get(name) ?? 0) + by);
+  }
+
+  measure(measure: string, value: number | boolean, options?: FigureOptions): void {
+    this.world.figures.note(this.node.group.name, measure, value, options);
+  }
+
+  saga(event: SagaEvent): void {
+    this.world.figures.saga(event, this.node.group.name, this.world.kernel.now);
+  }
+
+  sometimes(condition: string): void {
+    this.world.conditions.reached(this.node.group.name, condition);
+  }
+
+  version(key: Json, value: Json, rank: readonly number[]): void {
+    const order = this.world.orders.get(this.node.group.name);
+    if (order !== undefined) reportVersion(order, key, value, rank);
+  }
+
+  waiting(id: number, what?: string): void {
+    this.world.spans?.requests.waiting(this.node, id, what);
+  }
+
+  cached({ f, key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
+    const { name: node, group } = this.node;
+    const order = this.world.orders.get(group.name);
+    if (order === undefined) return;
+    order.hits ??= [];
+    order.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
+  }
+
+  dropped(id: number, why: string, subscription?: number): void {
+    this.world.deliveries?.dropped(this.node, id, why, subscription);
+  }
+
+  track(name: string, value: number | string): void {
+    track(this.world, this.self, name, value);
+  }
+
+  *sleep(duration: Duration): Process {
+    yield { kind: 'sleep', duration };
+  }
+
+  *call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult> {
+    return (yield { kind: 'call', to, ask, policy }) as CallResult;
+  }
+
+  *relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
+    return (yield { kind: 'relay', to, ask: request, policy }) as Relayed;
+  }
+
+  *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {
+    return (yield { kind: 'calls', calls, need: undefined }) as readonly CallResult[];
+  }
+
+  *firstOf(need: number, calls: readonly Call[]): Process<readonly CallResult[]> {
+    return (yield { kind: 'calls', calls, need }) as readonly CallResult[];
+  }
+
+  *together(work: readonly Process<CallResult>[], need?: number): Process<readonly CallResult[]> {
+    return (yield { kind: 'together', work, need }) as readonly CallResult[];
+  }
+
+  *share<R>(key: string, work: () => Process<R>): Process<R> {
+    return (yield { kind: 'share', key, work }) as R;
+  }
+
+  *work(resource: string, service: Duration, options?: WorkOptions): Process<boolean> {
+    return (yield { kind: 'serve', resource, duration: service, options }) as boolean;
+  }
+
+  *acquire(resource: string, options?: WorkOptions): Process<Ticket | undefined> {
+    return (yield { kind: 'acquire', resource, options }) as Ticket | undefined;
+  }
+
+  /** Caches the last resource, because most models use the same one repeatedly. */
+  private station(resource: string): Station {
+    const { lastStation } = this;
+    if (lastStation?.name === resource) return lastStation;
+    const station = this.world.stations.of(this.node, resource);
+    this.lastStation = station;
+    return station;
+  }
+}

@@ -1,0 +1,191 @@
+/**
+ * A node's disk: values and logs, whose writes are pending until a sync completes.
+ *
+ * The node reads its own writes at once. A crash reverts the pending ones, except, on a disk that tears, a random
+ * prefix of them. Syncs run one after the other.
+ */
+import { objectList } from '../../kernel/collect.js';
+import { Fifo } from '../../kernel/fifo.js';
+import type { Stream } from '../../kernel/random.js';
+import { type Instant, wholeNs } from '../../kernel/time.js';
+import type { Draw } from '../../model/params.js';
+
+interface Log {
+  readonly name: string;
+  records: unknown[];
+  /** Removes the last record. */
+  readonly revertAppend: () => void;
+}
+
+/** The effect of a disk fault while it lasts. */
+export interface DiskTrouble {
+  /** Duration of a sync; `undefined` for no change. The latest fault takes precedence. */
+  readonly sync: Draw | undefined;
+  /** Whether the disk is full, so that no sync completes. */
+  readonly full: boolean;
+  /** Probability that a log record is lost at the next restart. */
+  readonly corrupt: number;
+  readonly draw: Stream;
+  /** Number of syncs that it affected. */
+  syncs: number;
+  /** Number of records that were lost. */
+  records: number;
+}
+
+const NO_RECORDS: readonly unknown[] = objectList();
+
+export class NodeDisk {
+  /** Active faults, in the order of their start; faults add and remove themselves. */
+  readonly troubles = objectList<DiskTrouble>();
+  private readonly values = new Map<string, unknown>();
+  private readonly logs = new Map<string, Log>();
+  private lastLog: Log | undefined = undefined;
+  /** For each pending write, the function that reverts it. */
+  private readonly pending = new Fifo<() => void>();
+  /** Number of the first pending write. */
+  private firstPending = 0;
+  /** When the last sync so far completes. */
+  busyUntil: Instant = -Infinity;
+  private lastDone: Instant = -Infinity;
+
+  constructor(private readonly syncTime: Draw) {}
+
+  write(name: string, value: unknown): void {
+    const { values } = this;
+    const before = values.get(name);
+    values.set(name, value);
+    this.pending.push(() => void values.set(name, before));
+  }
+
+  read(name: string): unknown {
+    return this.values.get(name);
+  }
+
+  append(name: string, record: unknown): void {
+    const { lastLog } = this;
+    const log = lastLog !== undefined && lastLog.name === name ? lastLog : this.logOf(name);
+    log.records.push(record);
+    this.pending.push(log.revertAppend);
+  }
+
+  truncate(name: string, length: number): void {
+    const log = this.logOf(name);
+    const removed = log.records.splice(length);
+    this.pending.push(() => {
+      log.records = log.records.concat(removed);
+    });
+  }
+
+  discard(name: string, records: number): void {
+    const log = this.logOf(name);
+    const removed = log.records.splice(0, records);
+    this.pending.push(() => {
+      log.records = removed.concat(log.records);
+    });
+  }
+
+  log(name: string): readonly unknown[] {
+    return this.logs.get(name)?.records ?? NO_RECORDS;
+  }
+
+  /**
+   * Starts a sync of all writes so far, which takes `slowness` times the usual duration. Returns when it completes;
+   * `Infinity` if the disk is full.
+   */
+  startSync(now: Instant, slowness = 1): Instant {
+    const sync = this.troubles.length === 0 ? this.syncTime : syncIn(this.troubles, this.syncTime);
+    if (sync === undefined) return Infinity;
+    this.busyUntil = Math.max(now, this.busyUntil) + wholeNs(sync() * slowness);
+    // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
+    this.lastDone = Math.max(this.busyUntil, this.lastDone + 1);
+    return this.lastDone;
+  }
+
+  /** Number of writes so far. */
+  writes(): number {
+    return this.firstPending + this.pending.length;
+  }
+
+  /** The sync of the first `upTo` writes is complete. */
+  completeSync(upTo: number): void {
+    for (; this.firstPending < upTo; this.firstPending++) this.pending.shift();
+  }
+
+  /** Restores the state that survives a crash. `keep`: share of the pending writes that survive, 0..1. */
+  crash(keep: number): { readonly kept: number; readonly lost: number } {
+    const { pending } = this;
+    const kept = Math.min(Math.floor(keep * (pending.length + 1)), pending.length);
+    this.completeSync(this.firstPending + kept);
+    const lost = pending.length;
+    const reverts = Array.from({ length: lost }, () => pending.shift()!);
+    for (const revert of reverts.reverse()) revert();
+    this.firstPending += lost;
+    this.busyUntil = -Infinity;
+    this.lastDone = -Infinity;
+    // The state before the crash may still refer to the old list.
+    for (const log of this.logs.values()) log.records = log.records.slice();
+    return { kept, lost };
+  }
+
+  /**
+   * Called when the node restarts: truncates each log before its first lost record. Returns the number of lost records.
+   */
+  restart(): number {
+    let lost = 0;
+    for (const trouble of this.troubles) {
+      if (trouble.corrupt === 0) continue;
+      for (const { records } of this.logs.values()) {
+        const keep = firstLost(records.length, trouble);
+        trouble.records += records.length - keep;
+        lost += records.length - keep;
+        records.length = keep;
+      }
+    }
+    return lost;
+  }
+
+  pendingWrites(): number {
+    return this.pending.length;
+  }
+
+  private logOf(name: string): Log {
+    const log: Log = this.logs.get(name) ?? {
+      name,
+      records: objectList(),
+      revertAppend: () => void log.records.pop(),
+    };
+    this.logs.set(name, log);
+    this.lastLog = log;
+    return log;
+  }
+}
+
+export const createDisk = (syncTime: Draw): NodeDisk => new NodeDisk(syncTime);
+
+/**
+ * Draws the duration of a sync under the active faults; `undefined` if the disk is full. Counts it for the faults that
+ * matter.
+ */
+function syncIn(troubles: readonly DiskTrouble[], byDefault: Draw): Draw | undefined {
+  let sync = byDefault;
+  let decided: DiskTrouble | undefined;
+  let full = false;
+  for (const trouble of troubles) {
+    if (trouble.full) {
+      full = true;
+      trouble.syncs++;
+    } else if (trouble.sync !== undefined) {
+      sync = trouble.sync;
+      decided = trouble;
+    }
+  }
+  if (full) return undefined;
+  if (decided !== undefined) decided.syncs++;
+  return sync;
+}
+
+/** Index of the first lost record, or `length`. */
+function firstLost(length: number, { corrupt, draw }: DiskTrouble): number {
+  for (let i = 0; i < length; i++) if (draw() < corrupt) return i;
+  return length;
+}

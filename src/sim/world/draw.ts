@@ -1,0 +1,57 @@
+/** Draws durations from a distribution and a random stream. */
+
+import { cached } from '../../kernel/cached.js';
+import { Exponentials } from '../../kernel/exponentials.js';
+import type { Stream } from '../../kernel/random.js';
+import { wholeNs } from '../../kernel/time.js';
+import { type Distribution, lawOf } from '../../language/distributions/index.js';
+import type { Draw } from '../../model/params.js';
+
+/** A compiled distribution, to be used with many streams. */
+export interface DrawFactory {
+  /** Draws from a stream, which is created at the first draw, and never for a constant. */
+  bind(stream: () => Stream): Draw;
+  /** Converts a uniform number to a duration in whole ns, never negative. */
+  readonly of: (u: number) => number;
+  /** Converts each number of a batch, in place; only where that is faster than `of`. */
+  readonly ofAll: ((batch: number[]) => void) | undefined;
+  /** Whether all draws are equal, so that no random number is needed. */
+  readonly constant: boolean;
+}
+
+export const compileDraw = cached(compile);
+
+function compile(distribution: Distribution): DrawFactory {
+  if (distribution.kind === 'constant') {
+    const value = Math.max(0, Math.round(distribution.value));
+    return { bind: () => () => value, of: () => value, ofAll: undefined, constant: true };
+  }
+  const { quantile, quantiles } = lawOf(distribution);
+  const of = (u: number) => Math.max(0, wholeNs(quantile(u)));
+  if (distribution.kind === 'exponential')
+    return { bind: exponential(distribution.mean), of, ofAll: undefined, constant: false };
+  return {
+    bind(stream) {
+      let bound: Stream | undefined;
+      return () => {
+        bound ??= stream();
+        return of(bound());
+      };
+    },
+    of,
+    ofAll:
+      quantiles &&
+      ((batch) => {
+        quantiles(batch);
+        for (let i = 0; i < batch.length; i++) batch[i] = Math.max(0, wholeNs(batch[i]!));
+      }),
+    constant: false,
+  };
+}
+
+function exponential(mean: number): DrawFactory['bind'] {
+  return (stream) => {
+    const values = new Exponentials(mean, stream);
+    return () => values.next();
+  };
+}

@@ -1,0 +1,105 @@
+/** Records the measures of nodes and monitors, and the sagas that nodes report. */
+
+import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
+import { type Windowed, windowCount } from '../../analysis/metrics/windows.js';
+import type { MeasureRecord } from '../../analysis/run-record.js';
+import type { SagaRecord } from '../../analysis/saga-record.js';
+import type { Instant } from '../../kernel/time.js';
+import type { FigureOptions } from '../../model/context.js';
+import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
+import type { SagaEvent } from '../../model/saga.js';
+import { noteSaga } from './sagas.js';
+
+interface Measure extends MeasureRecord {
+  readonly values: number[];
+  bins?: readonly Bin[];
+  theory?: number;
+}
+
+/** The times of a run, for measures `overTime`. */
+interface Timing extends Windowed {
+  readonly warmUp: Instant;
+  readonly clock: { readonly now: Instant };
+}
+
+export class Figures {
+  /** Must be set before measures are declared; without it, none has windows. */
+  timing: Timing | undefined = undefined;
+  /** By group and name; for points of a curve also by the time since the event. */
+  private readonly groups = new Map<string, Map<string, Measure>>();
+  private readonly points = new Map<Measure, Map<number, Measure>>();
+  private readonly bins = new Map<Measure, Map<number, Bin>>();
+  sagas: Map<string, SagaRecord> | undefined = undefined;
+
+  saga(event: SagaEvent, group: string, at: Instant): void {
+    this.sagas ??= new Map();
+    noteSaga(this.sagas, event, group, at);
+  }
+
+  /** Registers measures, to report those that are never recorded. */
+  declare(group: string, measures: MeasuresSpec): void {
+    const measure = (key: string, { kind, doc, overTime }: MeasureSpec): Measure => ({
+      group,
+      key,
+      name: doc,
+      unit: kind,
+      values: [],
+      ...(overTime &&
+        this.timing && {
+          windows: Array.from({ length: windowCount(this.timing) }, () => ({ count: 0, sum: 0 })),
+        }),
+    });
+    this.groups.set(group, new Map(Object.entries(measures).map(([key, spec]) => [key, measure(key, spec)])));
+  }
+
+  note(group: string, key: string, value: number | boolean, options?: FigureOptions): void {
+    const declared = this.groups.get(group)?.get(key);
+    if (declared === undefined)
+      throw new Error(`"${key}" is not among the measures of the model of ${group}`);
+    const figure = value === true ? 1 : value === false ? 0 : value;
+    if (declared.windows !== undefined) {
+      const { clock, step, warmUp, duration } = this.timing!;
+      if (clock.now >= duration) return;
+      const window = declared.windows[Math.floor(clock.now / step)]!;
+      window.count++;
+      window.sum += figure;
+      if (clock.now < warmUp) return;
+    }
+    if (options === undefined) {
+      this.add(declared, figure);
+      return;
+    }
+    const { after, theory } = options;
+    const measure = after === undefined ? declared : this.pointOf(declared, after);
+    this.add(measure, figure);
+    if (theory !== undefined) measure.theory = theory;
+  }
+
+  private add(measure: Measure, value: number): void {
+    if (measure.values.length === EXACT_MAX) addToBins(this.bins.get(measure)!, value);
+    else if (measure.values.push(value) === EXACT_MAX) this.bins.set(measure, new Map());
+  }
+
+  private pointOf(measure: Measure, after: number): Measure {
+    const points = this.points.get(measure) ?? new Map<number, Measure>();
+    this.points.set(measure, points);
+    const point = points.get(after) ?? { ...measure, values: [], after };
+    points.set(after, point);
+    return point;
+  }
+
+  /** In the order of the models' declarations. */
+  records(): readonly MeasureRecord[] {
+    for (const [measure, bins] of this.bins) measure.bins = [...bins.values()];
+    const records: MeasureRecord[] = [];
+    for (const measures of this.groups.values()) {
+      for (const measure of measures.values()) {
+        const points = this.points.get(measure);
+        if (points === undefined) records.push(measure);
+        else
+          for (const point of [...points.values()].sort((a, b) => a.after! - b.after!)) records.push(point);
+      }
+    }
+    return records;
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * Creates the nodes of a group: names, clocks, disks and parameters, each with its own random streams.
+ *
+ * Nodes with a model are down until the world starts them.
+ */
+
+import type { Stream } from '../../kernel/random.js';
+import { type Distribution, quantile } from '../../language/distributions/index.js';
+import type { NodeId } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Policy } from '../../model/policy.js';
+import { type Clock, createClock } from './clock.js';
+import { NodeContext } from './context.js';
+import { createDisk } from './disk.js';
+import { compileDraw } from './draw.js';
+import { createInbox } from './inbox.js';
+import { type Group, nodeName, type Receiver } from './node.js';
+import type { World } from './world.js';
+
+export interface GroupOptions {
+  readonly name: string;
+  readonly count: number;
+  readonly model?: AnyModel | undefined;
+  /** The parameters of one node, created when the nodes of all groups are numbered. */
+  readonly params?: (node: NodeId, name: string) => unknown;
+  /** The model's `sometimes` conditions for these parameters. */
+  readonly conditions?: readonly string[];
+  readonly clock?: { readonly offset: Distribution; readonly drift: Distribution };
+  readonly disk?: { readonly sync: Distribution; readonly onCrash: 'lose' | 'tear' };
+  /** Call policies of its nodes, by callee. */
+  readonly calls?: Readonly<Record<string, Partial<Policy>>>;
+  /** For nodes without a model. */
+  readonly receive?: Receiver;
+}
+
+/** The sync duration of nodes without a disk. */
+const NO_TIME: Distribution = { kind: 'constant', value: 0 };
+
+/** Adds the nodes of a group to the world, in the order of their numbers. */
+export function addNodes(world: World, group: Group, options: GroupOptions): void {
+  const sync = compileDraw(options.disk?.sync ?? NO_TIME);
+  const clock = compileClock(options.clock);
+  const hasModel = group.model !== undefined;
+  group.members.forEach((id, i) => {
+    const name = nodeName(group.name, i + 1);
+    const ctx = new NodeContext(world, id, group.members);
+    world.nodes.push({
+      id,
+      name,
+      group,
+      receive: options.receive,
+      mode: hasModel ? 'down' : 'up',
+      plain: !hasModel,
+      incarnation: 0,
+      state: undefined,
+      ctx,
+      clock: clock(() => world.stream(`clock/${name}`)),
+      disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
+      processes: undefined,
+      edges: new Map(),
+      lastEdge: undefined,
+      stations: undefined,
+      inbox: createInbox(),
+      delay: undefined,
+      failing: [],
+      pausedAt: -0,
+      slowBy: [],
+      slowness: 1,
+      fullSpeed: true,
+      // Doubles from the start, for the reason given in `clock.ts`.
+      worked: -0,
+      workedAt: -0,
+      frozen: [],
+      counters: new Map(),
+      tracked: new Map(),
+      persisted: undefined,
+      taken: { sessions: 0 },
+    });
+    ctx.attach();
+    if (hasModel && options.params !== undefined) ctx.params = options.params(id, name);
+  });
+}
+
+/** Draws a node's clock: two signs, an offset and a drift. */
+function compileClock(spec: GroupOptions['clock']): (stream: () => Stream) => Clock {
+  if (spec === undefined || (isZero(spec.offset) && isZero(spec.drift))) return () => createClock(0, 0);
+  const offset = compileDraw(spec.offset);
+  const drift = quantile(spec.drift);
+  return (stream) => {
+    const draw = stream();
+    const sign = () => (draw() < 0.5 ? -1 : 1);
+    const ahead = sign() * offset.of(draw());
+    return createClock(ahead, sign() * drift(draw()));
+  };
+}
+
+const isZero = (d: Distribution) => d.kind === 'constant' && d.value === 0;

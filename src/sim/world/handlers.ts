@@ -1,0 +1,39 @@
+/** Finds the handler for a message, and the operation that it belongs to. */
+import { cached } from '../../kernel/cached.js';
+import type { Message, Request } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+import type { CompiledHandler, Group } from './node.js';
+
+export const compileHandlers = cached((model: AnyModel): readonly CompiledHandler[] => {
+  const kinds = Object.entries(model.on as Record<string, CompiledHandler['run']>);
+  return kinds.map(([kind, run], id) => ({ kind, id, run: withHooks(model, run) }));
+});
+
+/** Models have few kinds of messages, so a search is faster than a map. */
+export function handlerOf({ handlers }: Group, kind: string): CompiledHandler | undefined {
+  for (let i = 0; i < handlers.length; i++) if (handlers[i]!.kind === kind) return handlers[i];
+  return undefined;
+}
+
+function withHooks({ before, after }: AnyModel, run: CompiledHandler['run']): CompiledHandler['run'] {
+  if (before === undefined && after === undefined) return run;
+  return (state, message, ctx) => {
+    before?.(state, ctx);
+    const process = run(state, message, ctx);
+    after?.(state, ctx);
+    return process;
+  };
+}
+
+/** The operation of a request, or of a message that contains one. */
+export const operationOf = (
+  message: Message & { readonly f?: unknown; readonly request?: { readonly f?: unknown } },
+) => {
+  const f = message.f ?? message.request?.f;
+  return typeof f === 'string' ? f : undefined;
+};
+
+/** The request itself, or the one that a message contains. */
+export function requestOf(message: Message & { readonly request?: Request }): Request | undefined {
+  return message.kind === 'request' ? (message as Request) : message.request;
+}

@@ -1,0 +1,99 @@
+/**
+ * The queue of messages, timers and completions at a node that is paused or delayed.
+ *
+ * A paused node handles nothing; when it resumes, it handles the whole queue at once, before anything new. A delayed
+ * node handles one item at a time, each after a delay, and a pause interrupts the current delay. Everything that
+ * arrives at such a node goes through this queue, so that the order is always kept, even if simultaneous events are
+ * shuffled.
+ */
+
+import { Fifo } from '../../kernel/fifo.js';
+import type { Handle, Kernel } from '../../kernel/kernel.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Draw } from '../../model/params.js';
+import type { Node } from './node.js';
+
+/** A fault that delays a node: each message, timer and completion is handled this much later. */
+export interface DelayBy {
+  readonly by: Draw;
+  /** Number of messages, timers and completions that it delayed. */
+  touched: number;
+}
+
+/** The queue of one node. */
+export interface Inbox {
+  readonly waiting: Fifo<() => void>;
+  /** The current delay, if any, and its end. */
+  step: Handle | undefined;
+  stepEnds: Instant;
+  /** Remaining time of a delay that a pause interrupted, in ns. */
+  left: Duration | undefined;
+}
+
+export const createInbox = (): Inbox => ({
+  waiting: new Fifo(),
+  step: undefined,
+  stepEnds: 0,
+  left: undefined,
+});
+
+/** Maximum length of a queue; a longer one ends the run. */
+export const MAX_WAITING = 100_000;
+
+export class Inboxes {
+  private readonly stepDone: number;
+
+  constructor(
+    private readonly kernel: Kernel,
+    nodes: readonly Node[],
+  ) {
+    this.stepDone = kernel.handler((id) => {
+      const node = nodes[id]!;
+      node.inbox.step = undefined;
+      node.inbox.waiting.shift()?.();
+      this.go(node);
+    });
+    kernel.describe(this.stepDone, {
+      tell: (id) => `${nodes[id]!.name}, which is delayed, takes what came next`,
+    });
+  }
+
+  /** Appends an item. False if the queue is full. */
+  add(node: Node, run: () => void): boolean {
+    const { waiting } = node.inbox;
+    if (waiting.length >= MAX_WAITING) return false;
+    waiting.push(run);
+    if (node.mode === 'up') this.go(node);
+    return true;
+  }
+
+  /** Continues after a pause, or when a delay ends: with the whole queue, or one item. */
+  go({ id, inbox, delay }: Node): void {
+    const { waiting } = inbox;
+    if (delay === undefined) {
+      this.interrupt(inbox);
+      inbox.left = undefined;
+      for (let run = waiting.shift(); run !== undefined; run = waiting.shift()) run();
+    } else if (inbox.step === undefined && waiting.length > 0) {
+      if (inbox.left === undefined) delay.touched++;
+      inbox.stepEnds = this.kernel.now + (inbox.left ?? delay.by());
+      inbox.left = undefined;
+      inbox.step = this.kernel.schedule(inbox.stepEnds, this.stepDone, id, 0, undefined);
+    }
+  }
+
+  /** The node is paused: stores the remaining time of the current delay. */
+  interrupt(inbox: Inbox): void {
+    if (inbox.step === undefined) return;
+    inbox.left = inbox.stepEnds - this.kernel.now;
+    this.kernel.cancel(inbox.step);
+    inbox.step = undefined;
+  }
+
+  /** The node crashed: clears the queue. */
+  clear(inbox: Inbox): void {
+    this.interrupt(inbox);
+    inbox.left = undefined;
+    inbox.waiting.clear();
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * The life cycle of nodes: start, crash, pause and resume, and the effects of faults on them.
+ *
+ * A crash keeps only what is durable. A pause stops the node's own work, while messages, syncs and clocks continue, and
+ * their effects wait for it.
+ */
+import { invariant } from '../../kernel/invariant.js';
+import type { DelayBy } from './inbox.js';
+import { deepCopy, type FailBy, type Mode, type Node } from './node.js';
+import { type SlowBy, setSlowness } from './slowness.js';
+import { track } from './track.js';
+import type { World } from './world.js';
+
+/** Starts or restarts a node. Its model creates the state from what is durable. */
+export function start(world: World, node: Node): void {
+  const { model } = node.group;
+  const { now } = world.kernel;
+  invariant(model !== undefined && node.mode === 'down', 'only a node with a model that is down can start');
+  setMode(node, 'up');
+  node.clock.restart(now);
+  if (node.disk.restart() > 0) world.conditions.befell(node.group.name, 'a record is lost from the disk');
+  if (node.incarnation > 0) world.trace?.mark(node.id, now, 'restart');
+  world.connections?.started(node);
+  world.step(node, () => {
+    if (node.stations === undefined) world.stations.open(node, model.resources?.(node.ctx.params) ?? {});
+    node.state = model.init(deepCopy(node.persisted), node.ctx);
+  });
+}
+
+/**
+ * Drops everything that is not durable. `keep`: share of the disk's pending writes that survive, 0..1. Returns the
+ * number of lost writes.
+ */
+export function crash(world: World, node: Node, keep: number): number {
+  const { now } = world.kernel;
+  invariant(
+    node.mode !== 'down' && node.group.model !== undefined,
+    'only a node with a model can crash, once',
+  );
+  setMode(node, 'down');
+  node.incarnation++;
+  node.ctx.timers.cancelAll();
+  node.processes = undefined;
+  world.connections?.crashed(node);
+  world.callers.crash(node);
+  world.stations.crash(node);
+  world.spans?.crashed(node);
+  world.inboxes.clear(node.inbox);
+  node.frozen.length = 0;
+  const { kept, lost } = node.disk.crash(keep);
+  if (lost > 0) world.conditions.befell(node.group.name, 'a crash loses unsynced writes');
+  if (lost > 0 && kept > 0) world.conditions.befell(node.group.name, 'a crash tears unsynced writes');
+  node.state = undefined;
+  world.asNode(node, () => node.group.monitor?.crashed?.(node.id, now));
+  for (const series of node.tracked.keys()) track(world, node.id, series, 'down');
+  world.trace?.mark(node.id, now, 'crash');
+  return lost;
+}
+
+/** Pauses a node, as SIGSTOP does: it handles nothing, and its servers stand still. */
+export function pause(world: World, node: Node): void {
+  invariant(node.mode === 'up', 'only a node that is up can be paused');
+  setMode(node, 'paused');
+  node.fullSpeed = false;
+  node.pausedAt = world.kernel.now;
+  world.inboxes.interrupt(node.inbox);
+}
+
+/** Resumes a node: it first handles everything that arrived meanwhile, in order. */
+export function resume(world: World, node: Node): void {
+  invariant(node.mode === 'paused', 'only a node that is paused can go on');
+  setMode(node, 'up');
+  node.workedAt += world.kernel.now - node.pausedAt;
+  world.stations.thaw(node);
+  world.inboxes.go(node);
+}
+
+/** Makes the node handle one item at a time, each after a delay. */
+export function delay(node: Node, by: DelayBy): void {
+  node.delay = by;
+  setMode(node, node.mode);
+}
+
+/** Ends the delay; queued items are handled now, in order. */
+export function endDelay(world: World, node: Node): void {
+  node.delay = undefined;
+  setMode(node, node.mode);
+  if (node.mode === 'up') world.inboxes.go(node);
+}
+
+/** Makes the node fail a share of its requests. */
+export function failRequests(node: Node, by: FailBy): void {
+  node.failing.push(by);
+  setMode(node, node.mode);
+}
+
+/** The fault that makes the node fail the request that has just arrived, if any. */
+export function fails({ failing }: Node): FailBy | undefined {
+  const by = failing.find(({ share, draw }) => share === 1 || draw() < share);
+  if (by !== undefined) by.touched++;
+  return by;
+}
+
+/** Ends a fault that makes the node fail requests. */
+export function stopFailing(node: Node, by: FailBy): void {
+  node.failing.splice(node.failing.indexOf(by), 1);
+  setMode(node, node.mode);
+}
+
+/** Slows down all work of the node, including the rest of the current work. */
+export function slowDown(world: World, node: Node, by: SlowBy): void {
+  node.slowBy.push(by);
+  changeSpeed(world, node);
+  for (const station of node.stations ?? []) by.touched += station.occupancy().inService;
+}
+
+/** Ends a fault that slows the node down. */
+export function speedUp(world: World, node: Node, by: SlowBy): void {
+  node.slowBy.splice(node.slowBy.indexOf(by), 1);
+  changeSpeed(world, node);
+}
+
+function changeSpeed(world: World, node: Node): void {
+  setSlowness(node, world.kernel.now);
+  world.stations.changeSpeed(node);
+}
+
+function setMode(node: Node, mode: Mode): void {
+  node.mode = mode;
+  node.plain = mode === 'up' && node.delay === undefined && node.failing.length === 0;
+}

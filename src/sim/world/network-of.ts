@@ -1,0 +1,40 @@
+/** Creates the network of a world, with random streams named after nodes, and sizes of messages. */
+import type { Message } from '../../model/message.js';
+import { handlerOf } from './handlers.js';
+import { type CompiledLink, type LinkRule, Network } from './network.js';
+import type { Node } from './node.js';
+import type { World } from './world.js';
+
+const DEFAULT_BYTES = 256;
+
+/** `deliver`: the event that delivers a message. */
+export function networkOf(
+  world: World,
+  deliver: number,
+  { link, linkRules = [] }: { readonly link: CompiledLink; readonly linkRules?: readonly LinkRule[] },
+): Network {
+  const { kernel, trace, nodes } = world;
+  const port = {
+    kernel,
+    deliver,
+    stream: (node: number, purpose: string) => world.stream(`net/${nodes[node]!.name}/${purpose}`),
+    bytes: (from: number, message: Message) => bytesOf(world, nodes[from]!, message),
+    giveUp: (reason: string) => world.giveUp(reason),
+  };
+  if (trace === undefined) return new Network(port, link, linkRules);
+  return new Network(
+    {
+      ...port,
+      trace: (from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate),
+    },
+    link,
+    linkRules,
+  );
+}
+
+/** The size that the sender's model states for its own messages; a default for all others. */
+function bytesOf(world: World, from: Node, message: Message): number {
+  const { model } = from.group;
+  if (model?.bytes === undefined || handlerOf(from.group, message.kind) === undefined) return DEFAULT_BYTES;
+  return world.asNode(from, () => model.bytes!(message));
+}

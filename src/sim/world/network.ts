@@ -1,0 +1,312 @@
+/**
+ * The network: decides whether and when each message arrives.
+ *
+ * Rules (partitions, holds) come first, and the first that decides wins; then the link's loss, corruption, bandwidth,
+ * latency, order and duplication. Every sender has its own random streams, one per purpose, so that nodes do not affect
+ * each other's draws. Memory per pair of nodes is needed only for links with limited bandwidth or ordered delivery.
+ */
+
+import { cached } from '../../kernel/cached.js';
+import { copyOf, objectList } from '../../kernel/collect.js';
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Stream } from '../../kernel/random.js';
+import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import type { Link } from '../../language/links/link.js';
+import type { Message, NodeId } from '../../model/message.js';
+import { compileDraw, type DrawFactory } from './draw.js';
+import { Sender } from './sender.js';
+
+/** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
+export interface Rule {
+  readonly action: 'drop' | 'hold';
+  /** Without a message: whether it blocks all of them. */
+  blocks(from: NodeId, to: NodeId, message?: Message): boolean;
+  /** Whether it also applies to what a node sends to itself. */
+  readonly hitsOwn?: boolean;
+  /** Number of messages that it dropped or held. */
+  touched: number;
+  readonly held: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[];
+  /** Continues the connections that it holds up. */
+  resumes?: (() => void)[];
+}
+
+/** A link with its latency compiled. */
+export interface CompiledLink extends Omit<Link, 'latency'> {
+  /** The constant latency in ns, or -1 if `latency` draws it. */
+  readonly fixed: number;
+  readonly latency: DrawFactory;
+}
+
+/** A temporary change of links; later ones take precedence. */
+export interface Override {
+  applies(from: NodeId, to: NodeId): boolean;
+  readonly link: Partial<CompiledLink>;
+  touched: number;
+  /** When the last message that it affected arrives. */
+  arrives: Instant;
+}
+
+/** The link for a pair of nodes; `undefined` if the rule does not apply. */
+export type LinkRule = (from: NodeId, to: NodeId) => CompiledLink | undefined;
+
+export type Fate = 'delivered' | 'partition' | 'held' | 'loss' | 'corrupt' | 'down';
+
+export interface NetworkPort {
+  readonly kernel: Kernel;
+  /** Number of the event handler that delivers a message: `(to, from, message)`. */
+  readonly deliver: number;
+  readonly stream: (node: NodeId, purpose: string) => Stream;
+  readonly bytes: (from: NodeId, message: Message) => number;
+  /** Ends the run because a maximum was exceeded. */
+  readonly giveUp: (reason: string) => void;
+  /** Called for every message while a trace is recorded. */
+  readonly trace?:
+    | ((from: NodeId, to: NodeId, message: Message, at: Instant | undefined, fate: Fate) => void)
+    | undefined;
+}
+
+/** Maximum number of messages held by one rule; more end the run. */
+const MAX_HELD = 1_000_000;
+/** Pairs of nodes have the key from * 2^24 + to. */
+const PAIR = 2 ** 24;
+
+export const compileLink = cached(
+  (link: Link): CompiledLink => withChanges({ ...link, ...compileLatency(link.latency) }, {}),
+);
+
+/** Field by field, so that all links share a hidden class. */
+const withChanges = (link: CompiledLink, changes: Partial<CompiledLink>): CompiledLink => ({
+  fixed: changes.fixed ?? link.fixed,
+  latency: changes.latency ?? link.latency,
+  loss: changes.loss ?? link.loss,
+  duplicate: changes.duplicate ?? link.duplicate,
+  corrupt: changes.corrupt ?? link.corrupt,
+  checksum: changes.checksum ?? link.checksum,
+  order: changes.order ?? link.order,
+  bandwidth: changes.bandwidth ?? link.bandwidth,
+});
+
+const inOrder = cached((link: CompiledLink) => withChanges(link, { order: 'fifo' }));
+
+/** Compiles the link properties that a fault changes. */
+export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial<CompiledLink> {
+  return latency === undefined ? rest : { ...rest, ...compileLatency(latency) };
+}
+
+function compileLatency(latency: Link['latency']): Pick<CompiledLink, 'fixed' | 'latency'> {
+  const draw = compileDraw(latency);
+  return { fixed: draw.constant ? draw.of(0) : -1, latency: draw };
+}
+
+/** Whether the link has only a constant latency. */
+const isPlain = ({ fixed, loss, duplicate, corrupt, bandwidth, order }: CompiledLink): boolean =>
+  fixed >= 0 && loss === 0 && duplicate === 0 && corrupt === 0 && bandwidth === Infinity && order === 'any';
+
+export class Network {
+  readonly rules = objectList<Rule>();
+  readonly overrides = objectList<Override>();
+  /** Number of messages sent so far. */
+  sent = 0;
+  private readonly senders = objectList<Sender | undefined>();
+  private readonly linkFree = new Map<number, Instant>();
+  private readonly lastArrival = new Map<number, Instant>();
+  /** The latency of all messages without faults; -1 if it is not constant. */
+  private readonly always: Duration;
+
+  constructor(
+    private readonly port: NetworkPort,
+    private readonly byDefault: CompiledLink,
+    private readonly linkRules: readonly LinkRule[],
+  ) {
+    const plain = linkRules.length === 0 && port.trace === undefined && isPlain(byDefault);
+    this.always = plain ? byDefault.fixed : -1;
+  }
+
+  send(from: NodeId, to: NodeId, message: Message): void {
+    this.sent++;
+    if (this.always >= 0 && this.rules.length === 0 && this.overrides.length === 0) {
+      const { kernel, deliver } = this.port;
+      if (this.always === 0) kernel.postNow(deliver, to, from, message);
+      else kernel.post(kernel.now + this.always, deliver, to, from, message);
+    } else this.pass(from, to, message);
+  }
+
+  private pass(from: NodeId, to: NodeId, message: Message): void {
+    for (let i = 0; i < this.rules.length; i++) {
+      const rule = this.rules[i]!;
+      if (!rule.blocks(from, to, message)) continue;
+      this.block(rule, from, to, message);
+      return;
+    }
+    this.forward(from, to, message);
+  }
+
+  /** Whether a rule has dropped or held this message of a node to itself. */
+  blocksOwn(node: NodeId, message: Message): boolean {
+    const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
+    if (rule !== undefined) this.block(rule, node, node, message);
+    return rule !== undefined;
+  }
+
+  /** Sends over a connection: in order, unaltered and once. Returns whether it is on its way, or the rule that holds it. */
+  sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean | Rule {
+    this.sent++;
+    for (const rule of this.rules) {
+      if (!rule.blocks(from, to, message)) continue;
+      rule.touched++;
+      this.port.trace?.(from, to, message, undefined, rule.action === 'hold' ? 'held' : 'partition');
+      return rule.action === 'hold' && rule;
+    }
+    const link = this.linkOf(from, to);
+    const sender = this.senders[from] ?? this.addSender(from);
+    const loss = link.loss + (1 - link.loss) * link.corrupt;
+    if (mayBeLost && loss > 0 && sender.loses(loss)) {
+      this.port.trace?.(from, to, message, undefined, 'loss');
+      return false;
+    }
+    const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
+    const at = this.carry(inOrder(link), from, to, message, latency);
+    for (const override of this.overrides)
+      if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
+    return true;
+  }
+
+  /** Removes a rule; the messages that it held are sent in their original order. */
+  lift(rule: Rule): void {
+    const at = this.rules.indexOf(rule);
+    if (at >= 0) this.rules.splice(at, 1);
+    for (const { from, to, message } of rule.held.splice(0)) this.pass(from, to, message);
+    for (const resume of rule.resumes?.splice(0) ?? []) resume();
+  }
+
+  private block(rule: Rule, from: NodeId, to: NodeId, message: Message): void {
+    rule.touched++;
+    const holds = rule.action === 'hold';
+    if (holds) {
+      rule.held.push({ from, to, message });
+      if (rule.held.length > MAX_HELD) this.port.giveUp(`a fault held more than ${MAX_HELD} messages`);
+    }
+    this.port.trace?.(from, to, message, undefined, holds ? 'held' : 'partition');
+  }
+
+  private forward(from: NodeId, to: NodeId, message: Message): void {
+    const link = this.linkOf(from, to);
+    const { port } = this;
+    const sender = this.senders[from] ?? this.addSender(from);
+    const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
+    if (link.loss > 0 && sender.loses(link.loss)) {
+      port.trace?.(from, to, message, undefined, 'loss');
+      return;
+    }
+    if (link.corrupt === 0 && link.duplicate === 0 && this.overrides.length === 0)
+      this.carry(link, from, to, message, latency);
+    else this.carryDegraded(link, from, to, message, latency);
+  }
+
+  /** Carries a message over a link that may corrupt or duplicate it, or that a fault may have changed. */
+  private carryDegraded(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+  ): void {
+    const { port } = this;
+    const sender = this.senders[from]!;
+    let carried = message;
+    if (link.corrupt > 0 && sender.corrupt() < link.corrupt) {
+      if (link.checksum) {
+        port.trace?.(from, to, message, undefined, 'corrupt');
+        return;
+      }
+      carried = corrupted(message, sender.corrupt);
+    }
+    const twice = link.duplicate > 0 && sender.duplicate() < link.duplicate;
+    if (twice && message.kind === 'request') carried = Object.assign(copyOf(carried), { twice });
+    const at = this.carry(link, from, to, carried, latency);
+    for (const override of this.overrides)
+      if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
+    if (twice) {
+      const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
+      this.carry(link, from, to, carried, another);
+    }
+  }
+
+  private carry(link: CompiledLink, from: NodeId, to: NodeId, message: Message, latency: Duration): Instant {
+    const { kernel } = this.port;
+    const isFree = link.bandwidth === Infinity && link.order === 'any';
+    const at = isFree ? kernel.now + latency : this.arrivalInTurn(link, from, to, message, latency);
+    this.port.trace?.(from, to, message, at, 'delivered');
+    kernel.post(at, this.port.deliver, to, from, message);
+    return at;
+  }
+
+  /** When a message arrives that may have to wait for earlier ones. */
+  private arrivalInTurn(
+    link: CompiledLink,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    latency: Duration,
+  ): Instant {
+    let at = this.port.kernel.now;
+    if (link.bandwidth !== Number.POSITIVE_INFINITY) {
+      const pair = from * PAIR + to;
+      const start = Math.max(at, this.linkFree.get(pair) ?? 0);
+      at = start + Math.round((this.port.bytes(from, message) / link.bandwidth) * SECOND);
+      this.linkFree.set(pair, at);
+    }
+    at += latency;
+    if (link.order === 'fifo') {
+      // At least a nanosecond apart, so that the order is kept even if simultaneous events are shuffled.
+      const pair = from * PAIR + to;
+      at = Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1);
+      this.lastArrival.set(pair, at);
+    }
+    return at;
+  }
+
+  private linkOf(from: NodeId, to: NodeId): CompiledLink {
+    let link = this.byDefault;
+    for (let i = 0; i < this.linkRules.length; i++) {
+      const own = this.linkRules[i]!(from, to);
+      if (own !== undefined) {
+        link = own;
+        break;
+      }
+    }
+    for (let i = 0; i < this.overrides.length; i++) {
+      const override = this.overrides[i]!;
+      if (!override.applies(from, to)) continue;
+      override.touched++;
+      link = withChanges(link, override.link);
+    }
+    return link;
+  }
+
+  private addSender(from: NodeId): Sender {
+    const sender = new Sender((purpose) => this.port.stream(from, purpose));
+    while (this.senders.length <= from) this.senders.push(undefined);
+    this.senders[from] = sender;
+    return sender;
+  }
+}
+
+/**
+ * A copy of the message with one of its numbers, strings or booleans changed; unchanged if it has none. Sender and kind
+ * are never changed.
+ */
+function corrupted(message: Message, draw: Stream): Message {
+  const fields = Object.entries(message).filter(
+    ([key, value]) =>
+      key !== 'kind' && key !== 'from' && ['number', 'string', 'boolean'].includes(typeof value),
+  );
+  if (fields.length === 0) return message;
+  const [key, value] = fields[Math.floor(draw() * fields.length)]!;
+  return { ...message, [key]: altered(value, draw) };
+}
+
+function altered(value: unknown, draw: Stream): unknown {
+  if (typeof value === 'number') return value + 1 + Math.floor(draw() * 8);
+  return typeof value === 'boolean' ? !value : `${String(value)}\u0000`;
+}

@@ -1,0 +1,69 @@
+/** The timers of one node: one for each kind of message. */
+import { objectList } from '../../kernel/collect.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Message, NodeId } from '../../model/message.js';
+import { signed } from './signed.js';
+import type { World } from './world.js';
+
+interface NamedTimer {
+  readonly kind: string;
+  readonly timer: number;
+  message: Message;
+  /** Number of times the timer was set or cancelled, to detect a firing that became obsolete during a pause. */
+  epoch: number;
+}
+
+export class NodeTimers {
+  private readonly timers = objectList<NamedTimer>();
+
+  constructor(
+    private readonly world: World,
+    private readonly self: NodeId,
+  ) {}
+
+  set(message: Message, after: Duration): void {
+    const timer = this.timerOf(message.kind) ?? this.addTimer(message);
+    timer.message = message;
+    timer.epoch++;
+    this.world.armTimer(this.self, timer.timer, after);
+  }
+
+  cancel(kind: string): void {
+    const timer = this.timerOf(kind);
+    if (timer === undefined) return;
+    timer.epoch++;
+    this.world.kernel.cancelTimer(timer.timer);
+  }
+
+  private timerOf(kind: string): NamedTimer | undefined {
+    const { timers } = this;
+    for (let i = 0; i < timers.length; i++) if (timers[i]!.kind === kind) return timers[i];
+    return undefined;
+  }
+
+  private addTimer(message: Message): NamedTimer {
+    const timer = {
+      kind: message.kind,
+      timer: this.world.addTimer(this.self, this.timers.length),
+      message,
+      epoch: 0,
+    };
+    this.timers.push(timer);
+    return timer;
+  }
+
+  /** The message of the timer that fires. */
+  message(index: number): Message {
+    return signed(this.timers[index]!.message, this.self);
+  }
+
+  /** Changes when the timer is set or cancelled. */
+  epoch(index: number): number {
+    return this.timers[index]!.epoch;
+  }
+
+  /** Cancels all timers after a crash. */
+  cancelAll(): void {
+    for (const { timer } of this.timers) this.world.kernel.cancelTimer(timer);
+  }
+}

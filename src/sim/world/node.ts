@@ -1,0 +1,137 @@
+/**
+ * The data of a node: its model, state, incarnation, and everything that a crash clears.
+ *
+ * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
+ */
+
+import { invariant } from '../../kernel/invariant.js';
+import type { Stream } from '../../kernel/random.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { InjectedResponse } from '../../model/http.js';
+import type { Failure, Message, NodeId } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Monitor } from '../../model/monitor.js';
+import type { Callee, Policy } from '../../model/policy.js';
+import type { Edge } from '../calls/edge.js';
+import type { Clock } from './clock.js';
+import type { NodeContext } from './context.js';
+import type { NodeDisk } from './disk.js';
+import type { DelayBy, Inbox } from './inbox.js';
+import type { Processes } from './processes.js';
+import type { Job } from './resource/job.js';
+import type { Station } from './resource/station.js';
+import type { SlowBy } from './slowness.js';
+
+/** Nodes with the same name and model, numbered from 1: `db/1`, `db/2`, … */
+export interface Group {
+  readonly name: string;
+  readonly members: readonly NodeId[];
+  /** `undefined` for clients, which the workload controls. */
+  readonly model: AnyModel | undefined;
+  readonly handlers: CompiledHandler[];
+  /** Whether its resources measure each operation separately. */
+  readonly hasClasses: boolean;
+  // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's state
+  readonly monitor: Monitor<any> | undefined;
+  /** How often each rule of the model was checked. */
+  readonly judged: Readonly<Record<string, number>>;
+  /** Effect of a crash on unsynced writes, unless the fault overrides it. */
+  readonly onCrash: 'lose' | 'tear';
+  /** Call policies of its nodes by callee, as stated in the file. */
+  readonly calls: Readonly<Record<string, Partial<Policy>>>;
+}
+
+/** A model's handler, with its index, which enters the digest. */
+export interface CompiledHandler {
+  readonly kind: string;
+  readonly id: number;
+  readonly run: (state: unknown, message: Message, ctx: NodeContext) => unknown;
+}
+
+/** Receives the messages of a node without a model. */
+export type Receiver = (from: NodeId, message: Message, self: NodeId) => void;
+
+export type Mode = 'up' | 'paused' | 'down';
+
+export interface Node {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly group: Group;
+  readonly receive: Receiver | undefined;
+  mode: Mode;
+  /** Whether messages can be handled directly: the node is up, not delayed, and fails no requests. */
+  plain: boolean;
+  /** Number of crashes, to ignore events of earlier incarnations. */
+  incarnation: number;
+  state: unknown;
+  readonly ctx: NodeContext;
+  readonly clock: Clock;
+  readonly disk: NodeDisk;
+  processes: Processes | undefined;
+  /** State for calls, by callee. */
+  readonly edges: Map<Callee, Edge>;
+  /** The edge used last, to save the look-up. */
+  lastEdge: Edge | undefined;
+  /** Its resources, from its first start on; a crash empties them. */
+  stations: readonly Station[] | undefined;
+  /** Events that arrived while it was paused or delayed. */
+  readonly inbox: Inbox;
+  delay: DelayBy | undefined;
+  /** Active faults that make it fail requests. */
+  readonly failing: FailBy[];
+  /** Active faults `respond`, in the order in which they began. */
+  responding?: readonly { readonly response: InjectedResponse; touched: number }[];
+  pausedAt: Instant;
+  /** Active faults that slow it down, and their combined factor. */
+  readonly slowBy: SlowBy[];
+  slowness: number;
+  /** Whether it was never paused or slow, so that its work time is virtual time. */
+  fullSpeed: boolean;
+  /** Its work time at `workedAt`; see `slowness.ts`. */
+  worked: Duration;
+  workedAt: Instant;
+  /** Jobs whose events came during a pause. */
+  readonly frozen: Job[];
+  readonly counters: Map<string, number>;
+  readonly tracked: Map<string, number | string>;
+  /** The last value passed to `ctx.persist`. */
+  persisted: unknown;
+  /** Number of sessions that it has opened itself; not reset by a crash. */
+  readonly taken: { sessions: number };
+}
+
+/** A fault that makes a node fail requests. */
+export interface FailBy {
+  readonly error: string;
+  readonly failure: Failure;
+  /** Share of requests, 0..1. */
+  readonly share: number;
+  readonly draw: Stream;
+  /** Number of requests that it failed. */
+  touched: number;
+}
+
+/** The name of a node, from its group and its number from 1. */
+export const nodeName = (group: string, number: number): string => `${group}/${number}`;
+
+const MAX_NODES = 2 ** 24;
+
+/** Number of the n-th session that a node opens itself. Negative, to differ from the clients' sessions. */
+export const ownSession = (node: NodeId, n: number): number => -1 - (n * MAX_NODES + node);
+
+/** Freezes a value recursively, so that changes to it throw. */
+export function deepFreeze<T>(value: T): T {
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
+  Object.freeze(value);
+  for (const part of Object.values(value)) deepFreeze(part);
+  return value;
+}
+
+/** A deep copy of a JSON-shaped value. */
+export function deepCopy<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(deepCopy) as T;
+  const proto: unknown = Object.getPrototypeOf(value);
+  invariant(proto === Object.prototype || proto === null, 'what is persisted is JSON-shaped');
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, deepCopy(part)])) as T;
+}

@@ -1,0 +1,46 @@
+/** What the world reports to an observer, which must not change anything. Implemented in `src/sim/spans`. */
+
+import type { Message, NodeId, Request } from '../../model/message.js';
+import type { Edge } from '../calls/edge.js';
+import type { CallObserver } from '../calls/observer.js';
+import type { Node } from './node.js';
+import type { Job } from './resource/job.js';
+
+export interface Observer {
+  readonly calls: CallObserver & {
+    /** A client dropped an operation, because too many were in progress. */
+    shed(edge: Edge, f: string): void;
+  };
+  readonly requests: RequestObserver;
+  /** The observer of one resource of a node. */
+  /** `servers` is 0 for a model's own queue, whose jobs all wait. */
+  station(node: Node, resource: string, servers: number): JobObserver;
+  crashed(node: Node): void;
+}
+
+export interface RequestObserver {
+  /** Any message; a reply, or a request that is passed on, ends the sender's work on it. */
+  sent(from: NodeId, to: NodeId, message: Message): void;
+  /** Any message that reaches a node that is down, paused, delayed or failing. */
+  held(node: Node, message: Message): void;
+  /** The node's handler gets a request. */
+  received(node: Node, request: Request): void;
+  /** The node's next job is for this request, if the model says so. */
+  serves(node: Node, request: Request | undefined): void;
+  /** See `ctx.waiting`. */
+  waiting(node: Node, id: number, what: string | undefined): void;
+  cancelled(node: Node, id: number): void;
+}
+
+/** Follows messages through brokers. Implemented in `deliveries.ts`. */
+export interface DeliveryObserver extends Pick<RequestObserver, 'sent' | 'received'> {
+  dropped(node: Node, id: number, why: string, subscription: number | undefined): void;
+}
+
+export interface JobObserver {
+  /** A job begins to wait: on arrival, or because it was preempted. */
+  waits(job: Job): void;
+  began(job: Job): void;
+  /** `why`: the reason if it leaves without being served. */
+  left(job: Job, why: string | undefined): void;
+}

@@ -1,0 +1,28 @@
+/** What a world is made from, and who observes it. */
+import type { EventQueue } from '../../kernel/queue.js';
+import type { EventWatch } from '../../kernel/watched.js';
+import type { CompiledLink, LinkRule } from './network.js';
+import type { Observer } from './observer.js';
+import type { WatchFor } from './resource/watch.js';
+import type { Trace } from './trace.js';
+import type { World } from './world.js';
+
+export interface WorldOptions {
+  readonly seed: string;
+  readonly queue: EventQueue;
+  readonly link: CompiledLink;
+  readonly linkRules?: readonly LinkRule[];
+  /** Disabled only in benchmarks. */
+  readonly digest?: boolean;
+  /** Freezes every message and disk record, to detect models that modify them. Slow; used in tests. */
+  readonly freeze?: boolean;
+  /** Runs simultaneous events in a random order, drawn from the seed. */
+  readonly shuffleTies?: boolean;
+  readonly trace?: Trace | undefined;
+  readonly onEvent?: EventWatch | undefined;
+  readonly spans?: ((world: World) => Observer) | undefined;
+  /** Observes stations; not observed if omitted. */
+  readonly watch?: WatchFor | undefined;
+  /** Whether jobs without a class are measured by the operation that they belong to. */
+  readonly byOperation?: boolean;
+}

@@ -1,0 +1,356 @@
+/**
+ * The generator processes of one incarnation of a node.
+ *
+ * Resumes a process when the event that it waits for occurs. A crash drops all processes. Calls of a process are made
+ * on behalf of the request that it handles, see `calls/identity.ts`.
+ */
+
+import { invariant } from '../../kernel/invariant.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Ticket, WorkOptions } from '../../model/context.js';
+import { type CallResult, doubt, type Relayed, type Request } from '../../model/message.js';
+import type { Call, Process, Resumed, Wait } from '../../model/process.js';
+import { hashOf, type Identity, mix, stepOf } from '../calls/identity.js';
+import type { Answer, Operation } from '../calls/operation.js';
+
+export interface ProcessPort {
+  /** Tells an observer which request the next job is for. */
+  readonly serves?: ((request: Request | undefined) => void) | undefined;
+  /** Calls `run` after a time on the node's clock, unless the node has crashed. */
+  readonly later: (after: Duration, run: () => void) => void;
+  /** Makes a call on behalf of a request, or of none. */
+  readonly ask: (
+    call: Call,
+    identity: Identity,
+    request: Request | undefined,
+    answered: (answer: Answer) => void,
+  ) => Operation;
+  readonly abandon: (operation: Operation) => void;
+  /** Queues a job at a resource; `started` runs when its service begins, `done` when it ends. Like `ctx.serve`. */
+  readonly serve: (
+    resource: string,
+    work: Duration,
+    done: (() => void) | undefined,
+    options: WorkOptions | undefined,
+    started?: () => void,
+  ) => Ticket | undefined;
+  readonly release: (resource: string, ticket: Ticket) => void;
+  /** Work on a request has begun. */
+  readonly begun: (request: Request) => void;
+  /** Registers how to stop the work if the request is cancelled. */
+  readonly mayStop: (request: Request, stop: () => void) => void;
+  /** A number for the callee's node group, to derive identities. */
+  readonly step: (call: Call) => number;
+  /** Opens a new session. */
+  readonly nextSession: () => number;
+}
+
+const MAX_PROCESSES = 1_000_000;
+
+interface Running {
+  readonly process: Process<unknown>;
+  /** The request that it handles. */
+  readonly request: Request | undefined;
+  /** The operation under which its jobs are measured, if required. */
+  readonly operation: string | undefined;
+  /** Distinguishes concurrent processes for the same request; 0 for the first one. */
+  readonly branch: number;
+  /** Receives the result. */
+  readonly ended: ((result: unknown) => void) | undefined;
+  /** What to release when it is stopped; `undefined` if it cannot be stopped. */
+  readonly held: Held | undefined;
+  /** Number of calls so far by callee, to derive identities. The first call needs no map. */
+  firstStep: number | undefined;
+  steps: Map<number, number> | undefined;
+  /** Number of concurrent processes that it has started. */
+  branches: number;
+  over: boolean;
+}
+
+interface Held {
+  /** Processes to stop together with it. */
+  readonly inner: Running[];
+  readonly operations: Operation[];
+  readonly tickets: { readonly resource: string; readonly ticket: Ticket }[];
+}
+
+/** A session as clients have them: one call at a time, and not reused after an unknown outcome. */
+interface Session {
+  readonly number: number;
+  sequence: number;
+}
+
+export class Processes {
+  private running = 0;
+  private readonly freeSessions: Session[] = [];
+  /** Processes that wait for the result of shared work, by key. */
+  private readonly shared = new Map<string, Running[]>();
+
+  constructor(private readonly port: ProcessPort) {}
+
+  /** Runs a process until it waits for the first time. */
+  start(process: Process, request: Request | undefined, operation: string | undefined): void {
+    const canStop = request?.revocable !== undefined;
+    const running = this.add({ process, request, operation, branch: 0, ended: undefined, canStop });
+    if (canStop) this.port.mayStop(request, () => this.stop(running));
+    this.resume(running, undefined);
+  }
+
+  private add({
+    process,
+    request,
+    operation,
+    branch,
+    ended,
+    canStop,
+  }: Pick<Running, 'process' | 'request' | 'operation' | 'branch' | 'ended'> & {
+    readonly canStop: boolean;
+  }): Running {
+    this.running++;
+    invariant(this.running <= MAX_PROCESSES, 'more than a million processes on one node');
+    // Written without a spread, because it may run for each call.
+    return {
+      process,
+      request,
+      operation,
+      branch,
+      ended,
+      held: canStop ? { inner: [], operations: [], tickets: [] } : undefined,
+      firstStep: undefined,
+      steps: undefined,
+      branches: 0,
+      over: false,
+    };
+  }
+
+  private resume(running: Running, value: Resumed): void {
+    if (running.over) return;
+    const step = running.process.next(value);
+    if (step.done === true) {
+      this.end(running);
+      running.ended?.(step.value);
+    } else this.wait(running, step.value);
+  }
+
+  private end(running: Running): void {
+    running.over = true;
+    this.running--;
+  }
+
+  /** Its request was cancelled: stops waiting and releases everything that it holds. */
+  private stop(running: Running): void {
+    if (running.over) return;
+    running.process.return(undefined);
+    this.end(running);
+    if (running.held === undefined) return;
+    const { inner, operations, tickets } = running.held;
+    for (const each of inner) this.stop(each);
+    for (const operation of operations) if (!operation.over) this.port.abandon(operation);
+    for (const { resource, ticket } of tickets) this.port.release(resource, ticket);
+  }
+
+  private wait(running: Running, wait: Wait): void {
+    switch (wait.kind) {
+      case 'sleep':
+        this.port.later(wait.duration, () => this.resume(running, undefined));
+        return;
+      case 'serve':
+        this.serve(running, wait.resource, wait.duration, wait.options);
+        return;
+      case 'acquire':
+        this.acquire(running, wait.resource, wait.options);
+        return;
+      case 'call':
+        this.call(running, wait);
+        return;
+      case 'relay':
+        this.relay(running, wait, wait.ask);
+        return;
+      case 'calls':
+        this.makeCalls(running, wait.calls, wait.need);
+        return;
+      case 'together':
+        this.together(running, wait.work, wait.need);
+        return;
+      case 'share':
+        this.share(running, wait.key, wait.work);
+    }
+  }
+
+  private serve(
+    running: Running,
+    resource: string,
+    duration: Duration,
+    options: WorkOptions | undefined,
+  ): void {
+    const all = this.optionsOf(running, options);
+    const done = (how?: 'shed') => this.resume(running, how !== 'shed');
+    this.port.serves?.(running.request);
+    const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
+    // Resumes in an event of its own, because a process must never run inside another one's step.
+    if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
+    else running.held?.tickets.push({ resource, ticket });
+  }
+
+  private acquire(running: Running, resource: string, options: WorkOptions | undefined): void {
+    const onStart = this.onStart(running);
+    const all = this.optionsOf(running, options);
+    this.port.serves?.(running.request);
+    const ticket = this.port.serve(resource, Number.POSITIVE_INFINITY, undefined, all, (how?: 'shed') => {
+      if (how === 'shed') return this.resume(running, undefined);
+      onStart?.();
+      this.resume(running, ticket);
+    });
+    if (ticket === undefined) this.port.later(0, () => this.resume(running, undefined));
+    else running.held?.tickets.push({ resource, ticket });
+  }
+
+  private onStart({ request }: Running): (() => void) | undefined {
+    return request?.revocable === 'on-start' ? () => this.port.begun(request) : undefined;
+  }
+
+  private optionsOf(
+    { operation, request }: Running,
+    given: WorkOptions | undefined,
+  ): WorkOptions | undefined {
+    const priority = request?.priority;
+    if (operation === undefined && priority === undefined) return given;
+    if (given === undefined && priority === undefined) return { class: operation! };
+    return {
+      ...(operation !== undefined && { class: operation }),
+      ...(priority !== undefined && { priority }),
+      ...given,
+    };
+  }
+
+  // ---- calls
+
+  private call(running: Running, call: Call): void {
+    const operation = this.makeCall(running, call, (answer) => this.resume(running, resultOf(answer)));
+    running.held?.operations.push(operation);
+  }
+
+  private relay(running: Running, call: Call, request: Request): void {
+    const operation = this.port.ask(call, request, request, (answer) =>
+      this.resume(running, relayedOf(answer)),
+    );
+    operation.relayed = true;
+    running.held?.operations.push(operation);
+  }
+
+  private makeCalls(running: Running, calls: readonly Call[], need: number | undefined): void {
+    const operations: Operation[] = [];
+    const came = this.gather(running, calls.length, need, () => {
+      for (const other of operations) if (!other.over) this.port.abandon(other);
+    });
+    for (const [i, call] of calls.entries())
+      operations.push(this.makeCall(running, call, (answer) => came(i, resultOf(answer))));
+    running.held?.operations.push(...operations);
+  }
+
+  /** Collects several results, and continues when `need` of them are `ok`, or no longer can be. */
+  private gather(
+    running: Running,
+    size: number,
+    need: number | undefined,
+    giveUp: () => void,
+  ): (i: number, result: CallResult) => void {
+    const results = new Array<CallResult>(size).fill(UNDER_WAY);
+    let open = size;
+    let missing = need ?? 0;
+    if (size === 0) this.port.later(0, () => this.resume(running, results));
+    return (i, result) => {
+      if (open === 0) return;
+      results[i] = result;
+      open--;
+      if (result.ok) missing--;
+      if (open > 0 && (need === undefined || (missing > 0 && open >= missing))) return;
+      open = 0;
+      giveUp();
+      this.resume(running, results);
+    };
+  }
+
+  private makeCall(running: Running, call: Call, answered: (answer: Answer) => void): Operation {
+    const { request } = running;
+    if (request !== undefined)
+      return this.port.ask(call, this.identityOf(running, request, call), request, answered);
+    const session = this.freeSessions.pop() ?? { number: this.port.nextSession(), sequence: 0 };
+    const sequence = ++session.sequence;
+    const identity = { session: session.number, sequence, dice: mix(session.number, sequence) };
+    return this.port.ask(call, identity, undefined, (answer) => {
+      if (answer.status !== 'unknown') this.freeSessions.push(session);
+      answered(answer);
+    });
+  }
+
+  /** The identity of a call, from the callee and the number of earlier calls to it. */
+  private identityOf(running: Running, request: Request, call: Call): Identity {
+    const asked = mix(this.port.step(call), hashOf(call.ask.f));
+    const step = running.branch === 0 ? asked : mix(running.branch, asked);
+    if (running.firstStep === undefined) {
+      running.firstStep = step;
+      return stepOf(request, step, 1);
+    }
+    running.steps ??= new Map<number, number>().set(running.firstStep, 1);
+    const round = (running.steps.get(step) ?? 0) + 1;
+    running.steps.set(step, round);
+    return stepOf(request, step, round);
+  }
+
+  // ---- several processes
+
+  private together(running: Running, work: readonly Process<CallResult>[], need: number | undefined): void {
+    const { request, operation } = running;
+    const canStop = running.held !== undefined || need !== undefined;
+    const all: Running[] = [];
+    const came = this.gather(running, work.length, need, () => {
+      for (const one of all) this.stop(one);
+    });
+    for (const [i, process] of work.entries()) {
+      const branch = mix(running.branch, ++running.branches);
+      const ended = (result: unknown) => came(i, result as CallResult);
+      const one = this.add({ process, request, operation, branch, ended, canStop });
+      all.push(one);
+      this.port.later(0, () => this.resume(one, undefined));
+    }
+    running.held?.inner.push(...all);
+  }
+
+  private share(running: Running, key: string, work: () => Process<unknown>): void {
+    const waiting = this.shared.get(key);
+    if (waiting !== undefined) {
+      waiting.push(running);
+      return;
+    }
+    const all = [running];
+    this.shared.set(key, all);
+    const finish = (result: unknown) => {
+      this.shared.delete(key);
+      for (const each of all) this.resume(each, result);
+    };
+    // Shared work belongs to no single request.
+    const process = (function* (): Process {
+      finish(yield* work());
+    })();
+    this.start(process, undefined, running.operation);
+  }
+}
+
+/** The result of a call that was still in progress. */
+const UNDER_WAY: CallResult = { ok: false, status: 'unknown', error: doubt('still under way') };
+
+function resultOf({ status, value, error = status, degraded }: Answer): CallResult {
+  if (status === 'ok') return { ok: true, value, degraded: degraded === true };
+  if (status === 'unknown') return { ok: false, status, error: doubt(error) };
+  return { ok: false, status: status === 'no' ? status : 'failed', error };
+}
+
+function relayedOf(answer: Answer): Relayed {
+  const timedOut = answer.status === 'unknown' && answer.from === undefined;
+  const kind = answer.failure?.kind;
+  const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
+  if (broken !== undefined) return { ...resultOf(answer), broken };
+  const { failure, http } = answer;
+  return (failure ?? http) === undefined ? resultOf(answer) : { ...resultOf(answer), failure, http };
+}

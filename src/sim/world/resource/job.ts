@@ -1,0 +1,131 @@
+/**
+ * The jobs at one resource, and the tickets that identify them.
+ *
+ * Job records are reused to avoid allocations. A ticket combines the record's number with the number of its uses, so
+ * that old tickets match nothing.
+ */
+import { invariant } from '../../../kernel/invariant.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
+import type { Ticket } from '../../../model/context.js';
+import type { Message } from '../../../model/message.js';
+import type { Entry } from './entry.js';
+import type { Station } from './station.js';
+
+/** A message to the node itself, or a function that resumes a process. */
+export type Done = Message | ((how?: 'shed') => void);
+
+export const FREE = 0;
+export const WAITING = 1;
+export const SERVING = 2;
+/** The job found the queue full and will retry. */
+export const AWAY = 3;
+
+/** Slots have 25 bits, as many as events can be pending; 28 bits are left for the number of uses. */
+const MAX_JOBS = 2 ** 25;
+const MAX_USES = 2 ** 28;
+
+/** A class, so that its numbers are unboxed fields. */
+export class Job {
+  phase = FREE;
+  uses = 0;
+  done: Done | undefined = undefined;
+  /** Called or delivered when its service begins. */
+  started: Done | undefined = undefined;
+  /** Whether it has one of these three options. */
+  fitted = false;
+  class: string | undefined = undefined;
+  priority = 0;
+  gaveUp: Message | undefined = undefined;
+  /** Number of the arrival, if the order matters. */
+  order = 0;
+  arrivedAt: Instant = 0;
+  /** Its total work. */
+  work: Duration = 0;
+  /** Its remaining work, at the time when its service last began or stopped. */
+  left: Duration = 0;
+  /** When its current service period began. */
+  begunAt: Instant = 0;
+  /** Total time of its completed service periods. */
+  served: Duration = 0;
+  /** Its pending event: the end of its service or of its patience. */
+  event = NONE;
+  /** For servers with an event for each job: when it is complete, in work time. */
+  ends: Duration = 0;
+  /** Whether all servers were busy when it arrived. */
+  delayed = false;
+  /** Whether it arrived after the warm-up. */
+  counted = false;
+  /** Time window of its arrival. */
+  window = 0;
+  /** Neighbours in a queue that is a linked list. */
+  before: Job | undefined = undefined;
+  behind: Job | undefined = undefined;
+  nextFree: Job | undefined = undefined;
+  /** Index in a queue that is an array. */
+  place = 0;
+  /** Entry in a heap. */
+  entry: Entry | undefined = undefined;
+
+  constructor(
+    readonly station: Station,
+    readonly slot: number,
+  ) {}
+
+  get ticket(): Ticket {
+    return this.uses * MAX_JOBS + this.slot + 1;
+  }
+}
+
+/** No pending event. */
+export const NONE = -1;
+
+export class Jobs {
+  private readonly all: Job[] = [];
+  private free: Job | undefined = undefined;
+
+  constructor(private readonly station: Station) {}
+
+  take(): Job {
+    const job = this.free ?? this.make();
+    this.free = job.nextFree;
+    return job;
+  }
+
+  private make(): Job {
+    invariant(this.all.length < MAX_JOBS, 'more than 2^25 jobs at one resource');
+    const job = new Job(this.station, this.all.length);
+    this.all.push(job);
+    return job;
+  }
+
+  /** Releases a job; its ticket becomes invalid. */
+  give(job: Job): void {
+    invariant(job.phase !== FREE, 'a job leaves once');
+    job.phase = FREE;
+    job.uses = (job.uses + 1) & (MAX_USES - 1);
+    job.event = NONE;
+    job.done = undefined;
+    if (job.fitted) strip(job);
+    job.nextFree = this.free;
+    this.free = job;
+  }
+
+  /** The job of a ticket, if it is still there. */
+  find(ticket: Ticket): Job | undefined {
+    const slot = (ticket - 1) & (MAX_JOBS - 1);
+    const job = this.all[slot];
+    return job !== undefined && job.phase !== FREE && job.ticket === ticket ? job : undefined;
+  }
+
+  /** All jobs, in the order of their slots. */
+  present(): readonly Job[] {
+    return this.all.filter(({ phase }) => phase !== FREE);
+  }
+}
+
+function strip(job: Job): void {
+  job.fitted = false;
+  job.class = undefined;
+  job.priority = 0;
+  job.gaveUp = undefined;
+}

@@ -1,0 +1,86 @@
+/** A queue with overload control, around an ordinary one: adaptive LIFO, CoDel, shedding by priority. */
+import type { Kernel } from '../../../kernel/kernel.js';
+import type { Overload } from '../../../model/model.js';
+import { Codel } from './codel.js';
+import { byPriority, byWork, Entries, type Entry, reversed } from './entry.js';
+import type { Done, Job } from './job.js';
+import type { Line } from './line.js';
+
+export class ControlledLine implements Line {
+  /** The `work` of these entries is the instant at which the job joined the queue. */
+  private readonly entries = new Map<Job, Entry>();
+  private readonly oldest = new Entries(byWork);
+  private readonly newest = new Entries(reversed(byWork));
+  private readonly leastUrgent = new Entries(reversed(byPriority));
+  private readonly heaps = [this.oldest, this.newest, this.leastUrgent];
+  private codel: Codel | undefined;
+  private order = 0;
+
+  constructor(
+    private readonly line: Line,
+    private readonly overload: Overload,
+    private readonly kernel: Kernel,
+  ) {
+    this.clear();
+  }
+
+  push(job: Job): void {
+    const entry = { job, priority: job.priority, work: this.kernel.now, order: this.order++ };
+    this.entries.set(job, entry);
+    for (const heap of this.heaps) heap.push(entry);
+    this.line.push(job);
+  }
+
+  next(): Job | undefined {
+    this.codel?.control(
+      this.kernel.now,
+      () => (this.entries.size > 2 ? this.longestWait() : 0),
+      () => shed(this.oldest.peek()!.job!),
+    );
+    if (this.entries.size === 0) return undefined;
+    const isLifo = this.longestWait() > (this.overload.lifoAfter ?? Infinity);
+    const job = isLifo ? this.newest.peek()!.job! : this.line.next()!;
+    if (isLifo) this.line.leave(job);
+    this.forget(job);
+    return job;
+  }
+
+  makeRoom(priority = 0): boolean {
+    const last = this.leastUrgent.peek();
+    if (!this.overload.byPriority || last === undefined || last.priority <= priority) return false;
+    shed(last.job!);
+    return true;
+  }
+
+  leave(job: Job): void {
+    this.line.leave(job);
+    this.forget(job);
+  }
+
+  clear(): void {
+    const { codel } = this.overload;
+    for (const each of [this.line, this.entries, ...this.heaps]) each.clear();
+    this.codel = codel && new Codel(codel.target, codel.interval);
+  }
+
+  jobs(): readonly Job[] {
+    return this.line.jobs();
+  }
+
+  private longestWait(): number {
+    return this.kernel.now - this.oldest.peek()!.work;
+  }
+
+  private forget(job: Job): void {
+    this.entries.get(job)!.job = undefined;
+    this.entries.delete(job);
+    for (const heap of this.heaps) heap.died();
+  }
+}
+
+/** A handler gets its `gaveUp`. A process is resumed through the function that it waits for. */
+function shed(job: Job): void {
+  const resume = job.done ?? job.started;
+  const notice: Done | undefined = typeof resume === 'function' ? () => resume('shed') : job.gaveUp;
+  job.station.shed(job, notice);
+}

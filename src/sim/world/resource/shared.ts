@@ -1,0 +1,162 @@
+/**
+ * Servers with variable speed or preemption, such as processor sharing.
+ *
+ * All jobs in service have the same rate, so a single number describes their progress: the work attained by a job that
+ * has been there all the time. A job with `left` remaining work completes when that number has grown by `left`,
+ * whatever the rate was (virtual time, as in weighted fair queueing: Demers, Keshav and Shenker, SIGCOMM 1989). So an
+ * event costs O(log n), and a single timer is set for the next completion.
+ *
+ * Completions are rounded to whole ns, which changes the work of the completing job by at most half a nanosecond of its
+ * share, and that of others not at all. At full speed, all numbers are whole.
+ */
+import { invariant } from '../../../kernel/invariant.js';
+import type { Duration } from '../../../kernel/time.js';
+import type { Discipline, Resource } from '../../../model/model.js';
+import type { Node } from '../node.js';
+import { lengthOfWork, workTime } from '../slowness.js';
+import { byPriority, byWork, Entries, type Entry, entryOf, reversed } from './entry.js';
+import type { Job } from './job.js';
+import type { Servers } from './servers.js';
+import type { StationPort } from './station.js';
+
+/** The attained work is reset to 0 at this value, to keep its precision below 2^-20 ns. */
+const REBASE_AT = 4_294_967_296;
+
+export class SharedServers implements Servers {
+  private attained = 0;
+  /** The node's work time of the last update. */
+  private at: Duration = 0;
+  /** Work per ns for each job in service. */
+  private rate = 0;
+  private readonly departures = new Entries(byWork);
+  /** Jobs by priority, lowest first; `undefined` without preemption. */
+  private readonly weakest: Entries | undefined;
+  private readonly timer: number;
+
+  constructor(
+    private readonly port: StationPort,
+    private readonly node: Node,
+    index: number,
+    private readonly spec: Resource,
+    private readonly discipline: Discipline,
+  ) {
+    this.timer = port.kernel.timer(port.event, node.id, index);
+    if (discipline === 'preemptive') this.weakest = new Entries(reversed(byPriority));
+    if (discipline === 'srpt') this.weakest = new Entries(reversed(byWork));
+  }
+
+  begin(job: Job): void {
+    this.progress();
+    const entry = entryOf(job, this.attained + job.left);
+    job.entry = entry;
+    this.departures.push(entry);
+    this.weakest?.push(entry);
+    this.change();
+  }
+
+  weaker(job: Job): Job | undefined {
+    const last = this.weakest?.peek();
+    if (last === undefined) return undefined;
+    this.progress();
+    const left = last.work - this.attained;
+    if (left <= 0) return undefined; // complete, and leaves at this instant
+    const urgent = this.discipline === 'srpt' ? job.left < left : job.priority < last.priority;
+    return urgent ? last.job : undefined;
+  }
+
+  stop(job: Job): void {
+    this.progress();
+    job.left = Math.max(0, job.entry!.work - this.attained);
+    this.remove(job);
+    this.change();
+  }
+
+  timerUp(): Job | undefined {
+    if (this.node.mode === 'paused') return undefined;
+    this.progress();
+    const job = this.departures.peek()?.job;
+    invariant(job !== undefined, 'the timer of the servers is set for a job in service');
+    this.remove(job);
+    this.change();
+    return job;
+  }
+
+  thaw(): void {
+    this.arm();
+  }
+
+  changeSpeed(): void {
+    this.arm();
+  }
+
+  clear(): void {
+    this.departures.clear();
+    this.weakest?.clear();
+    this.change();
+  }
+
+  jobs(): readonly Job[] {
+    return this.departures.jobs();
+  }
+
+  /** There are no events for single jobs. */
+  comesUp(): boolean {
+    invariant(false, 'a job in shared service has no event of its own');
+  }
+
+  catchUp(): void {
+    invariant(false, 'a job in shared service has no event of its own');
+  }
+
+  private remove(job: Job): void {
+    const { entry } = job;
+    invariant(entry?.job === job, 'a job in service has an entry');
+    entry.job = undefined;
+    job.entry = undefined;
+    this.departures.died();
+    this.weakest?.died();
+  }
+
+  /** Updates the attained work. */
+  private progress(): void {
+    const time = workTime(this.node, this.port.kernel.now);
+    this.attained += this.rate * (time - this.at);
+    this.at = time;
+    if (this.attained < REBASE_AT) return;
+    this.departures.subtract(this.attained);
+    this.attained = 0;
+  }
+
+  /** The number of jobs in service has changed, and so has the rate. */
+  private change(): void {
+    const { size } = this.departures;
+    if (size === 0) this.attained = 0;
+    this.rate = size === 0 ? 0 : this.share(size) * this.pace(size);
+    this.arm();
+  }
+
+  private share(size: number): number {
+    return this.discipline === 'processor-sharing' && size > this.spec.servers ? this.spec.servers / size : 1;
+  }
+
+  private pace(size: number): number {
+    const { pace } = this.spec;
+    if (pace === undefined) return 1;
+    const result = this.port.asNode(this.node, () => pace(size));
+    if (!(result >= 0 && result < Number.POSITIVE_INFINITY))
+      throw new Error(`the pace of ${size} jobs in service is ${result}`);
+    return result;
+  }
+
+  /**
+   * Sets the timer for the next completion. If that is beyond the end of time, a change of the rate may still bring it
+   * forward.
+   */
+  private arm(): void {
+    const { kernel } = this.port;
+    this.progress();
+    const next: Entry | undefined = this.departures.peek();
+    const left = next === undefined ? Number.POSITIVE_INFINITY : next.work - this.attained;
+    kernel.setTimer(this.timer, kernel.now + (left > 0 ? lengthOfWork(this.node, left / this.rate) : 0));
+  }
+}

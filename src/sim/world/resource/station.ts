@@ -1,0 +1,398 @@
+/**
+ * One resource of one node: admits, serves and counts customers.
+ *
+ * The queue orders waiting jobs, the servers do the work, and counters and watch record the numbers. It accesses the
+ * world only through its port.
+ */
+import { invariant } from '../../../kernel/invariant.js';
+import type { Kernel } from '../../../kernel/kernel.js';
+import type { Stream } from '../../../kernel/random.js';
+import { type Duration, wholeNs } from '../../../kernel/time.js';
+import type { Occupancy, ServeOptions, Ticket } from '../../../model/context.js';
+import type { Message } from '../../../model/message.js';
+import type { Resource } from '../../../model/model.js';
+import type { Node } from '../node.js';
+import type { JobObserver, Observer } from '../observer.js';
+import { noteSlowed } from '../slowness.js';
+import { Counters, type StationAudit } from './counters.js';
+import { AWAY, type Done, type Job, Jobs, NONE, SERVING, WAITING } from './job.js';
+import { createLine, type Line } from './line.js';
+import { Orbit } from './orbit.js';
+import { ControlledLine } from './overload.js';
+import { createServers, type Servers } from './servers.js';
+import type { StationWatch } from './watch.js';
+
+export interface StationPort {
+  readonly kernel: Kernel;
+  readonly spans?: Observer | undefined;
+  /**
+   * Handler number of the station's events. With a job, the node and its incarnation: calls {@link Station.comesUp},
+   * unless the node has crashed. Without a job, and with the node and the station's number: calls {@link
+   * Station.timerUp}.
+   */
+  readonly event: number;
+  /** Delivers a job's completion now. */
+  readonly done: (node: Node, done: Done) => void;
+  /** Delivers it in an event of its own, after the current one. */
+  readonly tell: (node: Node, done: Done) => void;
+  readonly stream: (purpose: string) => Stream;
+  /** Runs the model's code in the context of the node. */
+  readonly asNode: <T>(node: Node, run: () => T) => T;
+}
+
+export type Jobbing = ServeOptions<Message>;
+
+export class Station {
+  private readonly counters: Counters;
+  private readonly kernel: Kernel;
+  private readonly jobs = new Jobs(this);
+  private readonly line: Line;
+  private readonly servers: Servers;
+  private readonly orbit: Orbit;
+  private readonly spans: JobObserver | undefined;
+  private readonly count: number;
+  /** Maximum numbers of jobs in service and in total. */
+  private readonly slots: number;
+  private readonly room: number;
+  /** Whether jobs take at least as long as their work. */
+  private readonly fullSpeed: boolean;
+  private inService = 0;
+  private present = 0;
+  /** Whether the order of arrivals matters. */
+  private readonly ordered: boolean;
+  private order = 0;
+
+  constructor(
+    private readonly port: StationPort,
+    private readonly node: Node,
+    readonly name: string,
+    index: number,
+    spec: Resource,
+    private readonly watch: StationWatch,
+  ) {
+    invariant(spec.servers >= 1 && spec.queueLimit >= 0, 'a resource has servers and a queue limit');
+    const discipline = spec.discipline ?? 'fifo';
+    this.kernel = port.kernel;
+    this.counters = new Counters(port.kernel);
+    this.count = spec.servers;
+    this.slots = discipline === 'processor-sharing' ? Number.POSITIVE_INFINITY : spec.servers;
+    this.room = spec.servers + spec.queueLimit;
+    this.fullSpeed = spec.pace === undefined;
+    this.ordered = !['fifo', 'lifo', 'random'].includes(discipline) || spec.pace !== undefined;
+    const line = createLine(discipline, () => port.stream(`resource/${node.name}/${name}`));
+    this.line = spec.overload === undefined ? line : new ControlledLine(line, spec.overload, port.kernel);
+    this.servers = createServers(port, node, index, spec, discipline);
+    this.orbit = new Orbit(port, node);
+    this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
+    watch.join(spec.servers);
+  }
+
+  // ---- what a model asks for
+
+  /** `started` is used in addition to that of the options, and first. */
+  serve(
+    work: Duration,
+    done: Done | undefined,
+    options: Jobbing | undefined,
+    started?: Done,
+  ): Ticket | undefined {
+    if (!(work >= 0)) throw new Error(`${this.name} was given ${work} ns of work`);
+    if (options !== undefined) this.check(options);
+    const full = this.present >= this.room && !this.line.makeRoom?.(options?.priority);
+    if (full && options?.comesBack === undefined) {
+      this.turnAway('full');
+      return undefined;
+    }
+    const job = this.jobs.take();
+    job.done = done;
+    job.started = started;
+    job.arrivedAt = this.kernel.now;
+    job.work = wholeNs(work);
+    job.left = job.work;
+    job.served = 0;
+    job.delayed = this.inService >= this.count;
+    job.counted = this.counters.measuring;
+    if (job.counted === true) {
+      this.counters.arrivals++;
+      this.watch.came();
+    }
+    if (this.ordered === true) job.order = this.order++;
+    if (options !== undefined) this.fit(job, options);
+    if (full) this.sendAway(job, options!);
+    else this.admit(job, options?.patience);
+    job.window = this.watch.window;
+    return job.ticket;
+  }
+
+  release(ticket: Ticket, how: 'finished' | 'cancelled'): boolean {
+    const job = this.jobs.find(ticket);
+    if (job === undefined) return false;
+    const why = how === 'finished' ? undefined : how;
+    if (job.phase === SERVING) {
+      this.servers.stop(job);
+      this.leaveServer(job, why);
+    } else if (job.phase === AWAY) {
+      this.kernel.cancel(job.event);
+      this.leaveOrbit(job, why);
+    } else this.leaveLine(job, why);
+    return true;
+  }
+
+  turnAway(why: string): void {
+    if (!this.counters.measuring) return;
+    this.counters.arrivals++;
+    this.counters.dropped++;
+    this.watch.came();
+    this.watch.refused(why);
+  }
+
+  occupancy(): Occupancy {
+    return { waiting: this.present - this.inService, inService: this.inService };
+  }
+
+  // ---- what happens to it
+
+  /** A job's event occurred: it is complete, or its patience has ended. */
+  comesUp(job: Job): void {
+    if (job.phase !== SERVING) {
+      if (job.phase === WAITING) this.renege(job);
+      else this.comeBack(job);
+    } else if (this.servers.comesUp(job)) this.complete(job);
+  }
+
+  /** Overload control drops a waiting job. */
+  shed(job: Job, notice: Done | undefined): void {
+    this.leaveLine(job, 'shed');
+    if (notice !== undefined) this.port.tell(this.node, notice);
+  }
+
+  timerUp(): void {
+    const job = this.servers.timerUp();
+    if (job !== undefined) this.complete(job);
+  }
+
+  /** Continues a job whose event occurred during a pause. */
+  catchUp(job: Job): void {
+    if (job.phase === AWAY) this.comeBack(job);
+    else this.servers.catchUp(job);
+  }
+
+  /** The node resumes after a pause. */
+  thaw(): void {
+    this.servers.thaw();
+  }
+
+  /** The speed of the node has changed: moves the completions of jobs in service. */
+  changeSpeed(): void {
+    this.servers.changeSpeed(this.jobs.present());
+  }
+
+  /** The node crashed: drops all jobs. */
+  crash(): void {
+    for (const job of this.orbit.jobs()) this.leaveOrbit(job, 'crash');
+    const there = this.everybody();
+    this.line.clear();
+    this.servers.clear();
+    for (const job of there) {
+      const serving = job.phase === SERVING;
+      if (serving) this.stopStretch(job);
+      this.depart(job, 'crash');
+      this.change(serving ? 0 : -1, serving ? -1 : 0);
+    }
+    invariant(this.present === 0 && this.inService === 0, 'nobody outlives a crash');
+  }
+
+  /** Starts measuring, after the warm-up. */
+  beginMeasuring(): void {
+    this.counters.begin();
+  }
+
+  endMeasuring(): void {
+    this.counters.end();
+  }
+
+  audit(): StationAudit {
+    return this.counters.audit(this.node.name, this.name, this.everybody());
+  }
+
+  // ---- how
+
+  private check({ priority, patience }: Jobbing): void {
+    if (Number.isNaN(priority)) throw new Error(`${this.name} was given a priority that is no number`);
+    if (patience !== undefined && !(patience >= 0))
+      throw new Error(`${this.name} was given ${patience} ns of patience`);
+  }
+
+  private fit(job: Job, options: Jobbing): void {
+    const { priority = 0, started } = options;
+    job.fitted = true;
+    job.priority = priority;
+    job.class = options.class;
+    job.gaveUp = options.gaveUp;
+    if (started !== undefined && job.started === undefined) job.started = started;
+  }
+
+  /** The queue has room. */
+  private admit(job: Job, patience: Duration | undefined): void {
+    if (this.inService < this.slots) {
+      this.begin(job);
+      this.change(0, 1);
+    } else {
+      this.queue(job, patience);
+      this.change(1, 0);
+    }
+  }
+
+  /** The queue is full, and the job will retry. */
+  private sendAway(job: Job, { comesBack, patience = Number.POSITIVE_INFINITY }: Jobbing): void {
+    this.watch.foundNoRoom();
+    this.orbit.enter(job, comesBack!, this.kernel.now + patience);
+    this.spans?.waits(job);
+    this.changeAway(1);
+  }
+
+  private comeBack(job: Job): void {
+    if (this.node.mode === 'paused') {
+      this.node.frozen.push(job);
+      return;
+    }
+    job.event = NONE;
+    if (this.orbit.outOfPatience(job)) {
+      const { gaveUp } = job;
+      this.leaveOrbit(job, 'reneged');
+      if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
+    } else if (this.present < this.room || this.line.makeRoom?.(job.priority)) {
+      const patience = this.orbit.leave(job).until - this.kernel.now;
+      this.changeAway(-1);
+      this.admit(job, patience === Number.POSITIVE_INFINITY ? undefined : patience);
+    } else {
+      this.watch.foundNoRoom();
+      if (this.orbit.again(job)) return;
+      const refused = this.leaveOrbit(job, 'full');
+      if (refused !== undefined) this.port.done(this.node, refused);
+    }
+  }
+
+  /** A retrying job leaves for good. Returns the message for it, if the reason is a full queue. */
+  private leaveOrbit(job: Job, why: string | undefined): Message | undefined {
+    const { refused } = this.orbit.leave(job);
+    this.depart(job, why);
+    this.changeAway(-1);
+    return refused;
+  }
+
+  /** All servers are busy: the job waits, or interrupts a less urgent one. */
+  private queue(job: Job, patience: Duration | undefined): void {
+    const other = this.servers.weaker(job);
+    if (other !== undefined) {
+      this.servers.stop(other);
+      this.stopStretch(other);
+      other.phase = WAITING;
+      this.line.push(other);
+      this.spans?.waits(other);
+      this.begin(job);
+      return;
+    }
+    job.phase = WAITING;
+    this.line.push(job);
+    this.spans?.waits(job);
+    if (patience === undefined) return;
+    const until = this.kernel.now + Math.round(patience);
+    const { id, incarnation } = this.node;
+    const { event } = this.port;
+    job.event = this.kernel.schedule(until, event, id, incarnation, job);
+  }
+
+  private begin(job: Job): void {
+    invariant(this.inService < this.slots, 'no more jobs are in service than can be');
+    if (job.event !== NONE) {
+      this.kernel.cancel(job.event);
+      job.event = NONE;
+    }
+    job.phase = SERVING;
+    job.begunAt = this.kernel.now;
+    this.inService++;
+    this.spans?.began(job);
+    if (this.node.slowness !== 1) noteSlowed(this.node);
+    if (job.started !== undefined) {
+      this.port.tell(this.node, job.started);
+      job.started = undefined;
+    }
+    this.servers.begin(job);
+  }
+
+  private stopStretch(job: Job): void {
+    job.served += this.kernel.now - job.begunAt;
+    this.inService--;
+  }
+
+  private complete(job: Job): void {
+    const { done } = job;
+    invariant(job.phase === SERVING, 'only who is in service is served');
+    // Processor sharing may round off half a nanosecond.
+    invariant(
+      this.fullSpeed === false || this.kernel.now - job.arrivedAt >= job.work - 1,
+      'nobody is served faster than their work',
+    );
+    this.leaveServer(job, undefined);
+    if (done !== undefined) this.port.done(this.node, done);
+  }
+
+  private renege(job: Job): void {
+    const { gaveUp } = job;
+    job.event = NONE;
+    this.leaveLine(job, 'reneged');
+    if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
+  }
+
+  /** A job leaves its server, and the next one begins. */
+  private leaveServer(job: Job, why: string | undefined): void {
+    this.stopStretch(job);
+    this.depart(job, why);
+    const next = this.line.next();
+    if (next === undefined) this.change(0, -1);
+    else {
+      this.begin(next);
+      this.change(-1, 0);
+    }
+  }
+
+  private leaveLine(job: Job, why: string | undefined): void {
+    this.line.leave(job);
+    if (job.event !== NONE) this.kernel.cancel(job.event);
+    this.depart(job, why);
+    this.change(-1, 0);
+  }
+
+  /** `why`: the reason for leaving without complete service; `undefined` if served. */
+  private depart(job: Job, why: string | undefined): void {
+    this.counters.left(job, why === undefined);
+    this.watch.left(job, why);
+    this.spans?.left(job, why);
+    this.jobs.give(job);
+  }
+
+  /** Changes the number of retrying jobs, which wait but do not occupy the queue. */
+  private changeAway(away: number): void {
+    this.watch.shift(away, 0, away);
+    this.counters.shift(away, 0);
+  }
+
+  /** Changes the numbers of waiting jobs and of jobs in service. */
+  private change(waiting: number, serving: number): void {
+    const present = waiting + serving;
+    this.present += present;
+    // If more jobs can be in service than there are servers, the additional ones occupy none.
+    const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
+    const busy = idle ? 0 : serving;
+    this.watch.shift(waiting, busy, present);
+    this.counters.shift(present, busy);
+  }
+
+  /** All jobs, in the queue and in service. */
+  private everybody(): readonly Job[] {
+    const served = this.servers.jobs() ?? this.jobs.present().filter(({ phase }) => phase === SERVING);
+    invariant(served.length === this.inService, 'as many are with the servers as are in service');
+    return [...this.line.jobs(), ...served, ...this.orbit.jobs()];
+  }
+}

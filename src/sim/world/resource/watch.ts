@@ -1,0 +1,85 @@
+/**
+ * Observes the stations of one group: every change of their numbers, and every customer who leaves.
+ *
+ * Implemented in `src/analysis/results`.
+ */
+import type { Duration, Instant } from '../../../kernel/time.js';
+import type { NodeId } from '../../../model/message.js';
+
+/** Shared by the resources with the same name on all nodes of a group. */
+export interface StationWatch {
+  /** Time window of the last {@link shift}. */
+  readonly window: number;
+  /** Another node of the group has started, with this many servers. */
+  join(servers: number): void;
+  /** The warm-up is over. */
+  begin(): void;
+  /** The measured window is over; its customers are still reported when they leave. */
+  end(): void;
+  /** Changes the numbers of waiting customers, busy servers, and customers present. */
+  shift(waiting: number, busy: number, present: number): void;
+  /** A customer arrived. Not called during the warm-up. */
+  came(): void;
+  /** A customer with retries found the queue full, for the first time or again. */
+  foundNoRoom(): void;
+  /** A customer was not admitted. */
+  refused(why: string): void;
+  /** A customer left: served, or `why` not. */
+  left(visit: Visit, why: string | undefined): void;
+}
+
+/** Data of a customer who leaves. */
+export interface Visit {
+  /** Time window of the arrival. */
+  readonly window: number;
+  /** Whether the customer arrived after the warm-up. */
+  readonly counted: boolean;
+  /** Whether all servers were busy at the arrival. */
+  readonly delayed: boolean;
+  readonly class: string | undefined;
+  readonly arrivedAt: Instant;
+  /** Service time. */
+  readonly served: Duration;
+}
+
+/** Provides the current instant, because passing a number with each call would allocate. */
+export interface Now {
+  readonly now: Instant;
+}
+
+/** Returns the watch for a group's resource; called once. */
+export type WatchFor = (
+  clock: Now,
+  group: string,
+  members: readonly NodeId[],
+  resource: string,
+) => StationWatch;
+
+/** Ignores everything, for worlds without measurements. */
+export const nobodyWatches: StationWatch = {
+  window: 0,
+  join() {},
+  begin() {},
+  end() {},
+  shift() {},
+  came() {},
+  foundNoRoom() {},
+  refused() {},
+  left() {},
+};
+
+/** For a queue that a model keeps itself, as an unlimited resource named `queue`: its jobs count as waiting. */
+export const asWaiting = (watch: StationWatch): StationWatch => ({
+  get window() {
+    return watch.window;
+  },
+  join: (servers) => watch.join(servers),
+  begin: () => watch.begin(),
+  end: () => watch.end(),
+  shift: (_waiting, _busy, present) => watch.shift(present, 0, present),
+  came: () => watch.came(),
+  foundNoRoom: () => watch.foundNoRoom(),
+  refused: (why) => watch.refused(why),
+  left: ({ window, counted, class: kind, arrivedAt }, why) =>
+    watch.left({ window, counted, class: kind, arrivedAt, delayed: true, served: 0 }, why),
+});

@@ -1,0 +1,79 @@
+/**
+ * The random numbers of one sender in the network: a stream for each purpose, created at its first draw.
+ *
+ * The n-th message always gets the n-th latency, whatever happened to earlier ones, and duplicates draw their latencies
+ * from another stream. Latencies and losses are drawn in batches, for the reason given in `kernel/exponentials.ts`.
+ */
+import { onFirstUse, type Stream } from '../../kernel/random.js';
+import type { Duration } from '../../kernel/time.js';
+import type { DrawFactory } from './draw.js';
+
+const BATCH_MAX = 64;
+
+export class Sender {
+  readonly duplicate: Stream;
+  readonly secondLatency: Stream;
+  readonly corrupt: Stream;
+  private readonly forLatency: ReadAhead;
+  private readonly forLoss: ReadAhead;
+  /** The latencies of the current batch, by the distribution of its first message, if that converts batches. */
+  private readonly latencies = [Number.NaN];
+  private convertedBy: DrawFactory | undefined = undefined;
+
+  constructor(stream: (purpose: string) => Stream) {
+    const lazy = (purpose: string) => onFirstUse(() => stream(purpose));
+    this.duplicate = lazy('duplicate');
+    this.secondLatency = lazy('duplicate latency');
+    this.corrupt = lazy('corrupt');
+    this.forLatency = new ReadAhead(stream, 'latency');
+    this.forLoss = new ReadAhead(stream, 'loss');
+  }
+
+  /** The latency of the next message, in ns. */
+  latency(draw: DrawFactory): Duration {
+    const at = this.forLatency.next();
+    if (at === 0) this.convert(draw);
+    return draw === this.convertedBy ? this.latencies[at]! : draw.of(this.forLatency.batch[at]!);
+  }
+
+  /** Whether the next message is lost. */
+  loses(probability: number): boolean {
+    const at = this.forLoss.next();
+    return this.forLoss.batch[at]! < probability;
+  }
+
+  private convert(draw: DrawFactory): void {
+    this.convertedBy = undefined;
+    if (draw.ofAll === undefined) return;
+    const { batch } = this.forLatency;
+    for (let i = 0; i < batch.length; i++) this.latencies[i] = batch[i]!;
+    draw.ofAll(this.latencies);
+    this.convertedBy = draw;
+  }
+}
+
+/** Batches start small, so that a stream with few draws wastes few. */
+class ReadAhead {
+  readonly batch = [Number.NaN];
+  private taken = 1;
+  private stream: Stream | undefined = undefined;
+
+  constructor(
+    private readonly named: (purpose: string) => Stream,
+    private readonly purpose: string,
+  ) {}
+
+  /** The index of the stream's next number in `batch`. */
+  next(): number {
+    if (this.taken === this.batch.length) this.refill();
+    return this.taken++;
+  }
+
+  private refill(): void {
+    this.stream ??= this.named(this.purpose);
+    const { batch, stream } = this;
+    if (batch.length < BATCH_MAX) batch.push(Number.NaN);
+    for (let i = 0; i < batch.length; i++) batch[i] = stream();
+    this.taken = 0;
+  }
+}

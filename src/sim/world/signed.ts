@@ -1,0 +1,29 @@
+/** Adds the sender to the messages of models. */
+import type { ServeOptions } from '../../model/context.js';
+import type { Message, NodeId } from '../../model/message.js';
+
+/**
+ * Adds the sender to a message, in place if possible. A forwarded request keeps its original sender, who gets the
+ * answer.
+ */
+export function signed(message: Message, from: NodeId): Message {
+  const { from: known } = message as { readonly from?: NodeId };
+  if (known === from || message.kind === 'request') return message;
+  if (known === undefined)
+    try {
+      (message as { from?: NodeId }).from = from;
+      return message;
+    } catch {
+      // The message is frozen. Asking `Object.isExtensible` first would cost more than sending it.
+    }
+  return { ...message, from } as Message;
+}
+
+export const signedIn = (options: ServeOptions<Message>, from: NodeId): ServeOptions<Message> => ({
+  ...options,
+  ...(options.gaveUp && { gaveUp: signed(options.gaveUp, from) }),
+  ...(options.started && { started: signed(options.started, from) }),
+  ...(options.comesBack?.refused && {
+    comesBack: { ...options.comesBack, refused: signed(options.comesBack.refused, from) },
+  }),
+});

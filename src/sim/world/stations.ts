@@ -1,0 +1,120 @@
+/**
+ * The resources of all nodes: creates and finds them, and dispatches their events.
+ *
+ * A resource is part of its node, so a pause interrupts the work in service, and a crash drops it. (Disks, timers and
+ * the patience of waiting jobs continue during a pause.) A slow node has slow servers; a delayed node's servers have
+ * normal speed, but the node handles completions late.
+ */
+import { copyOf, mapped, objectList } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+import type { Resource } from '../../model/model.js';
+import type { Node } from './node.js';
+import type { StationAudit } from './resource/counters.js';
+import type { Job } from './resource/job.js';
+import { Station, type StationPort } from './resource/station.js';
+import { asWaiting, nobodyWatches, type StationWatch, type WatchFor } from './resource/watch.js';
+
+/** What stations need from the world. */
+export type WorldPort = Omit<StationPort, 'event'>;
+
+export class Stations {
+  private readonly port: StationPort;
+  private readonly watches = new Map<string, Map<string, StationWatch>>();
+  /** In the order of their nodes, which start in order. */
+  private readonly all = objectList<Station>();
+  private measuring = false;
+  private torn = false;
+
+  constructor(
+    world: WorldPort,
+    nodes: readonly Node[],
+    private readonly watchFor: WatchFor | undefined,
+  ) {
+    // A single handler for all events, so that handler numbers, and with them digests, stay stable.
+    const event = world.kernel.handler((id, which, payload) => {
+      const node = nodes[id]!;
+      if (payload === undefined) node.stations![which]!.timerUp();
+      else if (node.incarnation === which) (payload as Job).station.comesUp(payload as Job);
+    });
+    world.kernel.describe(event, { tell: (id) => `work at a resource of ${nodes[id]!.name}` });
+    this.port = Object.assign(copyOf(world), { event });
+  }
+
+  /** Creates the node's resources at its first start. */
+  open(node: Node, specs: Readonly<Record<string, Resource>>): void {
+    invariant(node.stations === undefined, 'stations open once');
+    node.stations = Object.entries(specs).map(([name, spec], index) => {
+      const shared = this.watchOf(node, name);
+      const watch = spec.isQueue === true ? asWaiting(shared) : shared;
+      const station = new Station(this.port, node, name, index, spec, watch);
+      if (this.measuring) station.beginMeasuring();
+      this.all.push(station);
+      return station;
+    });
+  }
+
+  /** The node's resource with that name. */
+  of(node: Node, name: string): Station {
+    const { stations } = node;
+    if (stations !== undefined)
+      for (let i = 0; i < stations.length; i++) if (stations[i]!.name === name) return stations[i]!;
+    throw new Error(`${node.name} has no resource "${name}"`);
+  }
+
+  /** The node resumes: continues the work that the pause interrupted. */
+  thaw(node: Node): void {
+    for (const job of node.frozen.splice(0)) job.station.catchUp(job);
+    for (const station of node.stations ?? []) station.thaw();
+  }
+
+  /** The speed of the node has changed, possibly during a pause. */
+  changeSpeed(node: Node): void {
+    node.frozen.length = 0;
+    for (const station of node.stations ?? []) station.changeSpeed();
+  }
+
+  crash(node: Node): void {
+    for (const station of node.stations ?? []) station.crash();
+  }
+
+  /** Starts measuring, after the warm-up. */
+  beginMeasuring(): void {
+    invariant(!this.measuring, 'the warm-up ends once');
+    this.measuring = true;
+    for (const watches of this.watches.values()) for (const watch of watches.values()) watch.begin();
+    for (const station of this.all) station.beginMeasuring();
+  }
+
+  /** An exception ended the run during an event, so counters may be inconsistent. */
+  tear(): void {
+    this.torn = true;
+  }
+
+  /** Ends the measured window: later arrivals are not counted. */
+  endMeasuring(): void {
+    this.measuring = false;
+    for (const watches of this.watches.values()) for (const watch of watches.values()) watch.end();
+    for (const station of this.all) station.endMeasuring();
+  }
+
+  /**
+   * The counters of all stations, in the order of nodes and resources; empty if an exception left them inconsistent.
+   */
+  audits(): readonly StationAudit[] {
+    if (this.torn) return [];
+    return mapped(this.all, (station) => station.audit());
+  }
+
+  private watchOf(node: Node, resource: string): StationWatch {
+    if (this.watchFor === undefined) return nobodyWatches;
+    const { name, members } = node.group;
+    const watches = this.watches.get(name) ?? new Map<string, StationWatch>();
+    this.watches.set(name, watches);
+    const known = watches.get(resource);
+    if (known !== undefined) return known;
+    const watch = this.watchFor(this.port.kernel, name, members, resource);
+    if (this.measuring) watch.begin();
+    watches.set(resource, watch);
+    return watch;
+  }
+}

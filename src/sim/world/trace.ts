@@ -1,0 +1,99 @@
+/**
+ * A trace: the messages and marks in a time window of a run, for space-time diagrams.
+ *
+ * Recorded only on request, because it needs memory; a run can be repeated with a trace. It does not affect the run.
+ */
+import type { Instant } from '../../kernel/time.js';
+import type { Message, NodeId } from '../../model/message.js';
+import type { Fate } from './network.js';
+
+export interface TracedMessage {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+  readonly sentAt: Instant;
+  /** `undefined` if it never arrived. */
+  readonly receivedAt: Instant | undefined;
+  readonly fate: Fate;
+}
+
+export interface Mark {
+  readonly node: NodeId;
+  readonly at: Instant;
+  readonly text: string;
+}
+
+export interface Trace {
+  readonly from: Instant;
+  readonly to: Instant;
+  readonly messages: TracedMessage[];
+  readonly marks: Mark[];
+  /** Number of messages and marks beyond the maximum. */
+  readonly left: number;
+  message(
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    now: Instant,
+    at: Instant | undefined,
+    fate: Fate,
+  ): void;
+  /** A message arrived at a node that is down. */
+  missed(from: NodeId, to: NodeId, message: Message, now: Instant): void;
+  mark(node: NodeId, at: Instant, text: string): void;
+}
+
+const MAX_TRACED = 20_000;
+
+/** Records messages sent or received and marks from `from` to `to`, at most 20,000 of each. */
+export function createTrace(from: Instant, to: Instant): Trace {
+  const messages: TracedMessage[] = [];
+  const marks: Mark[] = [];
+  /** Messages that a fault holds back, with their index in `messages`, or -1. They are sent again when released. */
+  const held = new Map<
+    Message,
+    { readonly to: NodeId; readonly sentAt: Instant; readonly place: number }[]
+  >();
+  let left = 0;
+  const within = (at: Instant) => at >= from && at <= to;
+  const keep = <T>(kept: T[], one: T): boolean => {
+    if (kept.length < MAX_TRACED) kept.push(one);
+    else left++;
+    return kept.at(-1) === one;
+  };
+  const letGo = (receiver: NodeId, message: Message) => {
+    const own = held.get(message) ?? [];
+    const i = own.findIndex((each) => each.to === receiver);
+    const [first] = i < 0 ? [] : own.splice(i, 1);
+    if (own.length === 0) held.delete(message);
+    return first;
+  };
+  return {
+    from,
+    to,
+    messages,
+    marks,
+    get left() {
+      return left;
+    },
+    message(sender, receiver, message, now, at, fate) {
+      const before = held.size === 0 ? undefined : letGo(receiver, message);
+      const sentAt = before?.sentAt ?? now;
+      let place = before?.place ?? -1;
+      const traced = { from: sender, to: receiver, message, sentAt, receivedAt: at, fate };
+      if (place >= 0) messages[place] = traced;
+      else if ((within(sentAt) || (at !== undefined && within(at))) && keep(messages, traced))
+        place = messages.length - 1;
+      if (fate === 'held') held.set(message, [...(held.get(message) ?? []), { to: receiver, sentAt, place }]);
+    },
+    missed(sender, receiver, message, now) {
+      const i = messages.findLastIndex(
+        (m) => m.from === sender && m.to === receiver && m.message === message && m.receivedAt === now,
+      );
+      if (i >= 0) messages[i] = { ...messages[i]!, receivedAt: undefined, fate: 'down' };
+    },
+    mark(node, at, text) {
+      if (within(at)) keep(marks, { node, at, text });
+    },
+  };
+}

@@ -1,0 +1,17 @@
+/** Series: values that a model tracks, such as a node's role, recorded when they change. */
+import type { NodeId } from '../../model/message.js';
+import type { World } from './world.js';
+
+/** Maximum number of points; the node's counters include the number of others. */
+const MAX_SERIES = 200_000;
+const LOST_POINTS = 'series points beyond the maximum, not kept';
+
+export function track(world: World, id: NodeId, series: string, value: number | string): void {
+  const { kernel, trace } = world;
+  const { name, tracked, counters } = world.nodes[id]!;
+  if (tracked.get(series) === value) return;
+  tracked.set(series, value);
+  if (world.series.length < MAX_SERIES) world.series.push({ node: name, series, at: kernel.now, value });
+  else counters.set(LOST_POINTS, (counters.get(LOST_POINTS) ?? 0) + 1);
+  trace?.mark(id, kernel.now, typeof value === 'number' ? `${series} ${value}` : value);
+}

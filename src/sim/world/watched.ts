@@ -1,0 +1,50 @@
+/** A group of nodes as its monitor sees it, with counts of how often each rule was checked. */
+
+import { cached } from '../../kernel/cached.js';
+import { copyOf } from '../../kernel/collect.js';
+import type { NodeId } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Watched } from '../../model/monitor.js';
+import type { Group } from './node.js';
+import type { World } from './world.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: each group has its own model's names
+export type AnyWatched = Watched<any>;
+
+const zeros = cached((rules: readonly string[]) => Object.fromEntries(rules.map((rule) => [rule, 0])));
+
+export function watchedBy(
+  { name: model, rules = [] }: AnyModel,
+  { members, name, measure }: Pick<AnyWatched, 'members' | 'name' | 'measure'>,
+): AnyWatched {
+  const judged: Record<string, number> = copyOf(zeros(rules));
+  return {
+    members,
+    name,
+    measure,
+    judged,
+    check(rule, holds, explanation) {
+      const times = judged[rule];
+      if (times === undefined) throw new Error(`"${rule}" is not among the rules of ${model}`);
+      judged[rule] = times + 1;
+      return holds ? undefined : { rule, explanation: explanation() };
+    },
+  };
+}
+
+/** Declares the measures of a new group; creates its model's monitor, if there is one, and the counts of its rules. */
+export function monitored(
+  { nodes, figures }: Pick<World, 'nodes' | 'figures'>,
+  group: string,
+  members: readonly NodeId[],
+  model: AnyModel | undefined,
+): Pick<Group, 'monitor' | 'judged'> {
+  figures.declare(group, model?.measures ?? {});
+  if (model?.monitor === undefined) return { monitor: undefined, judged: {} };
+  const watched = watchedBy(model, {
+    members,
+    name: (node) => nodes[node]!.name,
+    measure: (measure, value, options) => figures.note(group, measure, value, options),
+  });
+  return { monitor: model.monitor(watched), judged: watched.judged };
+}

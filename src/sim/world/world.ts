@@ -1,0 +1,394 @@
+/**
+ * The world: nodes and their network, and the handling of messages, timers and syncs.
+ *
+ * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
+ * It contains neither lost messages nor the contents of messages, only their effects.
+ */
+
+import type { OrderRecord } from '../../analysis/history/version-order.js';
+import type { SeriesPoint, ViolationRecord } from '../../analysis/run-record.js';
+import { numbersFrom, objectList } from '../../kernel/collect.js';
+import { invariant } from '../../kernel/invariant.js';
+import { createKernel, type Kernel } from '../../kernel/kernel.js';
+import { createStreams, type Stream, type Streams } from '../../kernel/random.js';
+import { describeThrown } from '../../kernel/thrown.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { createWatchedKernel } from '../../kernel/watched.js';
+import type { Message, NodeId, Request } from '../../model/message.js';
+import type { Process } from '../../model/process.js';
+import { REFUSED } from '../calls/engine.js';
+import { HANDSHAKE } from '../calls/request.js';
+import { Callers } from './callers.js';
+import { Conditions } from './conditions.js';
+import type { Connections } from './connections.js';
+import { describeEvents } from './events.js';
+import { Figures } from './figures.js';
+import { addNodes, type GroupOptions } from './groups.js';
+import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
+import { Inboxes, MAX_WAITING } from './inbox.js';
+import { fails, start } from './lifecycle.js';
+import type { Network } from './network.js';
+import { networkOf } from './network-of.js';
+import { deepFreeze, type Group, type Node } from './node.js';
+import type { DeliveryObserver, Observer } from './observer.js';
+import type { WorldOptions } from './options.js';
+import { processPort } from './process-port.js';
+import { Processes } from './processes.js';
+import type { Done } from './resource/job.js';
+import { noteSlowed } from './slowness.js';
+import { Stations } from './stations.js';
+import type { Trace } from './trace.js';
+import { monitored } from './watched.js';
+
+/** Maximum number of violations kept. */
+const MAX_VIOLATIONS = 20;
+
+export class World {
+  readonly kernel: Kernel;
+  readonly streams: Streams;
+  readonly network: Network;
+  readonly nodes = objectList<Node>();
+  readonly groups = new Map<string, Group>();
+  readonly inboxes: Inboxes;
+  readonly stations: Stations;
+  readonly callers: Callers;
+  connections: Connections | undefined = undefined;
+  readonly freeze: boolean;
+  /** Operation of the current message; only with {@link WorldOptions.byOperation}. */
+  operation: string | undefined = undefined;
+  private readonly byOperation: boolean;
+  readonly trace: Trace | undefined;
+  readonly spans: Observer | undefined;
+  deliveries: DeliveryObserver | undefined = undefined;
+  readonly series: SeriesPoint[] = [];
+  readonly violations: ViolationRecord[] = [];
+  readonly conditions = new Conditions();
+  readonly figures = new Figures();
+  /** The recorded order of versions by group, if an expectation needs it. */
+  readonly orders = new Map<string, OrderRecord>();
+  /** Why the run was stopped early, if it was. */
+  stopped: string | undefined;
+  /** The node whose code is running, to name it in exceptions. */
+  private current: Node | undefined;
+  /** Number of nodes that have started at least once. */
+  private booted = 0;
+  private readonly event: {
+    readonly deliver: number;
+    readonly self: number;
+    readonly timer: number;
+    readonly synced: number;
+    readonly callback: number;
+  };
+
+  constructor(options: WorldOptions) {
+    this.streams = createStreams(options.seed);
+    this.freeze = options.freeze ?? false;
+    this.byOperation = options.byOperation ?? false;
+    this.trace = options.trace;
+    this.spans = options.spans?.(this);
+    const shuffleTies = options.shuffleTies === true ? this.streams.named('kernel/ties') : undefined;
+    const { queue, digest = true, onEvent } = options;
+    const settings = { queue, digest, shuffleTies };
+    this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
+    const { kernel, nodes } = this;
+    // A crash cancels a node's own events, so they carry its incarnation.
+    this.event = {
+      deliver: kernel.handler((to, from, message) => this.deliver(nodes[to]!, from, message as Message)),
+      self: kernel.handler((id, incarnation, message) => {
+        const node = nodes[id]!;
+        if (node.incarnation !== incarnation) return;
+        if (node.plain === true) this.handle(node, id, message as Message);
+        else this.intercept(node, id, message as Message);
+      }),
+      timer: kernel.handler((id, index) => this.timerFired(nodes[id]!, index)),
+      synced: kernel.handler((id, incarnation, sync) => this.synced(nodes[id]!, incarnation, sync as Sync)),
+      callback: kernel.handler((id, incarnation, run) => {
+        if (nodes[id]!.incarnation === incarnation) this.callback(nodes[id]!, run as () => void);
+      }),
+    };
+    describeEvents(kernel, this.event, nodes);
+    this.inboxes = new Inboxes(kernel, nodes);
+    const stations = {
+      kernel,
+      spans: this.spans,
+      done: (node: Node, done: Done) =>
+        typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
+      tell: (node: Node, done: Done) => {
+        const event = typeof done === 'function' ? this.event.callback : this.event.self;
+        kernel.postNow(event, node.id, node.incarnation, done);
+      },
+      stream: (purpose: string) => this.stream(purpose),
+      asNode: <T>(node: Node, run: () => T) => this.asNode(node, run),
+    };
+    this.stations = new Stations(stations, nodes, options.watch);
+    this.network = networkOf(this, this.event.deliver, options);
+    this.callers = new Callers(this);
+  }
+
+  /** Adds a group of nodes with the next numbers; they start in order, before the first event of the run. */
+  addGroup(options: GroupOptions): Group {
+    const { name, model } = options;
+    invariant(!this.groups.has(name), `group ${name} exists already`);
+    const members = numbersFrom(this.nodes.length, options.count);
+    const { monitor, judged } = monitored(this, name, members, model);
+    const group: Group = {
+      name,
+      members,
+      model,
+      handlers: model === undefined ? objectList() : compileHandlers(model).slice(),
+      hasClasses: this.byOperation && model?.resources !== undefined,
+      monitor,
+      judged,
+      onCrash: options.disk?.onCrash ?? 'lose',
+      calls: options.calls ?? {},
+    };
+    this.groups.set(name, group);
+    this.conditions.declare(name, options.conditions ?? []);
+    addNodes(this, group, options);
+    return group;
+  }
+
+  stream(purpose: string): Stream {
+    return this.streams.named(purpose);
+  }
+
+  // ---- running
+
+  /**
+   * Runs until `until`; false if it was stopped earlier. An exception in a model's code ends the run with a violation.
+   */
+  run(until: Instant, maxEvents: number): boolean {
+    try {
+      this.boot();
+      if (this.stopped !== undefined) return false;
+      const ended = this.kernel.run(until, maxEvents);
+      if (ended === 'event limit') this.stopped = `reached its ${maxEvents} events`;
+      return ended === 'done';
+    } catch (error) {
+      this.thrown(error);
+      return false;
+    } finally {
+      this.current = undefined;
+    }
+  }
+
+  private boot(): void {
+    while (this.booted < this.nodes.length) {
+      const node = this.nodes[this.booted++]!;
+      if (node.group.model !== undefined) start(this, node);
+    }
+  }
+
+  private thrown(error: unknown): void {
+    const { current } = this;
+    this.stations.tear();
+    if (current === undefined) throw error;
+    this.violate(current, 'no-exception', `${current.name} threw ${describeThrown(error)}`);
+    this.stopped = 'a model threw an exception';
+  }
+
+  /** Ends the run after the current event, because a maximum was exceeded. */
+  giveUp(reason: string): void {
+    this.stopped ??= reason;
+    this.kernel.stop();
+  }
+
+  /** Runs a model's code in the context of a node, so that exceptions can be attributed. */
+  asNode<T>(node: Node, run: () => T): T {
+    const before = this.current;
+    this.current = node;
+    const result = run();
+    this.current = before;
+    return result;
+  }
+
+  /** Like `asNode`, for code that may change the node's state: calls the monitor afterwards. */
+  step(node: Node, run: () => void): void {
+    this.current = node;
+    run();
+    this.observe(node);
+    this.current = undefined;
+  }
+
+  // ---- messages
+
+  send(from: NodeId, to: NodeId, message: Message): void {
+    if (this.nodes[to] === undefined)
+      throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
+    this.spans?.requests.sent(from, to, message);
+    this.deliveries?.sent(from, to, message);
+    if (this.freeze === true) deepFreeze(message);
+    if (this.connections?.send(from, to, message) === true) return;
+    const { kernel } = this;
+    if (from !== to) this.network.send(from, to, message);
+    // Messages to the node itself stay in its memory, and are lost in a crash.
+    else if (this.network.rules.length === 0 || !this.network.blocksOwn(to, message))
+      kernel.postNow(this.event.self, to, this.nodes[to]!.incarnation, message);
+  }
+
+  private deliver(node: Node, from: NodeId, message: Message): void {
+    if (node.plain === true) this.handle(node, from, message);
+    else this.intercept(node, from, message);
+  }
+
+  /** Delivers to a node under a fault. */
+  private intercept(node: Node, from: NodeId, message: Message): void {
+    this.spans?.requests.held(node, message);
+    if (message.kind === HANDSHAKE) this.callers.receive(node, message);
+    else if (node.mode === 'down') {
+      this.trace?.missed(from, node.id, message, this.kernel.now);
+      if (message.kind === 'request')
+        this.callers.refuse(node, message as Request, REFUSED, { kind: 'refused' });
+    } else
+      this.admit(node, () => {
+        const by = message.kind === 'request' ? fails(node) : undefined;
+        if (by !== undefined) this.callers.refuse(node, message as Request, by.error, by.failure);
+        if (by === undefined || by.failure.kind === 'reset') this.handle(node, from, message);
+      });
+  }
+
+  /** Queues an event of a node that is paused or delayed. */
+  private admit(node: Node, run: () => void): void {
+    if (!this.inboxes.add(node, run))
+      this.giveUp(`${node.name} was paused or delayed, and more than ${MAX_WAITING} messages wait`);
+  }
+
+  /** Kept short, so that it is inlined. */
+  private handle(node: Node, from: NodeId, message: Message): void {
+    const { group } = node;
+    const { kind } = message;
+    const handler = handlerOf(group, kind);
+    if (handler === undefined) {
+      this.handleOther(node, from, message);
+      return;
+    }
+    this.current = node;
+    if (group.hasClasses === true) this.operation = operationOf(message);
+    this.kernel.digest.word(handler.id);
+    const received = kind === 'request' ? this.callers.received(node, message as Request) : message;
+    const process = handler.run(node.state, received, node.ctx);
+    if (process !== undefined) this.begin(node, process as Process, received);
+    this.observe(node);
+    this.current = undefined;
+    if (group.hasClasses === true) this.operation = undefined;
+  }
+
+  /** Handles a message that is not for the model: a reply to a call, or one to a node without a model. */
+  private handleOther(node: Node, from: NodeId, message: Message): void {
+    const { model } = node.group;
+    if (node.receive !== undefined) node.receive(from, message, node.id);
+    else if (model === undefined) this.callers.receive(node, message);
+    else {
+      this.enter(node);
+      if (!this.callers.receive(node, message))
+        throw new Error(`${model.name} handles no messages of kind ${message.kind}`);
+      this.leave(node);
+    }
+  }
+
+  /** Starts a handler that is a process. */
+  private begin(node: Node, process: Process, received: Message): void {
+    const { group, state, ctx } = node;
+    group.model!.before?.(state, ctx);
+    this.processesOf(node).start(process, requestOf(received), this.operation);
+    group.model!.after?.(state, ctx);
+  }
+
+  private observe(node: Node): void {
+    const { monitor } = node.group;
+    if (monitor === undefined) return;
+    const violation = monitor.after(node.id, node.state, this.kernel.now);
+    if (violation !== undefined) this.violate(node, violation.rule, violation.explanation);
+  }
+
+  private violate(node: Node, rule: string, explanation: string): void {
+    if (this.violations.length >= MAX_VIOLATIONS) return;
+    this.violations.push({ group: node.group.name, rule, at: this.kernel.now, node: node.name, explanation });
+  }
+
+  // ---- timers and what a node tells itself
+
+  addTimer(id: NodeId, index: number): number {
+    return this.kernel.timer(this.event.timer, id, index);
+  }
+
+  armTimer(id: NodeId, timer: number, after: Duration): void {
+    this.kernel.setTimer(timer, this.kernel.now + this.nodes[id]!.clock.inVirtualTime(after));
+  }
+
+  private timerFired(node: Node, index: number): void {
+    const { ctx } = node;
+    const message = ctx.timers.message(index);
+    if (node.plain === true) {
+      this.handle(node, node.id, message);
+      return;
+    }
+    const epoch = ctx.timers.epoch(index);
+    this.admit(node, () => {
+      if (ctx.timers.epoch(index) === epoch) this.handle(node, node.id, message);
+    });
+  }
+
+  tellSelfLater(id: NodeId, delay: Duration, message: Message): void {
+    if (this.freeze === true) deepFreeze(message);
+    const { kernel } = this;
+    const node = this.nodes[id]!;
+    kernel.post(kernel.now + node.clock.inVirtualTime(delay), this.event.self, id, node.incarnation, message);
+  }
+
+  /** Runs a function in the context of the node after a time on its clock, unless it has crashed. */
+  later(node: Node, delay: Duration, run: () => void): void {
+    const at = this.kernel.now + node.clock.inVirtualTime(delay);
+    this.kernel.post(at, this.event.callback, node.id, node.incarnation, run);
+  }
+
+  /** Resumes a process of the node. */
+  callback(node: Node, run: () => void): void {
+    if (node.plain === true) this.goOn(node, run);
+    else this.admit(node, this.goOn.bind(this, node, run));
+  }
+
+  private goOn(node: Node, run: () => void): void {
+    this.enter(node);
+    run();
+    this.leave(node);
+  }
+
+  private enter(node: Node): void {
+    this.current = node;
+    node.group.model?.before?.(node.state, node.ctx);
+  }
+
+  private leave(node: Node): void {
+    node.group.model?.after?.(node.state, node.ctx);
+    this.observe(node);
+    this.current = undefined;
+  }
+
+  private processesOf(node: Node): Processes {
+    node.processes ??= new Processes(processPort(this, node));
+    return node.processes;
+  }
+
+  // ---- disks
+
+  sync(id: NodeId, done: Message): void {
+    const node = this.nodes[id]!;
+    if (this.freeze === true) deepFreeze(done);
+    const at = node.disk.startSync(this.kernel.now, node.slowness);
+    if (at === Infinity) return;
+    if (node.slowness !== 1) noteSlowed(node);
+    this.kernel.post(at, this.event.synced, id, node.incarnation, { upTo: node.disk.writes(), done });
+  }
+
+  private synced(node: Node, incarnation: number, { upTo, done }: Sync): void {
+    if (node.incarnation !== incarnation) return;
+    node.disk.completeSync(upTo);
+    this.deliver(node, node.id, done);
+  }
+}
+
+interface Sync {
+  readonly upTo: number;
+  readonly done: Message;
+}

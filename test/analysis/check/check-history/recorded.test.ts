@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import type { CheckHistoryOptions } from '../../../../src/analysis/check/check-history.js';
+import { checkHistory } from '../../../../src/analysis/check/check-history.js';
+
+const edn = (...maps: string[]) => maps.map((map) => `{${map}}`).join('\n');
+
+describe('what was recorded wrongly, or not at all', () => {
+  const told = (text: string, options: Partial<CheckHistoryOptions> = {}) => {
+    const checked = checkHistory(text, { model: 'register', ...options });
+    if (checked.kind === 'rejected') return { problems: checked.problems };
+    const { verdict, reason = '', failure } = checked.result;
+    return { verdict, reason, explanation: failure?.explanation, notes: checked.summary.notes.join('; ') };
+  };
+  const of = (process: number, f: string, value: string, end = 'ok') =>
+    edn(
+      `:process ${process} :type :invoke :f ${f} :value ${f === ':read' ? 'nil' : value}`,
+      `:process ${process} :type :${end} :f ${f} :value ${value}`,
+    );
+
+  it('a write that was reported as failed and was read did happen', () => {
+    expect(told([of(0, ':write', '8', 'fail'), of(1, ':read', '8')].join('\n'))).toMatchObject({
+      verdict: 'invalid',
+      explanation: expect.stringMatching(/"write 8" of process 0.*reported as failed.*as info, not as fail/),
+    });
+    const retried = [
+      of(0, ':write', '8', 'fail'),
+      of(0, ':write', '8'),
+      of(0, ':write', '9'),
+      of(1, ':read', '8'),
+    ];
+    expect(told(retried.join('\n'))).toMatchObject({ verdict: 'invalid', reason: '' });
+  });
+
+  it('reads alone say nothing', () => {
+    const reads = of(0, ':read', 'nil');
+    expect(told(reads)).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringContaining('nothing was ever written'),
+    });
+    expect(told(of(0, ':read', '3')).verdict).toBe('invalid');
+    expect(told(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('valid');
+  });
+
+  it('a file that begins in the middle does not tell what there was before', () => {
+    const middle = [edn(':process 5 :type :ok :f :read :value 2'), of(0, ':read', '2'), of(1, ':write', '3')];
+    expect(told(middle.join('\n'))).toMatchObject({
+      verdict: 'valid',
+      notes: expect.stringContaining('first answers: 2'),
+    });
+    expect(told(middle.join('\n'), { initial: null }).verdict).toBe('invalid');
+    // There can have been one value only, and none that was replaced comes back.
+    expect(told([...middle, of(0, ':read', '4')].join('\n')).verdict).toBe('invalid');
+    expect(told([...middle, of(0, ':read', '2')].join('\n')).verdict).toBe('invalid');
+    expect(
+      told([of(0, ':write', '3'), of(0, ':read', '2')].join('\n'), { initialUnknown: true }).verdict,
+    ).toBe('invalid');
+  });
+
+  it('one complaint for a history of another model, and which', () => {
+    const transactions = Array.from({ length: 60 }, (_, i) => of(0, ':txn', `[[:append :x ${i}]]`)).join(
+      '\n',
+    );
+    expect(told(transactions).problems).toMatchObject([
+      { received: 'txn (60 times)', hint: 'the history looks like --model list-append' },
+    ]);
+  });
+});

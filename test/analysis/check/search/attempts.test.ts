@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import { checkLinearizable } from '../../../../src/analysis/check/linearizability.js';
+import { casRegister } from '../../../../src/analysis/check/objects/register.js';
+import { SEARCH_DEFAULTS } from '../../../../src/analysis/check/search/search.js';
+import type { Operation } from '../../../../src/analysis/history/history.js';
+import { atomicHistory, randomFrom, withOneAnswerChanged } from '../atomic.js';
+import { atomicRegister } from '../atomic-objects.js';
+
+/** Long enough for an attempt to forget where it began. */
+function history(seed: number, changes: number): readonly Operation[] {
+  const random = randomFrom(seed);
+  const object = atomicRegister(seed % 2 === 0);
+  const shape = { clients: 12, operations: 1500, infoPercent: seed % 3 === 0 ? 1 : 0 };
+  let operations: readonly Operation[] = atomicHistory(shape, random, object);
+  for (let i = 0; i < changes; i++) operations = withOneAnswerChanged(operations, random, object());
+  return operations;
+}
+
+function judge(operations: readonly Operation[], attemptFrom: number) {
+  const search = { ...SEARCH_DEFAULTS, attemptFrom };
+  const { verdict, failure, steps } = checkLinearizable(operations, casRegister(), { search });
+  return { said: { verdict, failure }, steps };
+}
+
+describe('attempts to find an order quickly', () => {
+  it('save steps where the history is right', () => {
+    for (let seed = 0; seed < 6; seed++) {
+      const operations = history(seed, 0);
+      const [quick, plain] = [judge(operations, 4), judge(operations, Infinity)];
+      expect(quick.said).toEqual({ verdict: 'valid', failure: undefined });
+      expect(plain.said).toEqual(quick.said);
+      expect(quick.steps).toBeLessThan(plain.steps);
+    }
+  });
+
+  it('change nothing about what is said of a wrong one, and cost little', () => {
+    let wrong = 0;
+    for (let seed = 0; seed < 12; seed++) {
+      const operations = history(seed, 8);
+      const [quick, plain] = [judge(operations, 4), judge(operations, Infinity)];
+      expect(quick.said).toEqual(plain.said);
+      if (plain.said.verdict !== 'invalid') continue;
+      wrong++;
+      expect(quick.steps).toBeLessThan(1.5 * plain.steps + 5000);
+    }
+    expect(wrong).toBeGreaterThan(5);
+  });
+});

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { readHistory } from '../../../src/analysis/history/read-history.js';
+
+type Line = readonly [process: number, type: string, time?: number, index?: number];
+
+/** Processes and types in the order in which they happened, with their positions. */
+function ordered(...lines: readonly Line[]) {
+  const text = lines.map(([process, type, time, index]) =>
+    JSON.stringify({ process, type, f: 'read', time, index }),
+  );
+  const { events, notes } = readHistory(text.join('\n'), { timeUnit: 'ns' });
+  return {
+    order: events.map(({ process, type, index }) => `${index} ${type} ${process}`),
+    notes: notes.join('; '),
+  };
+}
+
+it('logs of several clients one after another are put in the order of their times', () => {
+  const { order, notes } = ordered([1, 'invoke', 500], [1, 'ok', 600], [0, 'invoke', 100], [0, 'ok', 500]);
+  // What happened at the same time may have happened in any order.
+  expect(order).toEqual(['0 invoke 0', '1 invoke 1', '1 ok 0', '3 ok 1']);
+  expect(notes).toContain('lines are not in the order of their times');
+});
+
+it('a log with the newest line first is read from its end', () => {
+  expect(ordered([0, 'ok', 7], [0, 'invoke', 7], [0, 'ok', 5], [0, 'invoke', 4]).order).toEqual([
+    '0 invoke 0',
+    '1 ok 0',
+    '2 invoke 0',
+    '2 ok 0',
+  ]);
+});
+
+it('indices come before times, and times that contradict them are told', () => {
+  const { order, notes } = ordered([0, 'ok', 9, 1], [0, 'invoke', 1, 0], [1, 'invoke', 2, 2]);
+  expect(order).toEqual(['0 invoke 0', '1 ok 0', '2 invoke 1']);
+  expect(notes).toMatch(/order of their indices.*times fall by up to 7.00 ns/);
+});
+
+it('without all times the lines count, and without any nothing is to be said', () => {
+  expect(ordered([0, 'invoke', 9], [0, 'ok', 1], [1, 'invoke']).notes).toContain('some events have no time');
+  expect(ordered([0, 'invoke'], [0, 'ok'])).toEqual({ order: ['0 invoke 0', '1 ok 0'], notes: '' });
+});
+
+it('a file that was cut off loses its last event only', () => {
+  const whole = '{"type":"invoke","f":"read","process":0}\n';
+  for (const text of [`${whole}{"type":"ok","f":"re`, `[${whole},{"type":"ok","f":"re`]) {
+    const { events, problems, notes } = readHistory(text);
+    expect([events.length, problems, notes.join()]).toEqual([1, [], expect.stringContaining('(line 2)')]);
+  }
+  const edn = readHistory('{:type :invoke :f :read :process 0}\n{:type :ok :f :re');
+  expect([edn.events.length, edn.problems, edn.notes.length]).toEqual([1, [], 1]);
+  // A bracket that is missing in the middle is no end.
+  expect(readHistory(`${whole}{"type":"ok"\n${whole}`).problems).toHaveLength(1);
+});

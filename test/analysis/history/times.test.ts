@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { readHistory } from '../../../src/analysis/history/read-history.js';
+import type { TimeUnit } from '../../../src/analysis/history/times.js';
+
+/** Of one process that reads and is answered, with these times. */
+function read(times: readonly unknown[], timeUnit?: TimeUnit, field = 'time') {
+  const lines = times.map((time, at) =>
+    JSON.stringify({ process: 0, type: at % 2 ? 'ok' : 'invoke', f: 'read', value: at, [field]: time }),
+  );
+  const { events, notes, problems, doubtfulTimes } = readHistory(
+    lines.join('\n'),
+    timeUnit === undefined ? {} : { timeUnit },
+  );
+  return { at: events.map(({ time }) => time), notes: notes.join('; '), problems, doubtfulTimes };
+}
+
+describe('units', () => {
+  it.each([
+    ['seconds', [1766070000, 1766070002], 2e9],
+    ['seconds', [1766070000.25, 1766070000.5], 25e7],
+    ['milliseconds', [1766070000000, 1766070000010], 1e7],
+    ['microseconds', [1766070000000000, 1766070000000010], 1e4],
+    ['nanoseconds', ['1766070000000000001', '1766070000000005003'], 5002],
+  ])('%s since 1970 are told by their size: %j', (unit, times, apart) => {
+    const { at, notes } = read(times);
+    expect(at).toEqual([at[0], at[0]! + apart]);
+    expect(notes).toContain(`times were taken for ${unit} since 1970`);
+  });
+
+  it('clients may have different ones', () => {
+    const { at, notes } = read([1766070000, 1766070002, 1766070003000, 1766070004000]);
+    expect(at).toEqual([0, 2e9, 3e9, 4e9]);
+    expect(notes).toContain('seconds and milliseconds');
+  });
+
+  it('dates need a zone', () => {
+    expect(read(['2026-12-18T17:35:24.123456789Z', '2026-12-18T18:35:25+0100']).at).toEqual([123456789, 1e9]);
+    expect(read(['2026-12-18T17:35:24']).problems[0]?.expected).toContain('2026-12-18T17:35:24.123Z');
+  });
+
+  it('Jepsen has nanoseconds since the start, of which nothing needs to be said', () => {
+    expect(read([1_500_000_000, 1_503_000_000])).toMatchObject({
+      at: [1_500_000_000, 1_503_000_000],
+      notes: '',
+    });
+  });
+
+  it('what no network can do is doubted, and what has fractions is taken for seconds', () => {
+    expect(read([1000, 1012]).doubtfulTimes).toContain('half of the operations took 12.0 ns');
+    expect(read([0.5, 1.25])).toMatchObject({
+      at: [5e8, 125e7],
+      doubtfulTimes: expect.stringContaining('--time-unit'),
+    });
+  });
+
+  it('whoever states the unit is believed', () => {
+    expect(read([1000, 1012], 'ms')).toMatchObject({
+      at: [1e9, 1.012e9],
+      notes: '',
+      doubtfulTimes: undefined,
+    });
+    expect(read([1000, 1012], undefined, 'time_us').at).toEqual([1e6, 1.012e6]);
+  });
+
+  it('times of two kinds are not used', () => {
+    expect(read([5, '2026-12-18T17:35:24Z'])).toMatchObject({
+      at: [0, 0],
+      notes: expect.stringContaining('others are not'),
+    });
+  });
+});

@@ -1,0 +1,34 @@
+/** Measures with more values than are kept exactly, against the list of all values. */
+import { expect, test } from 'vitest';
+import {
+  EXACT_MAX,
+  orderStatistic,
+  sampleMean,
+  sizeOf,
+  sorted,
+} from '../../../src/analysis/metrics/sample.js';
+import { createStreams } from '../../../src/kernel/random.js';
+import { count } from '../../../src/model/index.js';
+import { Figures } from '../../../src/sim/world/figures.js';
+
+test('a long run keeps count, mean and maximum exactly, and quantiles within 0.8 %', () => {
+  const random = createStreams('1').named('values');
+  // They spread over time, so the first ones alone would give other figures.
+  const all = Array.from({ length: 3 * EXACT_MAX }, (_, i) => (random() - 0.2) * i);
+  const figures = new Figures();
+  figures.declare('db', { length: count('a length') });
+  for (const value of all) figures.note('db', 'length', value);
+  const sample = sorted(figures.records()[0]!);
+  const exact = sorted({ values: all });
+
+  expect(sample.values.length + sample.bins!.length).toBeLessThan(EXACT_MAX + 5000);
+  expect(sizeOf(sample)).toBe(all.length);
+  expect(sampleMean(sample)).toBeCloseTo(sampleMean(exact), 5);
+  expect(orderStatistic(sample, 1)).toBe(exact.values.at(-1));
+  for (const q of [0.001, 0.1, 0.25, 0.5, 0.9, 0.999]) {
+    const truth = exact.values[Math.ceil(q * all.length) - 1]!;
+    const error = (orderStatistic(sample, q) - truth) / Math.abs(truth);
+    expect(error).toBeGreaterThanOrEqual(0);
+    expect(error).toBeLessThan(0.008);
+  }
+});

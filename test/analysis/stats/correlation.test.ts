@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest';
+import {
+  correlationTime,
+  type LoadedQueue,
+  observationsFor,
+} from '../../../src/analysis/stats/correlation.js';
+import { lindley, steadyWait, stream, times } from './experiments.js';
+
+const queue = (parts: Partial<LoadedQueue>): LoadedQueue => ({
+  load: 0.8,
+  service: 1,
+  servers: 1,
+  variability: 1,
+  room: Infinity,
+  patience: Infinity,
+  ...parts,
+});
+
+describe('correlation time', () => {
+  test('foretells how much means of long runs differ', () => {
+    // The variance of a mean over T is 2 tau / T of that of one observation. Waits at load 0.8: variance 24, and they
+    // remember for 14 % longer than the number in the queue (Whitt 1989).
+    const next = stream('correlation time');
+    const [load, customers, runs] = [0.8, 8000, 300];
+    const means = times(runs, () => {
+      const wait = lindley(next, load, steadyWait(next, load));
+      let sum = 0;
+      for (let i = 0; i < customers; i++) sum += wait();
+      return sum / customers;
+    });
+    const variance = means.reduce((sum, mean) => sum + (mean - 4) * (mean - 4), 0) / runs;
+    const expected = (1.14 * 24 * 2 * correlationTime(queue({ load }))) / (customers / load);
+    // 3.29 standard errors of a variance from 300 values.
+    expect(Math.abs(variance / expected - 1)).toBeLessThan(3.29 * Math.sqrt(2 / runs));
+  });
+
+  test('grows as the square of the idle share shrinks, and is shared by the servers', () => {
+    const busy = correlationTime(queue({ load: 0.99 }));
+    expect(busy / correlationTime(queue({ load: 0.9 }))).toBeCloseTo((100 * 1.99) / 1.9, 6);
+    expect(correlationTime(queue({ load: 0.99, servers: 4 }))).toBeCloseTo(busy / 4, 6);
+  });
+
+  test('has an end only where a queue has', () => {
+    expect(correlationTime(queue({ load: 1 }))).toBe(Infinity);
+    expect(correlationTime(queue({ load: 2, room: 5 }))).toBeLessThan(10);
+    expect(correlationTime(queue({ load: 1, room: 5 }))).toBeLessThan(30);
+    expect(correlationTime(queue({ load: 40, servers: Infinity }))).toBe(0);
+  });
+});
+
+test('those who give up take their part of a long queue with them: M/M/50+M of a call centre', () => {
+  // Of a birth-death process: the sum over j of (sum of (i - mean) p_i up to j)^2 / (rate p_j), over the variance.
+  const [rate, service, servers, patience] = [48, 1, 50, 2];
+  const weights = [1];
+  for (let n = 1; n < 100; n++)
+    weights.push(
+      (weights[n - 1]! * rate) / (Math.min(n, servers) / service + Math.max(0, n - servers) / patience),
+    );
+  const total = weights.reduce((sum, w) => sum + w, 0);
+  const mean = weights.reduce((sum, w, n) => sum + (n * w) / total, 0);
+  const variance = weights.reduce((sum, w, n) => sum + ((n - mean) ** 2 * w) / total, 0);
+  let [left, sum] = [0, 0];
+  weights.forEach((w, n) => {
+    left += ((n - mean) * w) / total;
+    sum += (left * left) / (rate * (w / total));
+  });
+  const exact = sum / variance;
+  const estimate = correlationTime(queue({ load: rate / servers, servers, patience }));
+  expect(estimate / exact).toBeGreaterThan(1);
+  expect(estimate / exact).toBeLessThan(3);
+  expect(correlationTime(queue({ load: rate / servers, servers })) / exact).toBeGreaterThan(10); // if nobody did
+});
+
+test('far quantiles take more observations than means', () => {
+  expect(observationsFor()).toBe(200);
+  expect(observationsFor(0.9)).toBe(200);
+  expect(observationsFor(0.99)).toBeCloseTo(500, 6);
+  expect(observationsFor(0.999)).toBeCloseTo(5000, 6);
+});

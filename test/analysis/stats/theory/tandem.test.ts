@@ -1,0 +1,43 @@
+/** Times through several queues against distributions that are known in closed form. */
+import { describe, expect, test } from 'vitest';
+import { mmc, quantilesThrough } from '../../../../src/analysis/stats/theory.js';
+import { quantile } from '../../../../src/language/distributions/index.js';
+import { expectClose, figure } from './figures.js';
+
+const QUANTILES = [0.1, 0.5, 0.9, 0.99, 0.999];
+const one = (arrivals: number, service: number, servers = 1) => ({ arrivals, service, servers });
+
+describe('percentiles of the time through', () => {
+  test('one station are those of M/M/c', () => {
+    for (const servers of [1, 3]) {
+      const station = one(0.8 * servers, 1, servers);
+      const through = quantilesThrough([{ weight: 1, stops: [station] }])!;
+      const theory = mmc(station, QUANTILES);
+      for (const q of QUANTILES) expectClose(through(q), figure(theory, 'sojourn', { quantile: q }), 1e-9);
+    }
+  });
+
+  test('three equal queues are Erlang’s', () => {
+    const stops = [one(0.5, 1), one(0.5, 1), one(0.5, 1)];
+    const through = quantilesThrough([{ weight: 1, stops }])!;
+    const erlang = quantile({ kind: 'erlang', shape: 3, mean: 6 });
+    for (const q of QUANTILES) expectClose(through(q), erlang(q), 1e-8);
+  });
+
+  test('two unequal queues, after which some leave and some go on', () => {
+    // Rates 1 and 1/4: P(T > t) of both together is (e^(-t/4) - e^(-t) / 4) / (3/4).
+    const [first, second] = [one(1, 0.5), one(0.25, 2)];
+    const through = quantilesThrough([
+      { weight: 0.75, stops: [first] },
+      { weight: 0.25, stops: [first, second] },
+    ])!;
+    const tail = (t: number) => 0.75 * Math.exp(-t) + (0.25 * (Math.exp(-t / 4) - Math.exp(-t) / 4)) / 0.75;
+    for (const q of QUANTILES) expectClose(tail(through(q)), 1 - q, 1e-9);
+  });
+
+  test('several servers in the middle are not known: there, people overtake', () => {
+    const stops = [one(1, 0.5), one(1, 1.5, 2), one(1, 0.5)];
+    expect(quantilesThrough([{ weight: 1, stops }])).toBeUndefined();
+    expect(quantilesThrough([{ weight: 1, stops: stops.slice(1) }])).toBeDefined();
+  });
+});

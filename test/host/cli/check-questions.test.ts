@@ -1,0 +1,96 @@
+/**
+ * `foretell check` with several questions, and with options that do not go with them.
+ *
+ * Runs the built `foretell`, so build first (`npm test` does).
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { foretellIn } from '../../support/foretell.js';
+
+const DIR = mkdtempSync(join(tmpdir(), 'foretell-questions-'));
+afterAll(() => rmSync(DIR, { recursive: true, force: true }));
+
+const foretell = foretellIn(DIR);
+const check = (...args: readonly string[]) => foretell('check', ...args);
+
+const line = (process: number, type: string, f: string, value: unknown, time: number) =>
+  `${JSON.stringify({ process, type, f, value, time })}\n`;
+const operation = (process: number, f: string, value: unknown, time: number) =>
+  line(process, 'invoke', f, f === 'read' ? null : value, time) + line(process, 'ok', f, value, time + 1);
+
+// A reader that is behind, and never goes back.
+writeFileSync(
+  join(DIR, 'behind.jsonl'),
+  operation(0, 'write', 1, 10) +
+    operation(0, 'write', 2, 20) +
+    operation(1, 'read', 1, 9000) +
+    operation(1, 'read', 1, 9002),
+);
+writeFileSync(
+  join(DIR, 'txn.jsonl'),
+  operation(0, 'txn', [['append', 'x', 1]], 10) + operation(1, 'txn', [['r', 'x', [1]]], 20),
+);
+writeFileSync(join(DIR, 'set.jsonl'), operation(0, 'add', 1, 10) + operation(1, 'read', [1], 20));
+
+test('each question has its answer, and the exit code is that of the worst', () => {
+  const both = ['--guarantee', 'monotonic-reads', '--guarantee', 'linearizable'];
+  const { status, stdout } = check('behind.jsonl', '--model', 'register', ...both);
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/^valid .*: monotonic-reads$[\s\S]*^INVALID +behind.jsonl as register$/m);
+  const { verdict, answers } = JSON.parse(
+    check('behind.jsonl', '--model', 'register', ...both, '--json').stdout,
+  );
+  expect([verdict, answers.map((answer: { verdict: string }) => answer.verdict)]).toEqual([
+    'invalid',
+    ['valid', 'invalid'],
+  ]);
+});
+
+test('a model and a checker, of which one takes the option', () => {
+  const { status, stdout } = check(
+    'set.jsonl',
+    '--model',
+    'set',
+    '--checker',
+    'set-full',
+    '--linearizable',
+    '--json',
+  );
+  const [model, checker] = JSON.parse(stdout).answers;
+  expect([status, model.verdict, checker.verdict]).toEqual([0, 'valid', 'valid']);
+  expect(model.summary.notes).toContain('--linearizable does not count here');
+  expect(checker.summary.notes.join()).not.toContain('--linearizable');
+});
+
+test('times of an unknown unit are asked for where they matter', () => {
+  const bounded = ['--model', 'register', '--guarantee', 'bounded-staleness', '--bound', '5s'];
+  const asked = check('behind.jsonl', ...bounded);
+  expect([asked.status, asked.stderr]).toEqual([64, expect.stringContaining('--time-unit')]);
+  expect(check('behind.jsonl', ...bounded, '--time-unit', 'ms').status).toBe(1);
+  expect(check('behind.jsonl', ...bounded, '--time-unit', 'us').status).toBe(0);
+});
+
+test.each([
+  [
+    ['txn.jsonl', '--model', 'list-append', '--guarantee', 'read-your-writes'],
+    'this history is of transactions',
+  ],
+  [['txn.jsonl', '--model', 'list-append', '--keyed'], '--keyed is for single operations'],
+  [['txn.jsonl', '--model', 'list-append', '--no-keyed'], '--keyed is for single operations'],
+  [['txn.jsonl', '--model', 'list-append', '--failed', 'observed'], '--failed is for linearizability'],
+  [['txn.jsonl', '--model', 'list-append', '--null-reads', 'value'], '--null-reads is for single operations'],
+  [
+    ['txn.jsonl', '--model', 'list-append', '--assume', 'wfr-keys'],
+    '--assume is for transactions over registers',
+  ],
+  [['txn.jsonl', '--model', 'register'], 'the history looks like --model list-append'],
+  [['behind.jsonl', '--model', 'register', '--bound', '5s'], '--bound is for --guarantee bounded-staleness'],
+  [['set.jsonl', '--model', 'set', '--initial', 'unknown'], '--initial unknown goes with --model register'],
+  [['set.jsonl', '--model', 'set', '--initial', '3'], 'to be a list, such as [1, 2], found 3'],
+  [['behind.jsonl', '--model', 'register', '--time-unit', 'h'], 'Allowed choices are s, ms, us, ns'],
+])('%s is a mistake', (args, message) => {
+  const { status, stderr } = check(...args);
+  expect([status, stderr]).toEqual([64, expect.stringContaining(message)]);
+});

@@ -1,0 +1,203 @@
+/** `foretell limit` and `--surviving` against closed forms, and with designs and loads of every shape. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { renderLimit } from '../../../reports/pages/index.js';
+import { limitResult } from '../../../src/analysis/results/limit.js';
+import { sizingResult } from '../../../src/analysis/results/sweep.js';
+import { loadOf } from '../../../src/experiment/limit/load.js';
+import { openScenario } from '../../../src/host/files/scenario-file.js';
+import { designs } from '../../support/designs.js';
+import { effort } from '../../support/effort.js';
+
+const { write, ask } = designs();
+
+function limit(text: string, ...args: string[]) {
+  const { json, ...done } = ask('limit', text, ...args);
+  return { ...limitResult.parse(json), ...done };
+}
+
+const station = (params: string, clients: string, duration = '5s', count = 1) => `
+duration: ${duration}
+warmUp: 1s
+network: { latency: 0s }
+nodes:
+  api: { model: queueing/station, count: ${count}, params: { ${params} } }
+clients:
+  users: { target: api, operations: { get: 100% }, ${clients} }
+`;
+
+/** Below the true limit by at most this share. Up to 1 % above it, one load in twenty may pass at 95 % confidence. */
+function expectJustBelow(found: number | undefined, truth: number, share: number): void {
+  expect(found).toBeLessThanOrEqual(1.01 * truth);
+  expect(found).toBeGreaterThanOrEqual((1 - share) * truth);
+}
+
+test('M/M/1 holds mu - ln(10) / t with p90 < t, and drains an overload as the fluid model says', async () => {
+  const found = limit(
+    station('service: exponential(10ms)', 'arrivals: poisson(30/s), timeout: 1min', '60s'),
+    '--slo',
+    'p90(users) < 100ms',
+  );
+  // 3 % for the precision of the search, and 3 % that 20 runs cannot decide.
+  expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
+  expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
+  const { load, usual, from_s, to_s, after, within_s } = found.overloads[1]!;
+  const drain = ((load - 100) * (to_s - from_s)) / (100 - usual);
+  expect({ load, usual, after }).toEqual({ load: 2 * found.answer!.number, usual: 30, after: 'recovers' });
+  // Times that are checked lie a factor of two apart, with a margin of one time window.
+  expect(within_s).toBeGreaterThan(drain);
+  expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
+  const { files } = await renderLimit(found);
+  expect(files.get('charts/limit.svg')).toMatch(/Resources at the limit.*recovers within/s);
+  expect(files.get('report.md')).toContain('What gives first');
+});
+
+test('two servers without a queue refuse 20 % at one erlang (Erlang B), found from a load above it', () => {
+  const text = station(
+    'servers: 2, queueLimit: 0, service: 10ms',
+    'arrivals: poisson(150/s), balance: random',
+    '15s',
+  );
+  const found = limit(text, '--slo', 'errors(users) < 20%');
+  expectJustBelow(found.answer?.number, 100, 0.06);
+  expect(found.needs).toMatchObject({ load: 150, group: 'api', count: 2 });
+  // At two erlangs, 40 % are refused.
+  expect(found.overloads[1]!.answered).toBeCloseTo(0.6, 1);
+});
+
+test('a closed loop holds (R + Z) / S clients', () => {
+  const found = limit(
+    station('service: 10ms', 'count: 4, arrivals: closed(think=100ms)'),
+    '--slo',
+    'mean(users) < 55ms',
+  );
+  expect(found.said).toContain('holds 15 clients');
+  expect(found.overloads.map(({ load, p99, after }) => [load, Math.round(p99.value! / 10), after])).toEqual([
+    [18, 8, 'recovers'],
+    [30, 20, 'recovers'],
+  ]);
+});
+
+test('without an SLO the limit is below the capacity, and retries turn an overload into a collapse', () => {
+  const found = limit(
+    station('service: 10ms', 'arrivals: constant(45/s), timeout: 100ms, attempts: 3'),
+    '--precision',
+    '20%',
+  );
+  expect(found.said).toContain('The file states no SLO');
+  expectJustBelow(found.answer?.number, 100, 0.2);
+  expect(found.overloads[1]).toMatchObject({
+    after: 'collapses',
+    why: expect.stringMatching(/^0 % answered/),
+  });
+});
+
+test('resources are ranked by the utilisation law', () => {
+  const { resources, said } = limit(
+    `
+duration: 5s
+warmUp: 1s
+network: { latency: 0s }
+nodes:
+  api: { model: service, params: { threads: 20, operations: [ wait 20ms, call db ] }, calls: { db: { limit: pool(5) } } }
+  db: { model: service, params: { cores: 1, operations: [ compute 10ms, wait 20ms ] } }
+clients:
+  users: { target: api, arrivals: constant(20/s), operations: { get: 100% } }
+expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
+`,
+    '--precision',
+    '30%',
+  );
+  expect(resources.map(({ resource, fullAt }) => [resource, Number(fullAt!.toPrecision(2))])).toEqual([
+    ['cores', 100],
+    ['connections to db', 170],
+    ['threads', 400],
+  ]);
+  expect(said).toMatch(/First to give: db cores .* Next: api connections to db/);
+  expect(said).toContain('Not part of the SLO: throughput(users) > 19/s');
+});
+
+const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
+const GONE = ['--slo', 'mean(users) < 15ms', '--surviving', 'crash(api/2)'];
+
+test('--surviving: two of three M/D/1 queues hold 50/s each, and recover without the third', () => {
+  const found = limit(THREE, ...GONE);
+  expectJustBelow(found.answer?.number, 100, 0.08);
+  expect(found.resources[0]!.utilisation).toBeCloseTo(0.5, 1);
+  expect(found.overloads.map(({ after }) => after)).toEqual(['recovers', 'recovers']);
+  expect(found.rerun).toMatch(/^foretell limit .* --surviving 'crash\(api\/2\)'/);
+});
+
+test('--surviving needs one node more in size than limit --vary finds without it', () => {
+  const vary = [
+    '--vary',
+    'nodes.api.count',
+    '--runs',
+    '5',
+    '--set',
+    'duration=10s',
+    '--set',
+    'clients.users.arrivals=poisson(70/s)',
+  ];
+  expect(sizingResult.parse(ask('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
+  expect(limit(THREE, ...GONE.slice(0, 2), ...vary)).toMatchObject({
+    answer: { number: 2 },
+    overloads: [{ load: 84 }, { load: 140 }],
+  });
+});
+
+test('a design that holds nothing is invalid, and the same with two threads', () => {
+  const args = [...GONE, '--set', 'clients.users.attempts=1'];
+  const found = limit(THREE, ...args);
+  expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
+  expect(found.said).toMatch(/No load from .* Callers may still send/);
+  expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
+});
+
+test.runIf(effort(0, 1))(
+  'the search ends for a design that holds everything, with more in flight than clients allow by default',
+  () => {
+    const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
+    const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
+    expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
+    expect(found.said).toContain('holds at least');
+  },
+);
+
+test('the load is the highest sum over all open loops, and scaling keeps its shape', async () => {
+  const source = openScenario(
+    write(`${station('', 'arrivals: profile(0s 10/s, 2s 50/s, 2s 20/s)')}
+  jobs: { target: api, arrivals: renewal(exponential(100ms), batch=3) }
+  late: { target: api, arrivals: poisson(5/s), from: 4s }
+  staff: { target: api, arrivals: closed(think=1s) }`),
+  );
+  const load = loadOf((await source.load()).scenario)!;
+  expect(load.stated).toBe(80);
+  expect(load.settingsAt(160).map(({ value }) => value)).toEqual([
+    'profile(0s 20/s, 2s 100/s, 2s 40/s)',
+    'renewal(exponential(50ms), batch=3)',
+    'poisson(10/s)',
+  ]);
+});
+
+test.each([
+  [['--surviving', 'api/1'], 'takes a fault such as crash(api/1)'],
+  [['--surviving', 'crash(api/4)'], 'api/1 to api/3'],
+  [['--goal', 'smallest'], 'needs --vary'],
+  [['--set', 'clients.users.arrivals=trace([1s, 2s])'], 'has no load to scale'],
+])('%j is a mistake', (args, message) => {
+  expect(ask('limit', THREE, ...args)).toMatchObject({ status: 64, said: expect.stringContaining(message) });
+});
+
+test.runIf(effort(0, 1))(
+  'the order service holds 700 to 745/s, threads give first, and 1,500/s needs seven servers',
+  () => {
+    const found = limit(
+      readFileSync(new URL('../../../scenarios/services/orders.yaml', import.meta.url), 'utf8'),
+    );
+    expect(found.answer!.number).toBeGreaterThanOrEqual(700);
+    expect(found.answer!.number).toBeLessThanOrEqual(745);
+    expect(found).toMatchObject({ resources: [{ resource: 'threads' }], needs: { load: 1500, count: 7 } });
+  },
+  600_000,
+);

@@ -1,0 +1,125 @@
+/**
+ * Mistakes of the user, as the command line tells them: never as a bug of Foretell, and never at the price of a verdict.
+ *
+ * Runs the built `foretell`.
+ */
+import { spawn, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { projectOutside, QUIET } from '../../support/outside.js';
+
+const { folder, remove } = projectOutside({ type: 'module' });
+afterAll(remove);
+const CLI = join(folder, 'node_modules/foretell/dist/bundle/cli.js');
+
+function foretell(...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync('node', [CLI, ...args], {
+    cwd: folder,
+    env: QUIET,
+    encoding: 'utf8',
+  });
+  return { status, stdout, stderr };
+}
+
+/** A scenario with a model of its own, whose handler of requests begins on line 3; returns its name. */
+function design(name: string, handler: string, more = ''): string {
+  const model = `import { defineModel } from 'foretell/model';
+export const desk = defineModel({ name: 'desk', about: 'a desk', source: 'none', leavesOut: 'all', params: {}, ${more} init: () => ({}), on: {
+  request(state, request, ctx) { ${handler} },
+  later(state, { request }, ctx) { ctx.ok(request, 2); } } });\n`;
+  writeFileSync(join(folder, `${name}.js`), model);
+  writeFileSync(
+    join(folder, `${name}.yaml`),
+    `name: ${name}
+duration: 5s
+nodes: { desk: { model: ./${name}.js } }
+clients: { app: { target: desk, arrivals: poisson(50/s), operations: { read: 100% } } }
+faults: [{ at: 4s, for: 500ms, crash: desk/1 }]
+expect: [linearizable(app)]\n`,
+  );
+  return `${name}.yaml`;
+}
+
+test('an exception is told with file and line, before what follows from it, and without faults that were to come', () => {
+  const file = design('careless', 'const open = undefined;\n    ctx.ok(request, open.until);');
+  const { status, stdout } = foretell('run', file, '--no-report');
+  expect(status).toBe(1);
+  const text = stdout.replace(/\s+/g, ' ');
+  expect(text).toMatch(/Why - desk\.no-exception broken .* threw TypeError: .* at careless\.js:4/);
+  expect(text).toContain('No fault had struck yet.');
+  expect(text).not.toMatch(/Active then|touched nothing/);
+  const hunted = foretell('hunt', file, '--seeds', '3', '--no-report').stdout.replace(/\s+/g, ' ');
+  expect(hunted).toContain('at careless.js:4');
+  expect(`${stdout}${hunted}`).not.toContain(folder);
+});
+
+test('a model that answers differently each time is named, with the event where two runs part', () => {
+  const dice =
+    "if (Math.random() < 0.5) ctx.ok(request, 1); else ctx.setTimer({ kind: 'later', request }, 1e6);";
+  const { status, stderr } = foretell('run', design('dice', dice), '--no-report');
+  expect(status).toBe(64);
+  expect(stderr).toMatch(/dice\.yaml: the model \.\/dice\.js answers differently each time/);
+  expect(stderr).toMatch(/They part in event \d+ at /);
+  expect(stderr).toContain('foretell determinism dice.yaml');
+  expect(stderr).not.toContain('bug of ours');
+});
+
+test('what a model throws outside of a run is told as its own', () => {
+  const file = design('vague', 'ctx.ok(request, null);', 'checkParams: () => missing,');
+  const { status, stderr } = foretell('run', file);
+  expect(status).toBe(64);
+  expect(stderr).toBe('vague.yaml: a model threw ReferenceError: missing is not defined at vague.js:2\n');
+});
+
+test('a folder for results that cannot be is told before anything runs', () => {
+  const file = design('plain', "process.stderr.write('ran'); ctx.ok(request, null);");
+  writeFileSync(join(folder, 'taken'), '');
+  for (const args of [
+    ['run', file],
+    ['compare', file, '--set', 'nodes.desk.count=2'],
+    ['hunt', file],
+  ]) {
+    const { status, stdout, stderr } = foretell(...args, '--out', 'taken');
+    expect(stderr).toMatch(/taken.*cannot be written: a folder above it is a file/);
+    expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
+    expect(stderr).not.toContain('ran');
+  }
+});
+
+test('a verdict is printed though its files cannot be written', () => {
+  const file = design('kept', 'ctx.ok(request, null);');
+  const first = foretell('run', file, '--json', '--no-report');
+  const { files } = JSON.parse(first.stdout);
+  // Where the result was, a folder is in the way.
+  const blocked = join(folder, 'again/kept', files.result.split('/').at(-2), 'result.json');
+  mkdirSync(blocked, { recursive: true });
+  const { status, stdout, stderr } = foretell('run', file, '--json', '--no-report', '--out', 'again');
+  expect(JSON.parse(stdout).verdict).toBe('valid');
+  expect(stderr).toMatch(/result\.json: cannot be written/);
+  expect(status).toBe(64);
+});
+
+test('what was interrupted is never valid, on the page neither', async () => {
+  const file = design('long', "process.stderr.write('.'); ctx.ok(request, null);");
+  const child = spawn('node', [CLI, 'run', file, '--runs', '5000', '--jobs', '1', '--json'], {
+    cwd: folder,
+    env: QUIET,
+  });
+  let [stdout, sent] = ['', false];
+  child.stdout.on('data', (data) => {
+    stdout += data;
+  });
+  child.stderr.on('data', () => {
+    if (!sent) child.kill('SIGINT');
+    sent = true;
+  });
+  const code = await new Promise((resolve) => child.on('close', resolve));
+  expect(code).toBe(130);
+  const { verdict, reasons, files } = JSON.parse(stdout);
+  expect(verdict).toBe('unknown');
+  expect(reasons).toEqual([expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which were valid$/)]);
+  expect(readFileSync(join(folder, files.markdown), 'utf8')).toMatch(
+    /\*\*UNKNOWN\*\*[\s\S]*interrupted after/,
+  );
+});

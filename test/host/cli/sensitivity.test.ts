@@ -1,0 +1,144 @@
+/** `--sensitivity` and minutes lost per year, with designs whose answers follow by arithmetic. */
+import { expect, test } from 'vitest';
+import { result } from '../../../src/analysis/results/result.js';
+import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
+import { comparisonResult, sizingResult } from '../../../src/analysis/results/sweep.js';
+import { guessesIn } from '../../../src/experiment/sensitivity/run.js';
+import { openScenario } from '../../../src/host/files/scenario-file.js';
+import { printScenario } from '../../../src/scenario/print.js';
+import { designs } from '../../support/designs.js';
+
+const { write, ask } = designs();
+
+/** Takes 10 + 100 + 30 ms, and holds 7 threads. */
+const SUM = `
+duration: 12s
+warmUp: 1s
+runs: 2
+network: { latency: 0s }
+nodes:
+  api: { model: service, params: { operations: [ wait 10ms, wait 100ms, wait 30ms ] } }
+clients:
+  users: { target: api, arrivals: constant(50/s), operations: { get: 100% }, timeout: 1s }
+expect: [ mean(users) < 150ms ]
+`;
+
+const figures = (of: Sensitivity | undefined) =>
+  of!.guesses.map(({ label, ends }) => [label, ...ends.map(({ value }) => Math.round(value!))]);
+
+test('run names the three numbers that move the figure most, and where the verdict changes', () => {
+  const { json, said, status } = ask('run', SUM, '--sensitivity');
+  expect(figures(result.parse(json).sensitivity)).toEqual([
+    ['api wait 100ms', 120, 160],
+    ['api wait 30ms', 134, 146],
+    ['api wait 10ms', 138, 142],
+    ['users arrivals 50/s', 140, 140],
+    ['users timeout 1s', 140, 140],
+  ]);
+  expect(said).toContain('(1) api wait 100ms: 80ms gives 120 ms; 120ms gives 160 ms, invalid.');
+  expect(said).not.toContain('(4)');
+  expect(status).toBe(0);
+});
+
+test('compare changes a shared number in both designs, and another in its own', () => {
+  const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
+  const { json, said } = ask('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
+  expect(figures(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
+    ['B: fault 1 by 2', 60, 140],
+    ['api compute 100ms', 80, 120],
+    ['users arrivals 50/s', 100, 100],
+  ]);
+  expect(said).toContain('+100 ms, B is higher');
+});
+
+test('size searches again: threads follow Little’s law', () => {
+  const args = ['--vary', 'nodes.api.params.threads=5..40', '--slo', 'utilisation(api) < 48%', '--runs', '5'];
+  const { answer, sensitivity } = sizingResult.parse(
+    ask('size', SUM, ...args, '--set', 'duration=3s', '--sensitivity').json,
+  );
+  const threads = (perS: number, s: number) => Math.ceil((perS * s) / 0.48);
+  expect(answer?.number).toBe(threads(50, 0.14));
+  expect(figures(sensitivity).slice(0, 2)).toEqual([
+    ['users arrivals 50/s', threads(40, 0.14), threads(60, 0.14)],
+    ['api wait 100ms', threads(50, 0.12), threads(50, 0.16)],
+  ]);
+});
+
+test('a value that fails names only the bounds that it misses', () => {
+  const slos = ['--slo', 'utilisation(api) < 48%', '--slo', 'mean(users) < 1s'];
+  const { json } = ask('size', SUM, '--vary', 'nodes.api.params.threads=14..15', '--runs', '5', ...slos);
+  expect(sizingResult.parse(json).nextCheaper!.observed).toMatch(/^utilisation[^;]*$/);
+});
+
+test('guesses use the ranges of the file, stay whole and valid, and scale a profile as one', async () => {
+  const source = openScenario(
+    write(`
+nodes:
+  api: { model: service, count: 2, params: { threads: 32, cores: 4, operations: [ wait lognormal(p50=9ms, p99=10ms) ] } }
+clients:
+  users: { target: api, arrivals: profile(0s 1/s, 5s 2/s, 9s 1/s), operations: { get: 90%, put: 10% }, timeout: 1s, like: got@16, limit: pool(2) }
+sweep: { nodes.api.params.cores: [ 8, 1, 2 ] }
+hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
+`),
+  );
+  const guesses = await guessesIn({ source, settings: [] });
+  expect(Object.fromEntries(guesses.map(({ label, ends }) => [label, ends.map(({ to }) => to)]))).toEqual({
+    'api count 2': ['1', '3'],
+    'users limit 2': ['1', '3'],
+    'api threads 32': ['26', '38'],
+    'api cores 4': ['1', '8'],
+    'api wait p50=9ms': ['7.2ms'],
+    'api wait p99=10ms': ['12ms'],
+    'users arrivals: all rates': ['× 0.8', '× 1.2'],
+    'users put 10%': ['8%', '12%'],
+    'users timeout 1s': ['100ms', '5000ms'],
+  });
+});
+
+const withFaults = (faults: string, arrivals = 'constant(50/s)') => `
+duration: 20s
+runs: 2
+network: { latency: 0s }
+nodes:
+  api: { model: service, count: 2, params: { operations: [ compute 10ms ] } }
+clients:
+  users: { target: api, balance: round-robin, arrivals: ${arrivals}, operations: { get: 100% } }
+faults: [ ${faults} ]
+expect: [ p50(users) < 15ms ]
+`;
+const yearlyOf = (text: string) => result.parse(ask('run', text).json).yearly;
+
+test('minutes per year are loss times frequency, fault by fault, even where faults overlap', () => {
+  const { faults, total } = yearlyOf(
+    withFaults(
+      '{ at: 2s, for: 12s, every: 73d, crash: api/1 }, { at: 4s, for: 6s, every: 730d, slow: api, by: 2 }',
+    ),
+  )!;
+  // Half of the operations for 12 s, five times a year; all are late for 6 s, every other year.
+  expect(faults).toMatchObject([
+    { perYear: 5, each_s: expect.closeTo(6, 1), unanswered_minutes: expect.closeTo(0.5, 2) },
+    { perYear: 0.5, each_s: expect.closeTo(6, 1), unanswered_minutes: 0 },
+  ]);
+  expect(total).toMatchObject({ minutes: expect.closeTo(0.55, 2), atLeast: false });
+});
+
+test('a closed loop loses the whole outage, though it sends little meanwhile', () => {
+  const yearly = yearlyOf(withFaults('{ at: 2s, for: 6s, every: 1d, pause: api }', 'closed(think=10ms)'));
+  expect(yearly!.faults[0]!.each_s).toBeCloseTo(6, 1);
+});
+
+test('a loss that outlasts the run is a lower bound, and a fault that repeats within the run has none', () => {
+  expect(ask('run', withFaults('{ at: 8s, every: 365d, crash: api }')).said).toContain(
+    'cost ≥ 0.200 minutes a year',
+  );
+  expect(yearlyOf(withFaults('{ at: 1s, for: 1s, every: 5s, crash: api }'))).toBeUndefined();
+});
+
+test('a printed scenario keeps the period', async () => {
+  const { scenario, models } = await openScenario(
+    write(withFaults('{ at: 8s, every: 365d, crash: api }')),
+  ).load();
+  expect((await openScenario(write(printScenario(scenario, models))).load()).scenario.faults).toEqual(
+    scenario.faults,
+  );
+});

@@ -1,0 +1,72 @@
+/** What a command loads at its start, and the code cache. The cache has a file for each chunk that was loaded. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeEach, expect, test } from 'vitest';
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-start-'));
+const CACHE = join(folder, 'dist/cache');
+for (const part of ['package.json', 'dist/bundle'])
+  cpSync(new URL(`../../../${part}`, import.meta.url), join(folder, part), { recursive: true });
+writeFileSync(
+  join(folder, 'a.yaml'),
+  `
+duration: 100ms
+nodes: { server: { model: queueing/station } }
+clients: { app: { target: server, arrivals: poisson(50/s), operations: { request: 100% } } }
+`,
+);
+beforeEach(() => rmSync(CACHE, { recursive: true, force: true }));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const foretell = (...args: string[]) =>
+  execFileSync(process.execPath, ['dist/bundle/cli.js', ...args], { cwd: folder, encoding: 'utf8' });
+
+function cacheOf(entry: string): readonly string[] {
+  const own = join(CACHE, `${process.version}-${process.arch}-${entry}`);
+  return readdirSync(own).map((name) => join(own, name));
+}
+
+const chunksOf = (entry: string) =>
+  cacheOf(entry).map((path) => join(folder, 'dist/bundle', /[^/\\]+\.cjs/.exec(path)![0]));
+
+/** A comment with its path precedes each module of a chunk. */
+const modulesOf = (entry: string, pattern: RegExp): readonly string[] =>
+  chunksOf(entry)
+    .flatMap((path) => readFileSync(path, 'utf8').match(/(?<=^\/\/ )\S+$/gm) ?? [])
+    .filter((path) => pattern.test(path));
+
+test('a run loads no other command and no renderer, a thread no command at all; a second run finds all in the cache', () => {
+  const run = () => foretell('run', 'a.yaml', '--no-report', '--jobs', '2');
+  const first = run();
+  expect(modulesOf('cli', /cli\/commands|vega|fleet|pages\/(index|render)|hunt\/shrink/)).toEqual([
+    'dist/src/host/cli/commands/run.js',
+  ]);
+  expect(modulesOf('worker', /executors|commander|\/cli\/|\/reports?\//)).toEqual([
+    'dist/src/host/executors/worker.js',
+  ]);
+  const written = () => ['cli', 'worker'].flatMap(cacheOf).map((path) => statSync(path).mtimeMs);
+  const before = written();
+  expect(run()).toBe(first);
+  expect(written()).toEqual(before);
+});
+
+test('the help loads no parser, model or command', () => {
+  foretell('--help');
+  expect(modulesOf('cli', /program|cli\/commands|zod|yaml|models|world/)).toEqual([
+    'dist/src/host/cli/program.js',
+  ]);
+});
+
+test('a cache that is cut short, out of date or not writable does no harm', () => {
+  const help = foretell('--help');
+  for (const path of cacheOf('cli')) writeFileSync(path, readFileSync(path).subarray(0, 200));
+  expect(foretell('--help')).toBe(help);
+  for (const path of chunksOf('cli'))
+    writeFileSync(path, readFileSync(path, 'utf8').replace('Simulates', 'SIMULATES'));
+  expect(foretell('--help')).toContain('SIMULATES');
+  rmSync(CACHE, { recursive: true });
+  writeFileSync(CACHE, 'no folder');
+  expect(foretell('--help')).toContain('SIMULATES');
+});

@@ -1,0 +1,29 @@
+/** The scenarios on policies and sizes find what their comments say. */
+import { expect, test } from 'vitest';
+import { pointOf, type Settings } from '../../support/small-scenario.js';
+
+const POLICY = 'nodes.cache.params.policy';
+
+test.each([
+  ['steady popularity', 'lfu', 'lru'],
+  ['shifting popularity', 'lru', 'lfu'],
+  ['a loop', 'lirs', 'lru'],
+])('with %s, %s hits at least three points more than %s', (traffic, ...policies) => {
+  const [better, worse] = policies.map(
+    (policy) =>
+      pointOf('caching/policies.yaml', { traffic, [POLICY]: policy }, { runs: 1 }).rows.find(
+        ({ measured }) => measured === 'hit',
+      )!.value!,
+  );
+  expect(better! - worse!).toBeGreaterThan(0.03);
+});
+
+test.each<[string, string, Settings, Settings]>([
+  ['scan', 'p90(users) < 5ms', { [POLICY]: 'sieve' }, {}],
+  ['normal-day', 'availability(users) > 99%', {}, { 'nodes.cache.params.capacity': '500' }],
+])('%s: %s holds for one cache and not for the other', (name, claim, ...designs) => {
+  const verdicts = designs.map(
+    (design) => pointOf(`caching/${name}.yaml`, design, { runs: 1, expect: [claim] }).verdict,
+  );
+  expect(verdicts).toEqual(['valid', 'invalid']);
+});

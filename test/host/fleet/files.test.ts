@@ -1,0 +1,55 @@
+/** The files for Kubernetes and Slurm: well-formed, and their commands are understood. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { program } from '../../../src/host/cli/program.js';
+
+const textOf = (name: string) =>
+  readFileSync(new URL(`../../../src/host/fleet/${name}`, import.meta.url), 'utf8');
+
+/** All options that are written after `foretell COMMAND` in a text. */
+function optionsIn(text: string): readonly (readonly [command: string, option: string])[] {
+  const commands = text.matchAll(
+    /\bforetell,? (worker|hunt|sweep|merge|run)\b([^#|]*?)(?=\n\S|\n\n|$|#|\|\|)/g,
+  );
+  return [...commands].flatMap(([, command, rest]) =>
+    [...rest!.matchAll(/(?<![\w-])--[a-z-]+/g)].map(([option]) => [command!, option] as const),
+  );
+}
+
+test.each(['README.md', 'kubernetes.yaml', 'kubernetes-hunt.yaml', 'slurm.sh'])(
+  '%s: there are such commands and options',
+  (name) => {
+    const options = optionsIn(textOf(name));
+    expect(options.length).toBeGreaterThan(0);
+    for (const [command, option] of options) {
+      const known = program.commands.find((each) => each.name() === command)!.options.map(({ long }) => long);
+      expect(known).toContain(option);
+    }
+  },
+);
+
+test('control: an option that does not exist is seen', () => {
+  expect(optionsIn('npx foretell worker --reddis redis://x\n')).toEqual([['worker', '--reddis']]);
+});
+
+test.each([
+  ['kubernetes.yaml', ['Deployment', 'ScaledObject']],
+  ['kubernetes-hunt.yaml', ['Job']],
+])('%s: objects of Kubernetes', (name, kinds) => {
+  const documents = parseAllDocuments(textOf(name));
+  expect(documents.flatMap(({ errors }) => errors)).toEqual([]);
+  const objects = documents.map((each) => each.toJS());
+  expect(objects.map(({ kind }) => kind)).toEqual(kinds);
+  for (const object of objects) expect(object).toMatchObject({ apiVersion: expect.any(String), spec: {} });
+  const [{ spec }] = objects;
+  expect(spec.template.spec.containers[0]).toMatchObject({
+    image: expect.any(String),
+    command: expect.any(Array),
+  });
+});
+
+test('slurm.sh: a script that bash understands', () => {
+  expect(spawnSync('bash', ['-n'], { input: textOf('slurm.sh') }).status).toBe(0);
+});

@@ -1,0 +1,61 @@
+/** What travels through the queue arrives as it was, and what Foretell did not write is refused. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { type RunOptions, runJob } from '../../../src/experiment/run-one.js';
+import { createModuleFolder, packModules, unpackModules } from '../../../src/host/fleet/modules.js';
+import { packChunk, packOutcomes, unpackChunk, unpackOutcomes } from '../../../src/host/fleet/packet.js';
+import { models, scenarioOf } from '../../support/small-scenario.js';
+
+const options: RunOptions = { queue: 'fast', shuffleTies: false };
+const scenario = scenarioOf('queueing/hockey-stick.yaml', { duration: '10s', warmUp: '1s' });
+const modules = { own: [], words: [], texts: {} };
+
+test('outcomes come back as they were, Maps, typed arrays and infinities included', () => {
+  const outcomes = ['1', '2'].map((seed) => runJob({ scenario, models }, seed, options));
+  expect(unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['1', '2']).outcomes).toEqual(outcomes);
+});
+
+test('scenarios arrive as they were', () => {
+  const chunk = { options, points: [{ name: 'x', scenario, modules }], runs: [{ point: 0, seed: '1' }] };
+  expect(unpackChunk(packChunk(chunk))).toEqual(chunk);
+});
+
+test.each([
+  ['no packet', 'rm -rf'],
+  ['something else', packOutcomes({ outcomes: [], took: 1 })],
+  ['an object', { runs: [] }],
+])('%s in the queue is refused', (_, text) => {
+  expect(() => unpackChunk(text)).toThrow();
+});
+
+test.each(['finished', 'case', 'pilot', 'lost'])('an outcome %s without its content is refused', (kind) => {
+  const text = packOutcomes({ outcomes: [{ kind, seed: '1' } as never], took: 1 });
+  expect(() => unpackOutcomes(text, ['1'])).toThrow(/Foretell did not write/);
+});
+
+test('outcomes of other seeds are refused', () => {
+  const outcomes = [{ kind: 'lost', seed: '1', why: 'x' }] as const;
+  expect(() => unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['2'])).toThrow(/other seeds/);
+  expect(unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['1']).outcomes).toEqual(outcomes);
+});
+
+test('modules outside of their folder are refused', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'foretell-modules-'));
+  const path = join(folder, 'a.js');
+  writeFileSync(path, 'export const a = 1;');
+  const packed = await packModules({ own: [{ path: './a.js', url: pathToFileURL(path).href }], words: [] });
+  rmSync(folder, { recursive: true });
+  expect(packed).toEqual({
+    own: [{ path: './a.js', file: 'a.js' }],
+    words: [],
+    texts: { 'a.js': 'export const a = 1;' },
+  });
+  const there = createModuleFolder();
+  onTestFinished(() => rmSync(there, { recursive: true }));
+  const files = unpackModules(packed, there);
+  expect(await import(files.own[0]!.url)).toMatchObject({ a: 1 });
+  expect(() => unpackModules({ ...packed, texts: { '../a.js': '' } }, there)).toThrow(/outside/);
+});

@@ -1,0 +1,85 @@
+/** The sender with a scripted queue: sizes of chunks, outcomes that wait, and seeds that kill workers. */
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Point } from '../../../src/experiment/run-one.js';
+import { runAll } from '../../../src/experiment/runs.js';
+import { packOutcomes, unpackChunk } from '../../../src/host/fleet/packet.js';
+import type { Reply } from '../../../src/host/fleet/queue.js';
+import { createFleet } from '../../../src/host/fleet/sender.js';
+import { listOf, runnerOf } from '../../support/runner.js';
+
+const point = { name: 'x', scenario: {}, modelFiles: { own: [], words: [] } } as unknown as Point;
+
+/** Each run has taken 10 ms. */
+function done(seeds: readonly string[], bytes = 0): Reply {
+  const pilot = { series: new Map(), reachedAt: 0 };
+  const outcomes = seeds.map((seed) => ({
+    kind: 'pilot' as const,
+    seed,
+    pilot,
+    ballast: new Uint8Array(bytes),
+  }));
+  return { kind: 'done', result: packOutcomes({ outcomes, took: 10 * seeds.length }) };
+}
+
+async function run(runs: number, answer: (seeds: readonly string[]) => Promise<Reply>) {
+  const execute = (data: string) => answer(unpackChunk(data).runs.map(({ seed }) => seed));
+  const queue = { workers: [{ build: '', threads: 2 }], execute, clear() {}, async end() {} };
+  const fleet = createFleet(queue, { queue: 'fast', shuffleTies: false });
+  onTestFinished(() => fleet.end());
+  const jobs = Array.from({ length: runs }, (_, i) => ({ point, seed: `${i}` }));
+  const outcomes = (await listOf(runAll('pilot', { label: '', jobs, runs }, runnerOf(fleet)))).map(
+    ({ outcome }) => outcome,
+  );
+  expect(outcomes.map(({ seed }) => seed)).toEqual(jobs.map(({ seed }) => seed));
+  return outcomes;
+}
+
+test('chunks take at least 200 ms, except those that measure a run at first, and the last', async () => {
+  const sizes: number[] = [];
+  let last: Promise<unknown> = Promise.resolve();
+  await run(2000, async (seeds) => {
+    sizes.push(seeds.length);
+    last = last.then(() => setTimeout(1));
+    await last;
+    return done(seeds);
+  });
+  expect(Math.min(...sizes.slice(6, -1))).toBeGreaterThanOrEqual(20);
+});
+
+test('the rest of a chunk that a worker gives back is sent again', async () => {
+  expect(await run(100, async (seeds) => done(seeds.slice(0, 7)))).toHaveLength(100);
+});
+
+test('while the first chunk is late, at most 100 outcomes of 1 MiB wait for it', async () => {
+  let [asked, waited] = [0, 0];
+  await run(130, async (seeds) => {
+    asked += seeds.length;
+    while (seeds[0] === '0' && waited < asked) {
+      waited = asked;
+      for (let turn = 0; turn < 10; turn++) await setImmediate();
+    }
+    return done(seeds, 2 ** 20);
+  });
+  expect(waited).toBe(100);
+});
+
+test('a seed that kills its worker is lost, but not those that ran beside it', async () => {
+  const running = new Set<readonly string[]>();
+  const outcomes = await run(40, async (seeds) => {
+    running.add(seeds);
+    await setImmediate();
+    const dies = [...running].flat().some((seed) => seed === '3' || seed === '20');
+    await setImmediate();
+    running.delete(seeds);
+    return dies ? { kind: 'stalled' } : done(seeds);
+  });
+  expect(outcomes.filter(({ kind }) => kind === 'lost').map(({ seed }) => seed)).toEqual(['3', '20']);
+});
+
+test('an error of a worker ends the command with its message', async () => {
+  await expect(run(9, async () => ({ kind: 'failed', why: 'no package' }))).rejects.toMatchObject({
+    name: 'UsageError',
+    message: 'x: seed 0: a worker cannot run it: no package',
+  });
+});

@@ -1,0 +1,225 @@
+/** The page of `foretell open` in a real Chromium, offline. The report's browser test fails under CI if there is none. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { deflateSync } from 'node:zlib';
+import { type Browser, chromium, type Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { ARGUMENTS, executablePath } from '../../support/chromium.js';
+import { effort } from '../../support/effort.js';
+import { foretellIn } from '../../support/foretell.js';
+
+const SCENARIOS = new URL('../../../scenarios/', import.meta.url).pathname;
+const SHIPPED = effort(
+  ['regressions/raft-leaving-node-stands.yaml', 'services/charged-twice.yaml'],
+  readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    /(?<!\.draft)\.yaml$/.test(path),
+  ),
+);
+
+const SHOP = `# </script><!-- $& stays a comment
+question: Is <i>this</i> text?
+duration: 4s
+runs: 2
+nodes:
+  api: { model: service, params: { threads: 4, operations: [ call db.read ] } }
+  db: { model: service, params: { operations: [ wait exponential(5ms) ] } }
+clients:
+  users: { target: api, arrivals: poisson(50/s), operations: { read: 100% }, timeout: 100ms }
+expect:
+  - availability(users) > 90%
+`;
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-page-'));
+const foretell = foretellIn(folder);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+describe.skipIf(executablePath === undefined)('in Chromium', () => {
+  let browser: Browser;
+  let page: Page;
+  /** Errors, violations of the policy, and requests. */
+  const trouble: string[] = [];
+
+  beforeAll(async () => {
+    browser = await chromium.launch({ executablePath: executablePath!, args: ARGUMENTS, timeout: 0 });
+    page = await browser.newPage({ offline: true, viewport: { width: 1400, height: 900 } });
+    page.setDefaultTimeout(effort(120_000, 1_200_000));
+    page.on('console', (message) => trouble.push(message.text()));
+    page.on('pageerror', (error) => trouble.push(error.message));
+    page.on(
+      'request',
+      (request) => /^(blob:|data:|file:.*\.html$)/.test(request.url()) || trouble.push(request.url()),
+    );
+    writeFileSync(join(folder, 'shop.yaml'), SHOP);
+    await open('shop.yaml');
+  });
+  afterAll(() => browser.close());
+  afterEach(() => expect(trouble.splice(0)).toEqual([]));
+
+  async function open(file: string) {
+    expect(foretell('open', file, '--to', 'page.html').status).toBe(0);
+    await page.goto(pathToFileURL(join(folder, 'page.html')).href);
+  }
+  const sees = (selector: string, hasText: string | RegExp) =>
+    page.locator(selector, { hasText }).first().waitFor();
+  const named = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first();
+  const stop = () => page.evaluate("run.textContent === 'Stop' && run.click()");
+  const goTo = (fragment: string) =>
+    page.evaluate(
+      `new Promise((changed) => { onhashchange = () => changed(); location.hash = '${fragment}'; })`,
+    );
+  const linkTo = (text: string) => `#design=${deflateSync(text).toString('base64url')}`;
+
+  /** Verdict and digest of the file's runs. */
+  async function answer() {
+    await page.waitForSelector('[data-stage=complete], [data-stage=refined]');
+    await stop();
+    return (await page.textContent('#as-written'))!.split(': ')[1];
+  }
+  function answerOfCommand(...args: string[]) {
+    const { verdict, digest } = JSON.parse(
+      foretell('run', ...args, '--json', '--no-report', '--jobs', '1').stdout,
+    );
+    return `${verdict}, digest ${digest}`;
+  }
+  async function saved(name: string | RegExp) {
+    const [download] = await Promise.all([page.waitForEvent('download'), named(name).click()]);
+    await download.saveAs(join(folder, 'saved.yaml'));
+    return readFileSync(join(folder, 'saved.yaml'), 'utf8');
+  }
+
+  test('a file arrives as text, and runs', async () => {
+    expect(await answer()).toBe(answerOfCommand('shop.yaml'));
+    expect(await saved('Save YAML')).toBe(SHOP);
+    await sees('#verdict', 'Is <i>this</i> text?');
+    await sees('[data-name="api → db"]', /\/s.*p50/);
+  });
+
+  test('the first slider is the load, and edits the text', async () => {
+    await named('Keep to compare').click();
+    await page.getByRole('slider').first().press('ArrowRight');
+    expect(await answer()).toBe(
+      answerOfCommand('shop.yaml', '--set', 'clients.users.arrivals=poisson(55/s)'),
+    );
+    expect(await saved('Save YAML')).toBe(SHOP.replace('50/s', '55/s'));
+    await sees('.tile', 'kept: ');
+  });
+
+  test('faults land at the time pointed at, by mouse and by keyboard', async () => {
+    await page.fill('#time', '1');
+    await page.fill('#lasting', '1');
+    await named('Crash').dragTo(named(/^node db/));
+    await page.fill('#time', '2.5');
+    await named('Cut link').press('Enter');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    const shown = await answer();
+    expect(await saved('Save YAML')).toContain(
+      '  - { at: 1s, for: 1s, crash: db/1 }\n  - { at: 2.5s, for: 1s, degrade: db/1, to: api, loss: 100% }',
+    );
+    expect(shown).toBe(answerOfCommand('saved.yaml'));
+    expect(shown).toMatch(/^invalid/);
+  });
+
+  test('steps go forwards and backwards, through the run and through an operation', async () => {
+    const current = () => page.textContent('#steps [aria-current=true]');
+    await page.click('#stepper summary');
+    const first = await current();
+    await named('Forward').press('Enter');
+    expect(await current()).not.toBe(first);
+    await named('Back').press('Enter');
+    expect(await current()).toBe(first);
+    await page.selectOption(
+      '#walks',
+      await page.locator('#walks option', { hasText: 'median' }).textContent(),
+    );
+    await page.press('#position', 'End');
+    expect(await current()).toMatch(/users.* ends after/);
+    await sees('.part.current', 'users');
+  });
+
+  test('charts are drawn and saved, and all fits on a phone', async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    await page.locator('#charts').scrollIntoViewIfNeeded();
+    expect(await saved(/as SVG$/)).toMatch(/^<svg.*<text/s);
+    expect(await saved(/as PNG$/)).toMatch(/^.PNG/);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+    await page.setViewportSize({ width: 1400, height: 900 });
+  });
+
+  test('another copy of the page opens a link', async () => {
+    const before = await answer();
+    await named('Copy link').click();
+    await sees('#notice', 'The link is');
+    foretell('open', '--to', 'other.html');
+    await page.goto(pathToFileURL(join(folder, 'other.html')).href + new URL(page.url()).hash);
+    expect(await answer()).toBe(before);
+  });
+
+  test('the editor explains, reports mistakes, and completes', async () => {
+    await page.locator('.cm-content').getByText('threads', { exact: true }).hover();
+    await sees('.help', 'Number of threads');
+    await page.press('.cm-content', 'Control+End');
+    await page.keyboard.type('warm');
+    await sees('#problems', /Line 16: expected/);
+    await page.getByRole('option', { name: 'warmUp' }).click();
+    await page.keyboard.type('500ms');
+    const shown = await answer();
+    expect(await saved('Save YAML')).toMatch(/\nwarmUp: 500ms$/);
+    expect(shown).toBe(answerOfCommand('saved.yaml'));
+  });
+
+  test.each([
+    ['a model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'runs no code'],
+    ['words', linkTo(`${SHOP}words: [./mine.js]`), '#status', 'Refused: words from ./mine.js'],
+    ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'asks for 2,003 nodes'],
+    ['a long run', linkTo(SHOP.replace('4s', '10h')), '#status', 'events in a run'],
+    [
+      'a data file',
+      linkTo(SHOP.replace('exponential(5ms)', 'empirical("a.txt")')),
+      '#problems',
+      'only the data files',
+    ],
+    ['too much text', linkTo('#'.repeat(70_000)), '#notice', 'at most 64 KiB'],
+    ['its end cut off', linkTo(SHOP).slice(0, -9), '#notice', 'damaged'],
+  ])('a link with %s is refused', async (_, fragment, where, why) => {
+    await goTo(fragment);
+    await sees(where, why);
+  });
+
+  test('runs that are too short get longer, and their command gives the same result', async () => {
+    writeFileSync(join(folder, 'times.txt'), '1ms\n2ms\n15ms\n');
+    writeFileSync(
+      join(folder, 'short.yaml'),
+      `duration: 1s
+nodes: { server: { model: queueing/station, params: { service: 'empirical("times.txt")' } } }
+clients: { users: { target: server, arrivals: poisson(100/s), operations: { request: 100% } } }`,
+    );
+    expect(foretell('run', 'short.yaml', '--no-report').stdout).toContain('too short');
+    await open('short.yaml');
+    await sees('#verdict', 'Here with duration=');
+    await sees('#basis', /intervals\.\s*$/);
+    await stop();
+    const command = (await page.textContent('#section-reproduce code'))!.split(' ').slice(2);
+    expect(await page.textContent('#section-reproduce table')).toContain(
+      answerOfCommand(...command)
+        .split(' ')
+        .at(-1),
+    );
+  });
+
+  test('the policy forbids other scripts, and this test notices', async () => {
+    await page.evaluate(
+      "document.body.append(Object.assign(document.createElement('script'), { text: '0' }))",
+    );
+    await expect
+      .poll(() => trouble.splice(0).join(), { timeout: 60_000 })
+      .toContain('Content Security Policy');
+  });
+
+  test.each(SHIPPED)('the digest of %s is that of the command line', async (path) => {
+    await open(SCENARIOS + path);
+    expect(await answer()).toBe(answerOfCommand(SCENARIOS + path));
+  });
+});

@@ -1,0 +1,59 @@
+/** `foretell open` and `run --open`: what they write, and what they refuse. */
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { POLICY } from '../../../reports/pages/html.js';
+import { foretellIn } from '../../support/foretell.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-open-'));
+const foretell = foretellIn(folder);
+afterAll(() => rmSync(folder, { recursive: true }));
+const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+const write = (path: string, text: string) => writeFileSync(join(folder, path), text);
+const run = (...args: string[]) => JSON.parse(foretell('run', ...args, '--json', '--jobs', '1').stdout);
+
+test('the page is under 3 MB, and its policy adds only its script and workers', () => {
+  foretell('open', '--to', 'page.html');
+  const page = read('page.html');
+  expect(Buffer.byteLength(page)).toBeLessThan(3e6);
+  expect(page.slice(0, 500).replace(/sha256-[^']+/, '…')).toContain(
+    `"${POLICY}; script-src '…'; worker-src blob:"`,
+  );
+});
+
+test('a report links to the page only if it is there, and the page has the settings', () => {
+  write('a.yaml', 'duration: 1s\nnodes: { db: { model: consensus/raft, count: 3 } }');
+  const args = ['a.yaml', '--set', 'nodes.db.count=5', '--seed', '007', '--runs', '2'];
+  const alone = read(run(...args).files.report);
+  expect(alone).toContain('foretell open a.yaml --set nodes.db.count=5');
+  expect(alone).not.toContain('page.html');
+  const { files, digest } = run(...args, '--open');
+  expect(read(files.report)).toContain('<a href="./page.html">Change it and run it again');
+  write('b.yaml', JSON.parse(/id="opened">(.*?)<\/script>/.exec(read(files.page))![1]!).starts[0].text);
+  expect(run('b.yaml', '--no-report').digest).toBe(digest);
+});
+
+test('models of one’s own are refused, and no scenario is overwritten', () => {
+  write('mine.js', '');
+  write('own.yaml', 'nodes: { db: { model: ./mine.js } }');
+  expect(foretell('open', 'own.yaml', '--to', 'own.html')).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('not ./mine.js'),
+  });
+  expect(existsSync(join(folder, 'own.html'))).toBe(false);
+  expect(foretell('open', '--to', 'own.yaml').status).toBe(64);
+});
+
+test.each([
+  ['service', 'valid', 'nodes.api.params.threads=2', 'invalid'],
+  ['balancer', 'invalid', 'nodes.lb.params.attempts=2', 'valid'],
+  ['store', 'valid', 'nodes.db.params.reads=stale', 'invalid'],
+  ['work-queue', 'valid', 'nodes.orders.params.ack=auto', 'invalid'],
+  ['transactions', 'invalid', 'nodes.db.params.isolation=serializable-snapshot', 'valid'],
+  ['retry-storm', 'invalid', 'clients.users.budget=share(10%)', 'valid'],
+])('the template %s is %s, and with %s %s', (name, before, setting, after) => {
+  foretell('new', name, '--template', name);
+  const verdict = (...more: string[]) => run(`${name}.yaml`, '--no-report', '--runs', '1', ...more).verdict;
+  expect([verdict(), verdict('--set', setting)]).toEqual([before, after]);
+});

@@ -1,0 +1,58 @@
+/** Which folder may import which. `import-rules.test.ts` checks this with dependency-cruiser. */
+
+/** Each folder may import itself and the folders on its right. */
+const MAY_IMPORT = {
+  'src/kernel': [],
+  'src/model': ['src/kernel'],
+  'src/language': ['src/kernel'],
+  'src/analysis': ['src/kernel', 'src/language'],
+  'src/sim': ['src/(kernel|model|language|analysis)'],
+  'src/scenario': ['src/(kernel|model|language|analysis|sim)'],
+  'src/experiment': ['src/(kernel|model|language|analysis|sim|scenario)'],
+  'src/host': ['src', 'reports', 'models/index.ts', 'models/kit'],
+  reports: ['src/(kernel|analysis)'],
+  // Rules inside the areas.
+  'src/sim/calls': ['src/(kernel|model|language)'],
+  'src/sim/steps': ['src/(kernel|model|language)', 'src/sim/declared-groups.ts'],
+  'src/sim/world': ['src/(kernel|model|language|analysis)', 'src/sim/calls'],
+  'src/analysis/check': ['src/(kernel|analysis)'],
+  'reports/charts': ['src/(kernel|analysis)'],
+  'models/kit/(eviction|partitioners)': ['src/kernel', 'models/kit/partitioners/index.ts'],
+};
+
+const OURS = '^(src|models|reports)/';
+const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
+const within = (folders) => folders.map((folder) => `^${folder}(/|$)`);
+const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/$1'];
+
+module.exports = {
+  forbidden: [
+    forbid('no-cycles', {}, { circular: true }),
+    ...Object.entries(MAY_IMPORT).map(([folder, others]) =>
+      forbid(folder, { path: `^${folder}/` }, { path: OURS, pathNot: within([folder, ...others]) }),
+    ),
+    // Built-in families use the same APIs as those of users.
+    forbid(
+      'models',
+      { path: '^models/([^/]+)/', pathNot: '/(plugin/|family.ts|eviction/|partitioners/)' },
+      { path: OURS, pathNot: within(MODEL_API) },
+    ),
+    forbid(
+      'plugins',
+      { path: '^models/([^/]+)/(plugin/|family.ts)' },
+      { path: OURS, pathNot: within([...MODEL_API, 'src/plugin.ts']) },
+    ),
+    forbid(
+      'node-only-in-host',
+      { path: OURS, pathNot: ['^src/host/', '^reports/pages/'] },
+      { dependencyTypes: ['core'] },
+    ),
+  ],
+  options: {
+    exclude: { path: '^models/examples/repository/' },
+    doNotFollow: { path: 'node_modules' },
+    tsConfig: { fileName: 'tsconfig.json' },
+    tsPreCompilationDeps: true,
+    enhancedResolveOptions: { extensions: ['.ts', '.js'] },
+  },
+};

@@ -1,0 +1,36 @@
+/** A fault: nodes hear nobody, and are heard. */
+import { defineWord, drawTargets, hitsNodes, ids, type OnNodes } from '../../src/plugin.js';
+
+interface Deaf extends OnNodes {
+  readonly kind: 'deaf';
+}
+
+export default defineWord(
+  'fault',
+  hitsNodes<Deaf>({
+    name: 'deaf',
+    about: 'Nodes hear nobody, and are heard.',
+    example: 'deaf: db/1',
+    hits: 'Nodes that hear nobody.',
+    canHit: () => true,
+    hit({ network }, nodes) {
+      const hit = new Set(ids(nodes));
+      const rule = {
+        action: 'drop' as const,
+        blocks: (_: number, to: number) => hit.has(to),
+        touched: 0,
+        held: [],
+      };
+      network.rules.push(rule);
+      return {
+        nodes: ids(nodes),
+        unit: 'messages not heard',
+        touched: () => rule.touched,
+        end: () => network.lift(rule),
+      };
+    },
+    weight: 3,
+    canDraw: (_, { never }) => !never.has('message-lost'),
+    draw: (choose, _, group, moment) => ({ kind: 'deaf', nodes: drawTargets(choose, group, moment) }),
+  }),
+);

@@ -1,0 +1,19 @@
+/** A distribution: the longer, the likelier. */
+import { amount, defineWord, plainWord } from '../../src/plugin.js';
+
+export default defineWord(
+  'distribution',
+  plainWord<{ readonly kind: 'rising'; readonly high: number }>({
+    name: 'rising',
+    about: 'The longer, the likelier.',
+    example: 'rising(5ms)',
+    parameters: { high: amount },
+    law: ({ high }) => ({
+      quantile: (u) => high * Math.sqrt(u),
+      below: (x) => (x / high) ** 2,
+      above: (x) => 1 - (x / high) ** 2,
+      mean: (2 * high) / 3,
+      variance: (high * high) / 18,
+    }),
+  }),
+);

@@ -1,0 +1,102 @@
+/** Every chart: a valid Vega-Lite specification, pure, golden, with source and faults on it. */
+
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { charts as allCharts, chartNames, chooseCharts } from '../../../reports/charts/index.js';
+import type { ReportData } from '../../../src/analysis/results/result.js';
+import { charts } from '../pages/fixture-charts.js';
+import { severalClients, smallRun } from '../pages/fixture-edges.js';
+import { emptyRun, healthyRun, staleRead } from '../pages/fixtures.js';
+import { deepFreeze, texts, vegaLite } from './contract.js';
+
+const fixtures: readonly (readonly [string, ReportData])[] = [
+  ['healthy', healthyRun()],
+  ['failing', staleRead()],
+  ['small', smallRun()],
+  ['several clients', severalClients()],
+];
+
+test('names are unique, and those that scenario files may have stay', () => {
+  expect(new Set(chartNames).size).toBe(chartNames.length);
+  const pinned = readdirSync(new URL('../../golden/reports', import.meta.url));
+  expect(pinned.length).toBeGreaterThan(20);
+  expect(chartNames).toEqual(expect.arrayContaining(pinned.map((file) => file.replace('.vl.json', ''))));
+});
+
+for (const [name, data] of fixtures) {
+  for (const chart of charts) {
+    test(`${chart.name} of the ${name} run is Vega-Lite as its schema has it`, () => {
+      expect(chart.applies(data)).toBe(true);
+      const parsed = vegaLite.safeParse(chart.spec(data));
+      expect(parsed.error?.issues[0] ?? 'valid').toBe('valid');
+    });
+  }
+}
+
+test('the schema tells a misspelt property', () => {
+  const spec = charts[0]!.spec(smallRun());
+  expect(vegaLite.safeParse({ ...spec, titel: 'x' }).success).toBe(false);
+});
+
+test('charts change nothing, and the same data gives the same specification', () => {
+  const [frozen, again] = [deepFreeze(staleRead()), staleRead()];
+  for (const chart of charts)
+    expect(JSON.stringify(chart.spec(again))).toBe(JSON.stringify(chart.spec(frozen)));
+});
+
+test('specifications are JSON: nothing is lost when they are written', () => {
+  const data = healthyRun();
+  for (const chart of charts) {
+    const spec = chart.spec(data);
+    expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
+  }
+});
+
+for (const chart of charts) {
+  test(`${chart.name} of the small run is as it was`, async () => {
+    const text = `${JSON.stringify(chart.spec(smallRun()), null, 1)}\n`;
+    await expect(text).toMatchFileSnapshot(`../../golden/reports/${chart.name}.vl.json`);
+  });
+}
+
+test('every chart says scenario, seeds and version', () => {
+  const data = healthyRun();
+  for (const chart of charts) {
+    const title = texts(chart.spec(data).title!).join(' ');
+    for (const part of [data.result.scenario, 'seeds 1–20 (20 runs)', 'foretell 0.1.0'])
+      expect(title).toContain(part);
+  }
+});
+
+test('every chart over time shades the faults and names them', () => {
+  const data = healthyRun();
+  const timed = charts.filter((chart) => texts(chart.spec(data)).includes('time since the start (s)'));
+  expect(timed.length).toBeGreaterThanOrEqual(6);
+  for (const chart of timed) {
+    expect(texts(chart.spec(data)), chart.name).toContain('1 partition');
+    expect(texts(chart.spec(data).title!).join(' ')).toContain(
+      'Shaded 1: partition: isolate(leader(db)) hit db/1',
+    );
+    const calm = { ...data, detail: { ...data.detail, faults: [] } };
+    const said = texts(chart.spec(calm)).filter(
+      (text) => text === '1 partition' || text.startsWith('Shaded'),
+    );
+    expect(said, chart.name).toEqual([]);
+  }
+});
+
+test('nothing applies to a run in which nothing happened', () => {
+  const choice = chooseCharts(emptyRun(), undefined);
+  expect(choice.drawn).toEqual([]);
+  expect(choice.empty).toHaveLength(allCharts.length);
+});
+
+test('a failure brings its charts along and puts them first', () => {
+  const names = (data: ReportData, asked?: readonly string[]) =>
+    chooseCharts(data, asked).drawn.map((chart) => chart.name);
+  const healthy = healthyRun();
+  expect(names(staleRead(), ['throughput'])).toEqual(['operations', 'space-time', 'throughput']);
+  expect(names(healthy, ['throughput'])).toEqual(['throughput']);
+  expect(names(healthy).slice(-2)).toEqual(['operations', 'space-time']);
+  expect(chooseCharts(healthy, ['thruput']).unknown).toEqual(['thruput']);
+});

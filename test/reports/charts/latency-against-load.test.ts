@@ -1,0 +1,180 @@
+/** The chart of latency against load: what its title says, what is drawn, and where the knee is. */
+import { expect, test } from 'vitest';
+import { kneeOf } from '../../../reports/charts/knee.js';
+import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
+import type { SweepResult } from '../../../src/analysis/results/sweep.js';
+import {
+  curve,
+  grid,
+  hockeyStick,
+  numbers,
+  point,
+  pooling,
+  row,
+  seedsUpTo,
+  sweepOf,
+} from '../pages/fixture-sweeps.js';
+import { subtitleOf, texts, titleOf } from './contract.js';
+
+const small = () => hockeyStick({ loads: [50, 80, 95], upTo: (load) => (load < 60 ? 0.99 : 1) });
+
+const title = (result: SweepResult) => titleOf(latencyAgainstLoad.spec(result));
+
+test('the title of latency against load says where it doubles and what it comes to', () => {
+  expect(
+    title(
+      curve([
+        [10, 50],
+        [20, 60],
+        [30, 140],
+        [40, 500],
+      ]),
+    ),
+  ).toBe(
+    'The p99 latency of users doubles by arrivals ≈ 25 per s and reaches 500 ms, 10 times its lowest, at 40 per s',
+  );
+});
+
+test('with more servers the knee lies the other way', () => {
+  expect(
+    title(
+      curve(
+        [
+          [1, 900],
+          [2, 400],
+          [3, 60],
+          [4, 50],
+        ],
+        'count',
+      ),
+    ),
+  ).toBe('The p99 latency of users doubles by servers ≈ 3 and reaches 900 ms, 18 times its lowest, at 1');
+});
+
+test('what never doubles is said to stay, and one point is told as it is', () => {
+  const flat = [
+    [10, 50],
+    [20, 60],
+  ] as const;
+  expect(title(curve(flat))).toBe(
+    'The p99 latency of users stays between 50 and 60 ms, less than twice its lowest, from arrivals = 10 per s to 20 per s',
+  );
+  expect(title(curve(flat.slice(0, 1)))).toBe('The p99 latency of users is 50 ms at arrivals = 10 per s');
+});
+
+test('two designs are compared where both are calm', () => {
+  expect(title(pooling())).toMatch(
+    /^At users arrivals = 380 per s, the p99 time in desk is [\d,]+ ms with queues one for all and [\d,]+ ms with queues one each$/,
+  );
+});
+
+test('what is not drawn is said', () => {
+  const spec = latencyAgainstLoad.spec(grid());
+  expect(subtitleOf(spec)).toContain('Lost: 1 run. Not done: 1 of 72 points.');
+  expect(subtitleOf(spec)).toContain('Hollow points: servers were busy all the time.');
+  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain(
+    'Not drawn for too few operations: p99.9 at 1 of 3 points.',
+  );
+  const none = curve([
+    [1, 0],
+    [2, 1],
+    [3, 100],
+  ]);
+  expect(texts(latencyAgainstLoad.spec(none))).toContainEqual(expect.stringContaining('0 at the edge'));
+  const calm = subtitleOf(
+    latencyAgainstLoad.spec(
+      curve([
+        [1, 5],
+        [2, 6],
+      ]),
+    ),
+  );
+  expect(calm).toBe('A curve · seeds 1–3 (3 runs) · foretell 0.2.0');
+});
+
+test('a gap stays a gap: what cannot be told is never joined by a line', () => {
+  const spec = latencyAgainstLoad.spec(
+    curve([
+      [1, 5],
+      [2, null],
+      [3, 6],
+    ]),
+  );
+  const drawn = spec.layer as {
+    layer?: { mark: { type: string } }[];
+    data: { values: { value: number }[] };
+  }[];
+  const lines = drawn.find(({ layer }) => layer?.some(({ mark }) => mark.type === 'line'));
+  expect(lines!.data.values.map(({ value }) => value)).toEqual([5, null, 6]);
+});
+
+test('theory is drawn where there is one, and only there', () => {
+  expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain('Dashed: theory');
+  const without = latencyAgainstLoad.spec(hockeyStick({ theory: false }));
+  expect(texts(without).join(' ')).not.toContain('Dashed');
+});
+
+test('a knee is where a figure has doubled from its lowest, whatever comes before and after', () => {
+  const at = (ys: readonly number[]) => kneeOf(ys.map((y, x) => ({ x, y })));
+  expect(at([10, 10, 30])).toMatchObject({ x: 1.5, y: 20, lowest: 10 });
+  expect(at([30, 10, 10])).toMatchObject({ x: 0.5, y: 20 });
+  expect(at([12, 10, 19])).toBeUndefined();
+  expect(at([5])).toBeUndefined();
+  expect(at([0, 5])).toBeUndefined();
+  // Doubled at the second point already: the first crossing counts.
+  expect(at([10, 20, 15, 40])).toMatchObject({ x: 1 });
+});
+
+test('the limit that an expectation sets is drawn, and said where it is passed', () => {
+  const rising = curve([
+    [10, 80],
+    [20, 90],
+    [30, 155],
+  ]);
+  const limits = [{ client: 'users', limit_ms: 150 }];
+  const spec = latencyAgainstLoad.spec({ ...rising, limits });
+  expect(titleOf(spec)).toBe(
+    'The p99 latency of users stays between 80 and 155 ms, less than twice its lowest, from arrivals = 10 per s to 30 per s; beyond the limit of 150 ms at 30 per s',
+  );
+  expect(texts(spec)).toContain('limit of p99: 150 ms');
+  expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('limit of p99: 150 ms');
+  // A limit far above would flatten the curve.
+  const far = latencyAgainstLoad.spec({ ...rising, limits: [{ client: 'users', limit_ms: 10_000 }] });
+  expect(titleOf(far)).toContain('within the limit of 10');
+  expect(texts(far).join(' ')).not.toContain('limit of p99');
+});
+
+test('what runs are too short to tell may hide a knee', () => {
+  const { points, ...result } = curve([
+    [10, 80],
+    [20, 90],
+    [30, null],
+  ]);
+  const short = points.map((each) => ({
+    ...each,
+    rows: each.rows.map((row) => (row.value === null ? { ...row, missing: 'too short' as const } : row)),
+  }));
+  expect(title({ ...result, points: short })).toMatch(/; at 1 of 3 values runs were too short to tell it$/);
+});
+
+test('stations that queue are drawn, and resources without a limit are not', () => {
+  const at = (load: number, i: number) => {
+    const stations = ['front', 'front cores', 'cache', 'names', 'shards', 'shards waits'];
+    const limited = ['front', 'cache', 'names', 'shards'];
+    return point(
+      [i],
+      stations.flatMap((of) => [
+        row({ metric: 'sojourn', of, unit: 'ms', quantile: 0.99 }, load, 0.1, 3),
+        row({ metric: 'queue length', of, unit: 'count' }, of === 'shards' ? load : 0, 0.1, 3),
+        ...(limited.includes(of) ? [row({ metric: 'utilisation', of, unit: 'ratio' }, 0.5, 0.1, 3)] : []),
+      ]),
+      seedsUpTo(3),
+    );
+  };
+  const loads = [10, 20];
+  const swept = sweepOf('Stations', '', [numbers('a.b', 'load', '1/s', loads)], loads.map(at));
+  const said = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('time in '));
+  expect(new Set(said)).toEqual(
+    new Set(['time in front', 'time in cache', 'time in shards', 'time in it (ms)']),
+  );
+});

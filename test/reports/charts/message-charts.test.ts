@@ -1,0 +1,32 @@
+/** The charts of messages, from a short run with a broker. */
+import { expect, test } from 'vitest';
+import { charts } from '../../../reports/charts/index.js';
+import { createExperiment } from '../../../src/experiment/experiment.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { once } from '../../support/once.js';
+import { models, scenarioOf } from '../../support/small-scenario.js';
+import { deepFreeze, texts, vegaLite } from './contract.js';
+
+const report = once(() => {
+  const file = 'messaging/backlog.yaml';
+  const faults = '[ { at: 1s, for: 2s, crash: billing } ]';
+  const scenario = scenarioOf(file, { duration: '15s', faults, report: '[ backlog, deliveries ]' });
+  const experiment = createExperiment(scenario, models, { seeds: ['1'], version: 'test', file });
+  experiment.add(runOne(scenario, models, '1'));
+  return deepFreeze(experiment.conclude().report);
+});
+
+const specOf = (name: string) => charts.find((each) => each.name === name)!.spec(report());
+
+test.each(['backlog', 'deliveries'])('%s is Vega-Lite and JSON, and names scenario and faults', (name) => {
+  const spec = specOf(name);
+  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'valid').toBe('valid');
+  expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
+  expect(texts(spec.title!).join(' ')).toMatch(/Shaded 1: crash billing.*A backlog after an outage/);
+});
+
+test('the backlog states the theory: 40/s for 2 s, worked off at 10/s', () => {
+  expect(texts(specOf('backlog').title!).join(' ')).toMatch(
+    /Its backlog peaks at 80 messages; 98 % are gone 7\.8\d s later/,
+  );
+});

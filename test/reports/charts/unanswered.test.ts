@@ -1,0 +1,157 @@
+/** Percentiles that were not answered: arrows in every chart that draws latencies, and words in place of figures. */
+import { describe, expect, test } from 'vitest';
+import { heatMap } from '../../../reports/charts/heat-map.js';
+import type { Chart, Spec } from '../../../reports/charts/index.js';
+import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
+import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
+import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
+import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
+import { operations } from '../../../reports/charts/operations.js';
+import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
+import { ARROWS_TOLD, raised } from '../../../reports/charts/unanswered.js';
+import type { ReportData, Row } from '../../../src/analysis/results/result.js';
+import type { SweepResult } from '../../../src/analysis/results/sweep.js';
+import type { Json } from '../../../src/kernel/json.js';
+import { sizing } from '../pages/fixture-decisions.js';
+import { smallRun } from '../pages/fixture-edges.js';
+import { grid, hockeyStick } from '../pages/fixture-sweeps.js';
+import { subtitleOf, texts, titleOf, vegaLite } from './contract.js';
+
+/** Rows of all layers that draw arrows. */
+function arrowsIn(value: Json): Spec[] {
+  if (typeof value !== 'object' || value === null) return [];
+  if (Array.isArray(value)) return value.flatMap(arrowsIn);
+  const { mark, data } = value as { mark?: { shape?: string }; data?: { values: Spec[] } };
+  const own = mark?.shape === 'arrow' ? data!.values : [];
+  return [...own, ...Object.values(value as Spec).flatMap(arrowsIn)];
+}
+
+function drawn<Data>(chart: Chart<Data>, data: Data) {
+  const spec = chart.spec(data);
+  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'valid').toBe('valid');
+  return { arrows: arrowsIn(spec), title: titleOf(spec), subtitle: subtitleOf(spec), spec };
+}
+
+/** Nobody was answered within the second from 2 s on, and so nobody from p90 on. */
+function outage(missing: 'timeout' | 'not answered', latency_ms: number): ReportData {
+  const run = smallRun();
+  const open = { latency_ms, missing, ciLow_ms: null, ciHigh_ms: null };
+  return {
+    ...run,
+    latencyOverTime: run.latencyOverTime.map((row) =>
+      row.time_s === 2 ? { ...row, latency_ms, missing } : row,
+    ),
+    latencyPercentiles: run.latencyPercentiles.map((row) =>
+      row.quantile >= 0.9 ? { ...row, ...open } : row,
+    ),
+  };
+}
+
+/** From the load `from` on, percentiles above the median are not answered. */
+function overloaded(result: SweepResult, isOver: (at: readonly number[]) => boolean): SweepResult {
+  const refused = (row: Row): Row =>
+    row.quantile === undefined || row.quantile === 0.5 || row.operation !== 'all'
+      ? row
+      : { ...row, value: null, ciLow: null, ciHigh: null, missing: 'not answered', at_least_ms: 40 };
+  return {
+    ...result,
+    points: result.points.map((point) =>
+      isOver(point.at) ? { ...point, rows: point.rows.map(refused) } : point,
+    ),
+  };
+}
+
+describe('of a run', () => {
+  test('over time: an arrow at the timeout, and the window without an answer is the worst', () => {
+    const { arrows, subtitle } = drawn(latencyOverTime, outage('timeout', 1000));
+    expect(arrows.length).toBeGreaterThan(0);
+    for (const arrow of arrows) expect(arrow).toMatchObject({ time_s: 2.5, latency_ms: 1000 });
+    expect(subtitle).toContain('over 1.00 s (timeout)');
+    expect(subtitle).toContain('between 2 s and 3 s');
+    expect(subtitle).toContain(ARROWS_TOLD);
+    expect(latencyOverTime.howToRead(outage('timeout', 1000))).toContain(ARROWS_TOLD);
+  });
+
+  test('a refusal at once stands as high as the highest figure, not at the bottom', () => {
+    const { arrows, subtitle } = drawn(latencyOverTime, outage('not answered', 0));
+    for (const { latency_ms } of arrows) expect(latency_ms).toBeGreaterThan(0);
+    expect(subtitle).toContain('not answered');
+    expect(raised([{ latency_ms: 7 }, { latency_ms: 0, missing: 'not answered' }])[1]!.latency_ms).toBe(7);
+    expect(raised([{ latency_ms: 7 }, { latency_ms: 5, missing: 'timeout' }])[1]!.latency_ms).toBe(5);
+  });
+
+  test('curves end with the first percentile that was not answered', () => {
+    const { arrows, subtitle } = drawn(latencyPercentiles, outage('timeout', 1000));
+    expect(new Set(arrows.map(({ one_in }) => one_in))).toEqual(new Set([10]));
+    expect(subtitle).toContain('over 1.00 s (timeout)');
+    const distribution = drawn(latencyDistribution, outage('timeout', 1000));
+    expect(distribution.title).toContain('more than 10 % are not answered');
+    expect(new Set(distribution.arrows.map(({ share }) => share))).toEqual(new Set([0.9, 0.1]));
+  });
+
+  test('control: no arrows where all were answered', () => {
+    for (const chart of [latencyOverTime, latencyPercentiles, latencyDistribution]) {
+      const { arrows, subtitle } = drawn(chart, smallRun());
+      expect([arrows, subtitle.includes('Arrows')]).toEqual([[], false]);
+    }
+  });
+
+  test('a no that the question allows for is no failure among the operations', () => {
+    const run = smallRun();
+    const no = { outcome: 'fail', no: true } as const;
+    const told = (rows: ReportData['detail']['operations']) =>
+      texts(operations.spec({ ...run, detail: { ...run.detail, operations: rows } }));
+    const all = run.detail.operations;
+    expect(told(all.map((row) => ({ ...row, ...no })))).toContain('no: answered, and nothing changed');
+    expect(told(all)).not.toContain('no: answered, and nothing changed');
+  });
+});
+
+describe('of a sweep', () => {
+  const loads = [10, 50, 80, 90];
+
+  test('against load: says from where on, and how many are answered at most', () => {
+    const { arrows, title } = drawn(
+      latencyAgainstLoad,
+      overloaded(hockeyStick({ loads }), ([at]) => at! >= 2),
+    );
+    expect(title).toMatch(/; from 80 per s on, more than 1 % of operations are not answered/);
+    expect(title).not.toContain('no knee');
+    expect(new Set(arrows.map(({ x }) => x))).toEqual(new Set([80, 90]));
+  });
+
+  test('where most are answered nowhere, it says that', () => {
+    const all = hockeyStick({ loads });
+    const points = all.points.map((point) => ({
+      ...point,
+      rows: point.rows.map(
+        (row): Row =>
+          row.quantile === undefined ? row : { ...row, value: null, missing: 'timeout', at_least_ms: 1000 },
+      ),
+    }));
+    expect(drawn(latencyAgainstLoad, { ...all, points }).title).toMatch(
+      /^At any users arrivals, more than 50 % of operations are not answered/,
+    );
+  });
+
+  test('in a heat map such cells are black, and told', () => {
+    const { title, subtitle, spec } = drawn(
+      heatMap,
+      overloaded(grid(), ([a, b]) => a === 0 && b === 0),
+    );
+    expect(title).toContain('at 1 of 72 combinations it is not answered');
+    expect(subtitle).toContain('more than 1 % of the operations were not answered (1 cell)');
+    expect(JSON.stringify(spec)).toContain('"kind":"unanswered"');
+  });
+});
+
+test('sizing: a value that refuses has an arrow above the bound', () => {
+  const found = sizing();
+  const steps = found.steps.map((step) =>
+    step.verdict === 'fails'
+      ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'not answered' as const, at_least_ms: 3 }
+      : step,
+  );
+  const { arrows } = drawn(sizingChart, { ...found, steps });
+  expect(arrows.map(({ x }) => x).sort()).toEqual([2, 3]);
+});

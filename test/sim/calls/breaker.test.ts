@@ -1,0 +1,137 @@
+/** The circuit breaker: what opens it, what closes it, and what it does not count. */
+import { describe, expect, test } from 'vitest';
+import { readVariant } from '../../../src/language/variants.js';
+import type { Breaker as Data } from '../../../src/model/policy.js';
+import { BREAKERS, createBreaker } from '../../../src/sim/calls/breaker.js';
+import { misfits, share } from '../../models/queueing/simulated.js';
+import { over, passing, run, server } from './running.js';
+
+const S = 1e9;
+const of = (text: string) => {
+  const read = readVariant<Data>(text, BREAKERS, 'a breaker');
+  if (!read.ok) throw new Error(read.problem.expected);
+  return createBreaker(read.value)!;
+};
+
+/** Lets attempts through and ends each at once; tells which were let through. */
+function feed(breaker: ReturnType<typeof of>, outcomes: string, at = 0): string {
+  return [...outcomes]
+    .map((outcome, i) => {
+      const period = breaker.admits(at + i);
+      if (period === undefined) return '-';
+      breaker.ended(period, outcome === 'y', at + i);
+      return outcome;
+    })
+    .join('');
+}
+
+test('opens after so many failures in a row, and a success begins anew', () => {
+  expect(feed(of('failures(3)'), 'nnynnynnnyyy')).toBe('nnynnynnn---');
+});
+
+test('opens at a share of the last calls, once there are enough', () => {
+  expect(feed(of('share(50%, last=10, min=4)'), 'nnnyy')).toBe('nnny-');
+  expect(feed(of('share(50%, last=4, min=4)'), 'yyyynnnn')).toBe('yyyynn--');
+  // Within 5 ns the first ones are forgotten.
+  expect(feed(of('share(50%, within=5ns, min=4)'), 'yyyyyyynnnn')).toBe('yyyyyyynnn-');
+});
+
+test('half-open it lets so many through, and closes when all of them succeed', () => {
+  const breaker = of('failures(1, open=1s, probes=2)');
+  feed(breaker, 'n');
+  expect(breaker.admits(S - 1)).toBeUndefined();
+  const probes = [breaker.admits(S), breaker.admits(S)];
+  expect(breaker.admits(S)).toBeUndefined();
+  breaker.ended(probes[0]!, true, S);
+  expect(breaker.admits(S)).toBeUndefined();
+  breaker.ended(probes[1]!, true, S);
+  expect(breaker.admits(S)).toBeDefined();
+});
+
+test('a probe that fails opens it again for as long', () => {
+  const breaker = of('failures(1, open=1s)');
+  feed(breaker, 'n');
+  feed(breaker, 'n', S);
+  expect(breaker.admits(2 * S - 1)).toBeUndefined();
+  expect(breaker.admits(2 * S)).toBeDefined();
+});
+
+test('what began before it opened says nothing of the callee since', () => {
+  const breaker = of('failures(1, open=1s)');
+  const early = breaker.admits(0)!;
+  feed(breaker, 'n');
+  const probe = breaker.admits(S)!;
+  breaker.ended(early, true, S);
+  expect(breaker.admits(S)).toBeUndefined(); // still half-open
+  breaker.ended(probe, true, S);
+  breaker.ended(early, false, S); // a late failure does not open it again
+  expect(breaker.admits(S)).toBeDefined();
+});
+
+describe('in a service', () => {
+  const system = (breaker: string) => `
+duration: 10s
+network: { latency: 0s }
+nodes:
+  api: { model: pass, params: { next: db }, calls: { db: { timeout: 10ms, breaker: "${breaker}" } } }
+  db: { model: db }
+clients: { app: { target: api, arrivals: constant(100/s), operations: { read: 100% } } }`;
+  const errors = (breaker: string, answer: Parameters<typeof server>[0]) => {
+    const db = server(answer);
+    const { operations } = run(system(breaker), { pass: passing, db });
+    return { asked: db.got.length, errors: new Set(operations.map(({ error }) => error)) };
+  };
+
+  test('a callee that fails is left alone, and whoever asks is told at once', () => {
+    const { asked, errors: told } = errors('failures(5, open=1s)', (request, ctx) =>
+      ctx.fail(request, 'broken'),
+    );
+    expect(asked).toBe(5 + 9);
+    expect(told).toEqual(new Set(['broken', 'the circuit to db is open']));
+  });
+
+  test('timeouts count, unless they are outside of it', () => {
+    expect(errors('failures(5, open=1s)', () => undefined).asked).toBeLessThan(20);
+    expect(errors('failures(5, open=1s, timeouts=false)', () => undefined).asked).toBeGreaterThan(950);
+  });
+
+  test('slow answers count where that is said', () => {
+    const slow = (request: never, ctx: { after(delay: number, message: unknown): void }) =>
+      ctx.after(5e6, { kind: 'answer', request });
+    expect(errors('failures(5, open=1s)', slow as never).asked).toBeGreaterThan(950);
+    expect(errors('failures(5, open=1s, slow=4ms)', slow as never).asked).toBeLessThan(20);
+  });
+});
+
+/**
+ * A callee that fails each call with chance f, at once. n failures in a row come after (1 - f^n) / ((1 - f) f^n) calls on
+ * average (W. Feller, volume 1, §XIII.7). Then the breaker is open 1 / (1 - f) times, as each probe fails with chance f.
+ */
+describe('how often it is open', () => {
+  const [rate, open] = [500, 0.1];
+  const refused = (f: number, inRow: number) => {
+    const opened = 1 / (1 - f);
+    const calls = (1 - f ** inRow) / ((1 - f) * f ** inRow) + opened;
+    return { refused: (rate * open * opened) / (rate * open * opened + calls) };
+  };
+  const seen = (f: number, breaker: string) => {
+    const db = server((request, ctx) =>
+      ctx.random() < f ? ctx.fail(request, 'broken') : ctx.ok(request, 1),
+    );
+    const text = `
+duration: 20s
+network: { latency: 0s }
+nodes: { db: { model: db } }
+clients: { app: { target: db, arrivals: poisson(${rate}/s), operations: { read: 100% }, breaker: "${breaker}" } }`;
+    return over(8, text, { db }, ({ operations }) => ({
+      refused: share(operations.map(({ error }) => error === 'the circuit to db is open')),
+    }));
+  };
+
+  test.each(['failures(3, open=100ms)', 'share(100%, last=3, min=3, open=100ms)'])('%s', (breaker) => {
+    const figures = seen(0.3, breaker);
+    expect(misfits(figures, refused(0.3, 3))).toEqual([]);
+    expect(misfits(figures, refused(0.3, 4))).toHaveLength(1);
+    expect(misfits(figures, refused(0.25, 3))).toHaveLength(1);
+  });
+});

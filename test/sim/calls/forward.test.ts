@@ -1,0 +1,50 @@
+/** Requests that a process passes on: it is over before they are answered. */
+import { expect, test } from 'vitest';
+import type { Message, Request } from '../../../src/model/index.js';
+import { addListeners, at, type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
+
+/** A client asks a service, which asks one store and passes the request on to another, which takes 20 ms. */
+function passedOn() {
+  const world = createWorld();
+  const service = modelOf({
+    *request(_state: unknown, request: Request, ctx: Ctx) {
+      yield* ctx.call(2, { f: 'read' });
+      ctx.forward(request, 3, { cancel: 'on-answer' });
+    },
+  });
+  const quick = modelOf({
+    request: (_state: unknown, request: Request, ctx: Ctx) => ctx.ok(request, 'quick', 7),
+  });
+  const slow = modelOf(
+    {
+      *request(_state: unknown, request: Request, ctx: Ctx) {
+        yield* ctx.work('cpu', 20 * MS);
+        ctx.count('served');
+        ctx.ok(request, 'slow');
+      },
+    },
+    { resources: () => ({ cpu: { servers: 1, queueLimit: 9 } }) },
+  );
+  const arrivals = addListeners(world, 1, 'client');
+  for (const [name, model] of Object.entries({ service, quick, slow }))
+    world.addGroup({ name, count: 1, model, params: () => ({}) });
+  const send = (instant: number, message: object) =>
+    at(world, instant, () => world.send(0, 1, message as Message));
+  const asked = { f: 'read', session: 1, sequence: 1, dice: 1, revocable: 'on-answer' };
+  send(0, { kind: 'request', from: 0, id: 1000, ...asked });
+  return { world, arrivals, send };
+}
+
+test('their answer brings along what was seen before', () => {
+  const { world, arrivals } = passedOn();
+  world.run(100 * MS, 1000);
+  expect(arrivals.map(({ message }) => message)).toMatchObject([{ value: 'slow', tokens: { quick: 7 } }]);
+});
+
+test('they can still be taken back', () => {
+  const { world, arrivals, send } = passedOn();
+  send(10 * MS, { kind: 'cancel', id: 1000 });
+  world.run(100 * MS, 1000);
+  expect(arrivals).toEqual([]);
+  expect(world.nodes[3]!.counters.size).toBe(0);
+});

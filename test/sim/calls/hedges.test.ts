@@ -1,0 +1,150 @@
+/**
+ * Latency of hedged requests against its closed form. Members answer independently and nobody queues, so that a request
+ * takes min(X, d + Y): longer than t with chance S(t) S(t - d), where S is the tail of the service times.
+ */
+import { describe, expect, test } from 'vitest';
+import {
+  cdf,
+  type Distribution,
+  lognormalFromPercentiles,
+} from '../../../src/language/distributions/index.js';
+import type { AnyModel, Request } from '../../../src/model/index.js';
+import { createHedge } from '../../../src/sim/calls/hedge.js';
+import { kolmogorovSmirnov } from '../../kernel/goodness.js';
+import type { Ctx } from '../../support/world.js';
+import { latencies, run, server } from './running.js';
+
+const MS = 1e6;
+const LEVEL = 0.001;
+/** Standard errors that a figure may be off; one in 15,000 true ones is. */
+const ERRORS = 4;
+
+const laws: Readonly<Record<string, Distribution>> = {
+  'exponential(10ms)': { kind: 'exponential', mean: 0.01 },
+  'lognormal(p50=10ms, p99=50ms)': lognormalFromPercentiles({ p50: 0.01, p99: 0.05 }),
+};
+
+function hedged(service: string, hedge: string, more = '') {
+  const { operations, counters } = run(
+    `
+duration: 12s
+warmUp: 2s
+network: { latency: 0s }
+nodes: { db: { model: queueing/station, count: 3, params: { servers: unlimited, service: "${service}" } } }
+clients: { app: { target: db, arrivals: poisson(1000/s), operations: { read: 100% }, timeout: 100s, hedge: "${hedge}", ${more} } }`,
+    {},
+  );
+  const measured = latencies(operations, [2, 12]);
+  const hedges = counters.find(({ name }) => name === 'hedges')?.value ?? 0;
+  return { measured, hedges: hedges / measured.length };
+}
+
+describe.each(Object.entries(laws))('%s', (service, law) => {
+  const tail = (t: number) => 1 - cdf(law)(t);
+  /** Of one request and so many hedges. */
+  const latency = (delay: number, hedges: number) => (t: number) => {
+    let longer = tail(t);
+    for (let i = 1; i <= hedges && t > i * delay; i++) longer *= tail(t - i * delay);
+    return 1 - longer;
+  };
+
+  test.each([1, 2])('%d hedges at most: the distribution of latencies', (most) => {
+    const delay = 0.005;
+    const { measured, hedges } = hedged(service, `after(5ms, ${most})`);
+    const chance = (of: number, after = delay) => kolmogorovSmirnov(measured, latency(after, of));
+    expect(chance(most)).toBeGreaterThan(LEVEL);
+    // Control: it tells them from one hedge fewer, and from another delay.
+    expect(chance(most - 1)).toBeLessThan(LEVEL);
+    expect(chance(most, 0.8 * delay)).toBeLessThan(LEVEL);
+    // The k-th hedge is sent where nobody has answered by k delays. Of at most two, the variance is at most twice the mean.
+    const share = tail(delay) + (most === 2 ? 1 - latency(delay, 1)(2 * delay) : 0);
+    expect(Math.abs(hedges - share)).toBeLessThan(ERRORS * Math.sqrt((2 * share) / measured.length));
+  });
+
+  test.each([0.5, 0.95])('after the %d quantile of past answers, the rest is asked twice', (quantile) => {
+    const { hedges } = hedged(service, `percentile(${quantile * 100}%, last=1000)`);
+    // Of a sample of 1000, so much more or less than that share lies beyond the quantile.
+    const error = Math.sqrt((quantile * (1 - quantile)) / 1000);
+    expect(Math.abs(hedges - (1 - quantile))).toBeLessThan(3 * error);
+  });
+});
+
+describe('a percentile of past answers', () => {
+  const delays = (quantile: number, last: number, latencies: readonly number[]) => {
+    const hedge = createHedge({ kind: 'percentile', quantile, last, most: 1 })!;
+    return latencies.map((latency) => {
+      hedge.answered(latency);
+      return hedge.delay();
+    });
+  };
+  const upTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
+
+  test.each([
+    [0.95, 1000, 100],
+    [0.99, 1000, 500],
+    [0.9, 1000, 50],
+    [0.05, 1000, 100],
+    [0.99, 200, 200],
+    [1, 300, 300],
+  ])('%d of the last %d begins with answer %d', (quantile, last, first) => {
+    const told = delays(quantile, last, upTo(first));
+    expect(told.findIndex((delay) => delay !== undefined)).toBe(first - 1);
+    expect(told.at(-1)).toBe(quantile * first);
+  });
+
+  test('follows all answers until there are as many as asked for, then the last of them', () => {
+    const told = delays(0.95, 1000, [...upTo(1000), ...upTo(1000).map((i) => i + 5000)]);
+    for (const [answers, delay] of [
+      [200, 190],
+      [1000, 950],
+      [2000, 5950],
+    ] as const) {
+      // Renewed after every twentieth of them.
+      expect(told[answers - 1]).toBeLessThanOrEqual(delay);
+      expect(told[answers - 1]).toBeGreaterThan(0.94 * delay);
+    }
+  });
+});
+
+test('who is being served is not given up for somebody who begins later', () => {
+  const latency = (cancel: string, busy: string) => {
+    // Of two servers the first is busy from the start, for that long.
+    const { operations } = run(
+      `
+duration: 10s
+network: { latency: 0s }
+nodes: { db: { model: queueing/station, count: 2, params: { service: { first: ${busy}, other: 25ms } } } }
+clients:
+  app: { target: db, arrivals: constant(1/s), from: 100ms, operations: { read: 100% }, balance: in-order, hedge: after(20ms), cancel: ${cancel} }
+  others: { target: db, arrivals: constant(1/s), from: 90ms, operations: { first: 100% }, balance: in-order }`,
+      {},
+    );
+    return new Set(latencies(operations, [0, 9]).map((s) => Math.round(s * 1000)));
+  };
+  for (const cancel of ['never', 'on-answer', 'on-start']) {
+    expect(latency(cancel, '1ms')).toEqual(new Set([25]));
+    expect(latency(cancel, '500ms')).toEqual(new Set([45]));
+  }
+});
+
+test('an attempt that has failed is not hedged, and the next one has its own delay', () => {
+  const refuse = (_: unknown, { request }: { request: Request }, ctx: Ctx) => ctx.fail(request, 'broken');
+  const hedges = (delay: string) => {
+    // Both attempts are open for 15 ms, one after the other.
+    const db = server((request, ctx, nth) =>
+      ctx.after(15 * MS, { kind: nth === 1 ? 'refuse' : 'answer', request }),
+    );
+    const model = { ...db, on: { ...db.on, refuse } } as AnyModel;
+    const { operations, counters } = run(
+      `
+duration: 1s
+nodes: { db: { model: db, count: 2 } }
+clients: { app: { target: db, arrivals: constant(10/s), maxOperations: 1, operations: { read: 100% }, attempts: 2, hedge: after(${delay}) } }`,
+      { db: model },
+    );
+    expect(operations).toMatchObject([{ outcome: 'ok' }]);
+    return counters.filter(({ name }) => name === 'hedges').length;
+  };
+  expect(hedges('20ms')).toBe(0);
+  expect(hedges('10ms')).toBe(1);
+});

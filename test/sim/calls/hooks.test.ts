@@ -1,0 +1,34 @@
+/** What a model does before and after each handler holds for its processes too, and for what the world takes in for it. */
+
+import { expect, test } from 'vitest';
+import type { Message } from '../../../src/model/index.js';
+import { CANCEL } from '../../../src/sim/calls/calls.js';
+import { addListeners, at, type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
+
+test('a monitor sees what a step noted once, also when a request is taken back', () => {
+  const world = createWorld();
+  const seen: string[][] = [];
+  const model = modelOf(
+    {
+      *request(notes: string[], _request: unknown, ctx: Ctx) {
+        notes.push('began');
+        yield* ctx.sleep(5 * MS);
+        notes.push('went on');
+      },
+    },
+    {
+      init: () => [],
+      before: (notes: string[]) => notes.splice(0),
+      after: (notes: string[]) => notes.push('after'),
+      monitor: () => ({ after: (_node: number, notes: readonly string[]) => void seen.push([...notes]) }),
+    },
+  );
+  addListeners(world, 1);
+  world.addGroup({ name: 'db', count: 1, model, params: () => ({}) });
+  const send = (instant: number, message: object) =>
+    at(world, instant, () => world.send(0, 1, message as Message));
+  send(0, { kind: 'request', f: 'read', id: 1, session: 1, sequence: 1, dice: 1 });
+  send(20 * MS, { kind: CANCEL, id: 1 });
+  world.run(50 * MS, 100);
+  expect(seen).toEqual([[], ['began', 'after'], ['went on', 'after'], ['after']]);
+});

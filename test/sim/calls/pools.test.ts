@@ -1,0 +1,71 @@
+/** A pool of connections to servers that are never busy is a queue: who waits, how long, and who is refused. */
+import { expect, test } from 'vitest';
+import { mmck } from '../../../src/analysis/stats/theory.js';
+import { figure } from '../../analysis/stats/theory/figures.js';
+import { average, misfits, share } from '../../models/queueing/simulated.js';
+import { latencies, over } from './running.js';
+
+const SIZE = 5;
+const SERVICE = 0.01;
+
+/** Of operations 1 to 10 s into the run; waits in seconds, of those that got a connection. */
+const pooled = (rate: number, pool: string) =>
+  over(
+    8,
+    `
+duration: 10s
+network: { latency: 0s }
+nodes: { db: { model: queueing/station, params: { servers: unlimited, service: exponential(10ms) } } }
+clients: { app: { target: db, arrivals: poisson(${rate}/s), operations: { read: 100% }, timeout: 100s, limit: "pool(${pool})" } }`,
+    {},
+    ({ operations }) => {
+      const answered = operations.filter(({ outcome }) => outcome !== 'fail');
+      return {
+        refused: share(
+          operations.filter(({ invokedAt }) => invokedAt > 1e9).map(({ outcome }) => outcome === 'fail'),
+        ),
+        wait: average(latencies(answered, [1, 10])) - SERVICE,
+      };
+    },
+  );
+
+test('with a short queue it is an M/M/c/K', () => {
+  const seen = pooled(600, `${SIZE}, queue=4`);
+  const theory = (queue: number) => {
+    const of = mmck({ arrivals: 600, service: SERVICE, servers: SIZE, capacity: SIZE + queue }, []);
+    return { refused: figure(of, 'loss probability'), wait: figure(of, 'wait') };
+  };
+  expect(misfits(seen, theory(4))).toEqual([]);
+  expect(misfits(seen, theory(8))).toHaveLength(2);
+});
+
+test('with patience it is an M/M/c+D', () => {
+  const seen = pooled(600, `${SIZE}, patience=10ms`);
+  expect(misfits(seen, impatient(600, 0.01))).toEqual([]);
+  expect(misfits(seen, impatient(600, 0.02))).toHaveLength(2);
+});
+
+/**
+ * Whoever comes would wait for longer than x with density v(x) = rate p exp(-c x / S + rate min(x, patience)), where p is the
+ * chance that one connection is free. F. Baccelli and G. Hebuterne, "On queues with impatient customers", Performance 1981.
+ */
+function impatient(rate: number, patience: number) {
+  const load = rate * SERVICE;
+  /** Chances of 0 to c - 1 connections in use, but for a factor. */
+  const free = [1];
+  for (let n = 1; n < SIZE; n++) free.push((free[n - 1]! * load) / n);
+  const leaving = SIZE / SERVICE;
+  const density = (x: number) =>
+    rate * free[SIZE - 1]! * Math.exp(-leaving * x + rate * Math.min(x, patience));
+  const gaveUp = density(patience) / leaving;
+  // Midpoint rule up to the patience.
+  const steps = 10_000;
+  let [waits, time] = [0, 0];
+  for (let i = 0; i < steps; i++) {
+    const x = ((i + 0.5) * patience) / steps;
+    waits += (density(x) * patience) / steps;
+    time += (x * density(x) * patience) / steps;
+  }
+  const served = free.reduce((sum, chance) => sum + chance, waits);
+  return { refused: gaveUp / (served + gaveUp), wait: time / served };
+}

@@ -1,0 +1,51 @@
+/** What clients say of their priority decides at a station behind a service, as the closed forms say. */
+import { expect, test } from 'vitest';
+import { priorities } from '../../../src/analysis/stats/theory.js';
+import { figure } from '../../analysis/stats/theory/figures.js';
+import { average, misfits } from '../../models/queueing/simulated.js';
+import { latencies, over } from './running.js';
+
+/** In seconds; services and links take no time. */
+const means = (discipline: string) =>
+  over(
+    6,
+    `
+duration: 10s
+network: { latency: 0s }
+nodes:
+  api: { model: service, params: { operations: { other: [ call db ] } } }
+  db: { model: queueing/station, params: { discipline: ${discipline}, service: exponential(2ms) } }
+clients:
+  urgent: { target: api, arrivals: poisson(150/s), operations: { read: 100% }, timeout: 100s, priority: 1 }
+  patient: { target: api, arrivals: poisson(200/s), operations: { read: 100% }, timeout: 100s, priority: 2 }`,
+    {},
+    ({ clients }) =>
+      Object.fromEntries(
+        clients.map(({ name, operations }) => [name, average(latencies(operations, [1, 10]))]),
+      ),
+  );
+
+/** Cobham's for a service that is not interrupted, else Kleinrock's. */
+function theory(preemptive: boolean) {
+  const service = { kind: 'exponential', mean: 0.002 } as const;
+  const classes = [
+    { name: 'urgent', rate: 150, service, priority: 1 },
+    { name: 'patient', rate: 200, service, priority: 2 },
+  ];
+  const sojourn = (of: string) => figure(priorities({ classes, servers: 1, preemptive })!, 'sojourn', { of });
+  return { urgent: sojourn('urgent'), patient: sojourn('patient') };
+}
+
+test.each(['priority', 'preemptive'])('%s', (discipline) => {
+  const seen = means(discipline);
+  const preemptive = discipline === 'preemptive';
+  expect(misfits(seen, theory(preemptive))).toEqual([]);
+  expect(misfits(seen, theory(!preemptive))).not.toEqual([]);
+});
+
+test('control: first come, first served, nobody is faster', () => {
+  const seen = means('fifo');
+  const alike = 0.002 / (1 - 0.7);
+  expect(misfits(seen, { urgent: alike, patient: alike })).toEqual([]);
+  expect(misfits(seen, theory(false))).toHaveLength(2);
+});

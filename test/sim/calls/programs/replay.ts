@@ -1,0 +1,119 @@
+/** Replays a measurement: one node makes scripted calls under a policy, and the servers answer as scripted. */
+import { expect } from 'vitest';
+import type { Failure, Policy, Request } from '../../../../src/model/index.js';
+import { type Ctx, modelOf } from '../../../support/world.js';
+import { run } from '../running.js';
+
+const MS = 1e6;
+
+type Kind = 'ok' | 'silence' | Failure['kind'];
+/** All times in this folder are in ms. */
+export type Answer = Kind | { readonly is: Kind; readonly after?: number; readonly retryAfter?: number };
+
+export interface Call {
+  /** When it begins; if absent, when the call before it has ended. */
+  readonly at?: number;
+  readonly f?: string;
+  /** By attempt; the last one repeats. */
+  readonly answers: readonly Answer[] | ((server: number) => Answer);
+}
+
+interface Setup {
+  readonly servers?: number;
+  readonly faults?: string;
+  readonly seed?: number;
+  /** The policy in the caller's code. */
+  readonly given?: Partial<Policy>;
+}
+
+/** For each call: when its requests arrived and where (from 1), the gaps between them, and how and when it ended. */
+export function replay(
+  policy: string,
+  calls: readonly Call[],
+  { servers = 1, faults = '', seed = 1, given }: Setup = {},
+) {
+  const seen = calls.map(() => ({
+    sent: [] as number[],
+    to: [] as number[],
+    end: 'waiting',
+    endedAt: Infinity,
+  }));
+  const nowOf = (ctx: Ctx) => Math.round(ctx.monotonicClock() / 1000) / 1000;
+  const caller = modelOf(
+    {
+      request(_: unknown, request: Request, ctx: Ctx) {
+        ctx.ok(request, null);
+        for (const [i, { at }] of calls.entries())
+          if (at !== undefined || i === 0) ctx.after(Math.round((at ?? 0) * MS), { kind: 'call', i });
+      },
+      *call(_: unknown, { i }: { i: number }, ctx: Ctx) {
+        const result = yield* ctx.call(ctx.params.next, { f: calls[i]!.f ?? 'get', key: i }, given);
+        Object.assign(seen[i]!, { end: result.ok ? 'ok' : String(result.error), endedAt: nowOf(ctx) });
+        if (i + 1 < calls.length && calls[i + 1]!.at === undefined) ctx.after(0, { kind: 'call', i: i + 1 });
+      },
+    },
+    { params: { next: { kind: 'nodes', default: '', doc: 'The callee' } } },
+  );
+  const server = modelOf({
+    *request(_: unknown, request: Request, ctx: Ctx) {
+      const { answers } = calls[request.key as number]!;
+      const { sent, to } = seen[request.key as number]!;
+      const answer =
+        typeof answers === 'function' ? answers(ctx.self) : (answers[sent.length] ?? answers.at(-1)!);
+      sent.push(nowOf(ctx));
+      to.push(ctx.self);
+      const { is, after = 0, retryAfter } = typeof answer === 'string' ? { is: answer } : answer;
+      if (after > 0) yield* ctx.sleep(after * MS);
+      if (is === 'ok') ctx.ok(request, null);
+      else if (is === 'reset') ctx.unknown(request, is, { kind: is });
+      else if (is !== 'silence')
+        ctx.fail(request, is, { kind: is, retryAfter: retryAfter && retryAfter * MS });
+    },
+  });
+  run(
+    `name: replay
+duration: 3h
+nodes:
+  app: { model: caller, params: { next: api }, calls: { api: { ${policy} } } }
+  api: { model: server, count: ${servers} }
+network: { latency: 0s }
+clients:
+  start: { target: app, arrivals: closed(think=1ns), maxOperations: 1, operations: { go: 100% } }
+faults: [ ${faults} ]`,
+    { caller, server },
+    String(seed),
+  );
+  return seen.map((call) => ({
+    ...call,
+    gaps: call.sent.slice(1).map((at, i) => Math.round(1000 * (at - call.sent[i]!)) / 1000),
+  }));
+}
+
+/** Calls one after the other. */
+export const times = (count: number, ...answers: Answer[]): Call[] => Array(count).fill({ answers });
+
+/** Calls at fixed intervals. */
+export const every = (gap: number, calls: readonly Call[], from = 0): Call[] =>
+  calls.map((call, i) => ({ ...call, at: from + i * gap }));
+
+export const once = (policy: string, ...answers: Answer[]) => replay(policy, [{ answers }])[0]!;
+
+export const attempts = (policy: string, calls: readonly Call[]) =>
+  replay(policy, calls).map(({ sent }) => sent.length);
+
+/** The pauses of 300 failing calls lie within the ranges, and come within 5 % of both ends (missed by chance: 2e-7). */
+export function expectPauses(policy: string, answer: Answer, ...ranges: (readonly [number, number])[]): void {
+  const calls = replay(policy, every(1, times(300, answer)));
+  expect(new Set(calls.map(({ gaps }) => gaps.length))).toEqual(new Set([ranges.length]));
+  for (const [i, [least, most]] of ranges.entries()) {
+    const pauses = calls.map(({ gaps }) => gaps[i]!);
+    const margin = 0.05 * (most - least);
+    expectWithin(Math.min(...pauses), least, least + margin);
+    expectWithin(Math.max(...pauses), most - margin, most);
+  }
+}
+
+export function expectWithin(value: number, least: number, most: number): void {
+  expect(value).toBeGreaterThanOrEqual(least);
+  expect(value).toBeLessThanOrEqual(most);
+}

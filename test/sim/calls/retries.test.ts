@@ -1,0 +1,151 @@
+/** Retries: how often, how much load they add, how long they wait; against closed forms and published figures. */
+import { describe, expect, test } from 'vitest';
+import type { Request } from '../../../src/model/index.js';
+import { effort } from '../../support/effort.js';
+import type { Ctx } from '../../support/world.js';
+import { modelOf } from '../../support/world.js';
+import { passing, run, server } from './running.js';
+
+const OPERATIONS = 20_000;
+
+/** So many operations at a server that fails a share of its requests. */
+function failing(share: number, policy: string, count = OPERATIONS) {
+  const db = server((request, ctx) =>
+    ctx.random() < share ? ctx.fail(request, 'broken') : ctx.ok(request, 1),
+  );
+  const { operations } = run(
+    `
+duration: 120s
+nodes: { db: { model: db } }
+clients:
+  app: { count: 10, target: db, arrivals: constant(1000/s), operations: { read: 100% }, maxOperations: ${count}, ${policy} }`,
+    { db },
+  );
+  const ok = operations.filter(({ outcome }) => outcome === 'ok').length;
+  return { load: db.got.length / count, success: ok / count };
+}
+
+describe('a share of the requests fails', () => {
+  // The load is a mean of at most four attempts: 4.4 sigma are less than this.
+  const close = (value: number) => ({ asymmetricMatch: (x: unknown) => Math.abs(Number(x) - value) < 0.03 });
+  const worse = (value: number) => ({ asymmetricMatch: (x: unknown) => Number(x) < value - 0.0005 });
+
+  test.each([0.1, 0.5, 0.9])('%d: three retries', (f) => {
+    const seen = failing(f, 'attempts: 4');
+    expect(seen).toEqual({ load: close((1 - f ** 4) / (1 - f)), success: close(1 - f ** 4) });
+    expect(failing(f, 'attempts: 3').success).toEqual(worse(1 - f ** 4));
+  });
+
+  test.each([0.1, 0.2])('a budget of %d allows for that share of retries, in the long run', (share) => {
+    const operations = 100_000;
+    const { load, success } = failing(0.5, `attempts: 4, budget: share(${share * 100}%)`, operations);
+    // Each of ten clients has ten retries saved up at first, and may have part of one left, or lost one while it had all.
+    const saved = 100 / operations;
+    expect(load).toBeLessThanOrEqual(1 + share + saved);
+    expect(load).toBeGreaterThan(1 + share + saved - 20 / operations);
+    // Every other attempt succeeds, and ends its operation.
+    expect(Math.abs(success - load / 2)).toBeLessThan(4 * Math.sqrt(load / 4 / operations));
+  });
+
+  test('with tokens, retries cost what operations give back', () => {
+    const operations = 100_000;
+    const { load } = failing(0.5, 'attempts: 4, budget: tokens(50)', operations);
+    // Half of all operations give back 1, and half of all retries lose 5; ten clients begin with 50 each.
+    const retries = (0.5 + 500 / operations) / 2.5;
+    // Retries that fail, 5 tokens each, and operations that succeed at once, 1 each, vary as coins do.
+    const error = Math.sqrt((25 * retries + 1) / 4 / operations) / 2.5;
+    expect(Math.abs(load - 1 - retries)).toBeLessThan(4 * error);
+    expect(4 * error).toBeLessThan(0.01);
+  });
+
+  test('tokens run out when much fails, and do not when little does', () => {
+    expect(failing(0.9, 'attempts: 4, budget: tokens(500)').load).toBeLessThan(1.1);
+    const little = failing(0.05, 'attempts: 4, budget: tokens(500)');
+    expect(little).toEqual({ load: close(1 / 0.95), success: close(1) });
+  });
+});
+
+test('five layers of three tries each: 243 calls at the bottom for one at the top', () => {
+  const bottom = server((request, ctx) => ctx.fail(request, 'broken'));
+  const layer = (next: string) =>
+    `{ model: pass, params: { next: ${next} }, calls: { ${next}: { attempts: 3 } } }`;
+  run(
+    `
+duration: 60s
+nodes:
+  a: ${layer('b')}
+  b: ${layer('c')}
+  c: ${layer('d')}
+  d: ${layer('bottom')}
+  bottom: { model: bottom }
+clients: { app: { target: a, arrivals: closed(1s), operations: { read: 100% }, maxOperations: 1, attempts: 3, timeout: 10s } }`,
+    { bottom, pass: passing },
+  );
+  expect(bottom.got).toHaveLength(243);
+  // All are one operation.
+  expect(new Set(bottom.got.map(({ session, sequence }) => `${session}/${sequence}`)).size).toBe(1);
+});
+
+/**
+ * 100 clients change one value, each if it is still as they read it (github.com/aws-samples/aws-arch-backoff-simulator).
+ * Its backoff has doubled once before the first retry, so `base` is 10 ms here where it is 5 ms there.
+ */
+describe('contention, as in the backoff simulator of AWS', () => {
+  const db = () => {
+    let version = 0;
+    return server((request, ctx) => {
+      if (request.f === 'read') ctx.ok(request, version);
+      else if (request.value === version) ctx.ok(request, ++version);
+      else ctx.no(request, 'changed');
+    });
+  };
+  const writer = modelOf(
+    {
+      *request(_: unknown, request: Request, ctx: Ctx) {
+        const read = yield* ctx.call(ctx.params.db, { f: 'read' }, { timeout: Infinity });
+        if (!read.ok) return ctx.answer(request, read);
+        const wrote = yield* ctx.call(
+          ctx.params.db,
+          { f: 'write', value: read.value },
+          { timeout: Infinity },
+        );
+        if (wrote.ok) ctx.ok(request, null);
+        else ctx.fail(request, 'somebody was faster');
+      },
+    },
+    { params: { db: { kind: 'nodes', default: '', doc: 'what they change' } } },
+  );
+
+  function contend(backoff: string, runs: number) {
+    let [calls, time] = [0, 0];
+    for (let seed = 1; seed <= runs; seed++) {
+      const store = db();
+      const { operations } = run(
+        `
+duration: 10min
+network: { latency: 0s, links: [ { from: writers, to: db, latency: "normal(10ms, 2ms)" } ] }
+nodes: { writers: { model: writer, count: 100, params: { db: db } }, db: { model: db } }
+clients:
+  app: { count: 100, target: writers, balance: pinned, arrivals: closed(0s), operations: { change: 100% }, maxOperations: 100, attempts: unlimited, timeout: 10min, backoff: "${backoff}" }`,
+        { writer, db: store },
+        String(seed),
+      );
+      expect(operations.every(({ outcome }) => outcome === 'ok')).toBe(true);
+      calls += store.got.filter(({ f }) => f === 'write').length;
+      time += Math.max(...operations.map(({ completedAt }) => completedAt!)) / 1e9;
+    }
+    return { calls: calls / runs, time_s: time / runs };
+  }
+
+  test.each([
+    ['none', 2422, 2.03],
+    ['exponential(10ms, 2s)', 1853, 63.6],
+    ['equal-jitter(10ms, 2s)', 813, 6.55],
+    ['full-jitter(10ms, 2s)', 797, 4.89],
+    ['decorrelated(5ms, 2s)', 1002, 4.59],
+  ])('%s: %d calls, %d s', (backoff, calls, time) => {
+    const seen = contend(backoff, effort(25, 100));
+    expect(Math.abs(seen.calls / calls - 1)).toBeLessThan(0.02);
+    expect(Math.abs(seen.time_s / time - 1)).toBeLessThan(0.05);
+  });
+});

@@ -1,0 +1,62 @@
+/** Small systems of services for tests: a scenario file, models of the test's own, one run. */
+import { builtinModels } from '../../../models/index.js';
+import type { Operation } from '../../../src/analysis/history/history.js';
+import { simulate } from '../../../src/experiment/simulate.js';
+import type { AnyModel, Request } from '../../../src/model/index.js';
+import { parseScenario } from '../../../src/scenario/parse.js';
+import type { Figures } from '../../models/queueing/simulated.js';
+import { type Ctx, modelOf } from '../../support/world.js';
+
+const S = 1e9;
+
+/** Answers as told and notes every request that it gets. */
+export function server(
+  answer: (request: Request, ctx: Ctx, nth: number) => unknown,
+): AnyModel & { readonly got: (Request & { readonly at: number; readonly by: number })[] } {
+  const got: (Request & { at: number; by: number })[] = [];
+  const model = modelOf({
+    request(_: unknown, request: Request, ctx: Ctx) {
+      got.push({ ...request, at: ctx.monotonicClock(), by: ctx.self });
+      return answer(request, ctx, got.length);
+    },
+    answer: (_: unknown, { request }: { request: Request }, ctx: Ctx) => ctx.ok(request, 'late'),
+  });
+  return { ...model, got };
+}
+
+/** Hands every request on to the group `next`, by what the file says of calls to it. */
+export const passing: AnyModel = modelOf(
+  { request: (_: unknown, request: Request, ctx: Ctx) => ctx.forward(request, ctx.params.next) },
+  { params: { next: { kind: 'nodes', default: '', doc: 'whom' } } },
+);
+
+/** Runs a scenario whose nodes have these models, by name. */
+export function run(text: string, models: Readonly<Record<string, AnyModel>>, seed = '1') {
+  const own = Object.entries(models).map(([name, model]) => [name, { ...model, name }] as const);
+  const all = new Map([...builtinModels.map((model) => [model.name, model] as const), ...own]);
+  const parsed = parseScenario(text, { file: 'x', models: all, readFile: () => undefined });
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, null, 1));
+  const { record } = simulate(parsed.scenario, all, { seed, freeze: true });
+  if (record.violations.length > 0) throw new Error(record.violations[0]!.explanation);
+  return { ...record, operations: record.clients[0]!.operations };
+}
+
+/** Takes the same figures of several runs, with seeds 1, 2, …; `misfits` judges them. */
+export function over(
+  runs: number,
+  text: string,
+  models: Readonly<Record<string, AnyModel>>,
+  take: (record: ReturnType<typeof run>) => Readonly<Record<string, number>>,
+): Figures {
+  const taken = Array.from({ length: runs }, (_, i) => take(run(text, models, String(i + 1))));
+  return Object.fromEntries(Object.keys(taken[0]!).map((name) => [name, taken.map((each) => each[name]!)]));
+}
+
+/** In seconds, of all operations that were asked from one instant to another; runs go on until these have ended. */
+export const latencies = (
+  operations: readonly Pick<Operation, 'invokedAt' | 'completedAt'>[],
+  [from, to]: readonly [number, number],
+): readonly number[] =>
+  operations
+    .filter(({ invokedAt }) => invokedAt >= from * S && invokedAt < to * S)
+    .map(({ invokedAt, completedAt }) => (completedAt! - invokedAt) / S);

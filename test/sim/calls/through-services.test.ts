@@ -1,0 +1,25 @@
+/** The same store, asked directly and through services: what holds for one holds for the other, whatever goes wrong. */
+import { expect, test } from 'vitest';
+import { effort } from '../../support/effort.js';
+import { hunted } from '../../support/hunted.js';
+
+const SEEDS = effort(10, 40);
+
+test.each([
+  ['consensus/raft-hunt.yaml', 'services/raft-hunt.yaml'],
+  ['replication/leader-tokens-hunt.yaml', 'services/tokens-hunt.yaml'],
+  ['replication/leaderless-hunt.yaml', 'services/quorums-hunt.yaml'],
+])('%s and %s', (direct, through) => {
+  for (const file of [direct, through]) {
+    const { failures, unknown, judged } = hunted(file, {}, SEEDS);
+    expect({ file, failures, unknown }).toEqual({ file, failures: {}, unknown: [] });
+    expect(judged.size).toBeGreaterThan(1);
+  }
+});
+
+test('what a careless service does to quorums is found', () => {
+  const { failures } = hunted('services/quorums-hunt.yaml', { 'nodes.api.calls.db.retry': 'any' }, 100, {
+    until: 'linearizable(app)',
+  });
+  expect(Object.keys(failures)).toEqual(['linearizable(app)']);
+});

@@ -1,0 +1,80 @@
+/** Systems in what `run`, `sweep` and `compare` print and write, and in pictures. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { layoutOf } from '../../../reports/charts/system/layout.js';
+import { systemCharts } from '../../../reports/charts/system.js';
+import { createRenderer } from '../../../reports/pages/render.js';
+import { foretellIn } from '../../support/foretell.js';
+import { followed, service, station, users } from './followed.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-spans-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const foretell = foretellIn(folder);
+const json = (...args: string[]) => JSON.parse(foretell(...args, 'two.yaml', '--json').stdout);
+const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+const nodes = { a: service(['call b']), b: station({ service: '120ms' }) };
+writeFileSync(
+  join(folder, 'two.yaml'),
+  JSON.stringify({ duration: '3s', nodes, clients: { users: users() }, report: ['throughput'] }),
+);
+
+test('run shows the system with its report, or with --spans', () => {
+  expect(foretell('run', 'two.yaml').stdout).toMatch(/First to give.*servers of b/);
+  expect(read('out/two/latest/report.md')).toContain('(charts/system-graph.svg)');
+  expect(read('out/two/latest/report.html')).toContain('>gave first, at');
+  const [plain, spans] = [json('run', '--no-report'), json('run', '--no-report', '--spans')];
+  expect([plain.system, plain.digest]).toEqual([undefined, spans.digest]);
+  expect(JSON.parse(read(spans.files.otlp)).resourceSpans).toHaveLength(3);
+  expect(read(spans.files.perfetto)).toContain('read at b/1');
+});
+
+test('the timeline tells when health checks take a server out and bring it back', () => {
+  const params = { servers: 'b', check: 'connect', checkInterval: '100ms' };
+  const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
+  const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
+  const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
+  writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
+  foretell('run', 'checks.yaml');
+  expect(read('out/checks/latest/report.md').match(/(?<=in rotation at a\/1: ).*/g)).toEqual([
+    '1 instead of 2.',
+    '2 instead of 1.',
+  ]);
+});
+
+test('sweep and compare show each variant, the same from any thread', () => {
+  const swept = json('sweep', '--set', 'nodes.b.params.servers=1,3', '--jobs', '2');
+  const { a, b } = json('compare', '--set', 'nodes.b.params.servers=3', '--jobs', '1');
+  expect([a.system.story.length, b.system.story.length]).toEqual([1, 0]);
+  expect([swept.points[0].system, swept.points[1].system]).toEqual([a.system, b.system]);
+  expect(read(swept.files.markdown)).toContain('(charts/system-graph-2.svg)');
+});
+
+const loops = {
+  a: station({ service: '1ms', next: { a: '20%', b: '50%' } }),
+  b: station({ service: '1ms', next: { a: '50%' } }),
+};
+
+test('boxes and labels do not overlap, even in cycles', () => {
+  const { nodes: groups, edges } = layoutOf(followed(loops));
+  const boxes = [...groups, ...edges];
+  expect(boxes).toHaveLength(7);
+  for (const a of boxes)
+    expect(
+      boxes.filter(
+        (b) => 2 * Math.abs(a.x - b.x) < a.width + b.width && 2 * Math.abs(a.y - b.y) < a.height + b.height,
+      ),
+    ).toEqual([a]);
+});
+
+test.each([
+  ['cycles', () => followed(loops)],
+  ['no time at all', () => followed({ a: service(['fail']) }, {}, { network: { latency: '0ms' } })],
+  ['a run that stops at once', () => followed(nodes, {}, { maxEvents: 3 })],
+])('the pictures of %s are drawn without a complaint', async (_, run) => {
+  const renderer = await createRenderer();
+  const source = { scenario: 'test', version: '0', seeds: ['1'] };
+  for (const chart of systemCharts([{ name: '', system: run() }]))
+    expect(await renderer.svg(chart.name, chart.spec(source))).not.toMatch(/NaN|Infinity|undefined/);
+});

@@ -1,0 +1,89 @@
+/** Calls that lead in a circle, operations that nobody has, and an `if` without a call: refused, and only these. */
+import { describe, expect, test } from 'vitest';
+import { builtinModels } from '../../../models/index.js';
+import { parseScenario } from '../../../src/scenario/parse.js';
+import { run } from '../calls/running.js';
+
+const models = new Map(builtinModels.map((model) => [model.name, model]));
+
+/** What is wrong with a service `a` that does these steps for `order`, next to a `b` that pays and asks `a` to `ship`. */
+function problemsOf(steps: string): readonly string[] {
+  const text = `
+duration: 1s
+nodes:
+  a: { model: service, params: { operations: { order: ${steps}, ship: [ wait 1ms ] } } }
+  b: { model: service, params: { operations: { pay: [ call a.ship ], back: [ call a.order ] } } }
+  any: { model: service, params: { operations: [ call a ] } }
+clients: { app: { target: a, arrivals: poisson(10/s), operations: { order: 100% } } }`;
+  const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
+  return parsed.ok ? [] : parsed.problems.map(({ received }) => received);
+}
+
+describe('calls in a circle', () => {
+  test.each([
+    ['[ call a ]', 'a.order → a.order'],
+    ['[ call any ]', 'a.order → any.order → a.order'],
+    ['[ compute 1ms, call b.back ]', 'a.order → b.back → a.order'],
+    ['[ together: [ wait 1ms, call b.back ] ]', 'a.order → b.back → a.order'],
+    ['[ repeat 2: [ call every a ] ]', 'a.order → a.order'],
+    ['[ by chance: { 40%: [ call a ], 60%: [ wait 1ms, call b.back ] } ]', 'a.order → a.order'],
+  ])('%s is refused', (steps, received) => {
+    expect(problemsOf(steps)).toEqual([received]);
+  });
+
+  test.each([
+    '[ call b.pay ]',
+    '[ by chance: { 50%: [ call a ] } ]',
+    '[ by chance: { 40%: [ call a ], 60%: [ wait 1ms ] } ]',
+    '[ call b.pay, if failed: [ call a ] ]',
+    '[ by chance: { 10%: answer no }, call a ]',
+    '[ fail 50%, call a ]',
+  ])('%s may end', (steps) => {
+    expect(problemsOf(steps)).toEqual([]);
+  });
+
+  test('that only some requests take end as failed when they are too deep', () => {
+    const { operations } = run(
+      `
+duration: 1s
+network: { latency: 0s }
+nodes:
+  a: { model: queueing/dispatcher, params: { servers: b } }
+  b: { model: queueing/dispatcher, params: { servers: a } }
+clients: { app: { target: a, arrivals: constant(10/s), operations: { order: 100% } } }`,
+      {},
+    );
+    expect(operations.length).toBe(10);
+    for (const operation of operations)
+      expect(operation).toMatchObject({
+        outcome: 'fail',
+        error: 'calls are more than 100 deep, as in a circle',
+      });
+  });
+});
+
+test('an operation that is handed on must be one of the callee', () => {
+  expect(problemsOf('[ call b ]')).toEqual(['order']);
+  expect(problemsOf('[ call b.pay ]')).toEqual([]);
+});
+
+describe('an if needs a call before it', () => {
+  test.each([
+    '[ if failed: [ wait 1ms ] ]',
+    '[ wait 1ms, if failed: [ wait 1ms ] ]',
+    '[ call b.pay, together: [ [ if failed: [ wait 1ms ] ] ] ]',
+    '[ by chance: { 50%: [ if failed: [ wait 1ms ] ] } ]',
+  ])('%s is refused', (steps) => {
+    expect(problemsOf(steps)).toEqual(['if failed without one']);
+  });
+
+  test.each([
+    '[ call b.pay, wait 1ms, if failed: [ if no: [ wait 1ms ] ] ]',
+    '[ together: [ call b.pay ], if failed: [ wait 1ms ] ]',
+    '[ by chance: { 50%: [ call b.pay ] }, if missing: [ wait 1ms ] ]',
+    // From the second time on there is one.
+    '[ repeat 2: [ if missing: [ wait 1ms ], call b.pay ] ]',
+  ])('%s is fine', (steps) => {
+    expect(problemsOf(steps)).toEqual([]);
+  });
+});
