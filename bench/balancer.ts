@@ -9,8 +9,8 @@
 import { builtinModels } from '../models/index.js';
 import { leastConnections } from '../models/traffic/load-balancer/pick/least.js';
 import { simulate } from '../src/experiment/simulate.js';
+import { parseScenario } from '../src/host/builtin.js';
 import type { Request } from '../src/model/index.js';
-import { parseScenario } from '../src/scenario/parse.js';
 import { median } from './measure.js';
 
 const REQUESTS = 210_000;

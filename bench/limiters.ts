@@ -10,7 +10,7 @@ import { runInNewContext } from 'node:vm';
 import { builtinModels } from '../models/index.js';
 import { createLimiter, type Key } from '../models/kit/limiters.js';
 import { simulate } from '../src/experiment/simulate.js';
-import { parseScenario } from '../src/scenario/parse.js';
+import { parseScenario } from '../src/host/builtin.js';
 import { median, usedMs } from './measure.js';
 
 const MILLION = 1_000_000;

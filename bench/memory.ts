@@ -11,7 +11,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/simulate.js';
-import { parseScenario } from '../src/scenario/parse.js';
+import { parseScenario } from '../src/host/builtin.js';
 import { broker, THROUGH_SERVICE } from './beside/scenarios.js';
 
 const MILLION = 1e6;

@@ -13,7 +13,7 @@ import alea from 'seedrandom/lib/alea.js';
 import { builtinModels } from '../models/index.js';
 import { countOf, meanOf } from '../src/analysis/metrics/histogram.js';
 import { simulate } from '../src/experiment/simulate.js';
-import { parseScenario } from '../src/scenario/parse.js';
+import { parseScenario } from '../src/host/builtin.js';
 
 /** Simulates so many customers; returns their mean sojourn time in ms, 10 in theory. */
 type Contender = (customers: number, seed: string) => number;

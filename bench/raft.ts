@@ -12,8 +12,8 @@ import { raft } from '../models/consensus/raft.js';
 import { linearizableObject } from '../src/analysis/check/linearizable-object.js';
 import { simulate } from '../src/experiment/simulate.js';
 import { summarise } from '../src/experiment/summary.js';
+import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
-import { parseScenario } from '../src/scenario/parse.js';
 import { median } from './measure.js';
 
 const FILE = 'scenarios/consensus/raft-leader-partition.yaml';

@@ -6,4 +6,4 @@ export { runCase } from '../src/experiment/hunt/case.js';
 export { drawScenario } from '../src/experiment/hunt/draw.js';
 export { shrink } from '../src/experiment/hunt/shrink.js';
 export { simulate } from '../src/experiment/simulate.js';
-export { parseScenario } from '../src/scenario/parse.js';
+export { parseScenario } from '../src/host/builtin.js';

@@ -6,8 +6,8 @@
 import { store } from '../models/transactions/store.js';
 import { judgeLevel } from '../src/analysis/check/isolation.js';
 import { simulate } from '../src/experiment/simulate.js';
+import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
-import { parseScenario } from '../src/scenario/parse.js';
 
 const [isolation = 'two-phase-locking', kind = 'list-append'] = process.argv.slice(2);
 const models = new Map<string, AnyModel>([[store.name, store]]);

@@ -5,18 +5,15 @@
  * Everything not listed here may change without notice.
  */
 
-export { builtinModels } from '../models/index.js';
+export { builtinFamilies, builtinModels } from '../models/index.js';
 export { comparisonSummary, sizingSummary } from '../reports/pages/decision-pages.js';
 export {
   type Report,
   type ReportOptions,
   renderComparison,
-  renderReport,
   renderSizing,
-  renderSweep,
 } from '../reports/pages/index.js';
 export { summary } from '../reports/pages/run-page.js';
-export { sweepSummary } from '../reports/pages/sweep-page.js';
 export { checkLinearizable, type LinearizabilityResult } from './analysis/check/linearizability.js';
 export { specificationOf } from './analysis/check/objects/index.js';
 export { ILLEGAL, type Specification } from './analysis/check/objects/specification.js';
@@ -54,8 +51,9 @@ export {
   simulate,
 } from './experiment/simulate.js';
 export { withWarmUp } from './experiment/warm-up.js';
+export { type ParseOptions, parseScenario, renderReport, renderSweep, sweepSummary } from './host/builtin.js';
 export { formatProblems } from './scenario/format-problems.js';
 export { scenarioJsonSchema } from './scenario/json-schema.js';
-export { type ParseOptions, type ParseResult, parseScenario } from './scenario/parse.js';
+export type { ParseResult } from './scenario/parse.js';
 export { printScenario } from './scenario/print.js';
 export type { Scenario } from './scenario/scenario.js';

@@ -1,21 +1,26 @@
 /**
- * The API for user-defined words: distributions, arrival processes, ways to choose keys, expectations and faults that a
- * scenario lists under `words:`.
+ * The API for families and words, published as `foretell/plugin`. It is unstable: a minor version may change it.
  *
- *     import { defineWord, amount, plainWord } from 'foretell/plugin';
+ *     import { defineFamily } from 'foretell/plugin';
  *
- *     export default defineWord('distribution', plainWord({ name: 'rising', …, law: ({ high }) => … }));
+ *     export const locks = defineFamily({ name: 'locks', models: [lease], expectations: [exclusive] });
+ *
+ * Parts for charts are in `foretell/plugin/charts`, and parts for checkers and metrics in `foretell/plugin/analysis`.
  */
-import type { AnyProcess } from './language/arrivals/index.js';
-import type { AnyWord } from './language/distributions/index.js';
-import type { AnyKeyChoice } from './language/keys/index.js';
-import type { OwnWord, WordKind } from './language/outside.js';
-import type { AnyClaim } from './scenario/expectations/index.js';
-import type { AnyFault } from './sim/faults/index.js';
-
-export { judgedNothing, judgement } from './analysis/check/judgement.js';
-export { numberOf, quantityOf, wholeOf } from './language/arguments.js';
+export type { Explainer } from './analysis/check/explainer.js';
+export { type Judgement, judgedNothing, judgement } from './analysis/check/judgement.js';
+export { type Emitted, eventsOf, resultOf } from './analysis/observed.js';
+export type { Chart, Span, Spec } from './analysis/results/chart.js';
+export type { ReportData, Row } from './analysis/results/result.js';
+export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
+export type { FaultRecord, RunRecord } from './analysis/run-record.js';
+export { groupsAskedBy } from './experiment/hunt/asks.js';
+export { afterName } from './experiment/theory/row-key.js';
+export { oneOf as pickOne } from './kernel/choose.js';
+export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
+export { andThen, numberOf, quantityOf, wholeOf } from './language/arguments.js';
 export type { ArrivalProcess } from './language/arrivals/process.js';
+export { type Distribution, mean } from './language/distributions/index.js';
 export {
   amount,
   type DistributionWord,
@@ -24,25 +29,47 @@ export {
   shape,
   whole,
 } from './language/distributions/word.js';
-export { fail, ok } from './language/expression.js';
-export { choice, factor, flag, quantity } from './language/field.js';
+export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
+export { byDefault, choice, factor, flag, quantity, whole as wholeField } from './language/field.js';
 export type { KeyChoice } from './language/keys/key-choice.js';
-export { type ClaimData, type ClaimWord, type Evidence, wholeGroup } from './scenario/expectations/claim.js';
+export type { Read } from './language/problem.js';
+export type { QuantityProblem } from './language/quantity.js';
+export { durationNotation } from './language/quantity-format.js';
+export { didYouMean, oneOf } from './language/suggest.js';
+export type { MeasuresSpec } from './model/params.js';
+export {
+  type ClaimData,
+  type ClaimWord,
+  type Evidence,
+  type Misuse,
+  wholeGroup,
+} from './scenario/expectations/claim.js';
+export { transactionsAt, unseenWrites } from './scenario/expectations/client-claims.js';
 export { readWithin } from './scenario/expectations/within.js';
+export { defineDataset, defineFamily, defineWord, type FamilyDefinition } from './scenario/family.js';
+export type {
+  Dataset,
+  DatasetRun,
+  Family,
+  FamilyChart,
+  NodeGroup,
+  ParamSetting,
+  Predictor,
+  Scenario,
+} from './scenario/scenario.js';
+export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
 export { drawTargets } from './sim/faults/drawing/nodes.js';
 export type { Active, FaultWord } from './sim/faults/fault.js';
-export { hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
-
-interface Definitions {
-  readonly distribution: AnyWord;
-  readonly arrivals: AnyProcess;
-  readonly keys: AnyKeyChoice;
-  readonly expectation: AnyClaim;
-  readonly fault: AnyFault;
-}
-
-/** Defines a word. The module must export it by default. */
-export const defineWord = <K extends WordKind>(word: K, definition: Definitions[K]): OwnWord => ({
-  ...definition,
-  word,
-});
+export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
+export { callFor, readCallee } from './sim/steps/callee.js';
+export { nothing } from './sim/steps/execution.js';
+export { stepsIn } from './sim/steps/shared-syntax.js';
+export type { Step, StepWord } from './sim/steps/step.js';
+export type { ClientGroup } from './sim/workload/client-group.js';
+export {
+  defineObserver,
+  type Observation,
+  type ObservedGroup,
+  type ObservedNode,
+  type ObservedRun,
+} from './sim/world/observed-run.js';

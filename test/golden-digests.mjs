@@ -8,14 +8,13 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { builtinModels } from '../dist/models/index.js';
+import { builtinFamilies, builtinModels } from '../dist/models/index.js';
 import { chooseCharts } from '../dist/reports/charts/index.js';
-import { renderReport } from '../dist/reports/pages/index.js';
 import { historyJsonl } from '../dist/src/analysis/history/record-history.js';
 import { createExperiment } from '../dist/src/experiment/experiment.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
 import { seedsOf } from '../dist/src/experiment/simulate.js';
-import { parseScenario } from '../dist/src/scenario/parse.js';
+import { parseScenario, renderReport } from '../dist/src/host/builtin.js';
 
 /** File, number of runs and settings. A digest shows a single bit that differs, so short runs are enough. */
 const SCENARIOS = [
@@ -44,7 +43,9 @@ for (const [file, runs, set = {}] of SCENARIOS) {
   const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'golden', file });
   for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));
   const { result, report, record } = experiment.conclude();
-  const specs = chooseCharts(report).drawn.map((chart) => JSON.stringify(chart.spec(report)));
+  const specs = chooseCharts(report, undefined, builtinFamilies).drawn.map((chart) =>
+    JSON.stringify(chart.spec(report)),
+  );
   // Pictures are not compared; one report shows that this Node can draw them.
   if (file === SCENARIOS[0][0]) await renderReport(report, { charts: parsed.scenario.report });
   const parts = {

@@ -24,6 +24,7 @@ const OURS = '^(src|models|reports)/';
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
 const within = (folders) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/$1'];
+const PLUGIN_API = ['src/plugin.ts', '(src/analysis|reports/charts)/toolkit.ts'];
 
 module.exports = {
   forbidden: [
@@ -40,7 +41,7 @@ module.exports = {
     forbid(
       'plugins',
       { path: '^models/([^/]+)/(plugin/|family.ts)' },
-      { path: OURS, pathNot: within([...MODEL_API, 'src/plugin.ts']) },
+      { path: OURS, pathNot: within([...MODEL_API, ...PLUGIN_API]) },
     ),
     forbid(
       'node-only-in-host',

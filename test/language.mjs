@@ -6,7 +6,7 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { builtinModels } from '../dist/models/index.js';
+import { builtinFamilies, builtinModels } from '../dist/models/index.js';
 import { chartNames } from '../dist/reports/charts/index.js';
 import { quantityPattern } from '../dist/src/language/field.js';
 import { expectedQuantity, unitsOf } from '../dist/src/language/quantity.js';
@@ -72,7 +72,7 @@ const QUANTITIES = {
 };
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const schema = scenarioJsonSchema(models, { charts: chartNames });
+const schema = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });
 const { $defs: defs, properties: top } = schema;
 
 const slug = (heading) =>

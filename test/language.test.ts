@@ -4,9 +4,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parseScenario } from '../src/host/builtin.js';
 import type { Json } from '../src/kernel/json.js';
 import { EXPRESSION_KINDS } from '../src/scenario/expression/meanings.js';
-import { parseScenario } from '../src/scenario/parse.js';
 import { models } from './support/small-scenario.js';
 
 const ROOT = new URL('..', import.meta.url).pathname;

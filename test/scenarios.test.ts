@@ -4,16 +4,18 @@
  * A file that is meant to fail says `EXPECTED: invalid` in its comment; that is the gallery's negative control.
  * What a file sweeps over is run at the first and at the last point, where its expectations must hold too.
  */
+
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { chartNames } from '../reports/charts/index.js';
+import { builtinFamilies } from '../models/index.js';
 import { createExperiment } from '../src/experiment/experiment.js';
 import { runOne } from '../src/experiment/run-one.js';
 import { seedsOf } from '../src/experiment/simulate.js';
+import { parseScenario } from '../src/host/builtin.js';
 import { scenarioJsonSchema } from '../src/scenario/json-schema.js';
-import { parseScenario } from '../src/scenario/parse.js';
 import { validate } from './scenario/json-schema-validator.js';
+import { chartNames } from './support/charts.js';
 import { effort } from './support/effort.js';
 import { once } from './support/once.js';
 import {
@@ -66,7 +68,9 @@ test('there are scenarios, and some are meant to fail', () => {
 });
 
 test('the JSON Schema beside them is the one that the command prints', () => {
-  expect(schema).toEqual(JSON.parse(JSON.stringify(scenarioJsonSchema(models, { charts: chartNames }))));
+  expect(schema).toEqual(
+    JSON.parse(JSON.stringify(scenarioJsonSchema(builtinFamilies, { charts: chartNames }))),
+  );
 });
 
 describe.each(files)('%s', (file) => {

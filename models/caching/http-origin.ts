@@ -4,8 +4,11 @@
  * The content comes from a backend of any model. Without one, it is the time of the request in ms, so that a history
  * shows which fetch a client got.
  */
-import { count, defineModel, delay, headers, headersOf, MILLISECOND, nodes } from '../../src/model/index.js';
-import { responseOf, withStatus } from './http-proxy/response.js';
+
+import { count, defineModel, delay, list, MILLISECOND, nodes } from '../../src/model/index.js';
+import { headersOf, injectedResponse } from './api.js';
+import { relayedOf, responseOf, withStatus } from './http-proxy/response.js';
+import { readHeaders } from './plugin/headers.js';
 
 const NO_TIMEOUT = { timeout: Infinity };
 
@@ -15,7 +18,7 @@ export const httpOrigin = defineModel({
   source: 'RFC 9111 §5; RFC 5861',
   leavesOut: 'headers that differ by key, ETag and 304, Expires, Vary, the time to send a body',
   params: {
-    headers: headers('cache headers of its responses, such as [max-age=60, stale-if-error=600]'),
+    headers: list('cache headers of its responses, such as [max-age=60, stale-if-error=600]', readHeaders),
     status: count(200, 'HTTP status of its responses', { min: 200, max: 599 }),
     service: delay('10ms', 'time for a response, besides that of the backend'),
     workers: count('unlimited', 'requests in their service time at once', { min: 1, unlimited: true }),
@@ -35,7 +38,7 @@ export const httpOrigin = defineModel({
   on: {
     *request(_state, request, ctx) {
       const { backend, service } = ctx.params;
-      const injected = ctx.injectedResponse();
+      const injected = ctx.fault(injectedResponse);
       const { status, headers: words } = injected ?? ctx.params;
       const sent = headersOf(words);
       const content = Math.round(ctx.wallClock() / MILLISECOND);
@@ -43,13 +46,14 @@ export const httpOrigin = defineModel({
         return ctx.fail(request, 'HTTP 503: no worker is free');
       if (injected?.close) return ctx.unknown(request, 'connection closed', { kind: 'reset' });
       if (status >= 400 || backend.length === 0)
-        return ctx.answer(request, withStatus({ status, headers: sent, date: ctx.wallClock() }, content));
+        return ctx.answer(
+          request,
+          relayedOf(withStatus({ status, headers: sent, date: ctx.wallClock() }, content)),
+        );
       const response = responseOf(yield* ctx.relay(request, backend, NO_TIMEOUT), ctx.wallClock());
-      if (!response.ok && response.status !== 'no') return ctx.answer(request, response);
-      ctx.answer(request, {
-        ...response,
-        http: { ...response.http, ...(response.ok && { status }), headers: sent },
-      });
+      if (!response.ok && response.status !== 'no') return ctx.answer(request, relayedOf(response));
+      const http = { ...response.http, ...(response.ok && { status }), headers: sent };
+      ctx.answer(request, relayedOf({ ...response, http }));
     },
   },
 });

@@ -1,7 +1,8 @@
 /** A database on one node, with a transactional outbox and an inbox. See DELIVERY.md. */
-import type { Model } from '../../src/model/index.js';
+import type { Model, ParamsOf } from '../../src/model/index.js';
 import { sync, synced } from '../kit/journal.js';
 import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';
+import { broker } from './api.js';
 import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
 import { apply, commit, compact, recover } from './database/storage.js';
 import { type Database, params } from './database/types.js';
@@ -28,11 +29,13 @@ export const database: Model<Database> = {
     outbox !== 'none' && 'a restart finds messages in the outbox',
     inbox && 'the inbox recognises a message',
   ],
-  broker: {
-    publishes: ['write', 'cas', 'append'],
-    subscriptions: ({ outbox, to }) => (outbox === 'none' ? [] : [to]),
-    held: ([node]) => node!.state?.outbox.map(({ id }) => id) ?? [],
-  },
+  traits: [
+    broker<ParamsOf<Database['params']>, Database['state']>({
+      publishes: ['write', 'cas', 'append'],
+      subscriptions: ({ outbox, to }) => (outbox === 'none' ? [] : [to]),
+      held: ([node]) => node!.state?.outbox.map(({ id }) => id) ?? [],
+    }),
+  ],
   init(_durable, ctx) {
     const state = recover(ctx);
     const { outbox, pollEvery, checkpointEvery } = ctx.params;

@@ -4,9 +4,12 @@
  * `queue/machine.ts` holds the rules. The leader turns publishes, answers of consumers and timers into commands, which
  * reach the machine through a journal (one node, mirrors) or through Raft.
  */
+
 import type { Model } from '../../src/model/index.js';
+import { enqueues } from '../../src/model/index.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { logHandlers } from '../kit/replicated-log.js';
+import { broker } from './api.js';
 import { COMMANDS } from './queue/admin.js';
 import {
   consumerCrashed,
@@ -46,12 +49,7 @@ export const queue: Model<Broker> = {
   monitor,
   sometimes,
   assumes,
-  broker: {
-    commands: COMMANDS,
-    operationParams: ['priorities', 'measured'],
-    subscriptions: subscriptionsOf,
-    held,
-  },
+  traits: [enqueues(true), broker({ commands: COMMANDS, subscriptions: subscriptionsOf, held })],
   selectors: leaderSelectors(({ term }: State) => term),
   init: (_durable, ctx) => start(ctx),
   after: proceed,

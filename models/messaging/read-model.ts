@@ -4,6 +4,7 @@
  * Messages may come twice and in any order, so each row keeps its version. A session's token is the highest version
  * that it has written or read.
  */
+
 import {
   type Context,
   choice,
@@ -15,6 +16,7 @@ import {
   type Request,
   share,
 } from '../../src/model/index.js';
+import { delivery } from './api.js';
 import type { Change } from './database/types.js';
 
 const params = {
@@ -73,7 +75,7 @@ export const readModel: Model<ReadModel> = {
   },
   on: {
     request(state, request, ctx) {
-      if (request.delivery !== undefined)
+      if (delivery.of(request) !== undefined)
         ctx.serve('projector', ctx.params.apply(), { kind: 'apply', request });
       else if (request.f === 'read') read(state, request, ctx);
       else ctx.forward(request, ctx.params.of);
@@ -96,7 +98,7 @@ export const readModel: Model<ReadModel> = {
 
 function read(state: State, request: Request, ctx: Ctx): void {
   const { of, whenBehind, patience } = ctx.params;
-  const written = request.tokens?.[ctx.name(of[0]!).split('/')[0]!];
+  const written = request.tokens?.[ctx.groupName(of[0]!)];
   const needed = Math.max(Number(written ?? 0), Number(ctx.token(request) ?? 0));
   const isBehind = needed > state.upTo;
   ctx.measure('behind', isBehind);

@@ -10,7 +10,9 @@
  *   reads may see a concurrent write in the wrong order, so reads are not monotonic.
  * All other settings guarantee only that replicas converge once they can communicate (`converges`), given anti-entropy.
  */
+
 import type { Model } from '../../src/model/index.js';
+import { quorumSystem } from './api.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
@@ -85,7 +87,7 @@ export const leaderless: Model<Leaderless> = {
   bytes,
   contents,
   assumes,
-  quorums,
+  traits: [quorumSystem(quorums)],
   sometimes,
   monitor,
 };

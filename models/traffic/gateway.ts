@@ -71,7 +71,7 @@ export const gateway: Model<Gateway> = {
   },
 };
 
-const groupOf = (node: NodeId, ctx: Ctx): string => ctx.name(node).split('/')[0]!;
+const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
 
 function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
   switch (ctx.params.per) {

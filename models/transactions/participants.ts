@@ -1,13 +1,15 @@
 /** The participants of sagas. A step takes something from the row of its key: money, a unit of stock, or a task. */
+
 import { duration, type Model, type Request, share } from '../../src/model/index.js';
 import { sync, synced, whenDurable } from '../kit/journal.js';
+import { sagaRole } from './api.js';
 import { decide, LOCKED, undo } from './participants/actions.js';
 import { recover, report, rowOf, write } from './participants/storage.js';
 import { type Ctx, type Participant, params, type State } from './participants/types.js';
 import { EVENT, passOn, publish, sagaIn } from './saga/events.js';
 import { memberFor, next, type Saga } from './saga/flow.js';
 
-const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'>): Model<Participant> => ({
+const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>): Model<Participant> => ({
   ...own,
   source:
     'Richardson, Microservices Patterns, 2018, §3.3.7 (outbox) and §4.3 (semantic locks, commutative updates)',
@@ -27,7 +29,7 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'
     semanticLock && 'a step meets a lock',
   ],
   assumes: () => ({ goneMax: 0 }),
-  init: (_, ctx) => recover(ctx, own.sagaRole === 'ledger' ? undefined : 1),
+  init: (_, ctx) => recover(ctx, sagaRole.of(own) === 'ledger' ? undefined : 1),
   on: {
     *request(state, request, ctx) {
       const saga = sagaIn(request);
@@ -90,13 +92,13 @@ function execute(state: State, request: Request, ctx: Ctx, saga: Saga): void {
 export const ledger = participant({
   name: 'transactions/ledger',
   about: 'A participant of sagas that charges the amount of an order, and refunds it.',
-  sagaRole: 'ledger',
+  traits: [sagaRole('ledger')],
 });
 
 export const stock = participant({
   name: 'transactions/stock',
   about: 'A participant of sagas that takes one unit of an item, and puts it back.',
-  sagaRole: 'stock',
+  traits: [sagaRole('stock')],
 });
 
 export const task = participant({

@@ -1,6 +1,8 @@
 /** Sagas: each request runs local transactions at several participants, and compensates them if one is refused. */
+
 import { duration, type Model, type NodeId, share } from '../../src/model/index.js';
 import { emptyJournal, sync, synced, whenDurable } from '../kit/journal.js';
+import { sagaRole } from './api.js';
 import { drive, recover, save } from './saga/drive.js';
 import { passOn, sagaIn } from './saga/events.js';
 import { answer, groupOf, order } from './saga/orders.js';
@@ -35,7 +37,7 @@ export const saga: Model<Coordinator> = {
       nodes.filter(({ state }) => [...(state?.sagas.values() ?? [])].some(isUndecided)).map(({ id }) => id),
   },
   sometimes: CONDITIONS,
-  sagaRole: 'coordinator',
+  traits: [sagaRole('coordinator')],
   assumes: () => ({ goneMax: 0 }),
   init(_, ctx) {
     const groups = new Map<string, readonly NodeId[]>();

@@ -1,8 +1,9 @@
 /** The cost of isolation: tail latency and aborts of each variant, over the swept number if there is one. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { figureScale } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { dotPanel } from './dot-panel.js';
 import { frame, notDrawn } from './frame.js';
 import { figuresIn, marksTold } from './marks.js';

@@ -1,5 +1,5 @@
 /** Axes for time, swept numbers and figures: linear or logarithmic, with suitable ticks. */
-import type { Span, Spec } from './chart.js';
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 
 /** With more values than this, ticks are at round numbers instead of at the values. */
 const TICKS_MAX = 20;

@@ -1,5 +1,5 @@
 /** Cells of a grid, each with a text, coloured by a scale or individually. */
-import type { Spec } from './chart.js';
+import type { Spec } from '../../src/analysis/results/chart.js';
 import { group, type Row } from './marks.js';
 import { INK, LIGHT_TO_DARK } from './theme.js';
 

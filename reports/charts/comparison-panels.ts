@@ -1,7 +1,8 @@
 /** Panels of a comparison: both figures of each row, their difference, and the pairs of runs. */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { figureScale, figuresUpTo, highest, nameAxis, spreadsWidely, tidy } from './axes.js';
-import type { Spec } from './chart.js';
 import { comparedName, type Known, mainPairs, mainRow, sideText, signed } from './comparison-words.js';
 import { byName } from './frame.js';
 import { dots, group, type Row } from './marks.js';

@@ -3,8 +3,9 @@
  *
  * Differences are drawn in percent of A, so that figures of all units share an axis; labels have the original unit.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
-import type { Chart, Spec } from './chart.js';
 import { block, padded, pairsPanel, relative } from './comparison-panels.js';
 import { comparisonFinding, drawable, isUnanswered, mainPairs } from './comparison-words.js';
 import { frame, sentences } from './frame.js';

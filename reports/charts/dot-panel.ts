@@ -1,6 +1,7 @@
 /** A panel with one line per variant and a dot for each of its figures, with interval and theory. */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis } from './axes.js';
-import type { Spec } from './chart.js';
 import { dots, type Row } from './marks.js';
 import { OKABE_ITO, WIDTH } from './theme.js';
 

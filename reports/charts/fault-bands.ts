@@ -1,10 +1,10 @@
 /** Faults in charts over time: shaded, numbered bands, and a legend below the title. */
 
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { joined } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
-import type { Span, Spec } from './chart.js';
 import { INK, textWidth, WIDTH } from './theme.js';
 import { seconds, short } from './words.js';
 

@@ -1,6 +1,7 @@
 /** The frame of every chart: title, remarks, source, legends, and the theme. */
+
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import type { Span, Spec } from './chart.js';
 import { faultKey } from './fault-bands.js';
 import { CONFIG, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
 import { counted, type Source, source, wrap } from './words.js';

@@ -3,11 +3,12 @@
  *
  * The text of a cell says the same as its colour; a violation names a seed that shows it.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Finding } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { nameAxis } from './axes.js';
 import { type CellRow, cells } from './cells.js';
-import type { Chart, Spec } from './chart.js';
 import { frame, notDrawn, type Remarks, sentences } from './frame.js';
 import {
   type Block,

@@ -3,10 +3,11 @@
  *
  * Cells without a figure show the reason, so that they are not mistaken for good values.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { logTicks, nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
-import type { Chart, Spec } from './chart.js';
 import { frame, type Remarks, sentences } from './frame.js';
 import { type Combination, type HeatView, heatView, ordinals } from './heat-view.js';
 import { judgedGrid } from './judged-grid.js';

@@ -1,8 +1,9 @@
 /** Coverage of a hunt: each condition by kind of fault, as a share of the runs with such a fault. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
 import { nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
-import type { Chart, Spec } from './chart.js';
 import { frame, sentences } from './frame.js';
 import { textWidth, WIDTH } from './theme.js';
 import { counted, short, shortNames } from './words.js';

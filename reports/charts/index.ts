@@ -1,17 +1,14 @@
 /** All charts by kind of result, in the order of reports. */
+
+import type { Chart } from '../../src/analysis/results/chart.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
-import { backlog } from './backlog.js';
-import { cacheByVariant, cacheOverTime } from './cache-over-time.js';
-import type { Chart } from './chart.js';
 import { comparison } from './comparison.js';
-import { deliveries } from './deliveries.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
-import { hitRatio } from './hit-ratio.js';
 import { huntCoverage } from './hunt-coverage.js';
 import { latencyAgainstLoad } from './latency-against-load.js';
 import { latencyBudget } from './latency-budget.js';
@@ -23,26 +20,26 @@ import { leadership } from './leadership.js';
 import { limit } from './limit.js';
 import { measures } from './measures.js';
 import { measuresByValue } from './measures-by-value.js';
-import { moves } from './moves.js';
 import { operations } from './operations.js';
 import { scalability } from './scalability.js';
 import { sizing } from './sizing.js';
 import { spaceTime } from './space-time.js';
-import { stampedes } from './stampedes.js';
 import { stationsOverTime } from './stations-over-time.js';
-import { tVisibility } from './t-visibility.js';
 import { throughput } from './throughput.js';
 import { throughputByVariant } from './throughput-by-variant.js';
 
-export type { Chart, Spec } from './chart.js';
+export type { Chart, Spec } from '../../src/analysis/results/chart.js';
 
-/** Charts of a run. */
-export const charts: readonly Chart[] = [
+/** The charts that families bring. */
+export type FamilyCharts = readonly {
+  readonly charts: readonly Chart[];
+  readonly sweepCharts: readonly Chart<SweepResult>[];
+}[];
+
+export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   operations,
   spaceTime,
-  cacheOverTime,
-  backlog,
-  deliveries,
+  ...families.flatMap((family) => family.charts),
   latencyOverTime,
   throughput,
   latencyPercentiles,
@@ -53,13 +50,9 @@ export const charts: readonly Chart[] = [
   measures,
 ];
 
-export const sweepCharts: readonly Chart<SweepResult>[] = [
+export const sweepCharts = (families: FamilyCharts): readonly Chart<SweepResult>[] => [
   guarantees,
-  tVisibility,
-  moves,
-  stampedes,
-  hitRatio,
-  cacheByVariant,
+  ...families.flatMap((family) => family.sweepCharts),
   aborts,
   throughputByVariant,
   latencyAgainstLoad,
@@ -78,11 +71,16 @@ export const limitCharts: readonly Chart<LimitResult>[] = [limit];
 export const huntCharts: readonly Chart<HuntResult>[] = [huntCoverage];
 
 /** Names that a scenario's `report:` may contain. Each command draws those for its own results. */
-export const chartNames: readonly string[] = [
+export const chartNames = (families: FamilyCharts): readonly string[] => [
   ...new Set(
-    [...charts, ...sweepCharts, ...comparisonCharts, ...sizingCharts, ...limitCharts, ...huntCharts].map(
-      ({ name }) => name,
-    ),
+    [
+      ...runCharts(families),
+      ...sweepCharts(families),
+      ...comparisonCharts,
+      ...sizingCharts,
+      ...limitCharts,
+      ...huntCharts,
+    ].map(({ name }) => name),
   ),
 ];
 
@@ -101,11 +99,15 @@ export interface Choice<Data = ReportData> {
  * The charts to draw for `data`: the `asked` ones, or all. Charts of a failure come first if there is one, and
  * otherwise last.
  */
-export function chooseCharts(data: ReportData, asked: readonly string[] | undefined): Choice {
+export function chooseCharts(
+  data: ReportData,
+  asked: readonly string[] | undefined,
+  families: FamilyCharts,
+): Choice {
   const failed = data.detail.failure !== undefined;
   const rank = ({ name }: Chart) => Number(!failed && OF_A_FAILURE.includes(name));
-  const ordered = charts.toSorted((a, b) => rank(a) - rank(b));
-  return choose(ordered, data, asked, failed ? OF_A_FAILURE : []);
+  const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
+  return choose(ordered, data, asked, families, failed ? OF_A_FAILURE : []);
 }
 
 /**
@@ -117,16 +119,18 @@ export function choose<Data>(
   all: readonly Chart<Data>[],
   data: Data,
   asked: readonly string[] | undefined,
+  families: FamilyCharts = [],
   always: readonly string[] = [],
 ): Choice<Data> {
+  const known = chartNames(families);
   const own = (asked ?? []).filter((name) => all.some((chart) => chart.name === name));
-  const othersAlone = own.length === 0 && (asked ?? []).some((name) => chartNames.includes(name));
+  const othersAlone = own.length === 0 && (asked ?? []).some((name) => known.includes(name));
   const everything = asked === undefined || othersAlone;
   const wanted = all.filter(({ name }) => everything || own.includes(name) || always.includes(name));
   return {
     drawn: wanted.filter((chart) => chart.applies(data)),
     empty: wanted.filter((chart) => !chart.applies(data)),
-    unknown: (asked ?? []).filter((name) => !chartNames.includes(name)),
+    unknown: (asked ?? []).filter((name) => !known.includes(name)),
   };
 }
 

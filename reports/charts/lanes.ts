@@ -1,6 +1,7 @@
 /** Bars in lanes over time, such as roles of nodes or operations in progress. */
+
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis, timeAxis } from './axes.js';
-import type { Span, Spec } from './chart.js';
 
 export interface LaneRow extends Spec {
   readonly lane: string;

@@ -3,8 +3,9 @@
  *
  * With a single design, all percentiles share a panel; otherwise each percentile has its own.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import type { Chart, Spec } from './chart.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { kneeAt, type LoadView, loadView } from './load-view.js';
 import { kneesOf, loadFinding, unansweredOf } from './load-words.js';

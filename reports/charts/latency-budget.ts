@@ -3,9 +3,10 @@
  *
  * Means add up and are drawn as a waterfall; 99th percentiles do not, so each is drawn separately.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { figuresUpTo, highest, nameAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, notDrawn, runFrame, sentences, stacked } from './frame.js';
 import { group } from './marks.js';
 import { INK, OKABE_ITO, textWidth } from './theme.js';

@@ -1,7 +1,8 @@
 /** Latency by variant: percentiles of each design, if designs do not differ in a number. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { figureScale } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { dotPanel } from './dot-panel.js';
 import { byName, frame, notDrawn, sentences } from './frame.js';
 import { judgedGrid } from './judged-grid.js';

@@ -2,9 +2,10 @@
  * Latency as a distribution: the share of operations answered within a time, and below it the tail on a logarithmic
  * scale.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { figuresUpTo, highest, logTicks, shareAxis, spreadsWidely, tidy } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, notDrawn, runFrame, sentences } from './frame.js';
 import { type LatencyRow, latencyCurves } from './latency-curves.js';
 import { curves, figuresIn, marksTold } from './marks.js';

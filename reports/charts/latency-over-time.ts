@@ -1,7 +1,8 @@
 /** Latency over time: one panel per quantile, one line per operation. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { figureScale } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
 import { figuresIn } from './marks.js';
 import { SERIES } from './theme.js';

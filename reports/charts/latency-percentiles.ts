@@ -1,7 +1,8 @@
 /** Latency by quantile, on a logarithmic axis of 1 - q: the latency that one in a hundred, a thousand, … exceeds. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { figureScale, tidy } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, notDrawn, runFrame, sentences } from './frame.js';
 import { type LatencyRow, latencyCurves } from './latency-curves.js';
 import { curves, figuresIn, marksTold } from './marks.js';

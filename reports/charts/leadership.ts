@@ -2,10 +2,11 @@
  * Series of nodes over time: names (such as roles) as coloured lanes, numbers that rarely change (such as terms) as
  * labelled lanes, other numbers as step lines.
  */
+
+import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { IN_CHARGE } from '../../src/analysis/results/roles.js';
 import { timeAxis } from './axes.js';
-import type { Chart, Span, Spec } from './chart.js';
 import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';

@@ -1,8 +1,8 @@
 /** Limit chart: the search, how busy each resource is at the limit, and goodput during and after overloads. */
 import { formatRatio } from '../../src/analysis/format.js';
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { figuresUpTo, highest, nameAxis, shareAxis, timeAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, frame, sentences, stacked } from './frame.js';
 import { afterText, detailTexts, limitFinding, loadText, resourceName } from './limit-words.js';
 import { group } from './marks.js';

@@ -3,8 +3,9 @@
  *
  * Each function returns a group of layers over the same rows, which inherit the axes and colours of `encoding`.
  */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue } from '../../src/analysis/results/result.js';
-import type { Spec } from './chart.js';
 import { INK } from './theme.js';
 import { ARROWS_TOLD, arrows } from './unanswered.js';
 

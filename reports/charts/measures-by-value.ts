@@ -1,8 +1,9 @@
 /** The models' measures over a sweep: one panel per figure, with curves over a number or a dot for each design. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { figureScale } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { dotPanel } from './dot-panel.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { figuresIn, marksTold } from './marks.js';

@@ -1,7 +1,8 @@
 /** The models' measures by group: distributions, and shares. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
 import { figureScale, highest, shareAxis, tidy } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, runFrame } from './frame.js';
 import { dots, figuresIn } from './marks.js';
 import { OKABE_ITO, SERIES, WIDTH } from './theme.js';

@@ -1,9 +1,9 @@
 /** Miss-ratio curves: the share of requests or of bytes that miss, against the size of the cache, by policy. */
 
 import { formatBytes, formatCount, formatRatio } from '../../src/analysis/format.js';
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
 import { figuresUpTo, highest, sweptAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, frame, sentences, stacked } from './frame.js';
 import { curves, figuresIn, group, has } from './marks.js';
 import { SHAPES } from './swept-panel.js';

@@ -2,8 +2,9 @@
  * Operations as a timeline: each operation of the failing window in a row of its own, and the surrounding ones in one
  * lane per process. Without a failure, the lanes around the first fault.
  */
+
+import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { OperationRow, ReportData } from '../../src/analysis/results/result.js';
-import type { Chart, Span, Spec } from './chart.js';
 import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';

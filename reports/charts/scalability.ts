@@ -4,9 +4,10 @@
  * N. J. Gunther, "Guerrilla Capacity Planning" (2007), chapter 4: X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n -
  * 1)), where sigma is the serial share of the work, and kappa the cost of coherence between each pair.
  */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ScalabilityFit, SweepResult } from '../../src/analysis/results/sweep.js';
 import { figuresUpTo, highest, sweptAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { dots, group, has, type Row } from './marks.js';
 import { parameterTitle } from './sweep-variants.js';

@@ -1,7 +1,8 @@
 /** Sizing chart: the SLO's figure for every value tried, the bound, the chosen value and the next cheaper one. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { figureScale, highest, spreadsWidely, sweptAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { byName, frame, sentences } from './frame.js';
 import { dots, figuresIn, group } from './marks.js';
 import { parameterTitle, setting } from './sweep-variants.js';

@@ -1,6 +1,7 @@
 /** Geometry of the space-time diagram: arrows with heads, and where lost messages end. */
+
+import type { Span } from '../../src/analysis/results/chart.js';
 import type { MessageRow } from '../../src/analysis/results/result.js';
-import type { Span } from './chart.js';
 import { atMost, seconds } from './words.js';
 
 export interface Grid {

@@ -1,8 +1,9 @@
 /** Layers of the space-time diagram: lifelines, faults on lanes, arrows, crosses, marks. */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { timeAxis } from './axes.js';
 import { colorIn } from './cells.js';
-import type { Spec } from './chart.js';
 import { faultBands } from './fault-bands.js';
 import { byName } from './frame.js';
 import { group } from './marks.js';

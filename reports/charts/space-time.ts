@@ -2,8 +2,9 @@
  * Space-time diagram (Lamport 1978, figure 1, rotated): one line per node, one arrow per message, time from left to
  * right. Lost messages end in a cross; events of a node are labels above its line.
  */
+
+import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import type { Chart, Span, Spec } from './chart.js';
 import { runFrame } from './frame.js';
 import { type Arrow, arrows, type Grid, nearest, typicalFlight } from './space-time-arrows.js';
 import { diagram } from './space-time-layers.js';

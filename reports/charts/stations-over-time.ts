@@ -1,7 +1,8 @@
 /** Stations over time: busy servers and queue lengths, one line per station. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { figureScale, shareAxis, tidy } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { runFrame, sentences } from './frame.js';
 import { SERIES } from './theme.js';
 import { timelineOf, windowPanels, windowStep } from './windows.js';

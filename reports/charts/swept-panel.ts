@@ -2,8 +2,9 @@
  * A panel of curves over a swept number: simulated points with their interval, dashed theory, and knees. If there are
  * more curves than colours, a grid of small panels.
  */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
 import { figureScale, figuresUpTo, highest, spreadsWidely, sweptAxis } from './axes.js';
-import type { Spec } from './chart.js';
 import { byName } from './frame.js';
 import { curves, dots, figuresIn, group, type Row } from './marks.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';

@@ -1,5 +1,5 @@
 /** The pictures of a system. Import this module lazily: it loads dagre. */
-import type { Chart } from './chart.js';
+import type { Chart } from '../../src/analysis/results/chart.js';
 import { criticalPathSpec } from './system/critical-path.js';
 import { graphSpec } from './system/graph.js';
 import { hopByHopSpec } from './system/hop-by-hop.js';

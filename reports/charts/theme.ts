@@ -3,7 +3,7 @@
  *
  * Colours are those of M. Okabe and K. Ito, "Color Universal Design" (2008).
  */
-import type { Spec } from './chart.js';
+import type { Spec } from '../../src/analysis/results/chart.js';
 
 /** The bundled font; Verdana as a fallback has similar proportions. */
 export const FONT = 'DejaVu Sans, Verdana, sans-serif';

@@ -1,9 +1,9 @@
 /** Throughput by variant: outcomes over time, in one small panel for each variant and client group. */
 
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { groupedBy, sumOf } from '../../src/kernel/collect.js';
 import { highest, timeAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { frame, notDrawn } from './frame.js';
 import { settingsText, varyingParameters } from './sweep-variants.js';
 import { WIDTH } from './theme.js';

@@ -1,7 +1,8 @@
 /** Throughput: operations per second by outcome, one panel per client group. */
+
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { highest, tidy, timeAxis } from './axes.js';
-import type { Chart, Spec } from './chart.js';
 import { timePanel } from './fault-bands.js';
 import { byName, notDrawn, runFrame } from './frame.js';
 import { OUTCOMES } from './theme.js';

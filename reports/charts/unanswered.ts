@@ -5,8 +5,8 @@
  * figure.
  */
 import { formatMissing } from '../../src/analysis/format.js';
+import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue, Row, Unanswered } from '../../src/analysis/results/result.js';
-import type { Spec } from './chart.js';
 import { INK } from './theme.js';
 import { quantity } from './words.js';
 

@@ -1,9 +1,10 @@
 /**
  * Charts over a run's time windows: one panel per figure, one line per series, interrupted where a window has no value.
  */
+
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { tidy, timeAxis } from './axes.js';
-import type { Span, Spec } from './chart.js';
 import { timePanel } from './fault-bands.js';
 import { byName } from './frame.js';
 import { curves, type Row } from './marks.js';

@@ -1,6 +1,6 @@
-/** Formats rows as CSV (RFC 4180, with LF line ends). */
+/** The CSV files of results. */
 
-import type { DeliveryEvent } from '../../src/analysis/history/delivery-log.js';
+import { csvOf, line, table } from '../../src/analysis/csv.js';
 import { type CacheRow, cacheRow } from '../../src/analysis/results/curves.js';
 import { columnsOf } from '../../src/analysis/results/definition.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
@@ -17,29 +17,8 @@ import {
 
 const COLUMNS = columnsOf(row);
 
-/** One line per row, with these columns. */
-const csvOf =
-  <Row extends object>(columns: readonly (keyof Row & string)[]) =>
-  (rows: readonly Row[]): string =>
-    table(
-      columns,
-      rows.map((each) => columns.map((column) => each[column] as Field)),
-    );
-
 export const rowsCsv = csvOf<Row>(COLUMNS);
 export const cacheCsv = csvOf<CacheRow>(columnsOf(cacheRow));
-export const deliveriesCsv = csvOf<DeliveryEvent>([
-  'time_s',
-  'queue',
-  'consumers',
-  'message',
-  'key',
-  'event',
-  'node',
-  'redelivered',
-  'outcome',
-  'answered_s',
-]);
 export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 
 /** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */
@@ -117,18 +96,4 @@ export function huntCsv({ conditions, faults, failures, seeds }: HuntResult): st
     ]),
     ...faults.map(({ kind, hit, drawn: runs }) => ['fault hit', kind, '', hit, runs]),
   ]);
-}
-
-type Field = string | number | boolean | null | undefined;
-
-function table(titles: readonly string[], lines: readonly (readonly Field[])[]): string {
-  return [titles, ...lines].map(line).join('');
-}
-
-const line = (fields: readonly Field[]): string => `${fields.map(field).join(',')}\n`;
-
-/** A cell, quoted if necessary. */
-function field(value: Field): string {
-  if (typeof value !== 'string') return String(value ?? '');
-  return /[",\n\r]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value;
 }

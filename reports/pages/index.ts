@@ -3,12 +3,15 @@
  *
  * The same data gives the same bytes. Vega and the PNG renderer are loaded when the first chart is drawn.
  */
-import type { Chart } from '../charts/chart.js';
+
+import type { Chart } from '../../src/analysis/results/chart.js';
+import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import {
   type Choice,
   choose,
   chooseCharts,
   comparisonCharts,
+  type FamilyCharts,
   huntCharts,
   limitCharts,
   sizingCharts,
@@ -35,6 +38,8 @@ export interface ReportOptions {
    * Names of charts from `reports/charts/index.ts`; default all that are applicable. Charts of a failure are always included.
    */
   readonly charts?: readonly string[];
+  /** The families whose charts are drawn too: those of the scenario. */
+  readonly families?: FamilyCharts;
   /** Also writes charts as PNG. */
   readonly png?: boolean;
   /** Blocks to show after the verdict. */
@@ -49,7 +54,11 @@ export interface Report {
 }
 
 type Files = Map<string, string | Uint8Array>;
-type Choose<Data> = (data: Data, asked: readonly string[] | undefined) => Choice<Data>;
+type Choose<Data> = (
+  data: Data,
+  asked: readonly string[] | undefined,
+  families: FamilyCharts,
+) => Choice<Data>;
 
 /** Renders the charts, pages and tables for one kind of result. Rejects only for bugs in a chart. */
 const reportOf =
@@ -61,7 +70,8 @@ const reportOf =
   ) =>
   async (result: Data, options: ReportOptions = {}): Promise<Report> => {
     const data = printableData(result);
-    const choice = chosen(data, options.charts);
+    const { families = [] } = options;
+    const choice = chosen(data, options.charts, families);
     const files: Files = new Map();
     const charts = await draw(data, choice, options, files);
     const missing = [
@@ -69,7 +79,7 @@ const reportOf =
       ...choice.unknown.map((name) => `There is no chart named ${name}.`),
     ];
     const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);
-    const { title, blocks } = compose(data, { charts, missing, system });
+    const { title, blocks } = compose(data, { charts, missing, system, families });
     const page = {
       title,
       blocks: blocks.flatMap((block) =>
@@ -87,8 +97,8 @@ const reportOf =
 
 const outOf =
   <Data>(charts: readonly Chart<Data>[]): Choose<Data> =>
-  (data, asked) =>
-    choose(charts, data, asked);
+  (data, asked, families) =>
+    choose(charts, data, asked, families);
 
 export const renderReport = reportOf(
   chooseCharts,
@@ -96,10 +106,12 @@ export const renderReport = reportOf(
   ({ result }) => rowsCsv(result.rows),
   (data) => [data.result, variantsOfRun(data)],
 );
-export const renderSweep = reportOf(outOf(sweepCharts), composeSweep, sweepCsv, (result) => [
-  result,
-  variantsOfSweep(result),
-]);
+export const renderSweep = reportOf<SweepResult>(
+  (data, asked, families) => choose(sweepCharts(families), data, asked, families),
+  composeSweep,
+  sweepCsv,
+  (result) => [result, variantsOfSweep(result)],
+);
 export const renderComparison = reportOf(
   outOf(comparisonCharts),
   composeComparison,

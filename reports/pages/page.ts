@@ -4,8 +4,10 @@
  * Texts are plain; each writer escapes them. Long content can be restricted to pages, or have a shorter form for
  * terminals.
  */
+
 import type { JudgedResult } from '../../src/analysis/results/result.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
+import type { FamilyCharts } from '../charts/index.js';
 import { printable } from './printable.js';
 
 export interface Page {
@@ -195,6 +197,8 @@ export interface Drawn {
   readonly system?: readonly ChartBlock[];
   /** Sentences about charts that are missing, with reasons. */
   readonly missing: readonly string[];
+  /** The findings of their charts are part of a sweep's answer. */
+  readonly families?: FamilyCharts | undefined;
 }
 
 export const chartBlocks = ({ charts, missing }: Drawn): Block[] =>

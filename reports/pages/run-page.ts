@@ -6,7 +6,7 @@
 
 import { formatCount, formatPlural } from '../../src/analysis/format.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
-import type { ReportData } from '../../src/analysis/results/result.js';
+import type { DataTable, ReportData } from '../../src/analysis/results/result.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';
 import {
@@ -53,7 +53,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
-      ...deliveries(data),
+      ...data.tables.flatMap(familyTable),
       ...sensitivityBlocks(result.sensitivity),
       ...yearlyBlocks(result.yearly),
       ...only('pages', whatHappened(data)),
@@ -193,21 +193,14 @@ function judged({ result }: ReportData): Block[] {
   ]);
 }
 
-const DELIVERY_TIMES_MAX = 12;
-
-function deliveries({ detail }: ReportData): Block[] {
-  if (detail.deliveries === undefined) return [];
-  const rows = detail.deliveries.orders.map(({ queue, of, count, order }) => [queue, of, `${count}`, order]);
-  const { first, count } = detail.deliveries;
-  const times =
-    count > 0 && count <= DELIVERY_TIMES_MAX
-      ? ` Delivered at ${first.map(({ time_s }) => time_s.toFixed(3)).join(', ')} s.`
-      : '';
-  return titled('Order of deliveries', 'delivery-order', [
-    table(['Queue', 'Messages', right('Count'), 'In this order'], rows),
-    note(`Seed ${detail.seed}. Numbered in the order of publishing; *: flagged as redelivered.${times}`),
+const familyTable = ({ title, id, columns, rows, note: text }: DataTable): Block[] =>
+  titled(title, id, [
+    table(
+      columns.map((column) => (column.isNumeric ? right(column.title) : column.title)),
+      rows,
+    ),
+    note(text),
   ]);
-}
 
 function whatHappened(data: ReportData): Block[] {
   const { lines, dropped } = tellStory(data);

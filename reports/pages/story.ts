@@ -1,4 +1,4 @@
-/** The timeline of one run: faults, changes of leadership and of a balancer's servers, outages, and failing operations. */
+/** The timeline of one run: faults, changes of leadership, outages, failing operations, and the lines of families. */
 
 import type { OutageRow, ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { IN_CHARGE } from '../../src/analysis/results/roles.js';
@@ -30,7 +30,8 @@ export function tellStory(data: ReportData): Story {
   );
   // The story of a system tells what clients saw, so the longest outage is enough.
   const gaps = outages(detail).slice(0, system.length > 0 ? 1 : undefined);
-  const byWeight = [...failing(detail), ...gaps, ...events, ...rotations(detail)];
+  const others = detail.timeline.map((line): StoryLine => ({ ...line, tone: 'plain' }));
+  const byWeight = [...failing(detail), ...gaps, ...events, ...others];
   const lines = byWeight.slice(0, LINES_MAX).map((line, i) => ({ line, i }));
   lines.sort((a, b) => a.line.time_s - b.line.time_s || b.i - a.i);
   return { lines: lines.map(({ line }) => line), dropped: byWeight.length - lines.length };
@@ -93,18 +94,6 @@ function leaders(detail: RunDetail): StoryLine[] {
         tone: 'plain',
       };
     });
-}
-
-/** When a load balancer takes servers out or brings them back. */
-function rotations({ series }: RunDetail): StoryLine[] {
-  const last = new Map<string, number>();
-  return series.flatMap(({ series: name, node, value, from_s, to_s }): StoryLine[] => {
-    if (name !== 'servers in rotation' || typeof value !== 'number' || to_s === from_s) return [];
-    const before = last.get(node) ?? value;
-    last.set(node, value);
-    const text = `Servers in rotation at ${node}: ${value} instead of ${before}.`;
-    return value === before ? [] : [{ time_s: from_s, text, tone: 'plain' }];
-  });
 }
 
 /** The group in a node's name: `db` for `db/3`. */

@@ -48,7 +48,7 @@ const PLACES_MAX = 2;
 const ACROSS_MAX = 7;
 
 export function composeSweep(result: SweepResult, drawn: Drawn): Page {
-  const found = findings(sweepCharts, result);
+  const found = findings(sweepCharts(drawn.families ?? []), result);
   const judged = judgedTables(result);
   const points = pointTables(result);
   return {

@@ -31,8 +31,8 @@ const OWN_SECTION: ReadonlySet<Block['kind']> = new Set([
 /** The terminal output of a command: its page, without charts. */
 export const printed =
   <Data>(compose: (data: Data, drawn: Drawn) => Page) =>
-  (data: Data, options: TerminalOptions): string =>
-    writeTerminal(compose(data, { charts: [], missing: [] }), options);
+  (data: Data, options: TerminalOptions & Pick<Drawn, 'families'>): string =>
+    writeTerminal(compose(data, { charts: [], missing: [], families: options.families }), options);
 
 /** Lines of at most `width` columns (except paths and commands), ending in a newline. */
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {

@@ -6,15 +6,14 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { Flow } from './history/deliveries.js';
 import type { Operation } from './history/history.js';
 import type { OrderRecord } from './history/version-order.js';
 import type { Metrics } from './metrics/metrics.js';
 import type { Sample } from './metrics/sample.js';
 import type { StationAudit, StationMetrics } from './metrics/station.js';
-import type { SagaRecord } from './saga-record.js';
+import type { Observed } from './observed.js';
 
-export interface RunRecord {
+export interface RunRecord extends Observed {
   readonly seed: string;
   /** Digest of every event and every operation, 16 hex digits. */
   readonly digest: string;
@@ -30,7 +29,6 @@ export interface RunRecord {
   readonly unrecorded: Metrics['clients'];
   readonly faults: readonly FaultRecord[];
   readonly series: readonly SeriesPoint[];
-  readonly sagas?: readonly SagaRecord[] | undefined;
   readonly counters: readonly { readonly node: string; readonly name: string; readonly value: number }[];
   /** Values of each group's measures; durations in ns. */
   readonly measures: readonly MeasureRecord[];
@@ -43,8 +41,6 @@ export interface RunRecord {
   readonly orders: readonly OrderRecord[];
   /** Contents of replicas, for groups with expectations about them. */
   readonly contents: readonly ContentsRecord[];
-  /** Histories of the messages of brokers, if an expectation or a chart needs them. */
-  readonly flows?: readonly Flow[] | undefined;
   /** Metrics of each group's resources. */
   readonly stations: readonly StationMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */

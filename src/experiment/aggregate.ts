@@ -9,13 +9,13 @@ import { emptyMetrics, mergeMetrics } from '../analysis/metrics/metrics.js';
 import { groupRepeated } from '../analysis/results/repeated.js';
 import type { FaultResult, ReportData, Result, Row, RunDetail } from '../analysis/results/result.js';
 import { isIdle } from '../analysis/run-record.js';
+import { pushTo } from '../kernel/collect.js';
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Expectation } from '../scenario/expectations/index.js';
 import { isFigure } from '../scenario/expectations/index.js';
-import type { Scenario } from '../scenario/scenario.js';
+import type { Dataset, Scenario } from '../scenario/scenario.js';
 import { budgetOf, limitsOf } from './aggregate/budget.js';
-import { type CacheRun, cacheOverTime, cacheRun } from './aggregate/caches.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
@@ -52,8 +52,8 @@ export interface Aggregate {
   report(result: Result, detail: RunDetail): ReportData;
   /** Outcomes over time of all runs so far. */
   throughput(): ReportData['throughputOverTime'];
-  /** The first cache over time, if there is one. */
-  cache(): ReportData['cacheOverTime'];
+  /** The data of these datasets over all runs so far, by name; those without data are left out. */
+  datasets(wanted: readonly Dataset[]): Readonly<Record<string, unknown>>;
   /** The run to show in detail. */
   runToShow(): Shown;
 }
@@ -76,8 +76,7 @@ export function createAggregate(
   const runs: Kept[] = [];
   const lost: LostRun[] = [];
 
-  const cacheRuns: CacheRun[] = [];
-  const cache = () => cacheOverTime(scenario, merged, cacheRuns);
+  const collected = new Map<string, unknown[]>();
   const measured = () => measureRows(runs.map(({ measures }) => measures));
 
   const result = (): Result => {
@@ -138,8 +137,7 @@ export function createAggregate(
         const all = [...figures.map(({ what }) => what), ...bounds];
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
       }
-      const cached = cacheRun(measures, run.metrics);
-      if (cached !== undefined) cacheRuns.push(cached);
+      for (const [name, data] of run.collected) pushTo(collected, name, data);
       tails.add(run.metrics);
       steadiness.add(run.metrics);
       mergeMetrics(merged, run.metrics);
@@ -149,7 +147,14 @@ export function createAggregate(
       runs.push({ ...facts, figures: own, counts });
     },
     throughput: () => throughputOverTime(scenario, merged),
-    cache,
+    datasets: (wanted) =>
+      Object.fromEntries(
+        wanted.flatMap((dataset) => {
+          const own = collected.get(dataset.name);
+          const data = own && dataset.merge?.(own, scenario, merged);
+          return data === undefined ? [] : [[dataset.name, data]];
+        }),
+      ),
     lose(run) {
       lost.push(run);
     },
@@ -160,7 +165,7 @@ export function createAggregate(
         result: of,
         detail,
         ...chartsOf(scenario, estimates, merged, theory),
-        cacheOverTime: cache(),
+        tables: [],
         measures: measured(),
         theories: theory.theories,
         latencyBudget: budgetOf(scenario, merged),

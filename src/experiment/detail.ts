@@ -3,13 +3,12 @@
  *
  * Converts times to seconds and latencies to milliseconds, and shortens long histories and series.
  */
+import { explainersOf } from '../analysis/check/explainer.js';
 import type { Judgement } from '../analysis/check/judgement.js';
 import { notableOutages, outagesOf } from '../analysis/metrics/outages.js';
 import type { OutageRow, Result, RunDetail } from '../analysis/results/result.js';
 import type { FaultRecord, RunRecord } from '../analysis/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { backlogRows } from './detail/backlog.js';
-import { deliveriesOf } from './detail/deliveries.js';
 import { failureOf } from './detail/failure.js';
 import { leftBy } from './detail/lasting-effects.js';
 import { operationRows } from './detail/operations.js';
@@ -39,6 +38,7 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
   const { file, judgements, judged, result, flags = {} } = options;
   const failing = [...judgements, ...judged].find(({ window }) => window.length > 0)?.window ?? [];
   const { rows, sampled } = operationRows(record, failing, scenario.duration);
+  const tracked = seriesRows(record);
   const replay = runCommand(file, record.seed, 1, flags);
   return {
     seed: record.seed,
@@ -48,10 +48,9 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
     faults: record.faults.map(faultRow),
     operations: rows,
     sampled,
-    ...(record.flows && { backlog: backlogRows(scenario, record) }),
-    ...deliveriesOf(scenario, record),
     outages: outageRows(scenario, record),
-    ...seriesRows(record),
+    ...tracked,
+    timeline: explainersOf(scenario).flatMap((each) => each.timeline?.(tracked.series) ?? []),
     window: options.window,
     failure: failureOf(scenario, record, { judgements, judged, result, replay }),
   };

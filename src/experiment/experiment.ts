@@ -12,6 +12,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
 import { CURVE_QUANTILES } from './aggregate/figures.js';
 import { createAggregate } from './aggregate.js';
+import { reportWithDatasets } from './datasets.js';
 import { type Span, secondHalf, windowRows } from './detail/window.js';
 import { detailOf } from './detail.js';
 import { simulateAndFollow } from './follow.js';
@@ -109,7 +110,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const { judgements, judged } = summary;
       const flags = { shuffleTies, settings };
       const detail = detailOf(scenario, record, { file, flags, why, judgements, judged, result, window });
-      return { result, report: aggregate.report(result, detail), record, traces };
+      const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
+      return { result, report, record, traces };
     },
   };
 }

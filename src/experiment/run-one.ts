@@ -36,6 +36,8 @@ export interface LostRun {
   readonly kind: 'lost';
   readonly seed: string;
   readonly why: string;
+  /** Whether the executor dropped it, because its outcome was no longer needed. */
+  readonly isDropped?: true;
 }
 
 export type RunOutcome = FinishedRun | LostRun;

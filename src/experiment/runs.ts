@@ -22,9 +22,6 @@ export interface Job<P extends Point = Point> {
 
 export type Outcome = FinishedRun | LostRun | PilotRun | CaseOutcome;
 
-/** Why a run is lost that the executor has dropped. */
-export const DROPPED = 'not needed';
-
 /** Executes runs in this thread, in others or on other machines. The same job always has the same outcome. */
 export interface Executor {
   /** Maximum number of concurrent runs; may change. */
@@ -134,7 +131,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       const [{ job, outcome: promised }] = begun as [(typeof begun)[number]];
       const outcome = await promised;
       begun.shift();
-      if (outcome.kind === 'lost' && outcome.why === DROPPED) return;
+      if (outcome.kind === 'lost' && outcome.isDropped) return;
       if (outcome.kind === 'lost') runner.tell(`${job.point.name}: seed ${job.seed} is lost: ${outcome.why}`);
       invariant(isOf(outcome, kind), `${outcome.kind} is what was asked for`);
       yield { outcome, job };

@@ -34,7 +34,7 @@ import { addClients } from '../sim/workload/clients.js';
 import { createRecorder, PassingRecorder, type Watch } from '../sim/workload/recorder.js';
 import { ScriptedClients } from '../sim/workload/script.js';
 import { keyspacesOf } from '../sim/workload/transactions.js';
-import { Deliveries } from '../sim/world/deliveries.js';
+import { FamilyObservers, type Wanted } from '../sim/world/family-observers.js';
 import { compileLink, type LinkRule } from '../sim/world/network.js';
 import type { Observer } from '../sim/world/observer.js';
 import type { WatchFor } from '../sim/world/resource/watch.js';
@@ -118,8 +118,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const faults: FaultPlan = scheduleFaults(world, scenario.faults);
   warmUpUntil(world, scenario.warmUp);
   for (const group of needs.orders) world.orders.set(group, { group, reports: [] });
-  const deliveries = needs.deliveries && new Deliveries(world, needs.deliveries);
-  world.deliveries = deliveries;
+  world.observers = needs.recordings && observersOf(world, needs.recordings);
   const { kernel } = world;
   const looking = createLooking(scenario, world, needs);
   looking.runTo(scenario.duration);
@@ -143,13 +142,12 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       series: world.series,
       counters,
       measures: world.figures.records(),
-      sagas: world.figures.sagas && [...world.figures.sagas.values()],
       violations: [...world.violations, ...audited(world, audits)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),
       orders: [...world.orders.values()],
       contents,
-      flows: deliveries?.record(faults.records(kernel.now)),
+      observed: world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED,
       stations:
         metrics.length === 0
           ? []
@@ -159,6 +157,15 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     trace,
     names: world.nodes.map((node) => node.name),
   };
+}
+
+const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
+
+function observersOf(world: World, wanted: Wanted): FamilyObservers {
+  const { kernel, nodes, groups, callers } = world;
+  const now = () => kernel.now;
+  const diceOf = (sender: NodeId, id: number) => callers.calls.attemptOf(sender, id)?.operation.question.dice;
+  return new FamilyObservers(wanted, { nodes, groups, now, diceOf }, (why) => world.giveUp(why));
 }
 
 /** Clients that are active at the end continue until the last measured operation is answered, to keep the load constant. */

@@ -4,6 +4,7 @@
  * Computed in the thread of the run, so that judging is parallel and only the summary is transferred. Plain data,
  * including Maps and typed arrays.
  */
+
 import type { Judgement, LinearizabilityCheck } from '../analysis/check/judgement.js';
 import type { Trouble } from '../analysis/check/recovery.js';
 import { createMetrics, type Metrics } from '../analysis/metrics/metrics.js';
@@ -12,6 +13,7 @@ import { ALL_MOMENTS, stationKey } from '../analysis/metrics/station.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import type { Expectation } from '../scenario/expectations/index.js';
 import { judge } from '../scenario/expectations/index.js';
+import { datasetsIn } from '../scenario/family.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { LongestOutages } from './aggregate/outages.js';
 
@@ -22,6 +24,8 @@ export interface RunSummary
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
+  /** What the datasets of families have collected, by their names. */
+  readonly collected: ReadonlyMap<string, unknown>;
   /** In the order of the scenario's expectations. */
   readonly judgements: readonly Judgement[];
   /** Claims that are judged but not demanded, in the scenario's order. */
@@ -58,5 +62,10 @@ export function summarise(
     return { client, operation, longest: longestOutage(own) };
   });
   const facts = { seed, digest, events, stopped, faults, counters, measures, violations };
-  return { ...facts, metrics, outages, judgements, judged };
+  const collected = new Map<string, unknown>();
+  for (const dataset of datasetsIn(scenario.families, record)) {
+    const data = dataset.collect?.({ scenario, record, metrics });
+    if (data !== undefined) collected.set(dataset.name, data);
+  }
+  return { ...facts, metrics, outages, collected, judgements, judged };
 }

@@ -1,8 +1,8 @@
 /**
  * Theory beside the simulation: closed forms for a scenario's stations and clients.
  *
- * Only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues, quorums without repair.
- * Otherwise there are no predictions.
+ * Only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues. Otherwise there
+ * are no predictions. Families add their own.
  */
 import type { ReportData, Row } from '../analysis/results/result.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -16,7 +16,6 @@ import { type Behind, behindFront } from './theory/fronts.js';
 import { knownOf } from './theory/known.js';
 import { statedQueues } from './theory/loads.js';
 import { openTheories } from './theory/open.js';
-import { quorumRows } from './theory/quorums.js';
 import { type RowName, rowKey } from './theory/row-key.js';
 import { stationsOf, type TheoryStation } from './theory/stations.js';
 
@@ -44,8 +43,16 @@ export function theoryOf(scenario: Scenario, models: Models, quantiles: readonly
   const perfect =
     faults.length === 0 && network.loss === 0 && network.duplicate === 0 && network.links.length === 0;
   if (!perfect) return { ...NO_THEORY, loads: statedQueues(stationsOf(scenario, models), undefined) };
-  const quorums = quorumRows(scenario, models, quantiles);
-  if (quorums.size > 0) return { ...NO_THEORY, predict: (row) => quorums.get(rowKey(row)) };
+  const queues = ofQueues(scenario, models, quantiles);
+  const predicted = new Map(
+    scenario.families
+      .flatMap(({ predictions }) => predictions.flatMap((predict) => predict(scenario, models, quantiles)))
+      .map(([row, value]) => [rowKey(row), value]),
+  );
+  return { ...queues, predict: (row) => predicted.get(rowKey(row)) ?? queues.predict(row) };
+}
+
+function ofQueues(scenario: Scenario, models: Models, quantiles: readonly number[]): ScenarioTheory {
   const stations = stationsOf(scenario, models);
   const flows = flowsOf(scenario, models, stations);
   const loads = statedQueues(stations, flows?.kind === 'open' ? flows.flows : undefined);

@@ -16,6 +16,9 @@ const FOLDER = 'dist/bundle';
 /** Not packed: native code, files that are found by their path, and packages of the user's. */
 const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'fast-check', 'ioredis', 'vitest'];
 
+/** Families that publish what the models of users need in order to take part. */
+const FAMILY_APIS = readdirSync('models').filter((name) => existsSync(`models/${name}/api.ts`));
+
 /** The licences of all packages in the bundle go along. */
 const licences = {
   name: 'licences',
@@ -61,6 +64,9 @@ const bundle = await rolldown({
     testing: 'dist/src/host/testing/index.js',
     theory: 'dist/src/analysis/stats/theory.js',
     plugin: 'dist/src/plugin.js',
+    'plugin-analysis': 'dist/src/analysis/toolkit.js',
+    'plugin-charts': 'dist/reports/charts/toolkit.js',
+    ...Object.fromEntries(FAMILY_APIS.map((name) => [`family-${name}`, `dist/models/${name}/api.js`])),
     worker: 'dist/src/host/executors/worker.js',
   },
   platform: 'node',

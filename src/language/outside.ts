@@ -1,4 +1,4 @@
-/** What a scenario loads from outside its file: data files and user-defined words. */
+/** What a scenario loads from outside its file: data files and the words of families. */
 import { invariant } from '../kernel/invariant.js';
 import type { ReadFile } from './data-file.js';
 import type { Word } from './word.js';
@@ -8,8 +8,16 @@ export interface Outside {
   readonly words: OwnWords;
 }
 
-/** Kinds of user-defined words. Each has a folder with the built-in ones. */
-export const WORD_KINDS = ['distribution', 'arrivals', 'keys', 'expectation', 'fault'] as const;
+/** What plugins define: kinds of words, each of which has a folder with those of the core, and whole families. */
+export const WORD_KINDS = [
+  'distribution',
+  'arrivals',
+  'keys',
+  'expectation',
+  'fault',
+  'step',
+  'family',
+] as const;
 export type WordKind = (typeof WORD_KINDS)[number];
 
 export type OwnWords = Readonly<Partial<Record<WordKind, readonly Word[]>>>;

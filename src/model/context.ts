@@ -7,7 +7,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { InjectedResponse } from './http.js';
+import type { Channel, FaultEffect } from './extensions.js';
 import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
 import type {
   ConditionsOf,
@@ -20,7 +20,6 @@ import type {
 } from './names.js';
 import type { Callee, Policy } from './policy.js';
 import type { Call, Process } from './process.js';
-import type { SagaEvent } from './saga.js';
 
 /**
  * A node's disk: named values and named append-only logs. Writes are visible to the node at once but
@@ -96,6 +95,8 @@ export interface Context<T extends ModelTypes> {
 
   /** A node's readable name, such as `db/1`. */
   name(node: NodeId): string;
+  /** The name of a node's group, such as `db`. */
+  groupName(node: NodeId): string;
 
   /** Sends over the network: the message may arrive late, twice, out of order or never, depending on the link. */
   send(to: NodeId, message: MessagesOf<T> | SentBy<T> | Request | Reply): void;
@@ -125,10 +126,10 @@ export interface Context<T extends ModelTypes> {
    */
   no(request: Request, why: string): void;
   /**
-   * Answers a transaction: concurrency control rolled it back, and the client may restart it. It counts in `deadlocks`
-   * if `why` contains "deadlock". Models that call see a `no` with the error `aborted: why`.
+   * Answers a transaction: concurrency control rolled it back, and the client may restart it. With the code
+   * `deadlock` it counts in `deadlocks`. Models that call see a `no` with that code and the error `aborted: why`.
    */
-  abort(request: Request, why: string): void;
+  abort(request: Request, why: string, code?: 'aborted' | 'deadlock'): void;
   /**
    * Refuses a request: it had no effect and never will, for example because the queue is full or there is no leader.
    * `failure` gives details for the caller's retries, such as `{ kind: 'throttled', retryAfter: 3 * SECOND }`.
@@ -154,8 +155,11 @@ export interface Context<T extends ModelTypes> {
   draw(request: Request, purpose: string): number;
   /** Time until the caller's deadline; `Infinity` if it has none. */
   timeLeft(request: Request): Duration;
-  /** For an HTTP origin, once per request: the response that the fault `respond` prescribes now, if any. */
-  injectedResponse(): InjectedResponse | undefined;
+  /**
+   * The effect that a fault of the model's family has on this node now, or `undefined`. Of several, the last to begin
+   * applies. Call it once per request, because each result counts as affected by the fault.
+   */
+  fault<Value>(effect: FaultEffect<Value>): Value | undefined;
   /** Sends a request and ignores the answer. */
   tell(to: Callee, ask: Ask): void;
 
@@ -206,8 +210,8 @@ export interface Context<T extends ModelTypes> {
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
    */
   measure(measure: MeasuresOf<T>, value: number | boolean, options?: FigureOptions): void;
-  /** Reports an event of a saga, for `every-saga-ends`, `money-is-kept` and `never-oversold`. */
-  saga(event: SagaEvent): void;
+  /** Reports an event on a channel. Does nothing unless an expectation or a chart needs the channel. */
+  emit<Event>(channel: Channel<Event>, event: NoInfer<Event>): void;
   /** Records that one of the model's `sometimes` conditions was reached. */
   sometimes(condition: ConditionsOf<T>): void;
   /**
@@ -217,21 +221,10 @@ export interface Context<T extends ModelTypes> {
    */
   version(key: Json, value: Json, rank: readonly number[]): void;
   /**
-   * Records that a cache of this node supplied `value` for the request, so that the explanation of a stale read names
-   * the cache. `age`: ns since the value was stored; `took`: ns that its fetch took, or `null` if a write stored it.
-   * For a `write`: that the cache acknowledged it before the store had it.
-   */
-  cached(request: Request, value: Json, age: Duration, took: Duration | null): void;
-  /**
    * Starts a wait of request `id` in traces and critical paths; `cause` names it, as in `a lock`. A call without `cause`
    * ends the wait. The request may be at another node. Changes nothing in the run.
    */
   waiting(id: number, cause?: string): void;
-  /**
-   * For brokers: records that the message with that id was discarded on purpose, for one subscription or for all.
-   * `why` completes "dropped it:", as in `its TTL expired`. Free if no expectation needs it.
-   */
-  dropped(id: number, why: string, subscription?: number): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */
   track(name: string, value: number | string): void;
 

@@ -1,6 +1,7 @@
 /** The API for models: everything that a model may import. */
 
 export { objectList } from '../kernel/collect.js';
+export type { ErrorCode } from '../kernel/error-code.js';
 export { Fifo } from '../kernel/fifo.js';
 export { invariant } from '../kernel/invariant.js';
 export type { Json } from '../kernel/json.js';
@@ -9,13 +10,12 @@ export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
 export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
-export type { HttpHead, HttpHeaders } from './http.js';
-export { HEADERS, headersOf } from './http.js';
+export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
+export { defineChannel, defineFaultEffect, defineMeta, defineTrait, enqueues } from './extensions.js';
 export type {
   Ask,
   CallResult,
   ConnectionEvent,
-  Delivery,
   Doubt,
   Failure,
   Message,
@@ -26,7 +26,7 @@ export type {
   Reply,
   Request,
 } from './message.js';
-export { CACHED_NULL, CONNECT, doubt, READS, REFUSED } from './message.js';
+export { CONNECT, doubt, READS } from './message.js';
 export type {
   AdminRequest,
   AnyModel,
@@ -38,7 +38,6 @@ export type {
   NodeView,
   Overload,
   Queue,
-  Quorums,
   Resource,
   Router,
 } from './model.js';
@@ -49,6 +48,7 @@ export type {
   Caller,
   Draw,
   DrawByOperation,
+  ListProblem,
   MeasureSpec,
   ParamSpec,
   ParamsOf,
@@ -67,9 +67,10 @@ export {
   duration,
   durations,
   flag,
-  headers,
+  list,
   names,
   nodes,
+  operationNames,
   overTime,
   rate,
   ratio,
@@ -80,7 +81,6 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
-export type { SagaEvent } from './saga.js';
 export type { Access, Buffered, Condition, MicroOp } from './transaction.js';
 export {
   completed,

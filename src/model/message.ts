@@ -4,9 +4,10 @@
  * Plain JSON-shaped data. Sender and receiver must treat a sent message as frozen, which runs with `freeze` enforce, as
  * in the tests.
  */
+import type { ErrorCode } from '../kernel/error-code.js';
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
-import type { HttpHead } from './http.js';
+import type { Meta } from './extensions.js';
 
 /** A node's number in the world, from 0. For its name, such as `db/1`, see `ctx.name(id)`. */
 export type NodeId = number;
@@ -25,16 +26,7 @@ export interface Ask {
   readonly f: string;
   readonly key?: Json | undefined;
   readonly value?: Json | undefined;
-  /** Set by a broker that passes a message to a consumer or to another broker. */
-  readonly delivery?: Delivery | undefined;
-}
-
-/** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
-export interface Delivery {
-  /** The `dice` of the request that published the message. It becomes the `dice` of this request. */
-  readonly id: number;
-  /** The broker's warning that a consumer may have seen the message before. */
-  readonly redelivered: boolean;
+  readonly meta?: Meta | undefined;
 }
 
 /**
@@ -84,10 +76,11 @@ export interface Reply extends Message {
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect';
   readonly value: Json;
   readonly error?: string | undefined;
+  /** The kind of `error`, if behaviour depends on it. It is passed on together with the error. */
+  readonly code?: ErrorCode | undefined;
   /** With `fail` or `unknown`; absent for an ordinary error. */
   readonly failure?: Failure | undefined;
-  /** Only from HTTP origins and proxies. */
-  readonly http?: HttpHead | undefined;
+  readonly meta?: Meta | undefined;
   readonly to?: NodeId | undefined;
   /** With a redirect: an update for the client's `router`. */
   readonly news?: Json | undefined;
@@ -127,12 +120,6 @@ export const doubt = (why: string): Doubt => ({ why, toString: () => why });
  */
 export const CONNECT: Ask = { f: 'connect' };
 
-/** The error of a call to a node that is down. */
-export const REFUSED = 'connection refused';
-
-/** The `no` of a cache that has cached the answer null. Steps take it as null, but not as missing. */
-export const CACHED_NULL = 'the cached answer is null';
-
 /** A heartbeat on a connection. Any node that runs answers with `pong` and the same `id`; its model is not involved. */
 export type Ping = { readonly kind: 'ping'; readonly id: number };
 
@@ -153,13 +140,23 @@ export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 export type CallResult =
   /** `degraded`: the value comes from a fallback, here or at a service further down. */
   | { readonly ok: true; readonly value: Json; readonly degraded: boolean }
-  | { readonly ok: false; readonly status: 'no' | 'failed'; readonly error: string }
-  | { readonly ok: false; readonly status: 'unknown'; readonly error: Doubt };
+  | {
+      readonly ok: false;
+      readonly status: 'no' | 'failed';
+      readonly error: string;
+      readonly code?: ErrorCode | undefined;
+    }
+  | {
+      readonly ok: false;
+      readonly status: 'unknown';
+      readonly error: Doubt;
+      readonly code?: ErrorCode | undefined;
+    };
 
 /** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
 export type Relayed = CallResult & {
   readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
   /** Details of the server's error, which `ctx.answer` passes on. */
   readonly failure?: Failure | undefined;
-  readonly http?: HttpHead | undefined;
+  readonly meta?: Meta | undefined;
 };

@@ -6,14 +6,13 @@
  */
 
 import type { Json } from '../kernel/json.js';
-import type { Broker } from './broker.js';
 import type { Context } from './context.js';
+import type { TraitValue } from './extensions.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { MeasureSpec, ParamsOf, ParamsSpec, SettingsOf } from './params.js';
 import type { Process } from './process.js';
-import type { SagaRole } from './saga.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement has type void
@@ -123,37 +122,13 @@ export type Spread =
   /** To `of` random nodes, or all if there are fewer; the last answer counts. */
   | { readonly kind: 'last'; readonly of: number };
 
-/**
- * The parameters, by name, that make a model a quorum system with known theory: how many replicas must answer, the four
- * delays of the WARS model, and when a write is looked for. `plain` tells whether all other parameters are compatible:
- * all replicas are asked, or a random quorum.
- */
-export interface Quorums<P extends ParamsSpec = ParamsSpec, Measure = string> {
-  readonly replicas: keyof P & string;
-  readonly r: keyof P & string;
-  readonly w: keyof P & string;
-  readonly write: keyof P & string;
-  readonly ack: keyof P & string;
-  readonly read: keyof P & string;
-  readonly response: keyof P & string;
-  readonly probes: keyof P & string;
-  /**
-   * The measures that theory predicts: reads that saw a write, by the time since; reads that missed it; reads of one of
-   * the last k versions.
-   */
-  readonly sees: Measure;
-  readonly misses: Measure;
-  readonly within: Readonly<Record<number, Measure>>;
-  readonly plain: (settings: SettingsOf<P>) => 'all' | 'random' | undefined;
-}
-
 /** A node group that a parameter of the kind `nodes` names. `isOwn`: it is the group that has the parameter. */
 export interface NamedGroup {
   readonly name: string;
   /** `undefined` if the file's count is wrong. */
   readonly count: number | undefined;
   readonly isOwn: boolean;
-  /** Whether it is a broker that takes any request, even a read, for a message. */
+  /** Whether its model has the trait `enqueues`. */
   readonly isQueue: boolean;
 }
 
@@ -238,11 +213,10 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
     | ((params: SettingsOf<P>, nodes: number) => readonly (ConditionsOf<T> | false)[]);
   /** Invariants of the group, checked by its `monitor`: names for `expect: - invariant(db.NAME)`. */
   readonly rules?: readonly RulesOf<T>[];
-  /** Its part in sagas, which it reports with `ctx.saga`. */
-  readonly sagaRole?: SagaRole;
+  /** Facts that families read, each made by a trait; see `defineTrait`. */
+  readonly traits?: readonly TraitValue[];
   /** Describes the model to queueing theory. */
   readonly queue?: Queue<P>;
-  readonly quorums?: Quorums<P, MeasuresOf<T>>;
   /** Creates the state when a node starts or restarts. `durable` is what it last persisted, if anything. */
   readonly init: (durable: unknown, ctx: Context<T>) => T['state'];
   /** One handler per message kind; a missing one is a compile error. */
@@ -268,8 +242,6 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly contents?: (state: T['state']) => unknown;
   /** The nodes that currently hold a copy, if not all do: spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
-  /** Makes the model a broker, whose deliveries can be judged. */
-  readonly broker?: Broker<ParamsOf<P>, T['state']>;
   /** Creates the monitor of a group, for each run. */
   readonly monitor?: (group: Watched<T>) => Monitor<T>;
 }

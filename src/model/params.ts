@@ -42,9 +42,21 @@ export type ParamSpec =
     }
   | { readonly kind: 'nodes'; readonly default: ''; readonly doc: string }
   | { readonly kind: 'routes'; readonly default: ''; readonly doc: string }
-  | { readonly kind: 'names'; readonly default: ''; readonly doc: string }
-  | { readonly kind: 'headers'; readonly default: ''; readonly doc: string }
+  | { readonly kind: 'names'; readonly default: ''; readonly ofOperations?: true; readonly doc: string }
+  | {
+      readonly kind: 'list';
+      readonly default: '';
+      readonly read: (given: unknown) => readonly string[] | ListProblem;
+      readonly doc: string;
+    }
   | { readonly kind: 'steps'; readonly default: string; readonly doc: string };
+
+/** Why the value of a {@link list} is invalid. */
+export interface ListProblem {
+  readonly expected: string;
+  readonly received: string;
+  readonly hint: string | undefined;
+}
 
 export type ParamsSpec = Readonly<Record<string, ParamSpec>>;
 
@@ -98,7 +110,7 @@ interface ValueOfKind {
   readonly nodes: readonly NodeId[];
   readonly routes: readonly Route[];
   readonly names: readonly string[];
-  readonly headers: readonly string[];
+  readonly list: readonly string[];
   readonly steps: StepsByOperation;
   readonly durations: readonly Duration[];
   readonly counts: readonly number[];
@@ -217,8 +229,12 @@ export const routes = (doc: string) => ({ kind: 'routes', default: '', doc }) as
 /** An ordered list of distinct words, such as `[gold, silver]`. */
 export const names = (doc: string) => ({ kind: 'names', default: '', doc }) as const;
 
-/** Cache headers of an HTTP response, such as `[max-age=60, set-cookie]`; default none. See `headersOf`. */
-export const headers = (doc: string) => ({ kind: 'headers', default: '', doc }) as const;
+/** Like {@link names}, for operations. The parser rejects names that nothing in the scenario sends. */
+export const operationNames = (doc: string) => ({ ...names(doc), ofOperations: true }) as const;
+
+/** A list of texts in a notation of the model's own; default empty. `read` gets the YAML value, a text or a list. */
+export const list = (doc: string, read: (given: unknown) => readonly string[] | ListProblem) =>
+  ({ kind: 'list', default: '', read, doc }) as const;
 
 /**
  * The steps for a request: `[compute 1ms, call db]`, or a section of them by operation. The model must have the

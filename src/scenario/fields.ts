@@ -29,6 +29,7 @@ import { MOST_NODES } from '../language/selectors/selector.js';
 import { oneOf } from '../language/suggest.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { policyFields } from '../sim/calls/policy.js';
+import type { AnyFault } from '../sim/faults/index.js';
 import { FAULTS } from '../sim/faults/index.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
 import { parseScript } from '../sim/workload/transaction-kinds/script.js';
@@ -181,9 +182,10 @@ export const transactionField = expression(
 export const weightField = quantity('ratio', 'Share of the operations; all of them sum to 100%.');
 
 /** Faults that hunts draw only if the file lists them. */
-const NAMED_ONLY = FAULTS.filter(({ isDrawnByDefault }) => isDrawnByDefault === false).map(
-  ({ name }) => name,
-);
+const namedOnly = ({ fault = [] }: Outside['words']): readonly string[] =>
+  [...FAULTS, ...(fault as readonly AnyFault[])].flatMap(({ name, isDrawnByDefault }) =>
+    isDrawnByDefault === false ? name : [],
+  );
 
 const huntFields = ({ words }: Outside) => ({
   faults: expression(
@@ -197,7 +199,7 @@ const huntFields = ({ words }: Outside) => ({
       [...FAULTS, ...(words.fault ?? [])].map(({ name }) => name),
       'A kind of fault.',
     ),
-    `Kinds of faults that are drawn; if left out, all but ${oneOf(NAMED_ONLY)}.`,
+    `Kinds of faults that are drawn; if left out, all but ${oneOf(namedOnly(words))}.`,
   ),
   targets: list(
     text('the name of a node group', 'A node group.'),

@@ -1,13 +1,15 @@
 /**
  * Builds the JSON Schema (draft 2020-12) of scenario files, for completion and checks in editors.
  *
- * Uses the parser's field definitions, and the parameters of the given models. Rules that a schema cannot express
+ * Uses the parser's field definitions, and the parameters of the given families. Rules that a schema cannot express
  * (existing names, sums of shares) are checked only by the parser.
  */
+
 import * as z from 'zod';
 import { checkResult } from '../analysis/results/check-result.js';
 import { modelsResult, partitionResult, theoryResult } from '../analysis/results/command-results.js';
 import { cacheResult } from '../analysis/results/curves.js';
+import { list } from '../analysis/results/definition.js';
 import { determinismResult } from '../analysis/results/determinism.js';
 import { huntResult } from '../analysis/results/hunt.js';
 import { limitResult } from '../analysis/results/limit.js';
@@ -16,14 +18,16 @@ import { comparisonResult, sizingResult, sweepResult } from '../analysis/results
 import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
 import { quantityPattern } from '../language/field.js';
-import { NOTHING_OUTSIDE } from '../language/outside.js';
+import { NOTHING_OUTSIDE, type OwnWords, type WordKind } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
-import { FAULTS } from '../sim/faults/index.js';
+import { type AnyFault, FAULTS } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
+import { datasetsOf, wordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, weightField } from './fields.js';
+import type { Family } from './scenario.js';
 
 type Schema = { readonly [key: string]: Json };
 
@@ -37,19 +41,21 @@ const GROUP_NAME = '^[A-Za-z][A-Za-z0-9_-]*$';
  * `sweep`, …
  */
 export function scenarioJsonSchema(
-  models: ReadonlyMap<string, AnyModel>,
+  families: readonly Family[],
   options: { readonly charts?: readonly string[] } = {},
 ): Schema {
-  const fields = allFields(NOTHING_OUTSIDE);
-  const all = [...models.values()];
+  const outside = { ...NOTHING_OUTSIDE, words: wordsOf(families) };
+  const fields = allFields(outside);
+  const all = families.flatMap(({ models }) => models);
+  const faults = [...FAULTS, ...(outside.words.fault as readonly AnyFault[])];
   const charts: Schema = options.charts === undefined ? {} : { enum: options.charts };
   const sections: Schema = {
-    words: {
+    plugins: {
       type: 'array',
       description:
-        'Files that each export a word of your own, such as a distribution, a fault or an expectation.',
+        'Modules that each export a family of your own, or a single word such as a distribution, a fault or an expectation.',
       items: { type: 'string', pattern: MODEL_FILE },
-      examples: [['./my-fault.js']],
+      examples: [['./my-family.js']],
     },
     nodes: named('Node groups by name.', '#/$defs/nodeGroup', 1),
     network: { $ref: '#/$defs/network', description: 'Properties of all links, and links that differ.' },
@@ -129,11 +135,13 @@ export function scenarioJsonSchema(
       }),
       link: section(fields.linkRule),
       fault: {
-        anyOf: FAULTS.map((word) => section({ ...word.fields(NOTHING_OUTSIDE), ...timeFields(word) })),
+        anyOf: faults.map((word) => section({ ...word.fields(outside), ...timeFields(word) })),
       },
-      ...expressionSchemas(),
+      ...expressionSchemas(outside.words),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),
-      ...Object.fromEntries(Object.entries(RESULTS).map(([name, of]) => [name, published(of)])),
+      ...Object.fromEntries(
+        Object.entries({ ...RESULTS, sweep: sweepWith(families) }).map(([name, of]) => [name, published(of)]),
+      ),
       system: published(system),
     },
   };
@@ -154,6 +162,16 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   curves: cacheResult,
   models: modelsResult,
 };
+
+/** The points of a sweep may contain the datasets of families. */
+function sweepWith(families: readonly Family[]): z.ZodType {
+  const { points } = sweepResult.shape;
+  const datasets = datasetsOf(families).flatMap(({ name, definition }) =>
+    definition === undefined ? [] : [[name, definition.exactOptional()] as const],
+  );
+  const point = points.element.extend(Object.fromEntries(datasets)).describe(points.element.description!);
+  return sweepResult.extend({ points: list(points.description!, point) }).describe(sweepResult.description!);
+}
 
 /** Several results contain a system, which is published once. */
 function published(definition: z.ZodType): Schema {
@@ -218,14 +236,16 @@ const expressionRef = (kind: string): Schema => ({ $ref: `#/$defs/${kind}` });
 const listOf = (items: Schema): Schema => ({ type: 'array', minItems: 1, items });
 
 /** Definitions that accept any value: they document the words in editors, while the parser checks the syntax. */
-const expressionSchemas = (): Schema =>
+const expressionSchemas = (others: OwnWords): Schema =>
   Object.fromEntries(
     EXPRESSIONS.map(([kind, { about, words, type = ['string', 'number'] }]) => {
-      const anyOf = words.map(({ name, about: description, example }) => ({
-        title: name,
-        description,
-        examples: [example],
-      }));
+      const anyOf = [...words, ...(others[kind as WordKind] ?? [])].map(
+        ({ name, about: description, example }) => ({
+          title: name,
+          description,
+          examples: [example],
+        }),
+      );
       return [kind, { type, description: about, anyOf }];
     }),
   );
@@ -330,7 +350,7 @@ function paramSchema(spec: ParamSpec): Schema {
       const share = { type: ['string', 'number'], pattern: quantityPattern('ratio') };
       return { description: spec.doc, ...namedValues, additionalProperties: share };
     }
-    case 'headers':
+    case 'list':
       return {
         description: spec.doc,
         anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],

@@ -4,10 +4,10 @@
  * Never throws, whatever the text; each problem has a position. Reads no files itself: data files come through
  * `readFile`, models from `models`.
  */
+
 import * as z from 'zod';
 import type { ReadFile } from '../language/data-file.js';
 import { type Node, readDocument } from '../language/document.js';
-import type { OwnWords } from '../language/outside.js';
 import { byPosition, type Problem } from '../language/problem.js';
 import {
   createParseContext,
@@ -21,6 +21,7 @@ import {
 import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import { readFaults } from '../sim/faults/read.js';
+import { wordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
@@ -28,7 +29,7 @@ import { readNetwork } from './read/network.js';
 import { readClients, readNodes, sketchGroups } from './read/nodes.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { reportUnsent } from './read/unsent.js';
-import type { Hunting, Scenario } from './scenario.js';
+import type { Family, Hunting, Scenario } from './scenario.js';
 import { applySettings, type Placed, put, type Setting, textIn } from './settings.js';
 
 export interface ParseOptions {
@@ -38,8 +39,8 @@ export interface ParseOptions {
   readonly models: ReadonlyMap<string, AnyModel>;
   /** Returns the text of a data file, by its path relative to the scenario file. */
   readonly readFile: ReadFile;
-  /** User-defined words, listed in the scenario under `words:`. */
-  readonly words?: OwnWords;
+  /** The built-in families, and those that the scenario lists under `plugins`. */
+  readonly families: readonly Family[];
   /** Valid names for `report:`; any if omitted. */
   readonly charts?: readonly string[];
   /** Applied to the document before it is read. The file's own section `sweep` is then ignored. */
@@ -61,8 +62,8 @@ export type ParseResult =
 const MOST_PROBLEMS = 100;
 
 /** The part of parsing that settings do not change, and most of its cost. A sweep does it once for all points. */
-export function prepare(text: string, { readFile, words = {} }: Pick<ParseOptions, 'readFile' | 'words'>) {
-  const outside = { readFile, words };
+export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
+  const outside = { readFile, words: wordsOf(families) };
   return { document: readDocument(text), outside, fields: allFields(outside) };
 }
 
@@ -132,6 +133,7 @@ function readWith(context: ScenarioContext, root: Node, { path, value, offset }:
 }
 
 const SECTIONS = {
+  plugins: z.unknown().optional(),
   words: z.unknown().optional(),
   nodes: z.unknown().optional(),
   network: z.unknown().optional(),
@@ -170,18 +172,20 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   if (duration === undefined || warmUp === undefined || network === undefined) return undefined;
   if (question === undefined || runs === undefined || maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
-  const words = readWords(context, node('words'));
-  const head = { words, name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs };
-  return { ...head, nodes, network, clients, faults, expect, judge, report, maxEvents };
+  // `words` is the former name of `plugins`.
+  const plugins = (['words', 'plugins'] as const).flatMap((key) => readPlugins(context, node(key), key));
+  const head = { name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs };
+  const parts = { plugins, families: options.families };
+  return { ...parts, ...head, nodes, network, clients, faults, expect, judge, report, maxEvents };
 }
 
-/** Paths of modules that each export a word; errors in them are reported when they are loaded. */
-function readWords(context: ScenarioContext, node: Node | undefined): readonly string[] {
-  return itemsOf(context, node, 'words', '[ ./my-fault.js ]').flatMap((item, index) => {
+/** Paths of modules that each export a family or a word; errors in them are reported when they are loaded. */
+function readPlugins(context: ScenarioContext, node: Node | undefined, key: string): readonly string[] {
+  return itemsOf(context, node, key, '[ ./my-family.js ]').flatMap((item, index) => {
     const path = plain(item);
     if (typeof path === 'string' && /^\.\.?\//.test(path)) return [path];
-    const expected = 'a file that exports a word, such as ./my-fault.js';
-    context.report(item, join('words', index), { expected, received: received(item), hint: undefined });
+    const expected = 'a file that exports a family or a word, such as ./my-family.js';
+    context.report(item, join(key, index), { expected, received: received(item), hint: undefined });
     return [];
   });
 }

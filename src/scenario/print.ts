@@ -34,7 +34,7 @@ type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree 
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
   const { duration, network } = scenario;
   const tree: Tree = {
-    words: unlessEmpty(scenario.words),
+    plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
     question: unless(scenario.question, ''),
     duration: durationNotation(duration),
@@ -81,7 +81,7 @@ function toYaml(tree: Tree): string {
         for (const each of short) if (isMap(each)) each.flow = true;
       },
     });
-  for (const key of ['words', 'report']) {
+  for (const key of ['plugins', 'report']) {
     const list = document.get(key);
     if (isSeq(list)) list.flow = true;
   }
@@ -164,7 +164,7 @@ function paramSection(setting: Extract<ParamSetting, object>): Tree {
     return setting.durations.length === 0
       ? undefined
       : setting.durations.map((each) => notation('duration', each));
-  if ('headers' in setting) return unlessEmpty(setting.headers);
+  if ('list' in setting) return unlessEmpty(setting.list);
   if ('counts' in setting) return unlessEmpty(setting.counts);
   if ('steps' in setting) {
     const [first, ...more] = setting.steps;

@@ -4,20 +4,33 @@
  * Plain, readonly data. Durations in ns, rates per second, ratios 0..1, sizes in bytes.
  */
 
+import type { ZodType } from 'zod';
+import type { Explainer } from '../analysis/check/explainer.js';
+import type { Metrics } from '../analysis/metrics/metrics.js';
+import type { Recording } from '../analysis/observed.js';
+import type { Chart } from '../analysis/results/chart.js';
+import type { DataTable, ReportData, Row } from '../analysis/results/result.js';
+import type { SweepResult } from '../analysis/results/sweep.js';
+import type { RunRecord } from '../analysis/run-record.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Distribution } from '../language/distributions/index.js';
 import type { Link } from '../language/links/link.js';
+import type { OwnWord } from '../language/outside.js';
 import type { Selector } from '../language/selectors/selector.js';
+import type { AnyModel } from '../model/model.js';
 import type { Policy } from '../model/policy.js';
 import type { AnyFault, Fault } from '../sim/faults/index.js';
 import type { OperationSteps } from '../sim/steps/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
+import type { FamilyObserver } from '../sim/world/observed-run.js';
 import type { Expectation } from './expectations/index.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {
-  /** Paths of modules with user-defined words. */
-  readonly words: readonly string[];
+  /** Paths of the user's modules, each of which exports a family or a word. */
+  readonly plugins: readonly string[];
+  /** The families that it was parsed with: the built-in ones, then those of `plugins`. */
+  readonly families: readonly Family[];
   readonly name: string;
   readonly question: string;
   /** End of the run. */
@@ -39,6 +52,59 @@ export interface Scenario {
   /** Maximum number of events; a run with more ends as `unknown`. */
   readonly maxEvents: number;
 }
+
+/** What a family contributes; see `defineFamily`, which makes it. Threads pass it by name. */
+export interface Family extends OwnWord {
+  readonly models: readonly AnyModel[];
+  /** Its distributions, arrival processes, key choices, steps, faults and expectations. */
+  readonly words: readonly OwnWord[];
+  readonly observers: readonly FamilyObserver[];
+  readonly predictions: readonly Predictor[];
+  readonly explanations: readonly Explainer[];
+  readonly charts: readonly FamilyChart[];
+  readonly sweepCharts: readonly FamilyChart<SweepResult>[];
+}
+
+/** A chart of a family. `dataset`: the data that it reads besides the core's. */
+export interface FamilyChart<Data = ReportData> extends Chart<Data> {
+  readonly dataset?: Dataset;
+}
+
+/** A finished run, as datasets see it. */
+export interface DatasetRun {
+  readonly scenario: Scenario;
+  readonly record: RunRecord;
+}
+
+/** Plain data that a family derives from runs for its charts. Define either `collect` and `merge`, or `detail`. */
+export interface Dataset<Data = unknown, OfRun = unknown> {
+  /** Its key in the data of a report and in the points of a sweep. */
+  readonly name: string;
+  /** What it reads. That is recorded if `report` names one of its charts, or if an expectation needs it too. */
+  readonly needs?: readonly Recording[];
+  /** Reduces each run to little data, in the thread of that run; `undefined` if the run has none. */
+  collect?(run: DatasetRun & { readonly metrics: Metrics }): OfRun | undefined;
+  /** Combines the data of the runs, in the order of seeds. `metrics` are merged over all runs. */
+  merge?(runs: readonly OfRun[], scenario: Scenario, metrics: Metrics): Data | undefined;
+  /** Describes only the run that the report shows. Sweeps have no such run. */
+  detail?(run: DatasetRun): Data | undefined;
+  /** A table for the report and the terminal. `seed`: the run that is shown. */
+  table?(data: Data, seed: string): DataTable;
+  /** Files for the result folder, by relative path, about the run that is shown. A long text may come in parts. */
+  files?(run: DatasetRun): Iterable<readonly [path: string, content: string | Iterable<string>]>;
+  /** The zod definition of the data, for the published schema of sweeps. */
+  readonly definition?: ZodType;
+}
+
+/**
+ * Computes theoretical values for rows of the result, in the units of those rows. Called only for scenarios without faults
+ * and message loss. `quantiles`: those that rows may have.
+ */
+export type Predictor = (
+  scenario: Scenario,
+  models: ReadonlyMap<string, AnyModel>,
+  quantiles: readonly number[],
+) => readonly (readonly [row: Pick<Row, 'metric' | 'of' | 'operation' | 'quantile'>, value: number])[];
 
 /** How the end of the warm-up is determined: stated, or by pilot runs. */
 export type WarmUpBy =
@@ -70,7 +136,7 @@ export type ParamSetting =
   | { readonly names: readonly string[] }
   /** By operation. */
   | { readonly steps: readonly OperationSteps[] }
-  | { readonly headers: readonly string[] }
+  | { readonly list: readonly string[] }
   | { readonly counts: readonly number[] }
   /** In ns, ascending. */
   | { readonly durations: readonly number[] };

@@ -1,9 +1,8 @@
 /** Interface for loading scenario files with their models, repeatedly with different settings. */
 import { UsageError } from '../kernel/thrown.js';
-import type { OwnWords } from '../language/outside.js';
 import type { AnyModel } from '../model/index.js';
 import type { SweptPath } from './read/sweep.js';
-import type { Hunting, Scenario } from './scenario.js';
+import type { Family, Hunting, Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
 
 /** Models by the names that scenarios use. */
@@ -14,20 +13,18 @@ export interface ModuleFile {
   readonly url: string;
 }
 
-/** Modules with user-defined models and words, which each thread loads itself. Plain data. */
+/** Modules with the user's models and plugins, which each thread loads itself. Plain data. */
 export interface ModelFiles {
   /** Each module exports exactly one model, and is listed with the path that the scenario uses. */
   readonly own: readonly ModuleFile[];
-  /** Each exports a word. */
-  readonly words: readonly ModuleFile[];
+  /** Each exports a family or a word. */
+  readonly plugins: readonly ModuleFile[];
 }
 
 export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly models: Models;
   readonly modelFiles: ModelFiles;
-  /** User-defined words. */
-  readonly words: OwnWords;
   /** The file's section `sweep`; empty if there are settings. */
   readonly sweep: readonly SweptPath[];
   /** The file's section `hunt`. */
@@ -42,7 +39,7 @@ export interface ScenarioFile {
   /** Like `load`, but synchronous; needs no models that were not loaded before. */
   loadAgain(settings: readonly Setting[]): LoadedScenario;
   /** Like `load`, but synchronous and with the caller's models. */
-  loadWith(models: Models, settings: readonly Setting[], words?: OwnWords): LoadedScenario;
+  loadWith(models: Models, settings: readonly Setting[], families: readonly Family[]): LoadedScenario;
   /** The modules of the models that the scenario names. */
   modelFiles(settings: readonly Setting[]): ModelFiles;
   /** The value at a path of the file as text; `undefined` if there is none. */

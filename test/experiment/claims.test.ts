@@ -6,7 +6,7 @@ import { createExperiment } from '../../src/experiment/experiment.js';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { simulate } from '../../src/experiment/simulate.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models } from '../support/small-scenario.js';
 

@@ -5,7 +5,7 @@ import { builtinModels } from '../../models/index.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { type RunOutcome, runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);

@@ -1,12 +1,12 @@
 /** Ten thousand nodes: what a page cannot show is left out, what matters stays, and how many there are is said. */
 import { describe, expect, test } from 'vitest';
-import { charts } from '../../reports/charts/index.js';
 import { chooseLifelines } from '../../src/experiment/detail/lifelines.js';
 import { seriesRows } from '../../src/experiment/detail/series.js';
 import { secondHalf, windowRows } from '../../src/experiment/detail/window.js';
 import { createTrace } from '../../src/sim/world/trace.js';
 import { MS } from '../analysis/operations.js';
 import { emptyRun } from '../reports/pages/fixtures.js';
+import { charts } from '../support/charts.js';
 import { fault, record, violation } from './runs.js';
 
 const NODES = 10_000;

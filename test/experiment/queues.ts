@@ -7,7 +7,7 @@ import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import { theoryOf } from '../../src/experiment/theory.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 export const models = new Map(builtinModels.map((model) => [model.name, model]));

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../src/experiment/hunt/draw.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import { huntingOf } from '../../src/scenario/read/hunt.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models } from '../support/small-scenario.js';

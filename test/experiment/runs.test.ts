@@ -118,7 +118,7 @@ test('in this thread too it can be stopped between two runs', async () => {
     name: 'queue',
     scenario,
     models: queues,
-    modelFiles: { own: [], words: [] },
+    modelFiles: { own: [], plugins: [] },
   };
   const runner = runnerOf();
   setTimeout(() => {

@@ -1,5 +1,6 @@
 /** Scenarios and run records for tests, from the little that a test says; everything else is plain. */
 
+import { builtinFamilies } from '../../models/index.js';
 import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
 import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/analysis/run-record.js';
 import { type Aggregate, createAggregate } from '../../src/experiment/aggregate.js';
@@ -33,7 +34,8 @@ export const clientGroup = (name: string, target = 'db'): ClientGroup => ({
 /** One second, one group of clients `app`, no warm-up. */
 export const scenario = (expect: readonly Expectation[] = [], parts: Partial<Scenario> = {}): Scenario => ({
   name: 'Reads and writes',
-  words: [],
+  plugins: [],
+  families: builtinFamilies,
   question: 'Does it hold?',
   duration: 1000 * MS,
   warmUp: 0,
@@ -65,6 +67,7 @@ export const record = (
   briefs: readonly Brief[],
   parts: Partial<RunRecord> = {},
 ): RunRecord => ({
+  observed: new Map(),
   seed,
   digest: /^\d+$/.test(seed) ? seed.padStart(16, '0') : 'f'.repeat(16),
   events: 100,

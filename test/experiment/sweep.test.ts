@@ -1,12 +1,12 @@
 /** Grids, their names, and what points come to together. */
 import { describe, expect, test } from 'vitest';
-import { sweepSummary } from '../../reports/pages/sweep-page.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import type { RunOutcome } from '../../src/experiment/run-one.js';
 import { summarise } from '../../src/experiment/summary.js';
 import { indexOf, listedPoints, placeOf } from '../../src/experiment/sweep/grid.js';
 import { createPointRuns } from '../../src/experiment/sweep/point.js';
 import { describePoint, labelsOf, parametersOf, sweepResult } from '../../src/experiment/sweep.js';
+import { sweepSummary } from '../../src/host/builtin.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 describe('labels', () => {

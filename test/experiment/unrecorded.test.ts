@@ -5,7 +5,7 @@ import { builtinModels } from '../../models/index.js';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../src/experiment/simulate.js';
 import { summarise } from '../../src/experiment/summary.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { simulate } from '../../src/experiment/simulate.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 const stores = builtinModels.flatMap(({ name, operations }) => (operations === undefined ? [] : [name]));

@@ -1,20 +1,23 @@
 /** A distribution, an expectation and a fault from outside, one file each: run, hunted, made smaller, printed. */
+
 import { expect, test } from 'vitest';
+import { builtinFamilies } from '../../models/index.js';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { createCases, drawScenario } from '../../src/experiment/hunt/draw.js';
 import { shrink } from '../../src/experiment/hunt/shrink.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import { builtinModels } from '../../src/index.js';
-import { type OwnWords, withoutWords, withWords } from '../../src/language/outside.js';
+import { withoutWords, withWords } from '../../src/language/outside.js';
 import type { AnyModel } from '../../src/model/index.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { defineFamily, wordsOf } from '../../src/scenario/family.js';
 import { printScenario } from '../../src/scenario/print.js';
 import deaf from './deaf.js';
 import quiet from './quiet.js';
 import rising from './rising.js';
 
 const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
-const words: OwnWords = { distribution: [rising], expectation: [quiet], fault: [deaf] };
+const families = [...builtinFamilies, defineFamily({ name: 'own', words: [rising, quiet, deaf] })];
 
 const TEXT = `name: words of its own
 duration: 5s
@@ -31,7 +34,7 @@ hunt: { kinds: [deaf, crash] }
 `;
 
 const read = (text: string) => {
-  const parsed = parseScenario(text, { file: 'own.yaml', models, readFile: () => undefined, words });
+  const parsed = parseScenario(text, { file: 'own.yaml', models, readFile: () => undefined, families });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, undefined, 1));
   return parsed;
 };
@@ -56,7 +59,7 @@ test('are printed, and cross threads by their names', () => {
   expect(printed).toContain('latency: 1ms + rising(3ms)');
   expect(read(printed).scenario).toEqual(scenario);
   const sent = structuredClone(withoutWords(scenario));
-  expect(withWords(sent, words)).toEqual(scenario);
+  expect(withWords(sent, wordsOf(families))).toEqual(scenario);
 });
 
 test('are drawn by hunts, and made simpler', () => {

@@ -3,13 +3,13 @@
  * tiny models beside it.
  */
 import * as fc from 'fast-check';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { Arrivals, SingleArrivals } from '../../src/language/arrivals/index.js';
 import type { Distribution } from '../../src/language/distributions/index.js';
 import { lognormalFromMoments, lognormalFromPercentiles } from '../../src/language/distributions/index.js';
 import type { Partition } from '../../src/language/selectors/partition.js';
 import type { Selector } from '../../src/language/selectors/selector.js';
 import type { Policy } from '../../src/model/index.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import type { ParamSetting, Scenario } from '../../src/scenario/scenario.js';
 import { type FaultAction, faultText } from '../../src/sim/faults/index.js';
 import { stepsOf, word } from './arbitrary-steps.js';

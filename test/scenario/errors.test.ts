@@ -5,8 +5,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/host/builtin.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import { models } from './models.js';
 
 const folder = new URL('../golden/scenario-bad/', import.meta.url);

@@ -1,8 +1,8 @@
 /** The section `hunt`: what it says, what is filled in, and that running a file takes no notice of it. */
 
 import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/host/builtin.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import type { Setting } from '../../src/scenario/settings.js';
 import { FAULTS } from '../../src/sim/faults/index.js';
 import { MS, S } from '../support/scenario.js';

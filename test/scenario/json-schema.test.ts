@@ -4,9 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Result } from '../../src/analysis/results/result.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { Json } from '../../src/kernel/json.js';
+import { defineFamily } from '../../src/scenario/family.js';
 import { scenarioJsonSchema } from '../../src/scenario/json-schema.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import { printScenario } from '../../src/scenario/print.js';
 import { FAULTS } from '../../src/sim/faults/index.js';
 import {
@@ -29,7 +30,7 @@ import { example, models } from './models.js';
 const KINDS = FAULTS.map(({ name }) => name);
 
 type Schema = { readonly [key: string]: Json };
-const schema = scenarioJsonSchema(models);
+const schema = scenarioJsonSchema([defineFamily({ name: 'test', models: [...models.values()] })]);
 const defs = schema.$defs as Readonly<Record<string, Schema>>;
 const read = (text: string) => parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
 

@@ -2,9 +2,9 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/host/builtin.js';
 import { lognormalFromPercentiles } from '../../src/language/distributions/index.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';
 import { effort } from '../support/effort.js';

@@ -4,8 +4,8 @@
  * The golden file is made to be read. To renew it: `npx vitest run … -u`, then read the difference.
  */
 import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/host/builtin.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Setting } from '../../src/scenario/settings.js';
 import { models } from './models.js';

@@ -2,7 +2,7 @@
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../src/experiment/simulate.js';
 import { summarise } from '../../src/experiment/summary.js';
-import { parseScenario } from '../../src/scenario/parse.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import { models as builtin, type Settings } from './small-scenario.js';
 
 export const parsed = (text: string, settings: Settings = {}, models = builtin) =>

@@ -1,5 +1,6 @@
 /** Scenarios for tests, as data: what is not stated is harmless. */
 
+import { builtinFamilies } from '../../models/index.js';
 import type { NodeGroup, Scenario } from '../../src/scenario/scenario.js';
 import { CLIENT_DEFAULTS } from '../../src/sim/calls/defaults.js';
 import type { ClientGroup } from '../../src/sim/workload/client-group.js';
@@ -40,7 +41,8 @@ export const retrying = (each: number, all = S) =>
 
 export const scenario = (parts: Partial<Scenario>): Scenario => ({
   name: 'test',
-  words: [],
+  plugins: [],
+  families: builtinFamilies,
   question: 'Does it work?',
   duration: 10 * S,
   warmUp: 0,

@@ -1,15 +1,15 @@
 /** Scenarios of the repository at a size for tests: shorter, with fewer runs, at one point of their sweep. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { builtinModels } from '../../models/index.js';
-import { chartNames } from '../../reports/charts/index.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import { createPointRuns } from '../../src/experiment/sweep/point.js';
 import { theoryOf } from '../../src/experiment/theory.js';
+import { parseScenario } from '../../src/host/builtin.js';
 import type { AnyModel } from '../../src/model/index.js';
-import { parseScenario } from '../../src/scenario/parse.js';
 import type { Setting } from '../../src/scenario/settings.js';
+import { chartNames } from './charts.js';
 
 export const FOLDER = new URL('../../scenarios/', import.meta.url);
 export const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));

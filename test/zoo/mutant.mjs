@@ -33,6 +33,7 @@ export async function loadMutant(mutant) {
     const [part, family] = mutant.file.split('/');
     const isWide = part === 'src' || SHARED.includes(family);
     share('src', part === 'src', dist);
+    share('reports', false, dist);
     for (const entry of readdirSync(join(ROOT, 'dist/models')))
       share(join('models', entry), isWide || entry === family || entry.startsWith('index.'), dist);
     const text = readFileSync(join(ROOT, mutant.file), 'utf8').replace(mutant.find, () => mutant.replace);
@@ -57,12 +58,12 @@ function share(entry, isCopied, dist) {
 /** Everything that a hunt needs, from a build. */
 export async function loadParts(dist = join(ROOT, 'dist')) {
   const load = (path) => import(pathToFileURL(join(dist, path)).href);
-  const { builtinModels } = await load('models/index.js');
+  const { builtinFamilies: families, builtinModels } = await load('models/index.js');
   const { runCase } = await load('src/experiment/hunt/case.js');
   const { drawScenario } = await load('src/experiment/hunt/draw.js');
   const { minimise } = await load('src/experiment/hunt/minimal.js');
   const models = new Map(builtinModels.map((model) => [model.name, model]));
-  return { models, runCase, drawScenario, minimise };
+  return { models, families, runCase, drawScenario, minimise };
 }
 
 function transpiled(text, file) {

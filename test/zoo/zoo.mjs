@@ -133,13 +133,15 @@ async function huntOne(mutant) {
 
 /** What a hunt of the file draws from, as `foretell hunt` would; read once for all mutants that it hunts. */
 async function casesOf(file) {
-  if (!known.has(file)) known.set(file, readCases(file, (await loadParts()).models));
+  if (!known.has(file)) known.set(file, readCases(file, await loadParts()));
   return known.get(file);
 }
 
-function readCases(file, models) {
+function readCases(file, { models, families }) {
   const source = openScenario(`${root}${file}`);
-  const { hunting } = source.loadWith(models, []);
-  const variants = variations(hunting.vary, []).map((each) => source.loadWith(models, each).scenario);
-  return createCases(variants, hunting, models, readableOf(source, hunting.vary, [], {}));
+  const { hunting } = source.loadWith(models, [], families);
+  const variants = variations(hunting.vary, []).map(
+    (each) => source.loadWith(models, each, families).scenario,
+  );
+  return createCases(variants, hunting, models, readableOf(source, hunting.vary, [], families));
 }

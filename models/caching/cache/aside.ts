@@ -1,10 +1,18 @@
 /** Cache-aside: the operations of a server without a store, whose callers fetch and fill. */
-import { CACHED_NULL, type Process, type Request } from '../../../src/model/index.js';
+import type { CallResult, Process, Request } from '../../../src/model/index.js';
 import { lookUp, measureRead } from './read.js';
 import { fillAll, takeLeases } from './replicas.js';
 import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 import { invalidate } from './write.js';
+
+/** Steps take it as null, but not as missing. */
+const CACHED_NULL: CallResult = {
+  ok: false,
+  status: 'no',
+  error: 'the cached answer is null',
+  code: 'known-null',
+};
 
 /**
  * The token of a miss, which comes back with the fill. A session keeps its largest token: that of the first miss of its
@@ -42,7 +50,7 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
   const name = nameOf(key, version);
   const askedAt = ctx.monotonicClock();
   const cached = yield* lookUp(state, request, name, request, ctx);
-  if (cached?.ok && cached.value === null) return ctx.no(request, CACHED_NULL);
+  if (cached?.ok && cached.value === null) return ctx.answer(request, CACHED_NULL);
   if (cached !== undefined) return ctx.answer(request, cached);
   measureRead(ctx, false, true);
   const missedAt = ctx.monotonicClock();

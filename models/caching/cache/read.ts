@@ -1,4 +1,5 @@
 /** Reads: hits, fetches, and the protections against stampedes. */
+
 import {
   type Ask,
   type CallResult,
@@ -7,6 +8,7 @@ import {
   type Process,
   type Request,
 } from '../../../src/model/index.js';
+import { cacheHits } from '../api.js';
 import { leaseOf } from './entries.js';
 import { fillAll, takeLeases, warm } from './replicas.js';
 import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
@@ -40,7 +42,7 @@ export function* readThrough(state: State, ask: Ask, request: Request, ctx: Ctx)
     : work();
   if (!fetches) {
     measureRead(ctx, false, false);
-    if (result.ok) ctx.cached(request, result.value, 0, took);
+    if (result.ok) ctx.emit(cacheHits, { request, value: result.value, age: 0, took });
   }
   ctx.measure('wait', ctx.monotonicClock() - began);
   return result;
@@ -74,7 +76,7 @@ export function* lookUp(
   if (refreshes) ctx.after(0, { kind: 'refresh', name, ask: { f: ask.f, key: ask.key } });
   measureRead(ctx, waited === 0, refreshes);
   if (waited > 0) ctx.measure('wait', waited);
-  if (result.ok) ctx.cached(request, result.value, now - storedAt, took);
+  if (result.ok) ctx.emit(cacheHits, { request, value: result.value, age: now - storedAt, took });
   ctx.sometimes('a read hits');
   return result;
 }

@@ -6,7 +6,6 @@ import {
   MILLISECOND,
   type NodeId,
   type Process,
-  REFUSED,
   type Request,
 } from '../../../src/model/index.js';
 import { applyChange, fill, leaseOf, NO_LEASE } from './entries.js';
@@ -61,7 +60,7 @@ export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): P
     null,
     ctx,
   );
-  return results.every((each) => each.ok || each.error === REFUSED);
+  return results.every((each) => each.ok || each.code === 'refused');
 }
 
 /** One lease from each replica, in their order. The fetch must begin after this. */

@@ -1,4 +1,5 @@
 /** Writes around, through and behind the cache, and the invalidation that follows them. */
+
 import {
   type Ask,
   type CallResult,
@@ -11,6 +12,7 @@ import {
   type Request,
   TXN,
 } from '../../../src/model/index.js';
+import { cacheHits } from '../api.js';
 import { applyChange } from './entries.js';
 import { fetch } from './read.js';
 import { changeAll } from './replicas.js';
@@ -35,7 +37,7 @@ export function* write(state: State, ask: Ask, request: Request, ctx: Ctx): Proc
   }
   state.unflushed.set(name, { ask, writes: (earlier?.writes ?? 0) + 1 });
   if (earlier === undefined) ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
-  ctx.cached(request, ask.value ?? null, 0, null);
+  ctx.emit(cacheHits, { request, value: ask.value ?? null, age: 0, took: null });
   return ok();
 }
 

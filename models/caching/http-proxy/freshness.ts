@@ -1,5 +1,6 @@
 /** Whether a response may be stored, and for how long it is fresh or may be served stale (RFC 9111 §3, §4.2; RFC 5861). */
-import { type Duration, type HttpHeaders, type Instant, SECOND } from '../../../src/model/index.js';
+import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import type { HttpHeaders } from '../api.js';
 import { NGINX, SQUID, VARNISH } from './programs.js';
 import { isNotFound, type Response } from './response.js';
 import type { Copy, Ctx, State } from './types.js';

@@ -4,13 +4,13 @@ import {
   count,
   duration,
   flag,
-  HEADERS,
   type NamedGroup,
   names,
   nodes,
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { cacheParams } from '../../kit/cache.js';
+import { HEADERS } from '../api.js';
 import { NGINX, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 
 const unlimited = { unlimited: true };

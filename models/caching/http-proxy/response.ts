@@ -1,5 +1,8 @@
 /** Translates between HTTP statuses and the results of calls. */
-import type { HttpHead, Instant, Json, Relayed } from '../../../src/model/index.js';
+
+import type { Instant, Json, Relayed } from '../../../src/model/index.js';
+import type { HttpHead } from '../api.js';
+import { httpHead } from '../api.js';
 
 export type Response = Relayed & { readonly http: HttpHead };
 
@@ -21,7 +24,13 @@ export function withStatus(http: HttpHead, value: Json): Response {
 /** Gives the answer of a model that knows no HTTP a status, and no headers. */
 export const responseOf = (result: Relayed, date: Instant): Response => ({
   ...result,
-  http: result.http ?? { status: statusOf(result), headers: {}, date },
+  http: httpHead.of(result) ?? { status: statusOf(result), headers: {}, date },
+});
+
+/** The response as `ctx.answer` takes it. */
+export const relayedOf = (response: Response): Relayed => ({
+  ...response,
+  meta: httpHead.set(response.http, response.meta),
 });
 
 function statusOf(result: Relayed): number {

@@ -1,6 +1,8 @@
 /** The relay: publishes the outbox, and saves its position afterwards. A crash in between publishes messages again. */
+
 import type { Json, Process } from '../../../src/model/index.js';
 import { keyInData } from '../../kit/key-value.js';
+import { delivering } from '../api.js';
 import { commit } from './storage.js';
 import type { Ctx, Row, State } from './types.js';
 
@@ -35,8 +37,8 @@ function* publishBatch(state: State, ctx: Ctx): Process {
   while (rows.length > 0) {
     const wave = withDistinctKeys(rows);
     const calls = wave.map(({ id, key, change }) => {
-      const delivery = { id, redelivered: change.version <= state.attempted };
-      return { to, ask: { f: 'publish', key, value: change, delivery } };
+      const meta = delivering({ id, redelivered: change.version <= state.attempted });
+      return { to, ask: { f: 'publish', key, value: change, meta } };
     });
     state.attempted = Math.max(state.attempted, wave.at(-1)!.change.version);
     const results = yield* ctx.callAll(calls);

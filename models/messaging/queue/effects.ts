@@ -1,5 +1,7 @@
 /** Applies entries to this node's replica, and carries out their effects: deliveries, confirms, dead letters. */
+
 import type { NodeId } from '../../../src/model/index.js';
+import { delivering, dropped } from '../api.js';
 import type { Deliver, Effect, Letter } from './machine/commands.js';
 import { apply } from './machine.js';
 import { measureAge, measureLength } from './measures.js';
@@ -14,7 +16,8 @@ export function applyEntry(state: State, { command, at }: Entry, ctx: Ctx): read
   if (command.kind === 'settle' && state.unsettled.size > 0) state.unsettled.delete(command.receipt.tag);
   for (const effect of effects) {
     if (effect.kind === 'channel') state.changed.add(effect.consumer);
-    else if (effect.kind === 'dropped') ctx.dropped(effect.letter.id, effect.why, effect.subscription);
+    else if (effect.kind === 'dropped')
+      ctx.emit(dropped, { id: effect.letter.id, why: effect.why, subscription: effect.subscription });
   }
   return effects;
 }
@@ -89,6 +92,6 @@ const requestOf = (
   sequence: 1,
   dice: letter.id,
   priority: letter.priority === 0 ? undefined : letter.priority,
-  delivery: { id: letter.id, redelivered },
+  meta: delivering({ id: letter.id, redelivered }),
   diedIn,
 });

@@ -8,8 +8,8 @@ import {
   duration,
   durations,
   flag,
-  names,
   nodes,
+  operationNames,
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { logParams } from '../../kit/replicated-log.js';
@@ -43,7 +43,7 @@ export const params = {
     fromOne,
   ),
   pull: flag(false, 'whether consumers get only what the command fetch-messages asks for'),
-  measured: names('operations that count for the measures wait and done; all if none is named'),
+  measured: operationNames('operations that count for the measures wait and done; all if none is named'),
 
   ack: choice(
     ['manual', 'auto'],
@@ -108,7 +108,7 @@ export const params = {
     'none',
     'key: FIFO groups; a message waits until all earlier ones of its key are done',
   ),
-  priorities: names(
+  priorities: operationNames(
     'operations by priority, the most urgent first; others come last. If none is named, the priority of the clients decides',
   ),
   delay: delays('0s', 'time before a message can be delivered, also by operation'),

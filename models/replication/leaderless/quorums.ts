@@ -3,7 +3,7 @@
  *
  * Bailis et al., VLDB 2012, §5: no repairs, no timeouts, and one message per write and replica.
  */
-import type { Quorums } from '../../../src/model/index.js';
+import type { Quorums } from '../api.js';
 import type { measures } from './monitor/measures.js';
 import type { params } from './params.js';
 

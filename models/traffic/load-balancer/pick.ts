@@ -49,7 +49,7 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): Picker<Serve
   }
 }
 
-export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.name(node).split('/')[0]!;
+export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
 
 /** nginx's `ip_hash` reads only the /24 network of an address. Here each group of clients is one network. */
 function hashedText({ from, key }: Request, ctx: Ctx): string {

@@ -1,6 +1,8 @@
 /** The database of a participant: rows, steps and an outbox, which one record of the log changes together. */
+
 import type { Json } from '../../../src/model/index.js';
 import { emptyJournal } from '../../kit/journal.js';
+import { sagaEvents } from '../api.js';
 import type { Change, Ctx, Row, State, Step } from './types.js';
 
 const LOG = 'changes';
@@ -38,7 +40,7 @@ export function recover(ctx: Ctx, unit: State['unit']): State {
 }
 
 export const report = ({ unit }: State, ctx: Ctx, saga: string, net: number): void =>
-  ctx.saga({ kind: 'took', saga, net, limit: ctx.params.available, once: unit });
+  ctx.emit(sagaEvents, { kind: 'took', saga, net, limit: ctx.params.available, once: unit });
 
 function scheduleExpiry({ id, at }: Step, ctx: Ctx): void {
   ctx.after(Math.max(0, at + ctx.params.expiresAfter - ctx.wallClock()), { kind: 'expire', id });

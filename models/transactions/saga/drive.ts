@@ -1,6 +1,8 @@
 /** The coordinator's loop: it logs the state of a saga, and only then acts on it (Garcia-Molina and Salem, §4 and §5). */
+
 import type { Process, Request } from '../../../src/model/index.js';
 import { whenDurable } from '../../kit/journal.js';
+import { sagaEvents } from '../api.js';
 import { pause, publish } from './events.js';
 import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga } from './flow.js';
 import type { Ctx, Entry, State } from './types.js';
@@ -28,7 +30,8 @@ export function recover(ctx: Ctx): State['sagas'] {
 }
 
 export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx): Process {
-  if (saga.version === 0) ctx.saga({ kind: 'began', saga: saga.id, groups: [...state.groups.keys()] });
+  if (saga.version === 0)
+    ctx.emit(sagaEvents, { kind: 'began', saga: saga.id, groups: [...state.groups.keys()] });
   if (saga.action === 'end') return end(state, ctx, saga);
   if (ctx.params.style === 'orchestrated')
     return save(state, ctx, next(saga, yield* perform(state, saga, ctx)));
@@ -69,7 +72,8 @@ const requestFor = ({ waiting }: State, saga: Saga, ctx: Ctx): Request => ({
 
 function end(state: State, ctx: Ctx, saga: Saga): void {
   const { id, key, amount, failure } = saga;
-  ctx.saga(
+  ctx.emit(
+    sagaEvents,
     failure === null ? { kind: 'completed', saga: id, key, amount } : { kind: 'compensated', saga: id },
   );
   ctx.sometimes(failure === null ? 'a saga is completed' : 'a saga is compensated');

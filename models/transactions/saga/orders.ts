@@ -1,6 +1,8 @@
 /** The requests of clients: one saga per idempotency key (IETF draft "The Idempotency-Key HTTP Header Field", §2). */
+
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { whenDurable } from '../../kit/journal.js';
+import { sagaEvents } from '../api.js';
 import { save } from './drive.js';
 import { memberFor, type Saga } from './flow.js';
 import type { Ctx, State } from './types.js';
@@ -12,7 +14,7 @@ const orderOf = (request: Request, ctx: Ctx) => ({
   amount: 1 + Math.floor(ctx.draw(request, 'amount') * AMOUNT_MAX),
 });
 
-export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.name(node).split('/')[0]!;
+export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
 
 export function order(state: State, request: Request, ctx: Ctx): void {
   const { reusedKeys, otherAmount } = ctx.params;
@@ -64,7 +66,7 @@ export function answer({ sagas, waiting }: State, { id }: { readonly id: string 
   const { failure } = sagas.get(id)!.saga;
   for (const request of waiting.get(id) ?? []) {
     if (failure === null) {
-      ctx.saga({ kind: 'completed', saga: id, ...orderOf(request, ctx) });
+      ctx.emit(sagaEvents, { kind: 'completed', saga: id, ...orderOf(request, ctx) });
       ctx.ok(request, id);
     } else if (failure.kind === 'refused') ctx.no(request, failure.why);
     else ctx.fail(request, failure.why, { kind: 'permanent' });

@@ -34,9 +34,9 @@ export function close(leader: Leader, id: number, ctx: Ctx): void {
 }
 
 /** Asks the coordinator to abort. A branch that has not prepared rolls back at once. */
-export function refuse(leader: Leader, id: number, why: string, ctx: Ctx): void {
+export function refuse(leader: Leader, id: number, why: string, ctx: Ctx, isDeadlock = false): void {
   if (leader.branches.get(id)?.phase === 'active') close(leader, id, ctx);
-  send(leader, coordinatorOf(leader, id), { kind: 'refused', id, why, clock: leader.clock }, ctx);
+  send(leader, coordinatorOf(leader, id), { kind: 'refused', id, why, clock: leader.clock, isDeadlock }, ctx);
 }
 
 export const LOST = 'a shard has lost the transaction';

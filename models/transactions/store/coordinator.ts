@@ -37,10 +37,11 @@ export function onPrepared(leader: Leader, vote: Received<Sent<'prepared'>>, ctx
   decide(leader, transaction, ctx);
 }
 
-export function onRefused(leader: Leader, { id, why, clock }: Sent<'refused'>, ctx: Ctx): void {
+export function onRefused(leader: Leader, { id, why, clock, isDeadlock }: Sent<'refused'>, ctx: Ctx): void {
   witness(leader, clock);
   const transaction = leader.transactions.get(id);
-  if (transaction !== undefined && !isDecided(transaction)) abort(leader, transaction, 'abort', why, ctx);
+  if (transaction !== undefined && !isDecided(transaction))
+    abort(leader, transaction, isDeadlock ? 'deadlock' : 'abort', why, ctx);
 }
 
 /** Commits if all have voted, and its own shard agrees. */
@@ -183,5 +184,6 @@ function answerOf({ request }: Transaction, status: Answer['status'], value: Jso
 /** The token makes the session's next snapshot include this commit. */
 export function reply(leader: Leader, request: Request, { status, value }: Answer, ctx: Ctx): void {
   if (status === 'ok') ctx.ok(request, value, leader.level.reads === 'snapshot' ? leader.clock : undefined);
+  else if (status === 'deadlock') ctx.abort(request, value as string, 'deadlock');
   else ctx[status](request, value as string);
 }

@@ -20,7 +20,7 @@ export interface Answer {
   readonly session: number;
   readonly sequence: number;
   readonly asked: Json;
-  readonly status: 'ok' | 'no' | 'abort' | 'fail';
+  readonly status: 'ok' | 'no' | 'abort' | 'deadlock' | 'fail';
   /** The result, or the reason. */
   readonly value: Json;
 }

@@ -13,7 +13,7 @@ export function onSuspect(leader: Leader, { id, step }: Sent<'suspect' | 'execut
   if (branch === undefined || step === 0) return; // in its first step, a transaction holds no lock
   if (!comesBack(leader, branch, { number: newNumber(leader), id, step, shard: leader.shard }, ctx)) return;
   ctx.sometimes('a deadlock is found within a shard');
-  refuse(leader, id, 'deadlock', ctx);
+  refuse(leader, id, 'deadlock', ctx, true);
 }
 
 export function onProbe(leader: Leader, { id, probe }: Sent<'probe'>, ctx: Ctx): void {
@@ -31,7 +31,7 @@ export function onProbe(leader: Leader, { id, probe }: Sent<'probe'>, ctx: Ctx):
 export function onDeadlock(leader: Leader, { id, step }: Sent<'deadlock'>, ctx: Ctx): void {
   if (waitingAt(leader, id, step) === undefined) return;
   ctx.sometimes('a deadlock is found across shards');
-  refuse(leader, id, 'deadlock across shards', ctx);
+  refuse(leader, id, 'deadlock across shards', ctx, true);
 }
 
 function waitingAt({ branches }: Leader, id: number, step: number): Branch | undefined {

@@ -30,7 +30,7 @@ type Protocol =
   | { kind: 'prepare'; id: number; branch: number; readOnly: boolean }
   /** `finished`: earlier commits that the participant has logged, and will not ask for again. */
   | { kind: 'prepared'; id: number; at: number; conflicts: Conflicts; finished: readonly number[] }
-  | { kind: 'refused'; id: number; why: string; clock: number }
+  | { kind: 'refused'; id: number; why: string; clock: number; isDeadlock: boolean }
   /** An abort has no `commit`. */
   | { kind: 'decision'; id: number; commit: Commit | undefined }
   | { kind: 'inquire'; id: number }

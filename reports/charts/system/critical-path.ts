@@ -1,9 +1,9 @@
 /** Where the time goes: the hops of the critical path, for all operations, the slowest and the unanswered. */
 
+import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { CriticalPath } from '../../../src/analysis/results/system.js';
 import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
 import { figuresUpTo, highest, nameAxis } from '../axes.js';
-import type { Spec } from '../chart.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
 import { number, type Source } from '../words.js';

@@ -1,6 +1,7 @@
 /** The system as a graph, with the figures of its nodes and edges. */
+
+import type { Spec } from '../../../src/analysis/results/chart.js';
 import { firstToGive } from '../../../src/analysis/results/first-to-give.js';
-import type { Spec } from '../chart.js';
 import { frame } from '../frame.js';
 import { group } from '../marks.js';
 import { FAILING, INK, LABEL_SIZE, OKABE_ITO, WIDTH } from '../theme.js';

@@ -1,9 +1,9 @@
 /** Single operations as waterfalls: a row for each call and each node that it reached, the critical path in colour. */
 
+import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { OperationTrace, SpanRow } from '../../../src/analysis/results/system.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { figuresUpTo, highest } from '../axes.js';
-import type { Spec } from '../chart.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
 import { FAILING, INK } from '../theme.js';

@@ -1,6 +1,7 @@
 /** Words and colours that the pictures and tables of systems share. */
+
+import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { CriticalPath, Figures, Part, System } from '../../../src/analysis/results/system.js';
-import type { Spec } from '../chart.js';
 import { byName } from '../frame.js';
 import { INK, OKABE_ITO } from '../theme.js';
 import { quantity } from '../words.js';

@@ -14,6 +14,7 @@ import type { ClaimedTally } from '../history/tally-names.js';
 import { orderedVersions } from '../history/version-order.js';
 import type { RunRecord } from '../run-record.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
+import { type Explaining, explainersOf } from './explainer.js';
 import type { SessionResult } from './guarantee.js';
 import {
   type JudgedClients,
@@ -32,8 +33,8 @@ import { tellStalest } from './staleness/tell.js';
 import { checkTally } from './tallies.js';
 
 export interface HistoryEvidence {
-  readonly scenario: { readonly clients: readonly JudgedClients[] };
-  readonly record: Pick<RunRecord, 'clients' | 'faults' | 'contents' | 'orders'>;
+  readonly scenario: Explaining & { readonly clients: readonly JudgedClients[] };
+  readonly record: Pick<RunRecord, 'clients' | 'faults' | 'contents' | 'orders' | 'observed'>;
 }
 
 export function judgeLinearizable(
@@ -77,7 +78,7 @@ export function judgeConsistency(
 /** Judges the reads of this group. */
 export function judgeStaleness(bound: StalenessBound, client: string, evidence: HistoryEvidence): Judgement {
   return judgeSome(client, evidence, (operations, { object, target }, of) => {
-    const order = orderOf(evidence.record, target);
+    const order = orderOf(evidence, target);
     return checkStaleness(operations, bound, { object, of, ...(order !== undefined && { order }) });
   });
 }
@@ -131,16 +132,18 @@ function withFinal(history: readonly Owned[], client: string): readonly Operatio
 }
 
 /** The order in which the versions of a key took effect, as reported by the nodes. */
-function orderOf({ orders }: Pick<RunRecord, 'orders'>, target: string): KnownOrder | undefined {
-  const stores = orders.filter(({ reports }) => reports.length > 0);
-  const hits = orders.flatMap((each) => each.hits ?? []);
-  // Caches have the versions of their store, unless they acknowledge writes themselves.
-  const isCached = stores.length === 1 && hits.length > 0 && hits.every(({ f }) => f !== 'write');
-  const own = isCached ? stores[0] : orders.find(({ group }) => group === target);
+function orderOf(evidence: HistoryEvidence, target: string): KnownOrder | undefined {
+  const { record } = evidence;
+  const [source = target] = explainers(evidence).flatMap((each) => each.versionSource?.(record) ?? []);
+  const own = record.orders.find(({ group }) => group === source);
   if (own === undefined) return undefined;
   const byKey = new Map(orderedVersions(own).map(({ key, values }) => [jsonKey(key), values]));
   return (key) => byKey.get(jsonKey(key ?? null));
 }
+
+/** Their needs are recorded only together with an order of versions. */
+const explainers = ({ scenario, record }: HistoryEvidence) =>
+  record.orders.length === 0 ? [] : explainersOf(scenario);
 
 /** Names each node's incarnation, because a node need not have what it lost in a crash. */
 function incarnations(faults: RunRecord['faults']): (operation: Operation) => string | undefined {
@@ -200,8 +203,11 @@ function judgeHistory(
               // Only the claim `staleness` has a figure.
               isTold: outcome.value !== undefined,
               faults: record.faults,
-              order: orderOf(record, group.target),
-              hits: record.orders.flatMap(({ hits = [] }) => hits),
+              order: orderOf({ scenario, record }, group.target),
+              causesOf: (read) =>
+                explainers({ scenario, record })
+                  .map((each) => each.staleRead?.(read, record) ?? '')
+                  .join(''),
             },
           )
         : '';

@@ -4,6 +4,7 @@
  * `fail` means that the operation did not take effect; `info` that its outcome is unknown, and that it may take effect
  * at any time after its invocation.
  */
+import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 
@@ -17,15 +18,6 @@ export type Outcome = 'ok' | 'fail' | 'info';
  * was aborted and is tried again; recorded as `fail`.
  */
 export type Told = Outcome | 'no' | 'degraded' | 'restarted';
-
-/** Error of an operation whose client stopped waiting. */
-export const TIMEOUT = 'timeout';
-
-/** Start of the error of a transaction that concurrency control rolled back. */
-export const ABORTED = 'aborted: ';
-
-export const isAbort = (error: Json | undefined): error is string =>
-  typeof error === 'string' && error.startsWith(ABORTED);
 
 /** One line of a Jepsen history. */
 export interface HistoryEvent {
@@ -77,6 +69,8 @@ export interface Operation {
   /** When the client received the answer (for `info`: gave up); `undefined` if the history ends first. */
   readonly completedAt: Instant | undefined;
   readonly error?: Json;
+  /** The kind of `error`; only in simulated runs. */
+  readonly code?: ErrorCode;
   /** Name of the node that answered, if known. */
   readonly node?: string | undefined;
   /** Whether it was meant as a final read, after all faults had ended (Jepsen's `final?`). */

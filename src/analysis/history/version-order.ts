@@ -6,7 +6,6 @@
  */
 
 import type { Json } from '../../kernel/json.js';
-import type { Duration, Instant } from '../../kernel/time.js';
 
 /** Compared lexicographically. */
 type Rank = readonly number[];
@@ -16,20 +15,6 @@ export interface OrderRecord {
   readonly group: string;
   /** For each report: key, value, length of the rank, and the numbers of the rank. */
   readonly reports: Json[];
-  /** The versions that caches of the group supplied, in order of time. */
-  hits?: CacheHit[];
-}
-
-/** See `ctx.cached`. */
-export interface CacheHit {
-  readonly node: string;
-  readonly at: Instant;
-  /** The operation of the request. */
-  readonly f: string;
-  readonly key: Json;
-  readonly value: Json;
-  readonly age: Duration;
-  readonly took: Duration | null;
 }
 
 interface VersionsOfKey {

@@ -13,9 +13,10 @@
  * - An operation that is cut off by the end of the run counts as timed out.
  */
 import { countHolding, joined, type Span } from '../../kernel/collect.js';
+import { isAbort } from '../../kernel/error-code.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { isAbort, type Operation, TIMEOUT } from '../history/history.js';
+import type { Operation } from '../history/history.js';
 import { createHistogram, type Histogram, mergeHistogram, recordBeyond, recordValue } from './histogram.js';
 import { emptyStation, mergeStation, type StationMetrics } from './station.js';
 import { windowCount, windowOf, windowStep } from './windows.js';
@@ -114,7 +115,7 @@ export interface MetricsOptions {
 
 /** The fields of an operation that metrics need. */
 export type Observed = Pick<Operation, 'f' | 'outcome' | 'invokedAt' | 'completedAt'> & {
-  readonly [K in 'no' | 'degraded' | 'restarted' | 'error' | 'node' | 'intendedAt']?:
+  readonly [K in 'no' | 'degraded' | 'restarted' | 'error' | 'code' | 'node' | 'intendedAt']?:
     | Operation[K]
     | undefined;
 };
@@ -174,7 +175,7 @@ export function count(
   const entry = entryOf(metrics, client, operation.f);
   const tally = faultyDuring(from, to) ? entry.during : entry.outside;
   const began = windowAt(entry, windowOf(metrics, from));
-  if (outcome === 'fail' && isAbort(operation.error)) {
+  if (outcome === 'fail' && isAbort(operation.code)) {
     countAbort(tally, operation);
     if (to <= metrics.duration) countAbort(windowAt(entry, windowOf(metrics, to)), operation);
     if (operation.restarted) return;
@@ -192,7 +193,7 @@ export function count(
   recordBeyond(tally.latency);
   recordBeyond(began.latency);
   // A server's answer about a timeout of its own is not a timeout of the client.
-  const gaveUp = completedAt === undefined || (operation.error === TIMEOUT && operation.node === undefined);
+  const gaveUp = completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
   if (outcome !== 'info' || !gaveUp) {
     if (typeof operation.error === 'string') tally.error ??= operation.error;
     return;
@@ -203,9 +204,9 @@ export function count(
   }
 }
 
-function countAbort(tally: Tally, { error, restarted }: Observed): void {
+function countAbort(tally: Tally, { code, restarted }: Observed): void {
   tally.aborted++;
-  if (String(error).includes('deadlock')) tally.deadlocks++;
+  if (code === 'deadlock') tally.deadlocks++;
   if (restarted) tally.restarted++;
 }
 

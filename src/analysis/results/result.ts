@@ -6,8 +6,6 @@
  */
 
 import type { Json } from '../../kernel/json.js';
-import type { DeliveryEvent, DeliveryOrder } from '../history/delivery-log.js';
-import type { CacheOverTime } from './cache.js';
 import {
   count,
   digest,
@@ -139,7 +137,7 @@ export type NoValue = NonNullable<Row['missing']>;
 /** Why a percentile has no value: the operation timed out, or was refused or failed. */
 export type Unanswered = Extract<NoValue, 'timeout' | 'not answered'>;
 
-/** Data for the report. Details are those of one run. */
+/** Data for the report. Details are those of one run. The datasets of families are further keys. */
 export interface ReportData {
   readonly result: Result;
   readonly detail: RunDetail;
@@ -162,7 +160,8 @@ export interface ReportData {
     readonly outcome: 'ok' | 'fail' | 'info';
     readonly rate_per_s: number;
   }[];
-  readonly cacheOverTime?: CacheOverTime | undefined;
+  /** Tables of families. */
+  readonly tables: readonly DataTable[];
   readonly measures: readonly MeasureRow[];
   /** Queues and servers over time: means over all runs, totals over the nodes of a group. */
   readonly stationsOverTime: readonly {
@@ -262,14 +261,8 @@ export interface RunDetail {
   }[];
   /** Operations sorted by invocation; at most a few thousand (the failing ones and a sample). */
   readonly operations: readonly OperationRow[];
-  /** Only if messages were followed. */
-  readonly backlog?: readonly BacklogRow[];
-  /** Only with the chart `deliveries`: the orders, the first deliveries, and the number of all. */
-  readonly deliveries?: {
-    readonly orders: readonly DeliveryOrder[];
-    readonly first: readonly DeliveryEvent[];
-    readonly count: number;
-  };
+  /** Lines that families add to the timeline. */
+  readonly timeline: readonly { readonly time_s: number; readonly text: string }[];
   /** True if `operations` is not the whole history. */
   readonly sampled: boolean;
   /** Notable outages of the whole history, by client group and operation (`all` for all of them), sorted by time. */
@@ -360,12 +353,12 @@ export interface MessageRow {
   readonly fate: string;
 }
 
-/** The unacknowledged messages of a subscription at one time, and the age of the oldest. */
-export interface BacklogRow {
-  /** `orders → billing`. */
-  readonly of: string;
-  readonly time_s: number;
-  readonly messages: number;
-  readonly lag_s: number;
-  readonly theory?: { readonly messages: number; readonly lag_s: number };
+/** A table that a family adds to the report and to the terminal output. */
+export interface DataTable {
+  readonly title: string;
+  /** Anchor in the report. */
+  readonly id: string;
+  readonly columns: readonly { readonly title: string; readonly isNumeric?: true }[];
+  readonly rows: readonly (readonly string[])[];
+  readonly note: string;
 }

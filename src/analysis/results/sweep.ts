@@ -5,7 +5,6 @@
  */
 
 import * as z from 'zod';
-import { cacheOverTime } from './cache.js';
 
 import {
   count,
@@ -58,7 +57,6 @@ const point = record('A point of the grid.', {
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
   system: system.exactOptional(),
-  cacheOverTime: cacheOverTime.exactOptional(),
   throughputOverTime: list(
     'Outcomes over time, if the scenario’s report names throughput-by-variant.',
     record('One outcome in one time window.', {

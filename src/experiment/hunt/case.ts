@@ -13,7 +13,7 @@ import type { ConditionRecord, RunRecord, ViolationRecord } from '../../analysis
 import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { isFigure, judge } from '../../scenario/expectations/index.js';
+import { claimOf, isFigure, judge } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { contextOf, operationOf } from '../detail/context.js';
@@ -54,7 +54,7 @@ export interface CaseOutcome {
 
 /** Whether an expectation is about correctness, not performance. */
 export const isClaim = (expectation: Expectation): boolean =>
-  !isFigure(expectation) && expectation.kind !== 'lag';
+  !isFigure(expectation) && claimOf(expectation)![0].isPerformance !== true;
 
 /** Runs a scenario with its own seed, and judges it. */
 export function runCase(scenario: Scenario, models: Models, options: CaseOptions = {}): CaseOutcome {

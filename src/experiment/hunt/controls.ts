@@ -6,6 +6,7 @@
  */
 
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { claimOf } from '../../scenario/expectations/index.js';
 import { parseScenario } from '../../scenario/parse.js';
 import { printScenario } from '../../scenario/print.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -23,18 +24,22 @@ type Control = (scenario: Scenario) => boolean;
  * The scenario must be valid as a file, and must not fail without faults.
  */
 export function controlsOf(first: Scenario, models: Models, signature: string): Control {
-  const reading = { file: 'minimal.yaml', models, readFile: () => undefined };
+  const reading = { file: 'minimal.yaml', models, families: first.families, readFile: () => undefined };
   const controls: readonly Control[] = [
     (scenario) => parseScenario(printScenario(scenario, models), reading).ok,
     (scenario) =>
       runCase(calmed(scenario), models).failures.every((failure) => failure.signature !== signature),
   ];
   const held =
-    isSystem(first) || first.expect.some(({ kind }) => kind === 'every-saga-ends')
-      ? controls.filter((control) => control(first))
-      : [];
+    isSystem(first) || waitsOf(first).length > 0 ? controls.filter((control) => control(first)) : [];
   return (candidate) => held.every((control) => control(candidate));
 }
+
+const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
+  expect.flatMap((expectation) => {
+    const [word, claim] = claimOf(expectation) ?? [];
+    return word?.waitsFor?.(claim) ?? [];
+  });
 
 const DURATION = 2 * SECOND;
 const THINK: Duration = 20 * MILLISECOND;
@@ -42,9 +47,7 @@ const THINK: Duration = 20 * MILLISECOND;
 /** The scenario with one sequential client per group, and a network without loss. */
 const calmed = (scenario: Scenario): Scenario => ({
   ...scenario,
-  duration:
-    DURATION +
-    Math.max(0, ...scenario.expect.map((each) => (each.kind === 'every-saga-ends' ? each.within : 0))),
+  duration: DURATION + Math.max(0, ...waitsOf(scenario)),
   faults: [],
   network: {
     ...scenario.network,

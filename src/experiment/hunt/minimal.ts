@@ -125,7 +125,13 @@ export function minimalText(
   ];
   const name = `${signature} in ${scenario.name}`;
   const text = printScenario(
-    { ...scenario, name, question: `Does ${signature} hold?`, nodes, words: scenario.words.map(modelPath) },
+    {
+      ...scenario,
+      name,
+      question: `Does ${signature} hold?`,
+      nodes,
+      plugins: scenario.plugins.map(modelPath),
+    },
     known,
   );
   return `${head.map((line) => `# ${line}`.trimEnd()).join('\n')}\n${text}`;

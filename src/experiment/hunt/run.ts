@@ -126,7 +126,7 @@ export async function runHunt(
 /** What scenarios are drawn from: the file's section `hunt`, overridden by options of the command. */
 async function casesOf(
   source: ScenarioFile,
-  { scenario, hunting, models, words }: LoadedScenario,
+  { scenario, hunting, models }: LoadedScenario,
   { faults, progress, asIs, settings }: HuntAsked,
 ): Promise<Cases> {
   const said: Hunting = {
@@ -141,7 +141,12 @@ async function casesOf(
   const vary = stillVaried(said.vary, settings);
   const variants: Scenario[] = [];
   for (const each of variations(vary, settings)) variants.push((await source.load(each)).scenario);
-  return createCases(variants, { ...said, vary }, models, readableOf(source, vary, settings, words));
+  return createCases(
+    variants,
+    { ...said, vary },
+    models,
+    readableOf(source, vary, settings, scenario.families),
+  );
 }
 
 /** Varied values without those that a setting fixes. */

@@ -1,10 +1,14 @@
 /** What a run must record for its expectations and charts, beyond histories and metrics. */
 
+import { explainersOf } from '../../analysis/check/explainer.js';
+import { keyOf, type Recording } from '../../analysis/observed.js';
 import { cached } from '../../kernel/cached.js';
 import type { Duration } from '../../kernel/time.js';
-import { type Expectation, targetsOf } from '../../scenario/expectations/index.js';
+import { claimOf, type Expectation, targetsOf } from '../../scenario/expectations/index.js';
+import { datasetsOf } from '../../scenario/family.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import type { Wanted } from '../../sim/world/family-observers.js';
 import { groupsNamed } from '../hunt/asks.js';
 
 export interface Needs {
@@ -13,14 +17,14 @@ export interface Needs {
   /** Node groups whose replicas are compared, and the shortest time in which they must converge. */
   readonly contents: ReadonlySet<string>;
   readonly convergesWithin: Duration;
-  /** Defined if the deliveries of messages are recorded: the sources that claims name. */
-  readonly deliveries: readonly string[] | undefined;
+  /** The channels and observers of families; `undefined` if none is needed. */
+  readonly recordings: Wanted | undefined;
   /** Whether stations measure each operation separately: if clients send several kinds, or a claim names one. */
   readonly byOperation: boolean;
 }
 
-export const needsOf = ({ expect, judge, clients, nodes, report }: Scenario): Needs =>
-  derived(expect, judge, clients, nodes, report);
+export const needsOf = ({ expect, judge, clients, nodes, report, families }: Scenario): Needs =>
+  derived(expect, judge, clients, nodes, report, families);
 
 const derived = cached(
   (
@@ -29,25 +33,49 @@ const derived = cached(
     clients: readonly ClientGroup[],
     nodes: readonly NodeGroup[],
     report: Scenario['report'],
+    families: Scenario['families'],
   ): Needs => {
     const [orders, contents] = [new Set<string>(), new Set<string>()];
     let convergesWithin = Infinity;
-    let deliveries: readonly string[] | undefined;
-    if (report.some((chart) => chart === 'backlog' || chart === 'deliveries')) deliveries = [];
     let byOperation = hasSeveralKinds(clients);
     for (const claim of [...expect, ...judge]) {
       for (const target of targetsOf(claim, 'orders', clients))
         for (const group of reachedFrom(nodes, target)) orders.add(group);
       for (const target of targetsOf(claim, 'contents', clients)) contents.add(target);
-      if (targetsOf(claim, 'deliveries', clients).length > 0)
-        deliveries = (deliveries ?? []).concat('source' in claim ? claim.source : []);
       if (claim.kind === 'converges') convergesWithin = Math.min(convergesWithin, claim.within);
       if (claim.kind === 'bound')
         byOperation ||= claim.station !== undefined && claim.operation !== undefined;
     }
-    return { orders, contents, convergesWithin, deliveries, byOperation };
+    const others = [...datasetsOf(families, report), ...(orders.size > 0 ? explainersOf({ families }) : [])];
+    const recordings = recordingsOf(
+      families,
+      [...expect, ...judge],
+      others.flatMap(({ needs = [] }) => needs),
+    );
+    return { orders, contents, convergesWithin, recordings, byOperation };
   },
 );
+
+function recordingsOf(
+  families: Scenario['families'],
+  expectations: readonly Expectation[],
+  others: readonly Recording[],
+): Wanted | undefined {
+  const claims = expectations.flatMap((expectation) => {
+    const [word, claim = {}] = claimOf(expectation) ?? [];
+    return (word?.needs ?? []).flatMap((need) => (typeof need === 'string' ? [] : { need, claim }));
+  });
+  const all = [...others, ...claims.map(({ need }) => need)];
+  if (all.length === 0) return undefined;
+  const observers = families
+    .flatMap((family) => family.observers)
+    .filter((observer) => all.some((need) => keyOf(need) === keyOf(observer)))
+    .map((observer) => ({
+      observer,
+      expectations: claims.flatMap(({ need, claim }) => (keyOf(need) === keyOf(observer) ? claim : [])),
+    }));
+  return { channels: all.filter(({ kind }) => kind === 'channel'), observers };
+}
 
 const hasSeveralKinds = (clients: readonly ClientGroup[]): boolean =>
   clients.some(({ operations }) => operations.some(({ f }) => f !== clients[0]!.operations[0]!.f));

@@ -70,7 +70,7 @@ function sharedValue(
     return setting.routes.map((route): Route => ({ ...route, members: members(route.group) }));
   }
   if ('durations' in setting) return setting.durations;
-  if ('headers' in setting) return setting.headers;
+  if ('list' in setting) return setting.list;
   if ('counts' in setting) return setting.counts;
   invariant(kind === 'names' && 'names' in setting, 'a section is set where a section is expected');
   return setting.names;

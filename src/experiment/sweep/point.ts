@@ -7,8 +7,10 @@
 import type { SweepPoint } from '../../analysis/results/sweep.js';
 import { groupedBy } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
+import { datasetsOf } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { createAggregate } from '../aggregate.js';
+import { withDatasets } from '../datasets.js';
 import { type PrecisionWatch, watchPrecision } from '../precision.js';
 import type { LostRun, RunOutcome } from '../run-one.js';
 import { seedList } from '../seeds.js';
@@ -72,9 +74,7 @@ export function createPointRuns(
         const [seed] = each.seeds;
         return each.finding === 'violated' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
-      const drawsCache = scenario.report?.some((name) => CACHE_CHARTS.includes(name));
-      const cacheOverTime = drawsCache && aggregate.cache();
-      return {
+      const point = {
         at,
         verdict,
         reasons,
@@ -85,7 +85,9 @@ export function createPointRuns(
         rows,
         steadiness,
         ...(system && { system }),
-        ...(cacheOverTime && { cacheOverTime }),
+      };
+      return {
+        ...withDatasets(point, aggregate.datasets(datasetsOf(scenario.families, scenario.report))),
         ...(scenario.report?.includes('throughput-by-variant') && {
           throughputOverTime: aggregate.throughput(),
         }),
@@ -99,5 +101,3 @@ const reasonsOf = (lost: readonly LostRun[]): readonly string[] =>
   [...groupedBy(lost, ({ why }) => why)].map(
     ([why, runs]) => `lost: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );
-
-const CACHE_CHARTS = ['cache-over-time', 'cache-by-variant', 'stampedes'];

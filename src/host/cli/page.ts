@@ -13,11 +13,11 @@ import {
   type PackedFile,
   type ScenarioFile,
 } from '../../scenario/source.js';
-import { TEMPLATES } from '../../scenario/templates.js';
 import { inPackage, version } from '../files/version.js';
 import type { Opened } from '../page/messages.js';
 import { UsageError } from './exit.js';
 import { settingsOf } from './settings.js';
+import { TEMPLATES } from './templates.js';
 
 interface PageOptions extends SeedOptions {
   readonly set?: readonly string[];
@@ -56,7 +56,7 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
   const code = codeOf(source.modelFiles(settings));
   if (code.length > 0)
     throw new UsageError(
-      `${source.file}: the page runs built-in models and words only, not ${code.join(', ')}; use foretell run without --open`,
+      `${source.file}: the page runs built-in families only, not ${code.join(', ')}; use foretell run without --open`,
     );
   await source.load(settings).catch(settings.length === 0 ? ifMistake(undefined) : undefined);
   const [own, ...data] = source.sources();
@@ -67,7 +67,8 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
   });
 }
 
-const codeOf = ({ own, words }: ModelFiles): readonly string[] => [...own, ...words].map(({ path }) => path);
+const codeOf = ({ own, plugins }: ModelFiles): readonly string[] =>
+  [...own, ...plugins].map(({ path }) => path);
 
 /** For a report: the link to the page beside it, or the command that writes one; nothing if no page can run the file. */
 export function wayToPage(

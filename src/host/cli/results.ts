@@ -1,16 +1,14 @@
 /** Writes the files of a result to a folder in `out/<scenario>/`. */
+
 import { createHash } from 'node:crypto';
 import { basename, join, relative } from 'node:path';
-import { deliveriesCsv } from '../../../reports/pages/csv.js';
 import type { Report, ReportOptions } from '../../../reports/pages/index.js';
 import type { TerminalOptions } from '../../../reports/pages/terminal.js';
-import { deliveryLog } from '../../analysis/history/delivery-log.js';
 import { writeEdnHistory } from '../../analysis/history/edn.js';
-import { flowEvents } from '../../analysis/history/flow-history.js';
 import { writeJsonlHistory } from '../../analysis/history/jsonl.js';
 import { recordEvents } from '../../analysis/history/record-history.js';
 import type { Experiment } from '../../experiment/experiment.js';
-import { groupedBy } from '../../kernel/collect.js';
+import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
@@ -21,7 +19,7 @@ import { type Content, pointTo, writeFile } from '../files/read-write.js';
 export type Contents = Map<string, Content>;
 
 /** Keys of the result's `files`, and the paths that they name if written. */
-const NAMED: readonly (readonly [string, string])[] = [
+const named = (contents: Contents): readonly (readonly [key: string, path: string])[] => [
   ['report', 'report.html'],
   ['page', 'page.html'],
   ['markdown', 'report.md'],
@@ -29,7 +27,10 @@ const NAMED: readonly (readonly [string, string])[] = [
   ['judged', 'judged.csv'],
   ['history', 'history.jsonl'],
   ['edn', 'history.edn'],
-  ['deliveries', 'deliveries.csv'],
+  // Tables of families.
+  ...[...contents.keys()].flatMap((path) =>
+    /^[^/]+\.csv$/.test(path) ? [[path.slice(0, -4), path] as const] : [],
+  ),
   ['otlp', 'spans.otlp.json'],
   ['perfetto', 'spans.perfetto.json'],
   ['minimal', 'minimal.yaml'],
@@ -106,7 +107,7 @@ export async function withReport(
 function writeResults<R extends Result>(home: string, name: string, contents: Contents, result: R): R {
   const folder = join(home, name);
   const files = Object.fromEntries(
-    [...NAMED.filter(([, path]) => contents.has(path)), ['result', 'result.json'] as const].map(
+    [...named(contents).filter(([, path]) => contents.has(path)), ['result', 'result.json'] as const].map(
       ([what, path]) => [what, relative('', join(folder, path))],
     ),
   );
@@ -117,40 +118,26 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
   return complete;
 }
 
-/** Subscriptions of a broker whose histories are written. */
-const SUBSCRIPTIONS_MAX = 10;
-const LINES_PER_PART = 10_000;
-
-/** In parts, because a long history exceeds the length of a string. */
-function* linesOf(...of: Parameters<typeof flowEvents>): Iterable<string> {
-  const events = flowEvents(...of);
-  for (let at = 0; at < events.length; at += LINES_PER_PART)
-    yield writeJsonlHistory(events.slice(at, at + LINES_PER_PART));
-}
-
 /** Files of an experiment: the history of the run that its report shows, and the report if requested. */
 export async function contentsOf(
-  { clients, duration, report: charts }: Scenario,
+  scenario: Scenario,
   { report: data, record, traces }: Experiment,
   options: OutputOptions & Pick<ReportOptions, 'more'>,
 ): Promise<Contents> {
+  const { clients, families, report: charts } = scenario;
   const contents: Contents = new Map();
   if (clients.some(({ history }) => history)) {
     const events = recordEvents(record);
     contents.set('history.jsonl', writeJsonlHistory(events));
     contents.set('history.edn', writeEdnHistory(events));
   }
-  const flows = record.flows?.filter(({ source }) => source === undefined) ?? [];
-  for (const [broker, own] of groupedBy(flows, (flow) => flow.broker))
-    for (const [i, flow] of own.slice(0, SUBSCRIPTIONS_MAX).entries())
-      contents.set(`messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`, linesOf(flow, record));
-  if (data.detail.deliveries !== undefined)
-    contents.set('deliveries.csv', deliveriesCsv(deliveryLog(record.flows!, duration)));
+  for (const dataset of datasetsIn(families, record))
+    for (const [path, content] of dataset.files?.({ scenario, record }) ?? []) contents.set(path, content);
   if (traces !== undefined) {
     contents.set('spans.otlp.json', otlpJson(traces, record.digest, data.result.version));
     contents.set('spans.perfetto.json', traceEventsJson(traces));
   }
-  const chosen = { ...options, ...(charts.length > 0 && { charts }) };
+  const chosen = { ...options, families, ...(charts.length > 0 && { charts }) };
   return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));
 }
 

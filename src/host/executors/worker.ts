@@ -2,10 +2,12 @@
  * A worker thread: receives a seed, with its scenario if that has changed, and answers with the outcome of the run.
  * Loads the models itself.
  */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { type Point, type RunOptions, runJob } from '../../experiment/run-one.js';
 import { invariant } from '../../kernel/invariant.js';
 import { withWords } from '../../language/outside.js';
+import { wordsOf } from '../../scenario/family.js';
 import { loadModels } from '../files/model-files.js';
 
 export interface Ask {
@@ -27,9 +29,9 @@ port.on('message', async (ask: Ask | 'end') => {
   const { seed, point } = ask;
   try {
     if (point !== undefined) {
-      const { models, words, problems } = await loadModels(point.modelFiles);
+      const { models, families, problems } = await loadModels(point.modelFiles);
       if (problems.length > 0) throw new Error(problems.join('; '));
-      ready = { ...withWords(point, words), models };
+      ready = { ...withWords(point, wordsOf(families)), models };
     }
     invariant(ready !== undefined, 'the first seed comes with its scenario');
     port.postMessage(runJob(ready, seed, options) satisfies Answer);

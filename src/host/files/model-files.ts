@@ -1,50 +1,66 @@
 /**
- * Loads models and words from modules. Every thread loads its own, because functions cannot be sent between threads.
+ * Loads models and plugins from modules. Every thread loads its own, because functions cannot be sent between threads.
  */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { type OwnWord, type OwnWords, WORD_KINDS } from '../../language/outside.js';
+import { type OwnWord, WORD_KINDS } from '../../language/outside.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { AnyModel, ParamSpec } from '../../model/index.js';
 import * as exported from '../../model/index.js';
+import { defineFamily, modelsOf } from '../../scenario/family.js';
+import type { Family } from '../../scenario/scenario.js';
 import type { ModelFiles, Models } from '../../scenario/source.js';
 
 export interface LoadedModels {
   readonly models: Models;
-  readonly words: OwnWords;
+  /** The built-in families, then those of the plugins. */
+  readonly families: readonly Family[];
   /** Errors in the user's modules, one line each with the path. */
   readonly problems: readonly string[];
 }
 
-export async function loadModels({ own, words: wordFiles }: ModelFiles): Promise<LoadedModels> {
-  const { builtinModels } = await import('../../../models/index.js');
-  const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
+export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedModels> {
+  let { builtinFamilies: families } = await import('../../../models/index.js');
   const problems: string[] = [];
+  for (const { path, url } of plugins) {
+    const found = await import(url).then((module: object) => familyIn(module, families), notLoaded);
+    if (typeof found === 'string') problems.push(`${path}: ${found}`);
+    else families = [...families, found];
+  }
+  const models = modelsOf(families);
   for (const { path, url } of own) {
     const found = await import(url).then(modelIn, notLoaded);
     if (typeof found === 'string') problems.push(`${path}: ${found}`);
     else models.set(path, found);
   }
-  const words: OwnWord[] = [];
-  for (const { path, url } of wordFiles) {
-    const found = await import(url).then(wordIn, notLoaded);
-    if (typeof found === 'string') problems.push(`${path}: ${found}`);
-    else words.push(found);
-  }
-  return { models, words: byKind(words), problems };
+  return { models, families, problems };
 }
 
-export const byKind = (words: readonly OwnWord[]): OwnWords =>
-  Object.fromEntries(WORD_KINDS.map((kind) => [kind, words.filter(({ word }) => word === kind)]));
-
-/** The word that a module exports, or an error. */
-export function wordIn(module: object): OwnWord | string {
-  const found = Object.values(module).filter((value): value is OwnWord =>
+/** The family that a module exports, or an error. A single word becomes a family of its own. */
+export function familyIn(module: object, others: readonly Family[]): Family | string {
+  const all = [...new Set(Object.values(module))].filter((value): value is OwnWord =>
     WORD_KINDS.some((kind) => (value as Partial<OwnWord> | null)?.word === kind),
   );
-  if (found.length === 1) return found[0]!;
-  return `exports ${found.length} words; expected exactly one, made by defineWord('fault', { … })`;
+  const families = all.filter((each): each is Family => each.word === 'family');
+  if ((families.length > 0 ? families : all).length !== 1)
+    return `exports ${families.length} families and ${all.length - families.length} words; expected one family, made by defineFamily({ … }), or one word, made by defineWord('fault', { … })`;
+  const family = families[0] ?? defineFamily({ name: `${all[0]!.word} ${all[0]!.name}`, words: all });
+  const names = [...others, family].flatMap(namesIn);
+  const twice = names.find((name, i) => names.indexOf(name) < i);
+  if (twice !== undefined) return `the ${twice} is defined twice; choose another name`;
+  const wrong = family.models
+    .map((model) => modelIn({ model }))
+    .findIndex((each) => typeof each === 'string');
+  return wrong < 0 ? family : `model ${wrong + 1} of the family: ${modelIn({ model: family.models[wrong] })}`;
 }
+
+const namesIn = ({ name, models, words, charts, sweepCharts }: Family): readonly string[] => [
+  ...models.map((each) => `model ${each.name}`),
+  ...words.map((each) => `${each.word} ${each.name}`),
+  ...new Set([...charts, ...sweepCharts].map((each) => `chart ${each.name}`)),
+  `family ${name}`,
+];
 
 /** The model that a module exports, or an error. */
 export function modelIn(module: object): AnyModel | string {

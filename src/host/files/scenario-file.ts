@@ -27,9 +27,9 @@ export function openScenario(file: string): ScenarioFile {
   const text = readText(file, MAX_SCENARIO_BYTES);
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
-  const known = new Map<string, Pick<LoadedModels, 'models' | 'words'>>();
-  const prepared = new WeakMap<LoadedModels['words'], ReturnType<typeof prepare>>();
-  const wordFiles = modulesIn(wordPaths(text), dirname(file));
+  const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
+  const prepared = new WeakMap<LoadedModels['families'], ReturnType<typeof prepare>>();
+  const plugins = modulesIn(pluginPaths(text), dirname(file));
   let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
     if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
@@ -37,7 +37,7 @@ export function openScenario(file: string): ScenarioFile {
   };
   const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
     const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
-    return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), words: wordFiles };
+    return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), plugins };
   };
   const knownModels = (modelFiles: ModelFiles) => {
     const models = known.get(JSON.stringify(modelFiles));
@@ -45,16 +45,16 @@ export function openScenario(file: string): ScenarioFile {
     return models;
   };
   const parse = (
-    { models, words }: Pick<LoadedModels, 'models' | 'words'>,
+    { models, families }: Pick<LoadedModels, 'models' | 'families'>,
     modelFiles: ModelFiles,
     settings: readonly Setting[],
   ): LoadedScenario => {
-    const options = { file, models, words, readFile, charts: chartNames, settings };
-    if (!prepared.has(words)) prepared.set(words, prepare(text, options));
-    const parsed = parseScenario(text, options, prepared.get(words));
+    const options = { file, models, families, readFile, charts: chartNames(families), settings };
+    if (!prepared.has(families)) prepared.set(families, prepare(text, options));
+    const parsed = parseScenario(text, options, prepared.get(families));
     if (!parsed.ok) throw new UsageError(formatProblems(parsed.problems, text));
     const { scenario, sweep, hunt } = parsed;
-    return { scenario, models, modelFiles, words, sweep, hunting: hunt };
+    return { scenario, models, modelFiles, sweep, hunting: hunt };
   };
   return {
     file,
@@ -66,7 +66,7 @@ export function openScenario(file: string): ScenarioFile {
       if (!known.has(key)) {
         const { problems, ...loaded } = await loadModels(modelFiles);
         if (problems.length > 0) throw new UsageError(problems.join('\n'));
-        for (const { path } of [...modelFiles.own, ...modelFiles.words])
+        for (const { path } of [...modelFiles.own, ...modelFiles.plugins])
           own.set(path, readFileSync(resolve(dirname(file), path), 'utf8'));
         known.set(key, loaded);
       }
@@ -76,7 +76,7 @@ export function openScenario(file: string): ScenarioFile {
       const modelFiles = modelFilesOf(settings);
       return parse(knownModels(modelFiles), modelFiles, settings);
     },
-    loadWith: (models, settings, words = {}) => parse({ models, words }, modelFilesOf(settings), settings),
+    loadWith: (models, settings, families) => parse({ models, families }, modelFilesOf(settings), settings),
     modelFiles: modelFilesOf,
     valueAt: (path) => textAt(text, path),
     values: (settings) => valuesIn(text, settings),
@@ -107,15 +107,16 @@ const isFile = (path: string): boolean => existsSync(path) && statSync(path).isF
 const modelPaths = (text: string): readonly string[] =>
   [...text.matchAll(/\bmodel:\s*["']?(\.{1,2}\/[^\s"',}]+)/g)].map((match) => match[1]!);
 
-/** Finds paths in the section `words`. */
-function wordPaths(text: string): readonly string[] {
-  if (!text.includes('words')) return [];
+/** Finds paths in the section `plugins`, and in `words`, its former name. */
+function pluginPaths(text: string): readonly string[] {
+  if (!/plugins|words/.test(text)) return [];
   const read = readDocument(text);
   const root = read.ok && read.root.kind === 'map' ? read.root.entries : [];
-  const words = root.find(({ key }) => key === 'words')?.value;
-  return words?.kind === 'list'
-    ? words.items.flatMap((item) => (item.kind === 'scalar' ? [item.text] : []))
-    : [];
+  return root
+    .flatMap(({ key, value }) =>
+      (key === 'plugins' || key === 'words') && value.kind === 'list' ? value.items : [],
+    )
+    .flatMap((item) => (item.kind === 'scalar' ? [item.text] : []));
 }
 
 const modulesIn = (paths: readonly string[], folder: string): readonly ModuleFile[] =>

@@ -1,5 +1,5 @@
 /**
- * The user's own models and words, which travel to the workers by content, with all that they import by relative paths.
+ * The user's own models and plugins, which travel to the workers by content, with all that they import by relative paths.
  *
  * What they import from packages must be installed in the worker's working directory; `foretell` itself always is.
  */
@@ -22,22 +22,22 @@ import type { ModelFiles } from '../../scenario/source.js';
 export interface Modules {
   /** `path` as in the scenario; `file` is its key in `texts`. */
   readonly own: readonly { readonly path: string; readonly file: string }[];
-  readonly words: readonly { readonly path: string; readonly file: string }[];
+  readonly plugins: readonly { readonly path: string; readonly file: string }[];
   /** By path relative to the folder that holds them all, with `/`. */
   readonly texts: Readonly<Record<string, string>>;
 }
 
 /** Reads the modules and what they import, from the sender's disk. */
-export async function packModules({ own, words }: ModelFiles): Promise<Modules> {
+export async function packModules({ own, plugins }: ModelFiles): Promise<Modules> {
   await init();
   const texts = new Map<string, string>();
-  for (const { url } of [...own, ...words]) collect(fileURLToPath(url), texts);
+  for (const { url } of [...own, ...plugins]) collect(fileURLToPath(url), texts);
   const root = commonFolder([...texts.keys()]);
   const keyOf = (file: string) => relative(root, file).split(sep).join('/');
   const named = ({ path, url }: ModelFiles['own'][number]) => ({ path, file: keyOf(fileURLToPath(url)) });
   return {
     own: own.map(named),
-    words: words.map(named),
+    plugins: plugins.map(named),
     texts: Object.fromEntries([...texts].map(([file, text]) => [keyOf(file), text])),
   };
 }
@@ -75,7 +75,7 @@ export function createModuleFolder(): string {
 }
 
 /** Writes the modules below that folder, once for each content, and returns where they are. */
-export function unpackModules({ own, words, texts }: Modules, folder: string): ModelFiles {
+export function unpackModules({ own, plugins, texts }: Modules, folder: string): ModelFiles {
   const hash = createHash('sha256').update(JSON.stringify(texts)).digest('hex');
   const place = join(folder, 'sent', hash);
   for (const [file, text] of existsSync(place) ? [] : Object.entries(texts)) {
@@ -87,7 +87,7 @@ export function unpackModules({ own, words, texts }: Modules, folder: string): M
     path,
     url: pathToFileURL(inside(place, file)).href,
   });
-  return { own: own.map(placed), words: words.map(placed) };
+  return { own: own.map(placed), plugins: plugins.map(placed) };
 }
 
 function inside(folder: string, file: string): string {

@@ -49,7 +49,7 @@ const chunk = z.strictObject({
       followed: z.string().optional(),
       modules: z.strictObject({
         own: z.array(file),
-        words: z.array(file),
+        plugins: z.array(file),
         texts: z.record(z.string(), z.string()),
       }),
     }),

@@ -5,7 +5,7 @@
  * nothing else runs, because a run in another thread may have killed them. If they die again, the seed is lost.
  */
 import type { Point, RunOptions } from '../../experiment/run-one.js';
-import { DROPPED, type Executor, type Job, type Outcome } from '../../experiment/runs.js';
+import type { Executor, Job, Outcome } from '../../experiment/runs.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { withoutWords } from '../../language/outside.js';
 import { type Modules, packModules } from './modules.js';
@@ -95,7 +95,8 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   };
 
   const drop = () => {
-    for (const each of all()) lose(each, DROPPED);
+    for (const { job, resolve } of all())
+      resolve({ kind: 'lost', seed: job.seed, why: 'not needed', isDropped: true });
     queue.clear();
     sent.clear();
     [pending.length, suspects.length] = [0, 0];

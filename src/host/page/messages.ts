@@ -1,7 +1,8 @@
 /** What the page and its workers send each other. Plain data. */
-import type { Spec } from '../../../reports/charts/chart.js';
+
 import type { Layout } from '../../../reports/charts/system/layout.js';
 import type { Block } from '../../../reports/pages/page.js';
+import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { Problem } from '../../language/problem.js';
 import type { PackedFile } from '../../scenario/source.js';

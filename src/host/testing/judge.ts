@@ -3,6 +3,7 @@
  *
  * If there was nothing to judge, or the check was incomplete, an expectation neither holds nor is violated.
  */
+
 import type { Judgement } from '../../analysis/check/judgement.js';
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
@@ -15,7 +16,7 @@ import { troubleOf } from '../../experiment/trouble.js';
 import { unrepeatable } from '../../experiment/unrepeatable.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { targetsOf } from '../../scenario/expectations/index.js';
+import { claimOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
 import type { Run, Runnable } from './run.js';
@@ -90,15 +91,13 @@ export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judge
 }
 
 /**
- * Repeats the run with the contents of replicas or the order of versions, if the expectation needs them. Recording them
+ * Repeats the run with what the expectation needs, such as the order of versions or a channel. Recording that
  * does not change the run.
  */
 function withNeeds(expectation: Expectation, run: Run): Run {
   const { scenario, models, record } = run;
-  const { clients, expect } = scenario;
-  const needsMore = (['orders', 'contents', 'deliveries'] as const).some(
-    (need) => targetsOf(expectation, need, clients).length > 0,
-  );
+  const { expect } = scenario;
+  const needsMore = (claimOf(expectation)?.[0].needs.length ?? 0) > 0;
   if (!needsMore || expect.some(({ text }) => text === expectation.text)) return run;
   const repeated = simulate({ ...scenario, expect: [expectation] }, models, { seed: record.seed });
   // Recording does not change the run.

@@ -4,19 +4,20 @@
  * Models can be passed in, so that the test runner compiles and watches them; others are loaded from the paths in the
  * file.
  */
+
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { builtinModels } from '../../../models/index.js';
+import { builtinFamilies } from '../../../models/index.js';
 import { readableOf } from '../../experiment/hunt/draw/values.js';
 import { type Cases, createCases } from '../../experiment/hunt/draw.js';
 import { stillVaried, variations } from '../../experiment/hunt/run.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { OwnWord } from '../../language/outside.js';
 import type { AnyModel } from '../../model/index.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { modelsOf } from '../../scenario/family.js';
+import type { Family, Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Models, ModuleFile } from '../../scenario/source.js';
-import { byKind, modelIn, notLoaded, wordIn } from '../files/model-files.js';
+import { familyIn, modelIn, notLoaded } from '../files/model-files.js';
 import { openScenario } from '../files/scenario-file.js';
 
 export interface LoadOptions {
@@ -53,8 +54,9 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
   const path = file instanceof URL ? fileURLToPath(file) : file;
   const source = openScenario(path);
   const settings = Object.entries(set).map(([at, value]): Setting => ({ path: at, value: String(value) }));
+  const families = source.modelFiles(settings).plugins.reduce(withPlugin, builtinFamilies);
   const models: Models = new Map([
-    ...builtinModels.map((model) => [model.name, model] as const),
+    ...modelsOf(families),
     ...source
       .modelFiles(settings)
       .own.flatMap(({ path: name, url }) =>
@@ -62,13 +64,12 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
       ),
     ...Object.entries(given),
   ]);
-  const words = byKind(source.modelFiles(settings).words.map(requireWord));
-  const { scenario, hunting } = source.loadWith(models, settings, words);
+  const { scenario, hunting } = source.loadWith(models, settings, families);
   const vary = stillVaried(hunting.vary, settings);
   const variants =
     vary.length === 0
       ? [scenario]
-      : variations(vary, settings).map((each) => source.loadWith(models, each, words).scenario);
+      : variations(vary, settings).map((each) => source.loadWith(models, each, families).scenario);
   let cases: Cases | undefined;
   return {
     scenario,
@@ -76,7 +77,7 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
     file: path,
     settings: settings.map(({ path: at, value }) => `${at}=${value}`),
     get cases() {
-      const readable = readableOf(source, vary, settings, words);
+      const readable = readableOf(source, vary, settings, families);
       cases ??= createCases(variants, { ...hunting, vary }, models, readable);
       return cases;
     },
@@ -85,9 +86,9 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
 
 const required = (url: string) => createRequire(import.meta.url)(fileURLToPath(url)) as object;
 
-function requireWord({ path, url }: ModuleFile): OwnWord {
-  const found = attempt(() => wordIn(required(url)));
-  if (typeof found !== 'string') return found;
+function withPlugin(families: readonly Family[], { path, url }: ModuleFile): readonly Family[] {
+  const found = attempt(() => familyIn(required(url), families));
+  if (typeof found !== 'string') return [...families, found];
   throw new UsageError(`${path}: ${found}`);
 }
 

@@ -7,9 +7,10 @@ import type { HistoryEvidence } from '../../analysis/check/histories.js';
 import type { Judgement, LinearizabilityCheck } from '../../analysis/check/judgement.js';
 import type { ProgressEvidence } from '../../analysis/check/progress.js';
 import type { RecoveryEvidence } from '../../analysis/check/recovery.js';
-import type { SagaEvidence } from '../../analysis/check/sagas.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { Recording } from '../../analysis/observed.js';
 import type { RunRecord } from '../../analysis/run-record.js';
+import type { Duration } from '../../kernel/time.js';
 import type { Call } from '../../language/arguments.js';
 import { type Cursor, fail } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
@@ -19,10 +20,9 @@ import type { Group, Groups } from '../../sim/declared-groups.js';
 /** The data of one run that claims are judged by. */
 export interface Evidence {
   readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'] & { readonly warmUp: number };
-  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'flows'> &
+  readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'endedAt'> &
     HistoryEvidence['record'] &
     ProgressEvidence['record'] &
-    SagaEvidence &
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly trouble?: RecoveryEvidence['trouble'];
@@ -57,8 +57,17 @@ export interface ClaimWord<C extends ClaimData> extends Word {
   judge(claim: C, evidence: Evidence): Judgement;
   /** Which figure to show if all runs are valid: the sum of operations or checks, one run's text, or the longest duration. */
   readonly tells: 'operations' | 'checks' | 'one run' | 'the longest';
-  /** Whether nodes must report the order of versions or the contents of replicas, or messages be followed. */
-  readonly needs: readonly ('orders' | 'contents' | 'deliveries')[];
+  /** What the run must record: the order of versions, the contents of replicas, channels or observers. */
+  readonly needs: readonly ('orders' | 'contents' | Recording)[];
+  /** Whether it is about performance. Hunts ignore it then, because random faults make any system slow. */
+  readonly isPerformance?: true;
+  /** For hunts: how long a run of this duration must be free of faults at its end, so that it can be checked. */
+  calmAtEnd?(claim: C, duration: number): Duration | undefined;
+  /**
+   * For hunts, if work continues across node groups after a client's request: how long it may take. A shrunk scenario
+   * must then still pass without faults, in a run that is this much longer.
+   */
+  waitsFor?(claim: C): Duration;
 }
 
 export interface Misuse {

@@ -21,12 +21,9 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type Own, type Word, withWord, wordOf } from '../../language/word.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { progress, recovers } from './after-faults.js';
-import { AMOUNT_CLAIMS } from './amounts.js';
 import { type Bound, judgeBound } from './bound.js';
 import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
 import { converges } from './converges.js';
-import { DELIVERY_CLAIMS, lag } from './delivery.js';
-import { everySagaEnds } from './every-saga-ends.js';
 import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
 import { invariant } from './invariant.js';
 import { ISOLATION_CLAIMS } from './isolation.js';
@@ -46,14 +43,10 @@ const BUILT_IN = [
   ...HISTORY_CLAIMS,
   ...ISOLATION_CLAIMS,
   ...SCRIPT_CLAIMS,
-  ...AMOUNT_CLAIMS,
-  everySagaEnds,
   staleness,
   progress,
   converges,
   recovers,
-  ...DELIVERY_CLAIMS,
-  lag,
 ] as const;
 const CLAIMS: readonly AnyClaim[] = BUILT_IN;
 
@@ -75,11 +68,11 @@ export function parseExpectation(text: string, { words }: Outside): Read<Expecta
   if (!tokens.ok) return tokens;
   const rest = cursorOver(tokens.value);
   return andThen(readExpression(rest, 0), (call) => {
-    if (call.kind !== 'call') return unknownName(call, show(call));
+    if (call.kind !== 'call') return unknownName(call, show(call), own);
     const claim = [...CLAIMS, ...own].find(({ name }) => name === call.name);
     const metric = metricOf(call.name);
-    if (claim === undefined && metric === undefined) return unknownName(call, call.name);
-    return andThen(subjectOf(call, rest, text.trim()), (subject) => {
+    if (claim === undefined && metric === undefined) return unknownName(call, call.name, own);
+    return andThen(subjectOf(call, rest, text.trim(), own), (subject) => {
       const read: Read<Expectation> =
         claim === undefined
           ? readBound(metric!, subject)
@@ -92,9 +85,10 @@ export function parseExpectation(text: string, { words }: Outside): Read<Expecta
 }
 
 /** Reads the client or node group, and the operation or invariant after the dot. */
-function subjectOf(call: Subject['call'], rest: Cursor, text: string): Read<Subject> {
+function subjectOf(call: Subject['call'], rest: Cursor, text: string, own: readonly Word[]): Read<Subject> {
   const [argument] = call.args;
-  const example = EXPECTATIONS.find(({ name }) => name === call.name)?.example ?? `${call.name}(app)`;
+  const example =
+    [...EXPECTATIONS, ...own].find(({ name }) => name === call.name)?.example ?? `${call.name}(app)`;
   if (argument === undefined || call.args.length > 1)
     return fail(call, `one argument, as in ${example}`, show(call));
   const { value, label, name } = argument;
@@ -112,10 +106,10 @@ function endOf(rest: Cursor): Read<Token> {
   return fail(token, 'the end of the expectation', describe(token), hint);
 }
 
-function unknownName(at: Expression, name: string): Read<Expectation> {
-  const known = [...EXPECTATIONS.map((each) => each.name), 'p50', 'p95', 'p99.9'];
+function unknownName(at: Expression, name: string, own: readonly Word[]): Read<Expectation> {
+  const known = [...[...EXPECTATIONS, ...own].map((each) => each.name), 'p50', 'p95', 'p99.9'];
   const expected = 'an expectation such as linearizable(app), p99(app.write) < 50ms, availability(app) > 90%';
-  const example = EXPECTATIONS.find((each) => each.name === name)?.example;
+  const example = [...EXPECTATIONS, ...own].find((each) => each.name === name)?.example;
   return fail(at, expected, name, example ?? didYouMean(name, known));
 }
 
@@ -159,6 +153,10 @@ export function groupOf(expectation: Expectation): string {
   return word.groupOf(claim);
 }
 
+/** The definition of an expectation, with the data that its functions take; `undefined` for bounds. */
+export const claimOf = (expectation: Expectation): readonly [AnyClaim, object] | undefined =>
+  isFigure(expectation) ? undefined : wordOf(CLAIMS, expectation);
+
 /** Which figure to show if all runs are valid; `undefined` for bounds. */
 export function tellsOf(expectation: Expectation): AnyClaim['tells'] | undefined {
   return isFigure(expectation) ? undefined : wordOf(CLAIMS, expectation)[0].tells;
@@ -167,7 +165,7 @@ export function tellsOf(expectation: Expectation): AnyClaim['tells'] | undefined
 /** The node groups that must report the order of versions or their contents, so that it can be judged. */
 export function targetsOf(
   expectation: Expectation,
-  need: AnyClaim['needs'][number],
+  need: 'orders' | 'contents',
   clients: readonly { readonly name: string; readonly target: string }[],
 ): readonly string[] {
   if (isFigure(expectation)) return [];

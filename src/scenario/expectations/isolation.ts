@@ -103,7 +103,7 @@ function misuse(_: unknown, group: Group, groups: Groups): Misuse | undefined {
   return {
     word: name,
     expected,
-    hint: `${numeric.name} is on numbers, which money-is-kept and never-oversold judge`,
+    hint: `${numeric.name} is on numbers; check it with an expectation about amounts`,
   };
 }
 

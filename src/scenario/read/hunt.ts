@@ -17,6 +17,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
 import type { AnyFault, Fault } from '../../sim/faults/index.js';
 import { FAULTS } from '../../sim/faults/index.js';
+import { wordsOf } from '../family.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Hunting, Scenario } from '../scenario.js';
 import type { Check } from './sweep.js';
@@ -25,13 +26,12 @@ import { readVary } from './vary.js';
 const nameOf = ({ name }: AnyFault): string => name;
 
 /** The default settings of a hunt. */
-export const huntingOf = (
-  { nodes }: Pick<Scenario, 'nodes'>,
-  ownFaults: readonly AnyFault[] = [],
-): Hunting => ({
+export const huntingOf = ({ nodes, families }: Pick<Scenario, 'nodes' | 'families'>): Hunting => ({
   faults: { min: 0, max: 12 },
-  kinds: [...FAULTS, ...ownFaults].filter(({ isDrawnByDefault = true }) => isDrawnByDefault).map(nameOf),
-  ownFaults,
+  kinds: [...FAULTS, ...faultsOf(families)]
+    .filter(({ isDrawnByDefault = true }) => isDrawnByDefault)
+    .map(nameOf),
+  ownFaults: faultsOf(families),
   targets: nodes.map(({ name }) => name),
   network: true,
   workload: true,
@@ -39,6 +39,8 @@ export const huntingOf = (
   progress: undefined,
   sometimes: [],
 });
+
+const faultsOf = (families: Scenario['families']) => wordsOf(families).fault as readonly AnyFault[];
 
 /** Maximum number of combinations of varied values; each becomes a scenario. */
 const MOST_VARIANTS = 1000;
@@ -61,7 +63,7 @@ export function readHunt(
   around: HuntSurroundings,
 ): Hunting {
   const { scenario, check = () => [] } = around;
-  const byDefault = huntingOf(scenario, context.words.fault as readonly AnyFault[] | undefined);
+  const byDefault = huntingOf(scenario);
   if (node === undefined || isNull(node)) return byDefault;
   const section = readFields(context, node, 'hunt', context.fields.hunt, node.offset);
   const { faults, kinds, network, workload, progress } = section.values;
@@ -162,7 +164,7 @@ function readSometimes(read: Reading, texts: readonly string[]): readonly string
 /** Checks that the group's model declares the condition, optionally followed by `during KIND`. */
 function checkCondition(read: Reading, name: string, text: string, item: number): void {
   const declared = declaredBy(read, name);
-  const kinds = FAULTS.map(nameOf);
+  const kinds = [...FAULTS, ...faultsOf(read.scenario.families)].map(nameOf);
   // It may be declared with other parameter values.
   if (declared.includes(text) || read.check === undefined) return;
   const [, condition = text, kind] = /^(.*) during (\S+)$/.exec(text) ?? [];

@@ -17,10 +17,10 @@ import {
   unknownKey,
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
+import { enqueues } from '../../model/extensions.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Draw, ParamSpec, ParamsSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
-import { readHeaders } from '../../sim/faults/respond/headers.js';
 import type { ParamSetting } from '../scenario.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 
@@ -72,10 +72,10 @@ export function readParams(
     else settings[name] = setting;
   }
   if (!sound) return undefined;
-  const named = [...groups.values()].map((group) => {
-    const broker = group.model?.broker;
-    return { ...group, isQueue: broker !== undefined && broker.publishes === undefined };
-  });
+  const named = [...groups.values()].map((group) => ({
+    ...group,
+    isQueue: enqueues.of(group.model) === true,
+  }));
   const problems = settingProblems(model, settings, own, named);
   reportProblems(context, problems, given, path, at);
   return problems.length === 0 ? settings : undefined;
@@ -183,9 +183,9 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
         ? { ok: true, value: { counts: counts.map(Number) } }
         : wrong('whole numbers of at least 0, such as [5, 1, 1]');
     }
-    case 'headers': {
-      const read = readHeaders(given);
-      return 'expected' in read ? { ok: false, problem: read } : { ok: true, value: { headers: read } };
+    case 'list': {
+      const read = spec.read(given);
+      return 'expected' in read ? { ok: false, problem: read } : { ok: true, value: { list: read } };
     }
     case 'flag':
       return typeof given === 'boolean' ? { ok: true, value: given } : wrong('true or false');
@@ -260,7 +260,7 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     }
     if ('routes' in setting) return setting.routes.map((route) => ({ ...route, members: [] }));
     if ('durations' in setting) return setting.durations;
-    if ('headers' in setting) return setting.headers;
+    if ('list' in setting) return setting.list;
     if ('counts' in setting) return setting.counts;
     if ('steps' in setting) return { operations: setting.steps.map(({ operation }) => operation) };
     return 'names' in setting ? setting.names : setting.nodes.map((name) => groups.indexOf(name));

@@ -1,8 +1,10 @@
-/** Finds operations that a broker's parameters name, but nothing in the scenario sends. */
+/** Finds operations that a model's parameters name, but nothing in the scenario sends. */
+
 import type { Node } from '../../language/document.js';
 import { type ParseContext, quoted } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
+import type { ParamsSpec } from '../../model/params.js';
 import type { Step } from '../../sim/steps/index.js';
 import { insideOf, wordOf } from '../../sim/steps/words.js';
 import type { ParamSetting, Scenario } from '../scenario.js';
@@ -16,7 +18,10 @@ const IMPLIED = ['publish', 'request'];
 
 /** Empty with a user's own model, which may send anything. */
 export function unsentOperations({ nodes, clients, faults }: Parts, models: Models) {
-  const paramsOf = (model: string) => models.get(model)?.broker?.operationParams ?? [];
+  const paramsOf = (model: string) =>
+    Object.entries((models.get(model)?.params ?? {}) as ParamsSpec).flatMap(([name, spec]) =>
+      spec.kind === 'names' && spec.ofOperations ? name : [],
+    );
   const named = nodes.flatMap(({ name: group, model, params }) =>
     paramsOf(model).flatMap((param) => namesIn(params[param]!).map((f) => ({ group, param, f }))),
   );

@@ -82,7 +82,7 @@ export class Calls implements Engine {
     const attempt = this.attemptOf(to, reply.id);
     if (attempt === undefined) return;
     const { status } = reply;
-    if (reply.twice) attempt.operation.doubt ??= 'the other copy of the request may have arrived';
+    if (reply.twice) attempt.operation.doubt ??= { error: 'the other copy of the request may have arrived' };
     if (status === 'redirect') this.redirected(attempt, reply);
     else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Answer);
     else if (status === 'fail' || status === 'unknown')
@@ -269,7 +269,7 @@ export class Calls implements Engine {
   private timedOut(attempt: Attempt): void {
     if (attempt.over) return;
     this.takeBack(attempt);
-    this.failed(attempt, nothing('unknown', TIMEOUT), 'timeout');
+    this.failed(attempt, nothing('unknown', TIMEOUT, 'timeout'), 'timeout');
   }
 
   /** An attempt was never sent. */
@@ -293,7 +293,7 @@ export class Calls implements Engine {
       return;
     }
     // The cancellation may arrive too late.
-    attempt.operation.doubt ??= 'taken back';
+    attempt.operation.doubt ??= { error: 'taken back' };
     this.takeBack(attempt);
     this.close(attempt, undefined);
   }
@@ -322,17 +322,18 @@ export class Calls implements Engine {
   ended(operation: Operation, answer: Answer, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
     operation.tokens = joinTokens(operation.tokens, answer.tokens);
-    if (answer.status === 'unknown') operation.doubt = answer.error ?? TIMEOUT;
+    if (answer.status === 'unknown') operation.doubt = answer;
     if (!goesOn(this, operation, answer, cause)) this.giveUp(operation, answer);
   }
 
   giveUp(operation: Operation, answer: Answer): void {
     if (operation.retries !== undefined) operation.retries.givenUp = true;
     // A hedged request that is still in progress may take effect.
-    if (operation.last !== undefined) operation.doubt ??= answer.error;
+    if (operation.last !== undefined) operation.doubt ??= answer;
     while (operation.last !== undefined) this.withdraw(operation.last);
     const { doubt, tokens } = operation;
-    const weakest: Answer = doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt };
+    const weakest: Answer =
+      doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt.error, code: doubt.code };
     this.fallBack(operation, weakest.tokens === tokens ? weakest : { ...weakest, tokens });
   }
 
@@ -346,7 +347,7 @@ export class Calls implements Engine {
         status: 'ok',
         value: fallback.value,
         degraded: true,
-        http: undefined,
+        meta: undefined,
       });
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {

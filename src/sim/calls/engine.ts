@@ -1,4 +1,5 @@
 /** What retries, hedges and gates need from the engine for calls. */
+import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import type { Edge } from './edge.js';
@@ -24,15 +25,16 @@ export interface Engine {
   laterAt(edge: Edge, at: Instant, go: () => void): void;
 }
 
+/** The texts of the errors with the codes `timeout` and `refused`. */
 export const TIMEOUT = 'timeout';
-/** The error of a node that is down. */
-export { REFUSED } from '../../model/message.js';
+export const REFUSED = 'connection refused';
 
 /** The outcome without a reply. */
-export const nothing = (status: 'fail' | 'unknown', error: string): Answer => ({
+export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorCode): Answer => ({
   status,
   value: null,
   error,
+  code,
   // Copies set these. V8 gives each copy a shape of its own if it has more fields than the original.
   tokens: undefined,
   degraded: undefined,

@@ -34,6 +34,6 @@ export function joined(first: Answer, other: Answer): Answer {
   const { status } = other;
   const tokens = joinTokens(first.tokens, other.tokens);
   if (status !== 'ok' && first.status === 'unknown')
-    return { ...other, tokens, status: 'unknown', error: first.error, degraded: undefined };
+    return { ...other, tokens, status: 'unknown', error: first.error, code: first.code, degraded: undefined };
   return { ...other, tokens, degraded: status === 'ok' || status === 'no' ? true : undefined };
 }

@@ -13,7 +13,8 @@ export function passGates(engine: Engine, operation: Operation): void {
   const refuse = (error: string, cause: Cause): void => {
     if (operation.over) return;
     engine.port.spans?.attemptRefused(operation, error);
-    engine.ended(operation, nothing('fail', error), cause);
+    const code = cause === 'timeout' || cause === 'refused' ? cause : undefined;
+    engine.ended(operation, nothing('fail', error, code), cause);
   };
   const go = (): void => {
     if (!isWanted() || edge.breaker?.holds(kernel.now, () => engine.later(edge, 0, go))) return;

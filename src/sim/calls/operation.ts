@@ -24,7 +24,8 @@ export interface Question extends Identity {
  * The outcome of an operation: a reply, or a substitute without `from` if there was none. With several attempts, the
  * least certain outcome counts.
  */
-export interface Answer extends Pick<Reply, 'value' | 'error' | 'failure' | 'http' | 'degraded' | 'tokens'> {
+export interface Answer
+  extends Pick<Reply, 'value' | 'error' | 'code' | 'failure' | 'meta' | 'degraded' | 'tokens'> {
   readonly status: Exclude<Reply['status'], 'redirect'>;
   readonly from?: NodeId | undefined;
 }
@@ -35,7 +36,7 @@ export class Operation {
   hedges = 0;
   over = false;
   /** Set if an earlier attempt may have taken effect: the reason. */
-  doubt: string | undefined = undefined;
+  doubt: Pick<Answer, 'error' | 'code'> | undefined = undefined;
   /** Created after a failure. `scheduled`: hedged requests that wait for a pause. `givenUp`: only the fallback is left. */
   retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
   /** Cost of the last retry. */

@@ -54,7 +54,7 @@ export function requestOf(
 ): Request {
   const { session, sequence, dice } = policy.idempotencyKeys === false ? stepOf(question, id, 0) : question;
   const { ask, tokens, priority, parent, depth } = question;
-  return withDelivery(ask, {
+  return withMeta(ask, {
     // A handshake has a kind of its own, so that it reaches no handler.
     kind: (ask === CONNECT ? HANDSHAKE : 'request') as 'request',
     from: asker,
@@ -77,7 +77,7 @@ export function requestOf(
 
 /** The only request of a session, whose sender waits for no answer. Has the fields of others, in the same order. */
 export const oneWayRequest = ({ asker }: Edge, ask: Ask, id: number, session: number): Request =>
-  withDelivery(ask, {
+  withMeta(ask, {
     kind: 'request',
     from: asker,
     id,
@@ -96,6 +96,6 @@ export const oneWayRequest = ({ asker }: Edge, ask: Ask, id: number, session: nu
     revocable: undefined,
   });
 
-/** Only deliveries have the field, so that other requests stay small. */
-const withDelivery = ({ delivery }: Ask, request: Request): Request =>
-  delivery === undefined ? request : Object.assign(request, { dice: delivery.id, delivery });
+/** The field is added only if it is used, so that other requests stay small. */
+const withMeta = ({ meta }: Ask, request: Request): Request =>
+  meta === undefined ? request : Object.assign(request, { dice: meta.dice ?? request.dice, meta });

@@ -2,7 +2,7 @@
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
-import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
+import { type Engine, nothing, TIMEOUT } from './engine.js';
 import type { Answer, Operation } from './operation.js';
 import { agreedPause } from './pushback.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
@@ -65,7 +65,7 @@ function again(engine: Engine, operation: Operation, answer: Answer, cause: Caus
   operation.paid = paid;
   const retry = (): void => {
     if (operation.over) return;
-    if (at >= until) engine.giveUp(operation, nothing('fail', TIMEOUT));
+    if (at >= until) engine.giveUp(operation, nothing('fail', TIMEOUT, 'timeout'));
     else if (edge.budget?.allows?.() === false) engine.giveUp(operation, answer);
     else {
       engine.port.count(edge.asker, 'retries');
@@ -78,7 +78,7 @@ function again(engine: Engine, operation: Operation, answer: Answer, cause: Caus
 }
 
 /** In ns; `Infinity` if the server's answer rules out a retry. */
-function nextPause(operation: Operation, { failure, error }: Answer, cause: Cause): Duration {
+function nextPause(operation: Operation, { failure, code }: Answer, cause: Cause): Duration {
   const { edge, policy, tries } = operation;
   const { retry, pushback, backoff, attempts } = policy;
   const retries = retriesOf(operation);
@@ -89,7 +89,7 @@ function nextPause(operation: Operation, { failure, error }: Answer, cause: Caus
   // Virtual time must advance. Libraries do not rest, but an endless loop needs more than a nanosecond per round.
   if (typeof retry !== 'string') return attempts === Infinity ? MILLISECOND : 1;
   // All members share the breaker and the pool, so another member would not help an attempt that was never sent.
-  return cause === 'unsent' || (error === REFUSED && tries % edge.members.length === 0) ? REST : 1;
+  return cause === 'unsent' || (code === 'refused' && tries % edge.members.length === 0) ? REST : 1;
 }
 
 const mayAdd = (engine: Engine, operation: Operation): boolean =>

@@ -1,10 +1,12 @@
 /** Defines faults that hit nodes: a selector, the nodes it resolves to, and how to simplify it. */
+
 import { filtered, mapped } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Outside } from '../../language/outside.js';
 import type { Fields, Values } from '../../language/section.js';
 import { selector } from '../../language/selectors/field.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import type { FaultEffect } from '../../model/extensions.js';
 import type { Node } from '../world/node.js';
 import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
@@ -62,6 +64,28 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultWord<A> => ({
   },
   complexity: (action) => (own.complexity?.(action) ?? 0) + weightOfSelector(action.nodes),
 });
+
+/**
+ * Gives the nodes an effect until the fault ends, which their model reads with `ctx.fault`. `unit` says what each such
+ * call counts, as in `responses replaced`.
+ */
+export function applyEffect<Value>(
+  nodes: readonly Node[],
+  { name }: FaultEffect<Value>,
+  value: Value,
+  unit: string,
+): Active {
+  const effect = { name, value, touched: 0 };
+  for (const node of nodes) node.effects = [...(node.effects ?? []), effect];
+  return {
+    nodes: ids(nodes),
+    unit,
+    touched: () => effect.touched,
+    end() {
+      for (const node of nodes) node.effects = node.effects!.filter((other) => other !== effect);
+    },
+  };
+}
 
 export const hasModel = (node: Node): boolean => node.group.model !== undefined;
 export const ids = (nodes: readonly Node[]) => mapped(nodes, (node) => node.id);

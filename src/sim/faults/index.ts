@@ -21,7 +21,6 @@ import type { Active, FaultWord, When } from './fault.js';
 import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
-import { respond } from './respond.js';
 import { restart } from './restart.js';
 import type { Scope } from './simpler/selectors.js';
 import { slow } from './slow.js';
@@ -50,7 +49,6 @@ const BUILT_IN = [
   pause,
   slow,
   fail,
-  respond,
   delay,
   degrade,
   clock,

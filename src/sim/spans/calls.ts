@@ -2,7 +2,6 @@
 
 import { put } from '../../kernel/collect.js';
 import type { Edge } from '../calls/edge.js';
-import { TIMEOUT } from '../calls/engine.js';
 import type { CallObserver } from '../calls/observer.js';
 import type { Answer, Attempt, Operation } from '../calls/operation.js';
 import type { Node } from '../world/node.js';
@@ -245,5 +244,5 @@ function sentOver(record: EdgeRecord, open: Open): void {
 function outcomeAtCaller(answer: Answer | undefined): Outcome {
   if (answer === undefined) return 'cancelled';
   const outcome = outcomeOf(answer);
-  return outcome === 'failed' && answer.from === undefined && answer.error === TIMEOUT ? 'timeout' : outcome;
+  return outcome === 'failed' && answer.from === undefined && answer.code === 'timeout' ? 'timeout' : outcome;
 }

@@ -1,6 +1,8 @@
 /** Follows requests at the nodes that handle them, from arrival to answer. */
+
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import { enqueues } from '../../model/extensions.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
@@ -136,8 +138,7 @@ export class Visits implements RequestObserver {
     const pending = this.pending.get(id) ?? this.expect(id, undefined);
     const way = pending.attempt?.children.at(-1);
     if (way?.kind === 'step' && isOpen(way)) way.end(now);
-    const broker = node.group.model?.broker;
-    const isQueue = broker !== undefined && broker.publishes === undefined;
+    const isQueue = enqueues.of(node.group.model) === true;
     const visit = new Span('visit', f, node, isQueue ? group.confirm : group.work, now, pending.attempt);
     pending.visits = pending.visits.length === 0 ? [visit] : [...pending.visits, visit];
     addValue(group.arriving, now, 1);

@@ -3,7 +3,7 @@ import { fail, ok } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
-import { type Ask, CACHED_NULL, READS } from '../../model/message.js';
+import { type Ask, READS } from '../../model/message.js';
 import type { Callee as Nodes } from '../../model/policy.js';
 import type { Process } from '../../model/process.js';
 import { type Groups, namesOf } from '../declared-groups.js';
@@ -41,5 +41,5 @@ export function* callFor(execution: Execution, nodes: Nodes, f: string | undefin
   if (!reads) execution.changed = true;
   const result = yield* caller.call(nodes, ask);
   if (!result.ok && result.status !== 'unknown') execution.changed = changed;
-  recordResult(execution, !result.ok && result.error === CACHED_NULL ? KNOWN_NULL : result, reads);
+  recordResult(execution, !result.ok && result.code === 'known-null' ? KNOWN_NULL : result, reads);
 }

@@ -33,7 +33,7 @@ export function recordResult(execution: Execution, result: CallResult, reads: bo
   if (result.degraded) execution.degraded = true;
 }
 
-/** The result of a call to a cache that has cached the answer null. */
+/** The result of a call that was answered with the code `known-null`. */
 export const KNOWN_NULL: CallResult = { ok: true, value: null, degraded: false };
 
 /** The result of the steps so far. */
@@ -45,7 +45,7 @@ export function outcomeOf({ answer, open, last, value, degraded }: Execution): C
 export function answerOf(execution: Execution): CallResult {
   const outcome = outcomeOf(execution);
   if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;
-  return { ok: false, status: 'unknown', error: doubt(outcome.error) };
+  return { ok: false, status: 'unknown', error: doubt(outcome.error), code: outcome.code };
 }
 
 /** The process of a step that has nothing to do. */

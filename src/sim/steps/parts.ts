@@ -5,8 +5,10 @@ import { insideOf, wordOf } from './words.js';
 
 const SAME: OtherParts = { steps: (inside) => inside, group: (name) => name, time: (time) => time };
 
-export const changed = (step: Step, other: Partial<OtherParts>): Step =>
-  wordOf(step).withParts?.(step, { ...SAME, ...other }) ?? step;
+export function changed(step: Step, other: Partial<OtherParts>): Step {
+  const result: Step = wordOf(step).withParts?.(step, { ...SAME, ...other }) ?? step;
+  return step.word === undefined ? result : { ...result, word: step.word };
+}
 
 /** These steps and all nested ones. */
 export function* allSteps(steps: readonly Step[]): Iterable<Step> {

@@ -8,7 +8,7 @@ import { compute } from './compute.js';
 import { ifFailed } from './if.js';
 import type { Phrase, Step } from './step.js';
 import { wait } from './wait.js';
-import { inOrderOf, STEPS, wordOf } from './words.js';
+import { type AnyStep, inOrderOf, STEPS, wordOf } from './words.js';
 
 const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')}`;
 
@@ -49,13 +49,14 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
   if (node.kind === 'map' && node.entries.length !== 1) return wrong('one step for each dash');
   const [entry] = node.kind === 'map' ? node.entries : [];
   const written = entry?.key ?? (node.kind === 'scalar' ? node.text : '');
-  const word = STEPS.findLast(({ name }) => written === name || written.startsWith(`${name} `));
+  const words = [...STEPS, ...((context.words.step ?? []) as readonly AnyStep[])];
+  const word = words.findLast(({ name }) => written === name || written.startsWith(`${name} `));
   const begins: Node = {
     ...{ kind: 'scalar', value: written, text: written, exact: true },
     offset: entry?.keyOffset ?? node.offset,
   };
   if (word === undefined) {
-    const hint = meant(written);
+    const hint = meant(written, words);
     context.report(begins, path, {
       expected: EXPECTED,
       received: written === '' ? 'nothing' : received(begins),
@@ -84,7 +85,8 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     steps: (inside, at) => readSteps(context, inside, at, groups),
     size: (steps) => sizeOf(steps, groups),
   };
-  const step: Step | undefined = word.read(phrase);
+  const data: Step | undefined = word.read(phrase);
+  const step = data === undefined || STEPS.includes(word) ? data : { ...data, word };
   if (step !== undefined) context.remember(step, begins.offset, path);
   return step;
 }
@@ -97,8 +99,8 @@ function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
   return sizes.reduce((sum, each) => (sum === undefined || each === undefined ? undefined : sum + each), 0);
 }
 
-function meant(written: string): string | undefined {
-  const names = STEPS.map(({ name }) => name);
+function meant(written: string, words: readonly AnyStep[]): string | undefined {
+  const names = words.map(({ name }) => name);
   const [one = '', two = ''] = written.split(' ');
   return didYouMean(`${one} ${two}`, names) ?? didYouMean(one, names);
 }

@@ -20,6 +20,8 @@ import type { Groups } from '../declared-groups.js';
 /** Data of a step; each word adds its own fields. */
 export interface Step {
   readonly kind: string;
+  /** The definition of a step that belongs to a family. The parser adds it. */
+  readonly word?: Word;
 }
 
 /** A node group, and the operation that it is called for. */

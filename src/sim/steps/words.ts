@@ -8,8 +8,6 @@ import { compute } from './compute.js';
 import { crash } from './crash.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
-import { ifFirstDelivery, ifRedelivered } from './if-delivery.js';
-import { publish } from './publish.js';
 import { repeat } from './repeat.js';
 import type { Inside, Step, StepWord } from './step.js';
 import { first, together } from './together.js';
@@ -24,12 +22,9 @@ export const STEPS: readonly AnyStep[] = [
   wait,
   call,
   callEvery,
-  publish,
   ifFailed,
   ifNo,
   ifMissing,
-  ifRedelivered,
-  ifFirstDelivery,
   together,
   first,
   byChance,
@@ -59,7 +54,8 @@ const inOrder: StepWord<InOrder> = {
   compile: ({ steps }, node) => node.inOrder(steps),
 };
 
-export function wordOf({ kind }: Step): AnyStep {
+export function wordOf({ kind, word: own }: Step): AnyStep {
+  if (own !== undefined) return own as AnyStep;
   const word = kind === inOrder.name ? inOrder : STEPS.find(({ name }) => name === kind);
   invariant(word !== undefined, `${kind} is a step`);
   return word;

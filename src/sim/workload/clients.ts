@@ -5,10 +5,11 @@
  * intended arrival. `src/sim/calls` implements policies.
  */
 
-import { isAbort, type Told } from '../../analysis/history/history.js';
+import type { Told } from '../../analysis/history/history.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
 import { mapped } from '../../kernel/collect.js';
+import { isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -203,25 +204,25 @@ class Driver {
 
   private onAnswer(answer: Answer, { question, doubt }: Operation): void {
     const { ask, of: session, client, recorded, ordinal, transaction } = question as PendingOperation;
-    const { status, value, error, from, tokens, degraded } = answer;
+    const { status, value, error, code, from, tokens, degraded } = answer;
     const { world } = this;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     let outcome: Told = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
-    if (transaction !== undefined && status === 'no' && isAbort(error)) {
+    if (transaction !== undefined && status === 'no' && isAbort(code)) {
       // An earlier attempt may have committed.
       outcome = doubt === undefined ? 'fail' : 'info';
-      if (outcome === 'fail' && this.restart(question as PendingOperation, node, error)) return;
+      if (outcome === 'fail' && this.restart(question as PendingOperation, node, answer)) return;
     }
     this.underWay--;
     if (ordinal < this.awaitedBelow) this.awaited();
-    this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error);
+    this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(ask, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
     this.finish(client, session, outcome !== 'info' && outcome !== 'degraded');
   }
 
   /** Schedules the restart of an aborted transaction, if the policy allows one. */
-  private restart(aborted: PendingOperation, node: string | undefined, error: string): boolean {
+  private restart(aborted: PendingOperation, node: string | undefined, { error, code }: Answer): boolean {
     const {
       recorder,
       world: { kernel, callers },
@@ -230,7 +231,7 @@ class Driver {
     const [transactions, transaction, edge] = [this.transactions!, aborted.transaction!, this.edges[client]!];
     const at = transactions.restartAt(transaction, kernel.now);
     if (at === undefined) return false;
-    recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error);
+    recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error, code);
     // It is invoked before the pause, so that it counts if the run ends meanwhile.
     const ask = transactions.ask(transaction);
     const recorded = recorder.invoke(

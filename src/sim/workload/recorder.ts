@@ -10,6 +10,7 @@ import type { Observed } from '../../analysis/metrics/metrics.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { objectList } from '../../kernel/collect.js';
 import type { Digest } from '../../kernel/digest.js';
+import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Ask } from '../../model/message.js';
@@ -25,6 +26,7 @@ export interface Recorder {
     now: Instant,
     node: string | undefined,
     error: string | undefined,
+    code?: ErrorCode,
   ): void;
   /** The run is over: operations in progress stay open. */
   end(now: Instant): void;
@@ -73,7 +75,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       });
       return id;
     },
-    complete(id, told, value, now, node, error) {
+    complete(id, told, value, now, node, error, code) {
       const operation = operations[id]!;
       const outcome = outcomeOf(told);
       operation.outcome = outcome;
@@ -86,6 +88,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       positions.next++;
       operation.node = node;
       if (error !== undefined) operation.error = error;
+      if (code !== undefined) operation.code = code;
       digestAnswer(digest, told, value);
     },
     end() {}, // operations without a completion stay open
@@ -135,6 +138,7 @@ export class PassingRecorder implements Recorder {
     now: Instant,
     node: string | undefined,
     error: string | undefined,
+    code?: ErrorCode,
   ): void {
     digestAnswer(this.digest, told, value);
     this.positions.next++;
@@ -143,7 +147,7 @@ export class PassingRecorder implements Recorder {
     place.nextFree = this.free;
     this.free = place;
     if (told === 'ok') this.watch.ok(place.f, place.intendedAt, now);
-    else this.watch.other(observed(place, told, now, node, error), now);
+    else this.watch.other(observed(place, told, now, node, error, code), now);
   }
 
   end(now: Instant): void {
@@ -175,6 +179,7 @@ function observed(
   completedAt?: Instant,
   node?: string,
   error?: string,
+  code?: ErrorCode,
 ): Observed {
   const no = told === 'no' || undefined;
   const degraded = told === 'degraded' || undefined;
@@ -186,6 +191,7 @@ function observed(
     degraded,
     restarted,
     error,
+    code,
     node,
     invokedAt,
     intendedAt,

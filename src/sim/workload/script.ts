@@ -8,6 +8,7 @@
 import type { Told } from '../../analysis/history/history.js';
 import { STATEMENT } from '../../analysis/history/transaction.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
+import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Ask } from '../../model/message.js';
@@ -177,26 +178,26 @@ export class ScriptedClients implements Clients {
       const recorded = this.recorder.invoke(this.allocate(), { f: TXN, value: [] }, kernel.now, kernel.now);
       this.steps.set(recorded, []);
       this.names.set(recorded, this.lines[number]!.connection);
-      const { status, value, error } = yield { f: 'begin' };
+      const { status, value, error, code } = yield { f: 'begin' };
       connection.open = { id: value, recorded, hasEnded: false };
-      return status === 'ok' ? 'done' : this.end(connection.open, 'fail', error);
+      return status === 'ok' ? 'done' : this.end(connection.open, 'fail', error, code);
     }
     const open = connection.open!;
     const { id } = open;
     if (statement.verb === 'commit' || statement.verb === 'rollback') {
       connection.open = undefined;
       if (open.hasEnded) return SKIPPED;
-      const { status, error } = yield { f: statement.verb, value: { id } };
+      const { status, error, code } = yield { f: statement.verb, value: { id } };
       return statement.verb === 'rollback'
         ? this.end(open, 'no', undefined)
-        : this.end(open, status === 'ok' ? 'ok' : status === 'unknown' ? 'info' : 'fail', error);
+        : this.end(open, status === 'ok' ? 'ok' : status === 'unknown' ? 'info' : 'fail', error, code);
     }
     if (open.hasEnded) return SKIPPED;
     const query = runQuery(statement, number, this.ids, this.steps.get(open.recorded)!);
     let next = query.next();
     while (next.done !== true) {
-      const { status, value, error } = yield { f: 'execute', value: { id, ops: [next.value] } };
-      if (status !== 'ok') return this.end(open, 'fail', error);
+      const { status, value, error, code } = yield { f: 'execute', value: { id, ops: [next.value] } };
+      if (status !== 'ok') return this.end(open, 'fail', error, code);
       next = query.next((value as readonly Access[])[0]![2]);
     }
     if (next.value !== DUPLICATE) return next.value;
@@ -205,9 +206,14 @@ export class ScriptedClients implements Clients {
   }
 
   /** Records the end of a transaction, and returns the effect of its last statement. */
-  private end(open: NonNullable<Connection['open']>, told: Told, error: string | undefined): string {
+  private end(
+    open: NonNullable<Connection['open']>,
+    told: Told,
+    error: string | undefined,
+    code?: ErrorCode,
+  ): string {
     open.hasEnded = true;
-    this.recorder.complete(open.recorded, told, null, this.world.kernel.now, undefined, error);
+    this.recorder.complete(open.recorded, told, null, this.world.kernel.now, undefined, error, code);
     return error === undefined ? 'done' : `ERROR: ${error}`;
   }
 }

@@ -134,11 +134,11 @@ export class Callers {
   private passOn(answer: Answer, { edge, question }: Operation): void {
     const node = this.world.nodes[edge.asker]!;
     const request = question.ask as Request;
-    const { status, value, error, degraded, failure, http } = answer;
+    const { status, value, error, degraded, failure, meta, code } = answer;
     // The connection to this node is intact, whatever happened to the next one.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
     this.keepTokens(request, answer);
-    const details = isPassed ? { failure, http } : http && { http };
+    const details = isPassed ? { failure, meta, code } : (meta ?? code) && { meta, code };
     this.answer(node, request, status, value, error, undefined, degraded, details);
   }
 
@@ -157,7 +157,7 @@ export class Callers {
     error?: string,
     token?: Json,
     degraded?: true,
-    where?: Pick<Reply, 'to' | 'news' | 'failure' | 'http'>,
+    where?: Pick<Reply, 'to' | 'news' | 'failure' | 'meta' | 'code'>,
   ): void {
     const { id, twice } = request;
     let tokens: Tokens | undefined;
@@ -184,14 +184,15 @@ export class Callers {
       news: where?.news,
     };
     if (where?.failure !== undefined) Object.assign(reply, { failure: where.failure });
-    if (where?.http !== undefined) Object.assign(reply, { http: where.http });
+    if (where?.meta !== undefined) Object.assign(reply, { meta: where.meta });
+    if (where?.code !== undefined) Object.assign(reply, { code: where.code });
     this.world.send(node.id, request.from, reply);
   }
 
   /** The request as a handler receives it, with its deadline on this node's clock. */
   received(node: Node, request: Request): Request {
     this.world.spans?.requests.received(node, request);
-    this.world.deliveries?.received(node, request);
+    this.world.observers?.received(node, request);
     const { left } = request;
     if (left === undefined) return request;
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
@@ -224,7 +225,8 @@ export class Callers {
   /** Answers a request without a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, { id, from, twice }: Request, error: string, failure: Failure): void {
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
-    const refusal = { kind: 'reply', from: node.id, id, status, value: null, error, twice, failure };
+    const code = failure.kind === 'refused' ? 'refused' : undefined;
+    const refusal = { kind: 'reply', from: node.id, id, status, value: null, error, twice, failure, code };
     this.world.send(node.id, from, refusal);
   }
 

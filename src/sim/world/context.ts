@@ -4,7 +4,6 @@
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
 
-import { ABORTED } from '../../analysis/history/history.js';
 import { reportVersion } from '../../analysis/history/version-order.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
@@ -18,7 +17,7 @@ import type {
   Ticket,
   WorkOptions,
 } from '../../model/context.js';
-import type { InjectedResponse } from '../../model/http.js';
+import type { Channel, FaultEffect } from '../../model/extensions.js';
 import type {
   Ask,
   CallResult,
@@ -32,7 +31,6 @@ import type {
 } from '../../model/message.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process } from '../../model/process.js';
-import type { SagaEvent } from '../../model/saga.js';
 import { drawFrom } from '../calls/identity.js';
 import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
@@ -75,6 +73,10 @@ export class NodeContext implements Context<any> {
     return this.world.nodes[node]?.name ?? `node ${node}`;
   }
 
+  groupName(node: NodeId): string {
+    return this.world.nodes[node]!.group.name;
+  }
+
   send(to: NodeId, message: Message): void {
     this.world.send(this.self, to, signed(message, this.self));
   }
@@ -112,8 +114,8 @@ export class NodeContext implements Context<any> {
     this.reply(request, 'no', null, why);
   }
 
-  abort(request: Request, why: string): void {
-    this.no(request, ABORTED + why);
+  abort(request: Request, why: string, code: 'aborted' | 'deadlock' = 'aborted'): void {
+    this.answer(request, { ok: false, status: 'no', error: `aborted: ${why}`, code });
   }
 
   fail(request: Request, error: string, failure?: Failure): void {
@@ -147,8 +149,9 @@ export class NodeContext implements Context<any> {
 
   answer(request: Request, result: Relayed): void {
     const { callers } = this.world;
-    const { failure, http } = result;
-    const details = (failure ?? http) && { failure, http };
+    const { failure, meta } = result;
+    const code = result.ok ? undefined : result.code;
+    const details = (failure ?? meta ?? code) && { failure, meta, code };
     if (result.ok)
       callers.answer(
         this.node,
@@ -194,10 +197,10 @@ export class NodeContext implements Context<any> {
     return Math.max(0, this.node.clock.onClock(until - this.world.kernel.now));
   }
 
-  injectedResponse(): InjectedResponse | undefined {
-    const effect = this.node.responding?.at(-1);
+  fault<Value>({ name }: FaultEffect<Value>): Value | undefined {
+    const effect = this.node.effects?.findLast((each) => each.name === name);
     if (effect !== undefined) effect.touched++;
-    return effect?.response;
+    return effect?.value as Value | undefined;
   }
 
   tell(to: Callee, ask: Ask): void {
@@ -291,8 +294,8 @@ export class NodeContext implements Context<any> {
     this.world.figures.note(this.node.group.name, measure, value, options);
   }
 
-  saga(event: SagaEvent): void {
-    this.world.figures.saga(event, this.node.group.name, this.world.kernel.now);
+  emit<Event>(channel: Channel<Event>, event: Event): void {
+    this.world.observers?.emitted(this.node, channel, event);
   }
 
   sometimes(condition: string): void {
@@ -306,18 +309,6 @@ export class NodeContext implements Context<any> {
 
   waiting(id: number, what?: string): void {
     this.world.spans?.requests.waiting(this.node, id, what);
-  }
-
-  cached({ f, key = null }: Request, value: Json, age: Duration, took: Duration | null): void {
-    const { name: node, group } = this.node;
-    const order = this.world.orders.get(group.name);
-    if (order === undefined) return;
-    order.hits ??= [];
-    order.hits.push({ node, at: this.world.kernel.now, f, key, value, age, took });
-  }
-
-  dropped(id: number, why: string, subscription?: number): void {
-    this.world.deliveries?.dropped(this.node, id, why, subscription);
   }
 
   track(name: string, value: number | string): void {

@@ -1,14 +1,11 @@
-/** Records the measures of nodes and monitors, and the sagas that nodes report. */
+/** Records the measures of nodes and monitors. */
 
 import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
 import { type Windowed, windowCount } from '../../analysis/metrics/windows.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
-import type { SagaRecord } from '../../analysis/saga-record.js';
 import type { Instant } from '../../kernel/time.js';
 import type { FigureOptions } from '../../model/context.js';
 import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
-import type { SagaEvent } from '../../model/saga.js';
-import { noteSaga } from './sagas.js';
 
 interface Measure extends MeasureRecord {
   readonly values: number[];
@@ -29,12 +26,6 @@ export class Figures {
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
   private readonly bins = new Map<Measure, Map<number, Bin>>();
-  sagas: Map<string, SagaRecord> | undefined = undefined;
-
-  saga(event: SagaEvent, group: string, at: Instant): void {
-    this.sagas ??= new Map();
-    noteSaga(this.sagas, event, group, at);
-  }
 
   /** Registers measures, to report those that are never recorded. */
   declare(group: string, measures: MeasuresSpec): void {

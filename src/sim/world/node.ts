@@ -7,7 +7,6 @@
 import { invariant } from '../../kernel/invariant.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { InjectedResponse } from '../../model/http.js';
 import type { Failure, Message, NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Monitor } from '../../model/monitor.js';
@@ -79,8 +78,8 @@ export interface Node {
   delay: DelayBy | undefined;
   /** Active faults that make it fail requests. */
   readonly failing: FailBy[];
-  /** Active faults `respond`, in the order in which they began. */
-  responding?: readonly { readonly response: InjectedResponse; touched: number }[];
+  /** Effects of the faults of families, in the order in which they began; see `ctx.fault`. */
+  effects?: readonly { readonly name: string; readonly value: unknown; touched: number }[];
   pausedAt: Instant;
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];

@@ -32,11 +32,6 @@ export interface RequestObserver {
   cancelled(node: Node, id: number): void;
 }
 
-/** Follows messages through brokers. Implemented in `deliveries.ts`. */
-export interface DeliveryObserver extends Pick<RequestObserver, 'sent' | 'received'> {
-  dropped(node: Node, id: number, why: string, subscription: number | undefined): void;
-}
-
 export interface JobObserver {
   /** A job begins to wait: on arrival, or because it was preempted. */
   waits(job: Job): void;

@@ -340,10 +340,10 @@ export class Processes {
 /** The result of a call that was still in progress. */
 const UNDER_WAY: CallResult = { ok: false, status: 'unknown', error: doubt('still under way') };
 
-function resultOf({ status, value, error = status, degraded }: Answer): CallResult {
+function resultOf({ status, value, error = status, code, degraded }: Answer): CallResult {
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };
-  if (status === 'unknown') return { ok: false, status, error: doubt(error) };
-  return { ok: false, status: status === 'no' ? status : 'failed', error };
+  if (status === 'unknown') return { ok: false, status, error: doubt(error), code };
+  return { ok: false, status: status === 'no' ? status : 'failed', error, code };
 }
 
 function relayedOf(answer: Answer): Relayed {
@@ -351,6 +351,6 @@ function relayedOf(answer: Answer): Relayed {
   const kind = answer.failure?.kind;
   const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
   if (broken !== undefined) return { ...resultOf(answer), broken };
-  const { failure, http } = answer;
-  return (failure ?? http) === undefined ? resultOf(answer) : { ...resultOf(answer), failure, http };
+  const { failure, meta } = answer;
+  return (failure ?? meta) === undefined ? resultOf(answer) : { ...resultOf(answer), failure, meta };
 }

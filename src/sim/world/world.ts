@@ -22,6 +22,7 @@ import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { Connections } from './connections.js';
 import { describeEvents } from './events.js';
+import type { FamilyObservers } from './family-observers.js';
 import { Figures } from './figures.js';
 import { addNodes, type GroupOptions } from './groups.js';
 import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
@@ -30,7 +31,7 @@ import { fails, start } from './lifecycle.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
-import type { DeliveryObserver, Observer } from './observer.js';
+import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
 import { processPort } from './process-port.js';
 import { Processes } from './processes.js';
@@ -59,7 +60,7 @@ export class World {
   private readonly byOperation: boolean;
   readonly trace: Trace | undefined;
   readonly spans: Observer | undefined;
-  deliveries: DeliveryObserver | undefined = undefined;
+  observers: FamilyObservers | undefined = undefined;
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
@@ -216,7 +217,7 @@ export class World {
     if (this.nodes[to] === undefined)
       throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
     this.spans?.requests.sent(from, to, message);
-    this.deliveries?.sent(from, to, message);
+    this.observers?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
     if (this.connections?.send(from, to, message) === true) return;
     const { kernel } = this;

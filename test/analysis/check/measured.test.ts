@@ -5,9 +5,9 @@ import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { poolExpectation } from '../../../src/experiment/aggregate/pool.js';
 import { createTails } from '../../../src/experiment/aggregate/tails.js';
 import { ANY_LENGTH } from '../../../src/experiment/steadiness.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { judgeMeasured, type Measured } from '../../../src/scenario/expectations/measured.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 import { MS, S, scenario } from '../../support/scenario.js';
 
 const judgeValues = (

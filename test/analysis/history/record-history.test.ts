@@ -7,8 +7,8 @@ import { readJsonlHistory } from '../../../src/analysis/history/jsonl.js';
 import { pairOperations } from '../../../src/analysis/history/pair.js';
 import { historyEdn, historyJsonl, recordEvents } from '../../../src/analysis/history/record-history.js';
 import { simulate } from '../../../src/experiment/simulate.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 
 const models = new Map<string, AnyModel>([[raft.name, raft]]);
 const text = `

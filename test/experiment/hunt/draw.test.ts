@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
 import { drawScenario } from '../../../src/experiment/hunt/draw.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import type { Fault } from '../../../src/sim/faults/index.js';

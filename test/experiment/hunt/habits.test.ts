@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
 import { habitsOf } from '../../../src/experiment/hunt/habits.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 
 test('the trial run of a hunt sees that Raft syncs its disk, reads its clock and sends to its peers', () => {
   const models = new Map<string, AnyModel>([[raft.name, raft]]);

@@ -10,7 +10,7 @@ import {
 } from '../../../src/experiment/hunt/simpler/measure.js';
 import type { Simpler } from '../../../src/experiment/hunt/simpler/step.js';
 import { PASSES, simplerPlans } from '../../../src/experiment/hunt/simpler.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
 import { ownTimes } from '../../../src/experiment/hunt/own-times.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { type AnyModel, duration, flag, type NodeId, nodes, type Request } from '../../../src/model/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 import { effort } from '../../support/effort.js';
 import type { Ctx } from '../../support/world.js';
 

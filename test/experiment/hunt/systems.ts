@@ -3,7 +3,7 @@
 import { readableOf } from '../../../src/experiment/hunt/draw/values.js';
 import { type Cases, createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
 import { variations } from '../../../src/experiment/hunt/run.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { Hunting, Scenario } from '../../../src/scenario/scenario.js';
 import type { Setting } from '../../../src/scenario/settings.js';
 import { models } from '../../support/small-scenario.js';
@@ -26,7 +26,12 @@ export function casesOf(text: string, settings: readonly Setting[] = []): Cases 
   const { hunting } = read(text, settings);
   const variants = variations(hunting.vary, settings).map((each) => read(text, each).scenario);
   const source = { file: 'x.yaml', sources: () => [['x.yaml', text]] as const };
-  return createCases(variants, hunting, models, readableOf(source, hunting.vary, settings, {}));
+  return createCases(
+    variants,
+    hunting,
+    models,
+    readableOf(source, hunting.vary, settings, variants[0]!.families),
+  );
 }
 
 export const drawn = (cases: Cases, seeds: number): readonly Scenario[] =>

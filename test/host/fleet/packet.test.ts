@@ -11,7 +11,7 @@ import { models, scenarioOf } from '../../support/small-scenario.js';
 
 const options: RunOptions = { queue: 'fast', shuffleTies: false };
 const scenario = scenarioOf('queueing/hockey-stick.yaml', { duration: '10s', warmUp: '1s' });
-const modules = { own: [], words: [], texts: {} };
+const modules = { own: [], plugins: [], texts: {} };
 
 test('outcomes come back as they were, Maps, typed arrays and infinities included', () => {
   const outcomes = ['1', '2'].map((seed) => runJob({ scenario, models }, seed, options));
@@ -46,11 +46,11 @@ test('modules outside of their folder are refused', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-modules-'));
   const path = join(folder, 'a.js');
   writeFileSync(path, 'export const a = 1;');
-  const packed = await packModules({ own: [{ path: './a.js', url: pathToFileURL(path).href }], words: [] });
+  const packed = await packModules({ own: [{ path: './a.js', url: pathToFileURL(path).href }], plugins: [] });
   rmSync(folder, { recursive: true });
   expect(packed).toEqual({
     own: [{ path: './a.js', file: 'a.js' }],
-    words: [],
+    plugins: [],
     texts: { 'a.js': 'export const a = 1;' },
   });
   const there = createModuleFolder();

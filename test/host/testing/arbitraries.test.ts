@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { parseScenario } from '../../../src/host/builtin.js';
 import {
   faultPlans,
   type Loaded,
@@ -10,7 +11,6 @@ import {
   scenarios,
   workloads,
 } from '../../../src/host/testing/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import type { Fault } from '../../../src/sim/faults/index.js';

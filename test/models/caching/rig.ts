@@ -1,7 +1,7 @@
 /** Small systems with a cache, whose clients ask for one key at given instants. */
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 
 export type Place = 'server' | 'program' | 'aside';

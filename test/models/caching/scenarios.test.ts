@@ -1,8 +1,10 @@
 /** The scenarios and the guide show what they say. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { cacheData } from '../../../models/caching/plugin/cache-data.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { models, pointOf, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -17,7 +19,7 @@ test('a cold restart is not recovered from, and the figures over time show it', 
     { runs: 1 },
   );
   expect(point.judged[0]!.finding).toBe('violated');
-  const { windows, store, storeServers } = point.cacheOverTime!;
+  const { windows, store, storeServers } = cacheData.in(point)!;
   const stateAt = (time: number) => {
     const { hits, reads, atStore, answered } = windows.find(({ time_s }) => time_s === time)!;
     return [hits / reads > 0.9, atStore! < storeServers!, answered === 1];

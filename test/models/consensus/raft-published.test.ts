@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
 import { type Models, simulate } from '../../../src/experiment/simulate.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 
 const models: Models = new Map<string, AnyModel>([[raft.name, raft]]);
 

@@ -5,8 +5,8 @@ import { raft } from '../../../models/consensus/raft.js';
 import { admin } from '../../../models/kit/raft/testing.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { simulate } from '../../../src/experiment/simulate.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { type AnyModel, conditionsOf } from '../../../src/model/model.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 import { chaosRecord } from './raft-chaos.js';
 import { app, ask, defaults, models, node, raftGroup, S, scenario } from './raft-scenarios.js';
 

@@ -1,14 +1,18 @@
 /** Claims about deliveries in simulated runs, each with a case that violates it, and the chart's figures. */
+
 import { describe, expect, test } from 'vitest';
-import { flowsAbout } from '../../../src/analysis/check/delivery/run.js';
+import { backlogData } from '../../../models/messaging/plugin/backlog-data.js';
+import { flowsAbout } from '../../../models/messaging/plugin/check-delivery.js';
+import type { DeliveryClaim, Lag } from '../../../models/messaging/plugin/expectations.js';
+import { flowEvents } from '../../../models/messaging/plugin/flow-history.js';
+import { deliveries } from '../../../models/messaging/plugin/observer.js';
 import { checkTallyHistory } from '../../../src/analysis/check/tallies/from-text.js';
-import { flowEvents } from '../../../src/analysis/history/flow-history.js';
 import { readJsonlHistory, writeJsonlHistory } from '../../../src/analysis/history/jsonl.js';
+import { resultOf } from '../../../src/analysis/observed.js';
 import { worst } from '../../../src/analysis/verdict.js';
-import { backlogRows } from '../../../src/experiment/detail/backlog.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import type { DeliveryClaim, Lag } from '../../../src/scenario/expectations/delivery.js';
+import { claimOf } from '../../../src/scenario/expectations/index.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -48,7 +52,7 @@ const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 function told(file: string, claim: string, settings: Settings): string {
   const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([claim]), judge: '[]' });
   const { verdict, reason, observed, judged } = runOne(scenario, models, '1').summary.judgements[0]!;
-  const asked = scenario.expect[0] as DeliveryClaim | Lag;
+  const asked = (claimOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryClaim | Lag;
   if ('group' in asked && /^[\w-]+\(\w+\)( < \S+)?$/.test(claim) && judged > 0) {
     const { record } = simulate(scenario, models, { seed: '1' });
     const verdicts = flowsAbout(asked, record).map((flow) => {
@@ -142,7 +146,7 @@ test('messages are followed only on demand, and that does not change the run', (
   const run = (report: string) =>
     simulate(scenarioOf(FILE, { ...SMALL, ...OUTAGE, expect: '[]', report }), models, { seed: '1' }).record;
   const [plain, followed] = [run('[ throughput ]'), run('[ backlog ]')];
-  expect([plain.flows, followed.flows?.length]).toEqual([undefined, 1]);
+  expect([plain.observed.size, resultOf(followed, deliveries).length]).toEqual([0, 1]);
   expect(followed.digest).toBe(plain.digest);
 });
 
@@ -150,7 +154,7 @@ describe('the fluid model', () => {
   const rowsOf = (settings: Settings) => {
     const faults = '[ { at: 1s, for: 5s, crash: billing } ]';
     const scenario = scenarioOf(FILE, { ...SMALL, duration: '40s', faults, ...settings });
-    return backlogRows(scenario, simulate(scenario, models, { seed: '1' }).record);
+    return backlogData.detail!({ scenario, record: simulate(scenario, models, { seed: '1' }).record })!;
   };
 
   test.each(['1', '2'])(

@@ -2,7 +2,7 @@
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { seedsOf } from '../../../src/experiment/simulate.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 
 export interface HotKeysOptions {

@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import { simulate } from '../../../src/experiment/simulate.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 import { birthDeath, expectation } from './markov.js';
 import { misfits } from './simulated.js';
 

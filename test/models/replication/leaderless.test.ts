@@ -11,7 +11,7 @@ import {
 import { hashOf, preference } from '../../../models/replication/leaderless/ring.js';
 import { merge, sameVersions, type Version } from '../../../models/replication/leaderless/versions.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 
 interface Parts {

@@ -1,6 +1,6 @@
 /** The load balancer without `like`: algorithms, levels, connections, health, queues and retries. */
 import { describe, expect, test } from 'vitest';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { models } from '../../support/small-scenario.js';
 import {

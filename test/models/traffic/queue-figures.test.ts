@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exampleStation } from '../../../models/index.js';
+import { station as exampleStation } from '../../../models/examples/station.js';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
 import { OWN_QUEUE, type Request } from '../../../src/model/index.js';
 import { parsed, resultOf } from '../../experiment/queues.js';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { caseOf } from '../../sim/calls/behind.js';
 import { run, server } from '../../sim/calls/running.js';
 import { effort } from '../../support/effort.js';

@@ -1,5 +1,7 @@
 /** Sagas: their course, their claims with negative controls, and what their scenarios say. */
+
 import { describe, expect, test } from 'vitest';
+import { sagasOf } from '../../../models/transactions/plugin/sagas.js';
 import { judged, parsed } from '../../support/judged.js';
 import { MS, S } from '../../support/scenario.js';
 import { pointOf, type Settings, textOf } from '../../support/small-scenario.js';
@@ -17,7 +19,7 @@ expect: [every-saga-ends(orders), money-is-kept(ledger)]`;
 
 function shop(settings: Settings) {
   const run = judged(SHOP, settings);
-  const { effects } = run.record.sagas![0]!;
+  const { effects } = sagasOf(run.record)[0]!;
   const course = effects.map(({ group, net }) => `${net > 0 ? '+' : '-'}${group}`).join(' ');
   return { ...run, course, order: run.record.clients[0]!.operations[0]! };
 }
@@ -76,7 +78,7 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
       'clients.app.timeout': '30ms',
       'clients.app.attempts': '9',
     });
-    expect([record.sagas!.length, order.outcome]).toEqual([1, 'ok']);
+    expect([sagasOf(record).length, order.outcome]).toEqual([1, 'ok']);
   });
 
   test('a slow sync that outlasts its fault is no violation', () => {

@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { charts as allCharts, chartNames, chooseCharts } from '../../../reports/charts/index.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
+import { charts as allCharts, chartNames, chooseCharts } from '../../support/charts.js';
 import { charts } from '../pages/fixture-charts.js';
 import { severalClients, smallRun } from '../pages/fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from '../pages/fixtures.js';

@@ -1,8 +1,8 @@
 /** The charts of messages, from a short run with a broker. */
 import { expect, test } from 'vitest';
-import { charts } from '../../../reports/charts/index.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { charts } from '../../support/charts.js';
 import { once } from '../../support/once.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 import { deepFreeze, texts, vegaLite } from './contract.js';

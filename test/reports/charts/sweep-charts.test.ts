@@ -1,17 +1,17 @@
 /** Charts of sweeps: specifications, edge cases, and the words of their titles. */
 
 import { expect, test } from 'vitest';
+import { moves } from '../../../models/partitioning/plugin/moves.js';
+import { tVisibility } from '../../../models/replication/plugin/t-visibility.js';
+import { settingsOf } from '../../../models/replication/plugin/visibility.js';
 import { guarantees } from '../../../reports/charts/guarantees.js';
 import { heatMap } from '../../../reports/charts/heat-map.js';
-import { sweepCharts } from '../../../reports/charts/index.js';
 import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
 import { latencyByVariant } from '../../../reports/charts/latency-by-variant.js';
-import { moves } from '../../../reports/charts/moves.js';
 import { scalability } from '../../../reports/charts/scalability.js';
-import { tVisibility } from '../../../reports/charts/t-visibility.js';
-import { settingsOf } from '../../../reports/charts/visibility.js';
 import type { Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
+import { sweepCharts } from '../../support/charts.js';
 import { coldCache } from '../pages/fixture-cache.js';
 import { guaranteesSweep, judgedSweep } from '../pages/fixture-judged.js';
 import { changes } from '../pages/fixture-moves.js';

@@ -10,14 +10,8 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import {
-  type Report,
-  renderComparison,
-  renderHunt,
-  renderReport,
-  renderSizing,
-  renderSweep,
-} from '../../../reports/pages/index.js';
+import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
+import { renderReport, renderSweep } from '../../../src/host/builtin.js';
 import { ARGUMENTS, executablePath } from '../../support/chromium.js';
 import { effort } from '../../support/effort.js';
 import { comparison, sizing } from './fixture-decisions.js';

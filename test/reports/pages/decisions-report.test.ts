@@ -1,14 +1,9 @@
 /** Whole reports of sweeps, comparisons and sizings: their files, their bytes, and what they say. */
 import { expect, test } from 'vitest';
-import {
-  type Report,
-  renderComparison,
-  renderReport,
-  renderSizing,
-  renderSweep,
-} from '../../../reports/pages/index.js';
+import { type Report, renderComparison, renderSizing } from '../../../reports/pages/index.js';
 import { columnsOf } from '../../../src/analysis/results/definition.js';
 import { row } from '../../../src/analysis/results/result.js';
+import { renderReport, renderSweep } from '../../../src/host/builtin.js';
 import {
   comparison,
   refusingCompared,

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
 import { summary } from '../../../reports/pages/run-page.js';
-import { sweepSummary } from '../../../reports/pages/sweep-page.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../../src/analysis/results/sweep.js';
+import { sweepSummary } from '../../../src/host/builtin.js';
 import { effort } from '../../support/effort.js';
 import { comparison, sizing, sizingWithoutAnswer, tooFewCompared } from './fixture-decisions.js';
 import { guaranteesSweep } from './fixture-judged.js';

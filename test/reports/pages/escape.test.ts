@@ -1,17 +1,11 @@
 /** Names and values out of a scenario are text, in every file, whatever they look like. */
 import { expect, test } from 'vitest';
 import { escapeHtml } from '../../../reports/pages/html.js';
-import {
-  type Report,
-  renderComparison,
-  renderHunt,
-  renderReport,
-  renderSizing,
-  renderSweep,
-} from '../../../reports/pages/index.js';
+import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
 import { escapeMarkdown } from '../../../reports/pages/markdown.js';
 import { addressOf } from '../../../reports/pages/page.js';
 import { printable } from '../../../reports/pages/printable.js';
+import { renderReport, renderSweep } from '../../../src/host/builtin.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { smallRun } from './fixture-edges.js';
 import { failingHunt } from './fixture-hunts.js';

@@ -1,5 +1,5 @@
 /** A cache that is cold in its second second. */
-import type { CacheOverTime } from '../../../src/analysis/results/cache.js';
+import type { CacheOverTime } from '../../../models/caching/plugin/cache-definition.js';
 
 export const coldCache = (): CacheOverTime => ({
   cache: 'cache',

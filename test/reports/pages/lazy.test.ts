@@ -1,6 +1,6 @@
 /** Vega is loaded by rendering and by nothing else. */
 import { expect, test, vi } from 'vitest';
-import { renderReport } from '../../../reports/pages/index.js';
+import { renderReport } from '../../../src/host/builtin.js';
 import { smallRun } from './fixture-edges.js';
 import { emptyRun } from './fixtures.js';
 

@@ -1,6 +1,7 @@
 /** A whole report: its files, its bytes, its size, and what it says. */
 import { beforeAll, expect, test } from 'vitest';
-import { type Report, renderReport } from '../../../reports/pages/index.js';
+import type { Report } from '../../../reports/pages/index.js';
+import { renderReport } from '../../../src/host/builtin.js';
 import { smallRun } from './fixture-edges.js';
 import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 

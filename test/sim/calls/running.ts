@@ -2,8 +2,8 @@
 import { builtinModels } from '../../../models/index.js';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import { simulate } from '../../../src/experiment/simulate.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel, Request } from '../../../src/model/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
 import type { Figures } from '../../models/queueing/simulated.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 

@@ -2,7 +2,7 @@
 
 import type { CriticalPath, System } from '../../../src/analysis/results/system.js';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 
 export const service = (operations: unknown[], more: object = {}, params: object = {}) => ({

@@ -1,7 +1,7 @@
 /** Calls that lead in a circle, operations that nobody has, and an `if` without a call: refused, and only these. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
-import { parseScenario } from '../../../src/scenario/parse.js';
+import { parseScenario } from '../../../src/host/builtin.js';
 import { run } from '../calls/running.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));

@@ -1,5 +1,7 @@
 /** Conditions that tests should reach: counted from 0, with the faults that were active, and what befalls disks. */
+
 import { describe, expect, test } from 'vitest';
+import { respond } from '../../../models/caching/plugin/respond.js';
 import type { ConditionRecord } from '../../../src/analysis/run-record.js';
 import type { Request } from '../../../src/model/index.js';
 import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
@@ -22,7 +24,9 @@ const S = 1000 * MS;
 const one = node('db', 1);
 const two = node('db', 2);
 
-const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'>, FaultAction>> = {
+const RESPOND = { kind: 'respond', nodes: one, status: 503, headers: [], close: false, service: undefined };
+
+const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'> | 'respond', FaultAction>> = {
   partition: { kind: 'partition', shape: { kind: 'isolate', of: one } },
   hold: { kind: 'hold', shape: { kind: 'isolate', of: one } },
   'hold-next': { kind: 'hold-next', nodes: one },
@@ -31,7 +35,7 @@ const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'>, FaultAction>
   restart: { kind: 'restart', nodes: one },
   pause: { kind: 'pause', nodes: one },
   slow: { kind: 'slow', nodes: one, by: 2 },
-  respond: { kind: 'respond', nodes: one, status: 503, headers: [], close: false, service: undefined },
+  respond: { kind: 'own', word: respond, of: RESPOND },
   fail: { kind: 'fail', nodes: one, share: 0.5 },
   delay: { kind: 'delay', nodes: one, by: constant(MS) },
   degrade: { kind: 'degrade', nodes: one, link: { loss: 0.5 } },

@@ -3,18 +3,17 @@ import type { Instant } from '../../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../../format.js';
 import { GUARANTEE_OBJECTS } from '../../history/guarantee-names.js';
 import type { Operation } from '../../history/history.js';
-import type { CacheHit } from '../../history/version-order.js';
 import type { FaultRecord } from '../../run-record.js';
 import { overAt } from '../healing.js';
 import type { KnownOrder } from '../sessions/order.js';
 import { measureStaleness, type StaleRead } from '../staleness.js';
-import { tellCache } from './cache.js';
 
 export interface Circumstances {
   readonly object: string;
   readonly faults: readonly FaultRecord[];
   readonly order: KnownOrder | undefined;
-  readonly hits?: readonly CacheHit[];
+  /** Further sentences about the read, each after a space. */
+  readonly causesOf?: (read: StaleRead) => string;
   /** Whether the read and its staleness have been described, so that only the causes are missing. */
   readonly isTold?: boolean;
 }
@@ -23,7 +22,7 @@ export interface Circumstances {
 export function tellStalest(
   suspects: readonly Operation[],
   operations: readonly Operation[],
-  { object, faults, order, hits = [], isTold }: Circumstances,
+  { object, faults, order, causesOf = () => '', isTold }: Circumstances,
 ): string {
   if (!GUARANTEE_OBJECTS.some((known) => known === object)) return '';
   const shown = new Set(suspects);
@@ -39,10 +38,10 @@ export function tellStalest(
   const what = read.output === null ? 'nothing' : JSON.stringify(read.output);
   const fault = faultOn(read.node, faults, worst);
   if (isTold)
-    return `${fault && `The answer came from ${read.node ?? 'a node'}${fault}.`}${tellCache(worst, hits)}`.trim();
+    return `${fault && `The answer came from ${read.node ?? 'a node'}${fault}.`}${causesOf(worst)}`.trim();
   return (
     `The read of ${what.length > 40 ? `${what.slice(0, 39)}…` : what} at ${formatInstant(read.invokedAt)} was stale by ` +
-    `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.${tellCache(worst, hits)}`
+    `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.${causesOf(worst)}`
   );
 }
 

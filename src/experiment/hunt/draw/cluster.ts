@@ -3,6 +3,7 @@
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Distribution, quantile } from '../../../language/distributions/index.js';
 import type { Assumptions, Mishap } from '../../../model/model.js';
+import { claimOf } from '../../../scenario/expectations/index.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Cluster, Target } from '../../../sim/faults/drawing/cluster.js';
 import { overBy } from '../../../sim/faults/drawing/times.js';
@@ -89,10 +90,11 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
   );
-  // Delayed messages arrive after their fault has ended, hence the margin. A run that is too short keeps its faults.
-  for (const each of expect)
-    if (each.kind === 'every-saga-ends' && duration >= 1.4 * each.within) all.push(1.2 * each.within);
-  for (const each of expect) if (each.kind === 'at-least-once' && each.within) all.push(CALM * each.within);
+  for (const expectation of expect) {
+    const [word, claim] = claimOf(expectation) ?? [];
+    const calm = word?.calmAtEnd?.(claim, duration);
+    if (calm !== undefined) all.push(calm);
+  }
   if (progress !== undefined) all.push(CALM * progress);
   return all.length === 0 ? undefined : Math.max(...all);
 }

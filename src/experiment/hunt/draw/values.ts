@@ -2,22 +2,22 @@
  * Draws the values that the file varies within ranges, and parses the file again with them. Lists of values are already
  * expanded to variants.
  */
+
 import { type Choose, oneOf, spread } from '../../../kernel/choose.js';
-import type { OwnWords } from '../../../language/outside.js';
 import { parseScenario } from '../../../scenario/parse.js';
-import type { Hunting, Scenario } from '../../../scenario/scenario.js';
+import type { Family, Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
 import type { Models } from '../../simulate.js';
 
-/** A scenario file with everything needed to parse it again. Plain data except for user-defined words. */
+/** A scenario file with everything needed to parse it again. Plain data except for the families. */
 export interface Readable {
   readonly file: string;
   /** The texts of the file itself and then its data files, by path. */
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly settings: readonly Setting[];
-  readonly words: OwnWords;
+  readonly families: readonly Family[];
 }
 
 /** Maximum number of attempts to draw a valid combination. */
@@ -28,17 +28,17 @@ export function readableOf(
   source: Pick<ScenarioFile, 'file' | 'sources'>,
   vary: Hunting['vary'],
   settings: readonly Setting[],
-  words: OwnWords,
+  families: readonly Family[],
 ): Readable | undefined {
   if (vary.every(({ range }) => range === undefined)) return undefined;
-  return { file: source.file, texts: source.sources(), settings, words };
+  return { file: source.file, texts: source.sources(), settings, families };
 }
 
 /** `undefined` if no valid combination was found. */
 export function drawVariant(
   choose: (purpose: string) => Choose,
   vary: Hunting['vary'],
-  { file, texts, settings, words }: Readable,
+  { file, texts, settings, families }: Readable,
   models: Models,
 ): Scenario | undefined {
   const [[, text] = ['', '']] = texts;
@@ -48,7 +48,7 @@ export function drawVariant(
     const drawn = choices.map(({ path, values, range, choose: by }): Setting => {
       return { path, value: range === undefined ? oneOf(by, values) : textOf(range, drawNumber(by, range)) };
     });
-    const read = parseScenario(text, { file, models, words, readFile, settings: [...settings, ...drawn] });
+    const read = parseScenario(text, { file, models, families, readFile, settings: [...settings, ...drawn] });
     if (read.ok) return read.scenario;
   }
   return undefined;

@@ -1,9 +1,11 @@
 /** `foretell models`: lists the built-in models and client libraries, as text or JSON. */
-import { builtinModels } from '../../../../models/index.js';
+
+import { builtinFamilies, builtinModels } from '../../../../models/index.js';
 import { type Block, facts, paragraph } from '../../../../reports/pages/page.js';
 import { writeTerminal } from '../../../../reports/pages/terminal.js';
 import type { ModelDescription } from '../../../analysis/results/command-results.js';
 import type { AnyModel, ParamSpec } from '../../../model/index.js';
+import { wordsOf } from '../../../scenario/family.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
 import { describeLibrary, librariesText, libraryText } from '../libraries.js';
@@ -100,7 +102,10 @@ function modelText(model: AnyModel): string {
     listed(
       'Steps',
       Object.values(params).some(({ kind }) => kind === 'steps')
-        ? STEPS.map(({ name: step, about: does, example }) => [step, `${does} Example: ${example}`])
+        ? [...STEPS, ...wordsOf(builtinFamilies).step!].map(({ name: step, about: does, example }) => [
+            step,
+            `${does} Example: ${example}`,
+          ])
         : [],
     ),
   ];

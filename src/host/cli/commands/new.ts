@@ -1,12 +1,14 @@
 /** `foretell new`: writes a new scenario file. Never overwrites a file. */
+
 import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
+import { builtinModels } from '../../../../models/index.js';
 import type { AnyModel, ParamSpec } from '../../../model/index.js';
-import { TEMPLATES } from '../../../scenario/templates.js';
 import { pasteable } from '../../files/pasteable.js';
 import { writeFile } from '../../files/read-write.js';
 import { UsageError } from '../exit.js';
 import { known } from '../option-values.js';
+import { TEMPLATES } from '../templates.js';
 import { builtinModel } from './models.js';
 
 export function create(
@@ -21,7 +23,7 @@ export function create(
   const name = basename(file).replace(/\.ya?ml$/, '');
   const text =
     template === undefined
-      ? starter(name, builtinModel(model ?? 'consensus/raft'))
+      ? starter(name, model === undefined ? builtinModels[0]! : builtinModel(model))
       : TEMPLATES[known('template', template, Object.keys(TEMPLATES))]!.text(name);
   writeFile(file, text);
   process.stdout.write(pasteable(`wrote ${file}; run it with: foretell run ${file}\n`));

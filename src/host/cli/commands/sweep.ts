@@ -4,14 +4,17 @@
  * Each completed point is saved at once, so that an interrupted sweep can continue with `--resume` and gives the same
  * output.
  */
+
 import { join } from 'node:path';
 import { judgedLines, sweepLines } from '../../../../reports/pages/csv.js';
+import type { ReportOptions } from '../../../../reports/pages/index.js';
 import { sweepSummary } from '../../../../reports/pages/sweep-page.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
 import { planSweep, type SweepAsked, type SweepPlan } from '../../../experiment/sweep/plan.js';
 import { runSweep } from '../../../experiment/sweep/run.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
+import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, exitOf } from '../exit.js';
@@ -38,14 +41,22 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   // The store keeps whole points, so single outcomes need not be kept.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;
-  await keepAndPrint(result, place, () => contentsOf(result, store, options), sweepSummary, options);
+  const { families } = await loadModels(source.modelFiles([]));
+  const contents = () => contentsOf(result, store, { ...options, families });
+  await keepAndPrint(
+    result,
+    place,
+    contents,
+    (each, how) => sweepSummary(each, { ...how, families }),
+    options,
+  );
   return store.size < plan.size ? EXIT.interrupted : exitOf([result.verdict]);
 }
 
 async function contentsOf(
   result: SweepResult,
   all: Iterable<SweepPoint>,
-  options: OutputOptions,
+  options: OutputOptions & Pick<ReportOptions, 'families'>,
 ): Promise<Contents> {
   const { parameters, points } = result;
   const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));

@@ -18,7 +18,10 @@ export function figuresOf(stage: Figures['stage'], scenario: Scenario, report: R
     return { kind: 'figures', stage, report: brief(report), layout, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [
-    ...pictures(chooseCharts(report, scenario.report.length > 0 ? scenario.report : undefined), report),
+    ...pictures(
+      chooseCharts(report, scenario.report.length > 0 ? scenario.report : undefined, scenario.families),
+      report,
+    ),
     ...(result.system
       ? pictures(choose(systemCharts(variantsOfRun(report)), source, undefined), source)
       : []),

@@ -3,7 +3,8 @@
  *
  * No clock decides what is run. Complete and refined results are those of the command that they name.
  */
-import { builtinModels } from '../../../../models/index.js';
+
+import { builtinFamilies } from '../../../../models/index.js';
 import { chartNames } from '../../../../reports/charts/index.js';
 import { formatCount } from '../../../analysis/format.js';
 import { createExperiment } from '../../../experiment/experiment.js';
@@ -13,6 +14,7 @@ import { settingText } from '../../../experiment/seeds.js';
 import { seedsOf, simulate } from '../../../experiment/simulate.js';
 import { needsPilots, PILOTS, withWarmUp } from '../../../experiment/warm-up.js';
 import type { Problem } from '../../../language/problem.js';
+import { modelsOf } from '../../../scenario/family.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
@@ -21,7 +23,7 @@ import { figuresOf } from './figures.js';
 
 type Asked = Request & { readonly version: string };
 
-const MODELS = new Map(builtinModels.map((model) => [model.name, model]));
+const MODELS = modelsOf(builtinFamilies);
 const GLIMPSE_EVENTS = 5000;
 /** Refining ends after this many runs, unless the file asks for more. */
 const RUNS_MAX = 128;
@@ -39,8 +41,8 @@ export function* replies(request: Asked): Replies {
   yield { kind: 'read', problems: parsed.ok ? [] : parsed.problems.map(withFileHint) };
   if (!parsed.ok) return;
   const { scenario } = parsed;
-  if (scenario.words.length > 0)
-    return yield ended(`Refused: words from ${scenario.words.join(', ')}. ${NO_FILES}.`);
+  if (scenario.plugins.length > 0)
+    return yield ended(`Refused: the plugins ${scenario.plugins.join(', ')}. ${NO_FILES}.`);
   const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);
   if (request.fromLink && nodes > NODES_MAX) return yield tooLarge(formatCount(nodes, 'node'));
   const start = startOf(scenario);
@@ -120,7 +122,8 @@ function parse({ file, text, data }: Asked, settings: readonly Setting[]) {
     file,
     models: MODELS,
     readFile: (path) => files.get(path),
-    charts: chartNames,
+    families: builtinFamilies,
+    charts: chartNames(builtinFamilies),
     settings,
   });
 }

@@ -41,7 +41,7 @@ export const transfer: TransactionWord<Transfer> = {
 
 export const audit: TransactionWord<Audit> = {
   name: 'audit',
-  about: 'Reads all accounts, for money-is-kept.',
+  about: 'Reads all accounts, so that their total can be checked.',
   example: 'audit',
   arguments: {},
   data: () => undefined,

@@ -1,5 +1,5 @@
 /** Turns a case in the notation of recorded.txt into an ordinary scenario, and runs it. */
-import { httpOrigin } from '../../../../models/index.js';
+import { httpOrigin } from '../../../../models/caching/http-origin.js';
 import type { AnyModel } from '../../../../src/model/index.js';
 import { run } from '../../../sim/calls/running.js';
 

@@ -1,7 +1,8 @@
 /** What three nodes of RabbitMQ 3.10.8 and NATS 2.9.10 were measured to do when one is cut off and comes back. */
+
 import { describe, expect, test } from 'vitest';
 import { fateOf, firstOk } from '../../../../src/analysis/history/deliveries.js';
-import { type Experiment, experiment } from './rig.js';
+import { type Experiment, experiment, flowsOf } from './rig.js';
 
 const cut = (node: number, seconds: number) => [
   { at: '5s', for: `${seconds}s`, partition: `isolate(q/${node})` },
@@ -16,7 +17,7 @@ function cluster(given: Partial<Experiment>, seed?: string) {
     { count: 3, publish, consumers: { x: worker, y: worker, z: worker }, lasts: 60, ...given },
     seed,
   );
-  const { messages } = record.flows![0]!;
+  const { messages } = flowsOf(record)[0]!;
   const confirms = events('confirmed')
     .map(({ answered_s }) => answered_s!)
     .sort((a, b) => a - b);

@@ -1,10 +1,12 @@
 /** The queue keeps its promises under drawn faults, and is empty some time after they have ended. */
+
 import { expect, test } from 'vitest';
 import { runCase } from '../../../../src/experiment/hunt/case.js';
 import { drawScenario } from '../../../../src/experiment/hunt/draw.js';
 import { simulate } from '../../../../src/experiment/simulate.js';
 import { effort } from '../../../support/effort.js';
 import { load, models, type Settings } from '../../../support/small-scenario.js';
+import { flowsOf } from './rig.js';
 
 const S = 1e9;
 
@@ -17,8 +19,9 @@ function wrong(name: string, settings: Settings, seeds: number) {
   return Array.from({ length: seeds }, (_, i) => `${i + 1}`).filter((seed) => {
     const drawn = drawScenario(cases, models, seed);
     const clients = drawn.clients.map((group) => ({ ...group, until: file.duration }));
-    const { flows, faults } = simulate({ ...drawn, clients, duration: 20 * S }, models, drawn).record;
-    const isStuck = faults.every(({ to }) => to < 6 * S) && flows![0]!.messages.some(({ held }) => held);
+    const { record } = simulate({ ...drawn, clients, duration: 20 * S }, models, drawn);
+    const [flows, { faults }] = [flowsOf(record), record];
+    const isStuck = faults.every(({ to }) => to < 6 * S) && flows[0]!.messages.some(({ held }) => held);
     return isStuck || runCase(drawn, models).failures.length > 0;
   });
 }

@@ -1,6 +1,7 @@
 /** Orders, counts and times as measured on one node of RabbitMQ 3.10.8. */
+
 import { describe, expect, test } from 'vitest';
-import { burst, type Experiment, experiment } from './rig.js';
+import { burst, type Experiment, experiment, flowsOf } from './rig.js';
 
 const [CLASSIC, QUORUM] = ['rabbitmq', 'rabbitmq-quorum'];
 const hold = { does: 'hold' } as const;
@@ -62,7 +63,7 @@ describe.each([CLASSIC, QUORUM])('%s', (like) => {
     const nodes = { dead: { model: 'messaging/queue', params: { like, ttl: '200ms', deadLetters: 'q' } } };
     const publish = burst(1, 1);
     expect(on({ publish, params: { ttl: '200ms', deadLetters: 'q' } }).times('dropped')).toEqual([1.2]);
-    const ring = on({ publish, nodes, params: { ttl: '200ms', deadLetters: 'dead' } }).record.flows![1]!
+    const ring = flowsOf(on({ publish, nodes, params: { ttl: '200ms', deadLetters: 'dead' } }).record)[1]!
       .messages[0]!.dropped!;
     expect(ring.why).toContain('cycle');
     expect(ring.at / 1e9).toBeCloseTo(1.4, 1);

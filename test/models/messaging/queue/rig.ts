@@ -1,5 +1,8 @@
 /** Experiments on the queue `q` as ordinary scenarios; dead letters may go to `dead`. Times are in seconds. */
-import { deliveryLog, rangesOf } from '../../../../src/analysis/history/delivery-log.js';
+
+import { deliveryLog, rangesOf } from '../../../../models/messaging/plugin/delivery-log.js';
+import { deliveries } from '../../../../models/messaging/plugin/observer.js';
+import { type Observed, resultOf } from '../../../../src/analysis/observed.js';
 import { run } from '../../../sim/calls/running.js';
 
 const STEPS = {
@@ -79,7 +82,7 @@ export function experiment(given: Experiment, seed = '1') {
     report: ['deliveries'],
   };
   const record = run(JSON.stringify(scenario), {}, seed);
-  const log = deliveryLog(record.flows!, lasts * 1e9);
+  const log = deliveryLog(flowsOf(record), lasts * 1e9);
   /** Of a consumer, of `dead`, or of one kind at `q`. */
   const events = (of: string) =>
     log.filter(
@@ -97,3 +100,6 @@ export function experiment(given: Experiment, seed = '1') {
 
 /** So many messages at one instant. */
 export const burst = (count: number, at = 0.1) => [{ at, count }];
+
+/** The messages of each subscription. */
+export const flowsOf = (record: Observed) => resultOf(record, deliveries);

@@ -1,7 +1,7 @@
 /** `like` as a word: parsed, printed, shrunk, and used by clients and models; the failures that faults can cause. */
 import { expect, test } from 'vitest';
+import { parseScenario } from '../../../../src/host/builtin.js';
 import type { Policy } from '../../../../src/model/index.js';
-import { parseScenario } from '../../../../src/scenario/parse.js';
 import { printScenario } from '../../../../src/scenario/print.js';
 import { printPolicy } from '../../../../src/sim/calls/policy.js';
 import { PROGRAMS } from '../../../../src/sim/calls/programs.js';

@@ -1,0 +1,75 @@
+/**
+ * What the models of caches share with each other and with the family's plugins: HTTP status and cache headers (RFC 9111,
+ * RFC 5861), and reports of cache hits. Published as `foretell/families/caching`.
+ */
+import {
+  type Duration,
+  defineChannel,
+  defineFaultEffect,
+  defineMeta,
+  type Instant,
+  type Json,
+  type Request,
+} from '../../src/model/index.js';
+
+/** Written with whole seconds: `max-age=60`. `last-modified` is the time since the last change. */
+const TIMES = [
+  'max-age',
+  's-maxage',
+  'stale-while-revalidate',
+  'stale-if-error',
+  'age',
+  'last-modified',
+] as const;
+const FLAGS = ['public', 'private', 'no-store', 'no-cache', 'must-revalidate', 'set-cookie'] as const;
+export const HEADERS: readonly string[] = [...TIMES, ...FLAGS];
+
+/** Headers, and directives of `Cache-Control`. Times are in seconds, as in HTTP. */
+export type HttpHeaders = { readonly [Name in (typeof TIMES)[number]]?: number } & {
+  readonly [Name in (typeof FLAGS)[number]]?: true;
+};
+
+/** The head of a response. It passes through `ctx.forward`, `ctx.relay` and `ctx.answer`. */
+export interface HttpHead {
+  readonly status: number;
+  readonly headers: HttpHeaders;
+  /** When the origin sent it, by its wall clock. */
+  readonly date: Instant;
+}
+
+export const httpHead = defineMeta<HttpHead>('http');
+
+/** How an origin answers during the fault `respond`. */
+export interface InjectedResponse {
+  readonly status: number;
+  readonly headers: readonly string[];
+  /** Closes the connection instead of answering. */
+  readonly close: boolean;
+  /** The origin's own service time if `undefined`. */
+  readonly service: Duration | undefined;
+}
+
+export const injectedResponse = defineFaultEffect<InjectedResponse>('caching/respond');
+
+export const takesSeconds = (name: string): boolean => TIMES.some((time) => time === name);
+
+/** Converts valid words such as `max-age=60` and `private`. */
+export const headersOf = (words: readonly string[]): HttpHeaders =>
+  Object.fromEntries(
+    words
+      .map((word) => word.split('='))
+      .map(([name, seconds]) => [name, seconds === undefined || Number(seconds)]),
+  );
+
+/** A cache has supplied a value. For a `write`: it has acknowledged the write before the store had it. */
+export interface CacheHit {
+  readonly request: Pick<Request, 'f' | 'key'>;
+  readonly value: Json;
+  /** Time since the value was stored. */
+  readonly age: Duration;
+  /** Time that its fetch took; `null` if a write stored it. */
+  readonly took: Duration | null;
+}
+
+/** Emit each hit, so that the explanation of a stale read can name the cache. */
+export const cacheHits = defineChannel<CacheHit>('caching/hits');

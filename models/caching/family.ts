@@ -1,0 +1,20 @@
+/** The family `caching`: cache servers, in-process caches and HTTP proxies. */
+import { defineFamily } from '../../src/plugin.js';
+import { cache } from './cache.js';
+import { httpOrigin } from './http-origin.js';
+import { httpProxy } from './http-proxy.js';
+import { cacheByVariant, cacheOverTime } from './plugin/cache-over-time.js';
+import { hitRatio } from './plugin/hit-ratio.js';
+import { respond } from './plugin/respond.js';
+import { staleReads } from './plugin/stale-reads.js';
+import { stampedes } from './plugin/stampedes.js';
+import { cachingService } from './service.js';
+
+export const caching = defineFamily({
+  name: 'caching',
+  models: [cache, cachingService, httpProxy, httpOrigin],
+  faults: [respond],
+  explanations: [staleReads],
+  charts: [cacheOverTime],
+  sweepCharts: [stampedes, hitRatio, cacheByVariant],
+});

@@ -1,0 +1,113 @@
+/** Chart data of a system with a cache: hits, fetches, the load on the store and what clients saw, over time. */
+
+import type { Metrics, Tally } from '../../../src/analysis/toolkit.js';
+import {
+  countOf,
+  finiteCountOf,
+  maxOf,
+  measureQuantile,
+  wholeWindows,
+  windowsOf,
+} from '../../../src/analysis/toolkit.js';
+import { MILLISECOND, SECOND } from '../../../src/model/index.js';
+import type { RunRecord, Scenario } from '../../../src/plugin.js';
+import { defineDataset, greatest, groupsAskedBy, sumOf } from '../../../src/plugin.js';
+import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
+
+/** What is kept of each run. */
+interface CacheRun {
+  readonly measures: RunRecord['measures'];
+  /** By node group: requests at its fullest station in its fullest window. Merged windows would flatten random peaks. */
+  readonly peaks: ReadonlyMap<string, number>;
+}
+
+export const cacheData = defineDataset<CacheOverTime, CacheRun>({
+  name: 'cacheOverTime',
+  collect: ({ record, metrics }) => cacheRun(record.measures, metrics),
+  merge: (runs, scenario, merged) => cacheOverTime(scenario, merged, runs),
+  definition,
+});
+
+/** `undefined` for a run without measures over time. */
+function cacheRun(all: RunRecord['measures'], metrics: Metrics): CacheRun | undefined {
+  const measures = all.filter(({ windows }) => windows !== undefined);
+  if (measures.length === 0) return undefined;
+  const peaks = new Map<string, number>();
+  for (const { group, windows } of metrics.stations.values())
+    for (const { present } of wholeWindows(metrics, windows))
+      peaks.set(group, Math.max(peaks.get(group) ?? 0, present / metrics.step));
+  return { measures, peaks };
+}
+
+/** Of the first node group that measures `hit` over time, and of the busiest clients; `undefined` without them. */
+function cacheOverTime(
+  scenario: Scenario,
+  merged: Metrics,
+  runs: readonly CacheRun[],
+): CacheOverTime | undefined {
+  const measures = runs.flatMap((run) => run.measures);
+  const hit = measures.find(({ key }) => key === 'hit');
+  if (hit === undefined || scenario.clients.length === 0) return undefined;
+  const clients = greatest(
+    scenario.clients.map(({ name }) => ({ name, windows: windowsOf(merged, name, undefined) })),
+    ({ windows }) => sumOf(windows, ({ latency }) => countOf(latency)),
+  )!;
+  const own = measures.filter(({ group }) => group === hit.group);
+  const store = storeOf(scenario, merged, new Set(measures.map(({ group }) => group)));
+  const { step, duration } = merged;
+  const windows = hit.windows!.map((_, i) => {
+    const total = (key: string, what: 'count' | 'sum') =>
+      sumOf(own, (each) => (each.key === key ? each.windows![i]![what] : 0)) / runs.length;
+    const length = Math.min(step, duration - i * step);
+    return {
+      time_s: (i * step) / SECOND,
+      reads: total('hit', 'count'),
+      hits: total('hit', 'sum'),
+      fetches: total('fetch', 'sum'),
+      waited_ms: total('wait', 'sum') / MILLISECOND,
+      atStore: store === undefined ? null : (store.windows[i]?.present ?? 0) / length / runs.length,
+      ...seenBy(clients.name, clients.windows[i]),
+    };
+  });
+  return {
+    cache: hit.group,
+    clients: clients.name,
+    ...(store && { store: store.group }),
+    storeServers: store === undefined || store.servers === Infinity ? null : store.servers,
+    storePeak:
+      store === undefined ? null : sumOf(runs, ({ peaks }) => peaks.get(store.group) ?? 0) / runs.length,
+    warmUp_s: scenario.warmUp / SECOND,
+    faults: scenario.faults.map(({ text, at, duration = 0 }) => ({
+      text,
+      at_s: at / SECOND,
+      for_s: duration / SECOND,
+    })),
+    windows,
+  };
+}
+
+/** The fullest station of the groups that call no other and are no caches. */
+function storeOf({ nodes }: Scenario, { stations }: Metrics, caches: ReadonlySet<string>) {
+  const stores = nodes.filter((group) => !caches.has(group.name) && groupsAskedBy(group).length === 0);
+  const own = [...stations.values()].filter(({ group }) => stores.some(({ name }) => name === group));
+  return greatest(own, ({ areas }) => areas.present);
+}
+
+function seenBy(of: string, window: Tally | undefined) {
+  if (window === undefined || countOf(window.latency) === 0)
+    return { answered: null, max_ms: null, p99_ms: null };
+  const metric = { kind: 'quantile', quantile: 0.99 } as const;
+  const p99 = measureQuantile(window, metric.quantile, {
+    metric,
+    of,
+    operation: undefined,
+    during: 'always',
+    station: undefined,
+  });
+  const answered = finiteCountOf(window.latency) / countOf(window.latency);
+  return {
+    answered,
+    max_ms: answered < metric.quantile ? null : maxOf(window.latency)! / MILLISECOND,
+    p99_ms: p99.kind === 'measured' ? p99.value / MILLISECOND : null,
+  };
+}

@@ -1,0 +1,41 @@
+/** Reads the cache headers of an HTTP response: `[max-age=60, set-cookie]`, or the same as one text. */
+import * as z from 'zod';
+import type { QuantityProblem } from '../../../src/plugin.js';
+import { didYouMean, oneOf } from '../../../src/plugin.js';
+import { HEADERS, takesSeconds } from '../api.js';
+
+const EXPECTED = 'cache headers, such as [max-age=60, stale-if-error=600]';
+
+/** The words in lower case, or the problem of the first wrong one. */
+export function readHeaders(given: unknown): readonly string[] | QuantityProblem {
+  const items = [given].flat();
+  if (items.some((item) => typeof item !== 'string'))
+    return { expected: EXPECTED, received: JSON.stringify(given), hint: undefined };
+  const words =
+    items
+      .join()
+      .toLowerCase()
+      .match(/[^\s,]+/g) ?? [];
+  const names = words.map((word) => word.split('=')[0]!);
+  for (const [i, received] of words.entries()) {
+    const name = names[i]!;
+    const problem = (expected: string, hint?: string) => ({ expected, received, hint });
+    if (!HEADERS.includes(name)) return problem(oneOf(HEADERS), didYouMean(name, HEADERS));
+    if (names.indexOf(name) < i) return problem(`${name} only once`);
+    if (!takesSeconds(name) && received !== name) return problem(`${name} without a value`);
+    if (takesSeconds(name) && !/^[^=]+=\d{1,10}$/.test(received))
+      return problem(`whole seconds without a unit, as in HTTP: ${name}=60`);
+  }
+  return words;
+}
+
+export const headersField = (doc: string): z.ZodType<readonly string[]> =>
+  z
+    .union([z.string(), z.array(z.string())], { error: EXPECTED })
+    .transform((given, context) => {
+      const read = readHeaders(given);
+      if (!('expected' in read)) return read;
+      context.addIssue({ code: 'custom', message: read.expected, params: { ...read } });
+      return z.NEVER;
+    })
+    .meta({ description: doc });

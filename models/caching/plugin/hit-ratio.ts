@@ -1,0 +1,89 @@
+/** The hit ratio of a cache over a swept number: a curve for each policy, and a panel for each other variant. */
+
+import {
+  axisOf,
+  curvePanel,
+  frame,
+  listed,
+  marksTold,
+  notDrawn,
+  parameterTitle,
+  SERIES,
+  settingsText,
+  stacked,
+  variantsOf,
+  varyingParameters,
+} from '../../../reports/charts/toolkit.js';
+import type { Chart, SweepResult } from '../../../src/plugin.js';
+
+const PANELS_MAX = 6;
+
+export const hitRatio: Chart<SweepResult> = {
+  name: 'hit-ratio',
+  title: 'Hit ratio by policy',
+  question: 'Which eviction policy answers most reads from the cache?',
+  howToRead: () =>
+    'Each line is one policy, and higher is better. Where a line is flat, the number on the axis changes nothing.',
+  needs: 'hit ratios of a cache for several policies and sizes',
+  applies: (result) => rowsOf(result).length > 0,
+  finding: findingOf,
+  spec(result) {
+    const rows = rowsOf(result);
+    const { parameter, values: xs } = axisOf(result)!;
+    const [panels, policies] = [namesIn(rows, 'panel'), namesIn(rows, 'series')];
+    const names = policies.slice(0, SERIES.length);
+    const subtitle = [
+      ...marksTold(rows, 'Dashed', 'Shaded'),
+      notDrawn(panels.length - PANELS_MAX, 'more panel'),
+      notDrawn(policies.length - names.length, 'more curve'),
+    ];
+    const drawn = panels.slice(0, PANELS_MAX).map((heading) =>
+      curvePanel({
+        rows: rows.filter(({ panel, series }) => panel === heading && names.includes(series)),
+        ...{ names, legend: 'policy', title: 'hit ratio (%)', log: false, height: 200 },
+        ...(panels.length > 1 && { heading }),
+        ...{ xs, xTitle: parameterTitle(parameter), xUnit: parameter.unit },
+      }),
+    );
+    return frame(result, { title: findingOf(result), subtitle }, stacked(drawn, 'shared'));
+  },
+};
+
+/** In percent; of the cache whose policy is swept. */
+function rowsOf(result: SweepResult) {
+  const axis = axisOf(result);
+  const others = varyingParameters(result).filter((i) => i !== axis?.index);
+  const policy = others.find((i) => result.parameters[i]!.path.endsWith('.params.policy'));
+  if (axis === undefined || policy === undefined) return [];
+  const cache = result.parameters[policy]!.path.split('.')[1];
+  const rest = others.filter((i) => i !== policy);
+  return variantsOf(result, axis)
+    .flatMap(({ points }) => points)
+    .flatMap(({ x, point: { at, rows } }) => {
+      const hit = rows.find(({ measured, of }) => measured === 'hit' && of === cache);
+      if (hit?.value == null) return [];
+      const [low, high] = [hit.ciLow && 100 * hit.ciLow, hit.ciHigh && 100 * hit.ciHigh];
+      const [panel, series] = [settingsText(result, rest, at), settingsText(result, [policy], at)];
+      return [{ panel, series, x, value: 100 * hit.value, low, high }];
+    });
+}
+
+const namesIn = (rows: ReturnType<typeof rowsOf>, column: 'panel' | 'series'): string[] => [
+  ...new Set(rows.map((row) => row[column])),
+];
+
+function findingOf(result: SweepResult): string {
+  const rows = rowsOf(result);
+  const best = namesIn(rows, 'panel')
+    .slice(0, PANELS_MAX)
+    .map((panel) => {
+      const sum = (policy: string) =>
+        rows.reduce(
+          (total, row) => total + (row.panel === panel && row.series === policy ? row.value : 0),
+          0,
+        );
+      const [first] = namesIn(rows, 'series').sort((a, b) => sum(b) - sum(a));
+      return panel === '' ? first! : `${first} for ${panel}`;
+    });
+  return `Most hits on average: ${listed(best)}`;
+}

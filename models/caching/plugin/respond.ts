@@ -1,0 +1,76 @@
+/** Another response: an HTTP origin answers with another status and other headers, or closes connections. */
+
+import type { Duration } from '../../../src/model/index.js';
+import type { OnNodes } from '../../../src/plugin.js';
+import {
+  applyEffect,
+  byDefault,
+  drawTargets,
+  durationNotation,
+  flag,
+  hitsNodes,
+  pickOne,
+  quantity,
+  wholeField,
+} from '../../../src/plugin.js';
+import type { InjectedResponse } from '../api.js';
+import { injectedResponse } from '../api.js';
+import { headersField } from './headers.js';
+
+export interface Respond extends OnNodes, InjectedResponse {
+  readonly kind: 'respond';
+}
+
+const ORIGIN = 'caching/http-origin';
+const PLAIN: InjectedResponse = { status: 200, headers: [], close: false, service: undefined };
+const DRAWN: readonly Partial<InjectedResponse>[] = [
+  { status: 503 },
+  { close: true },
+  { headers: ['private'] },
+];
+
+export const respond = hitsNodes<Respond>({
+  name: 'respond',
+  about: 'An HTTP origin answers with another status and other headers, or closes connections.',
+  example: 'respond: origin, status: 503',
+  hits: `Nodes of ${ORIGIN} that give this response to the requests that arrive meanwhile. Of several such faults, the last to begin applies. Hunts draw it only where kinds names it.`,
+  hitsModel: ORIGIN,
+  fields: () => ({
+    status: byDefault(wholeField('The HTTP status.', 200, 599), 200),
+    headers: headersField(
+      'All cache headers, such as [max-age=60, set-cookie]; none if left out.',
+    ).optional(),
+    close: byDefault(flag('Closes the connection after the service time, without an answer.'), false),
+    service: quantity('duration', 'How long a response takes; as usual if left out.').optional(),
+  }),
+  read: ({ status, headers = [], close, service }, nodes) => ({
+    kind: 'respond',
+    nodes,
+    status: status as number,
+    headers: headers as readonly string[],
+    close: close === true,
+    service: service as Duration | undefined,
+  }),
+  print: ({ status, headers, close, service }) => ({
+    status: status === 200 ? undefined : status,
+    headers: headers.length === 0 ? undefined : headers,
+    close: close || undefined,
+    service: service === undefined ? undefined : durationNotation(service),
+  }),
+  canHit: (node) => node.group.model?.name === ORIGIN,
+  hit: (_, nodes, response) => applyEffect(nodes, injectedResponse, response, 'responses replaced'),
+  isDrawnByDefault: false,
+  weight: 2,
+  canDraw: (_, { model }) => model === ORIGIN,
+  draw: (choose, _, group, moment) => ({
+    kind: 'respond',
+    nodes: drawTargets(choose, group, moment),
+    ...PLAIN,
+    ...pickOne(choose, DRAWN),
+  }),
+  *simpler(action) {
+    if (action.service !== undefined) yield { ...action, service: undefined };
+    for (const i of action.headers.keys()) yield { ...action, headers: action.headers.toSpliced(i, 1) };
+  },
+  complexity: ({ headers, service }) => 5 + headers.length + Number(service !== undefined),
+});

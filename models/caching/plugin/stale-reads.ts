@@ -1,0 +1,70 @@
+/** Names the cache that supplied a stale read, and tells how the old value got there and how long it stayed. */
+
+import type { Operation, StaleRead } from '../../../src/analysis/toolkit.js';
+import { formatCount, formatDuration, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
+import type { Explainer } from '../../../src/plugin.js';
+import { eventsOf } from '../../../src/plugin.js';
+import { cacheHits } from '../api.js';
+
+type Record = Parameters<NonNullable<Explainer['versionSource']>>[0];
+type Hit = ReturnType<typeof hitsOf>[number];
+
+export const staleReads: Explainer = {
+  needs: [cacheHits],
+  staleRead: (stale, record) => tellCache(stale, hitsOf(record)),
+  versionSource(record) {
+    const stores = record.orders.filter(({ reports }) => reports.length > 0);
+    const hits = hitsOf(record);
+    // Caches have the versions of their store, unless they acknowledge writes themselves.
+    const isCached = stores.length === 1 && hits.length > 0 && hits.every(({ f }) => f !== 'write');
+    return isCached ? stores[0]!.group : undefined;
+  },
+};
+
+/** The hits of the groups that the checked clients can reach, group by group. */
+const hitsOf = (record: Record) =>
+  record.orders
+    .flatMap(({ group }) => eventsOf(record, cacheHits).filter((each) => each.group === group))
+    .map(({ at, node, event: { request, ...hit } }) => ({
+      ...hit,
+      at,
+      node,
+      f: request.f,
+      key: request.key ?? null,
+    }));
+
+/** Sentences, each after a space; empty if no cache had a part in it. */
+function tellCache({ read, missed }: StaleRead, all: readonly Hit[]): string {
+  const ofKey = all.filter(({ key }) => jsonKey(key) === jsonKey(read.key ?? null));
+  const behind = ofKey.find(({ f, value }) => f === 'write' && jsonKey(value) === jsonKey(missed.input));
+  const hits = ofKey.filter(({ f, value }) => f !== 'write' && jsonKey(value) === jsonKey(read.output));
+  const during = hits.filter(({ at }) => at >= read.invokedAt && at <= read.completedAt!);
+  const hit = during.find(({ node }) => node === read.node) ?? during[0];
+  const early =
+    behind === undefined
+      ? ''
+      : ` The cache at ${behind.node} had acknowledged the write before the store had it (write-behind).`;
+  if (hit === undefined) return early;
+  const written = missed.completedAt!;
+  const stale = hits.filter(({ node, at }) => node === hit.node && at >= written);
+  const last = stale.at(-1)!;
+  const isLast = last === ofKey.findLast(({ node }) => node === hit.node);
+  return (
+    `${early} The cache at ${hit.node} ${causeOf(hit, missed)}. It served the old value ` +
+    `${formatCount(stale.length, 'time')}, until ${formatDuration(last.at - written)} after the write` +
+    `${isLast ? ', which was its last hit of this key in the run' : ''}.`
+  );
+}
+
+function causeOf({ at, age, took }: Hit, { invokedAt, completedAt }: Operation): string {
+  const storedAt = at - age;
+  const stored = formatInstant(storedAt);
+  const write = `the write that was acknowledged at ${formatInstant(completedAt!)}`;
+  if (storedAt < invokedAt) return `had this value since ${stored}, and had not dropped it for ${write}`;
+  if (took === null)
+    return `was set to this value at ${stored}, which ${storedAt > completedAt! ? 'undid' : 'raced with'} ${write}`;
+  const began = storedAt - took;
+  return began > completedAt!
+    ? `fetched this value at ${formatInstant(began)}, after ${write}: its source was stale, and the cache kept that answer`
+    : `fetched this value from ${formatInstant(began)} to ${stored}: the fill raced with ${write}`;
+}

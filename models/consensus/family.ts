@@ -1,0 +1,8 @@
+/** The family `consensus`: consensus protocols. */
+import { defineFamily } from '../../src/plugin.js';
+import { raft } from './raft.js';
+
+export const consensus = defineFamily({
+  name: 'consensus',
+  models: [raft],
+});

@@ -1,0 +1,62 @@
+/**
+ * What a model of a broker declares and reports, so that `at-least-once` and the other expectations about messages can be
+ * checked. Published as `foretell/families/messaging`.
+ *
+ * Publishes, deliveries and acknowledgements are observed on the network. The id of a message is the `dice` of the
+ * request that published it, and every request that delivers it has the entry {@link delivery} in its `meta`.
+ */
+import {
+  defineChannel,
+  defineMeta,
+  defineTrait,
+  type Meta,
+  type NodeId,
+  type NodeView,
+  type TraitValue,
+} from '../../src/model/index.js';
+
+export interface Broker<Params, State> {
+  /** The operations that publish a message; the answer `ok` confirms it. Default all. */
+  readonly publishes?: readonly string[];
+  /** Operations that do not, such as those of administrators. */
+  readonly commands?: readonly string[];
+  /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
+  readonly subscriptions: (params: Params, name: (node: NodeId) => string) => readonly (readonly NodeId[])[];
+  /**
+   * Ids of the messages that the group still holds for the subscription with that index: ready, delayed or
+   * unacknowledged. They are late, not lost. Called at the end of a run.
+   */
+  readonly held: (nodes: readonly NodeView<State>[], subscription: number) => Iterable<number>;
+  /** The same for dead letters that the group keeps itself. */
+  readonly dead?: (nodes: readonly NodeView<State>[], subscription: number) => Iterable<number>;
+}
+
+export const brokerTrait = defineTrait<Broker<never, never>>('messaging/broker');
+
+/** The trait that makes a model a broker. */
+export const broker = <Params, State>(declared: Broker<Params, State>): TraitValue => brokerTrait(declared);
+
+/** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
+export interface Delivery {
+  /** The `dice` of the request that published the message. It becomes the `dice` of this request. */
+  readonly id: number;
+  /** The broker's warning that a consumer may have seen the message before. */
+  readonly redelivered: boolean;
+}
+
+export const delivery = defineMeta<Delivery>('delivery');
+
+/** The `meta` of a request that delivers a message. */
+export const delivering = (message: Delivery): Meta => ({ dice: message.id, delivery: message });
+
+/** A broker has discarded a message on purpose. */
+export interface Dropped {
+  /** The id of the message. */
+  readonly id: number;
+  /** Completes "dropped it:", as in `its TTL expired`. */
+  readonly why: string;
+  /** Index of the subscription; all if omitted. */
+  readonly subscription?: number | undefined;
+}
+
+export const dropped = defineChannel<Dropped>('messaging/dropped');

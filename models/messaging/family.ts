@@ -1,0 +1,20 @@
+/** The family `messaging`: queues and topics, outboxes and read models. */
+import { defineFamily } from '../../src/plugin.js';
+import { database } from './database.js';
+import { backlog } from './plugin/backlog-chart.js';
+import { deliveriesChart } from './plugin/deliveries-chart.js';
+import { DELIVERY_CLAIMS, lag } from './plugin/expectations.js';
+import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
+import { deliveries } from './plugin/observer.js';
+import { publish } from './plugin/publish.js';
+import { queue } from './queue.js';
+import { readModel } from './read-model.js';
+
+export const messaging = defineFamily({
+  name: 'messaging',
+  models: [database, readModel, queue],
+  steps: [publish, ifRedelivered, ifFirstDelivery],
+  expectations: [...DELIVERY_CLAIMS, lag],
+  observers: [deliveries],
+  charts: [backlog, deliveriesChart],
+});

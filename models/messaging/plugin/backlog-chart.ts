@@ -1,0 +1,84 @@
+/** Backlog and lag of each subscription over time, with the fluid model beside them. */
+
+import {
+  byName,
+  counted,
+  curves,
+  figuresIn,
+  figuresUpTo,
+  highest,
+  notDrawn,
+  number,
+  runFrame,
+  SERIES,
+  stacked,
+  tidy,
+  timeAxis,
+  timePanel,
+} from '../../../reports/charts/toolkit.js';
+import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
+import { greatest } from '../../../src/plugin.js';
+import { type BacklogRow, backlogData } from './backlog-data.js';
+
+/** A backlog counts as gone at this share of its peak, because some messages are always in progress. */
+const GONE = 0.02;
+/** A smaller peak is ordinary queueing. */
+const PEAK_MIN = 50;
+
+const PANELS = [
+  ['messages', 'backlog (messages)'],
+  ['lag_s', 'lag (s)'],
+] as const;
+
+export const backlog: FamilyChart = {
+  name: 'backlog',
+  title: 'Backlog and lag',
+  question: 'How many messages waited, for how long, and when had the consumers caught up?',
+  howToRead: () =>
+    'The backlog is the number of confirmed messages that no consumer has acknowledged yet. The lag is the age of the oldest of them. Lost messages are not counted.',
+  needs: 'messages of a broker',
+  dataset: backlogData,
+  applies: (data) => (backlogData.in(data) ?? []).length > 0,
+  spec,
+};
+
+function spec(data: ReportData): Spec {
+  const all = backlogData.in(data)!;
+  const names = [...new Set(all.map(({ of }) => of))];
+  const drawn = names.slice(0, SERIES.length);
+  const rows = all.filter(({ of }) => drawn.includes(of));
+  const span: Span = [0, data.detail.duration_s];
+  const panels = PANELS.map(([figure, title], i) => {
+    const values = rows.map((row) => ({
+      series: row.of,
+      time_s: row.time_s,
+      [figure]: tidy(row[figure]),
+      theory: row.theory === undefined ? null : tidy(row.theory[figure]),
+    }));
+    const encoding = {
+      x: timeAxis(span, 'time_s', i === 0 ? null : undefined),
+      y: figuresUpTo(highest(figuresIn(values, figure)), title),
+      color: byName('series', drawn, null),
+    };
+    return timePanel(data, span, 170, i === 0, curves(values, encoding, { figure }));
+  });
+  const { of } = greatest(rows, ({ messages }) => messages)!;
+  const worst = rows.filter((row) => row.of === of);
+  const theory = worst.flatMap((row) => (row.theory === undefined ? [] : { ...row, ...row.theory }));
+  const subtitle = [
+    rows.some((row) => row.theory !== undefined) && 'Dashed: the fluid model.',
+    theory.length > 0 && `Its backlog ${courseOf(theory)}.`,
+    notDrawn(names.length - drawn.length, 'more subscription'),
+  ];
+  const title = `The backlog of ${of} ${courseOf(worst)}`;
+  return runFrame(data, { title, subtitle, span, oneRun: true }, stacked(panels, 'shared'));
+}
+
+function courseOf(rows: readonly BacklogRow[]): string {
+  const peak = greatest(rows, ({ messages }) => messages)!;
+  const top = `peaks at ${counted(Math.round(peak.messages), 'message')}`;
+  if (peak.messages < PEAK_MIN) return top;
+  const gone = rows.find(({ time_s, messages }) => time_s > peak.time_s && messages <= GONE * peak.messages);
+  if (gone === undefined) return `${top} and ends at ${counted(Math.round(rows.at(-1)!.messages))}`;
+  return `${top}; ${100 * (1 - GONE)} % are gone ${number(gone.time_s - peak.time_s)} s later`;
+}

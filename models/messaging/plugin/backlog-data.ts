@@ -1,0 +1,63 @@
+/** Backlog and lag of each subscription over time, with the fluid model beside them where it applies. */
+
+import type { Flow } from '../../../src/analysis/toolkit.js';
+import { waitsOf } from '../../../src/analysis/toolkit.js';
+import type { Instant } from '../../../src/model/index.js';
+import { SECOND } from '../../../src/model/index.js';
+import type { DatasetRun } from '../../../src/plugin.js';
+import { countHolding, defineDataset, resultOf } from '../../../src/plugin.js';
+import { fluidOf } from './fluid-model.js';
+import { deliveries } from './observer.js';
+
+/** The unacknowledged messages of a subscription at one time, and the age of the oldest. */
+export interface BacklogRow {
+  /** `orders → billing`. */
+  readonly of: string;
+  readonly time_s: number;
+  readonly messages: number;
+  readonly lag_s: number;
+  readonly theory?: { readonly messages: number; readonly lag_s: number };
+}
+
+const SAMPLES = 300;
+/** A topic may have thousands of subscriptions. */
+const FLOWS_MAX = 20;
+
+export const backlogData = defineDataset({ name: 'backlog', needs: [deliveries], detail: backlogRows });
+
+function backlogRows({ scenario, record }: DatasetRun): readonly BacklogRow[] {
+  const { faults, endedAt } = record;
+  const end = Math.min(endedAt, scenario.duration);
+  const even = Array.from({ length: SAMPLES + 1 }, (_, i) => Math.round((i * end) / SAMPLES));
+  // A backlog peaks when a fault ends.
+  const ends = faults.slice(0, SAMPLES).map(({ to }) => Math.min(to, end));
+  const times = [...new Set([...even, ...ends])].sort((a, b) => a - b);
+  const shown = resultOf(record, deliveries)
+    .filter(({ source, messages }) => source === undefined && messages.length > 0)
+    .slice(0, FLOWS_MAX);
+  const names = shown.map(({ broker, consumers }) => `${broker} → ${consumers.join(', ') || 'no consumer'}`);
+  return shown.flatMap((flow, i) => {
+    const nth = names.slice(0, i + 1).filter((name) => name === names[i]).length;
+    const theory = fluidOf(scenario, flow, faults);
+    return samplesOf(flow, times).map((sample, at) => ({
+      of: nth === 1 ? names[i]! : `${names[i]} (${nth})`,
+      ...sample,
+      ...(theory && { theory: theory(times[at]!) }),
+    }));
+  });
+}
+
+function samplesOf({ messages }: Flow, times: readonly Instant[]) {
+  const waits = waitsOf(messages).toSorted((a, b) => a.from - b.from);
+  const ends = Float64Array.from(waits, ({ to }) => to).sort();
+  let oldest = 0;
+  return times.map((at) => {
+    const begun = countHolding(waits.length, (i) => waits[i]!.from <= at);
+    while (oldest < begun && waits[oldest]!.to <= at) oldest++;
+    return {
+      time_s: at / SECOND,
+      messages: begun - countHolding(ends.length, (i) => ends[i]! <= at),
+      lag_s: oldest < begun ? (at - waits[oldest]!.from) / SECOND : 0,
+    };
+  });
+}

@@ -1,0 +1,158 @@
+/** Checks the deliveries of a simulated run. */
+
+import type { DeliveryName, Fate, Flow, Setting } from '../../../src/analysis/toolkit.js';
+import {
+  calmAt,
+  DELIVERY_CHECKERS,
+  fateOf,
+  firstOk,
+  formatCount,
+  formatDuration,
+  formatInstant,
+  nameOf,
+  overAt,
+  summaryOf,
+  waitsOf,
+} from '../../../src/analysis/toolkit.js';
+import type { Duration, Instant } from '../../../src/model/index.js';
+import type { FaultRecord, Judgement, RunRecord } from '../../../src/plugin.js';
+import { greatest, judgedNothing, judgement, resultOf, sumOf } from '../../../src/plugin.js';
+import { stepsOf } from './message-timeline.js';
+import { deliveries } from './observer.js';
+
+export type DeliveryRecord = Pick<RunRecord, 'observed' | 'faults' | 'endedAt'>;
+
+export interface DeliveryQuestion {
+  /** A group of consumers, or a broker. */
+  readonly group: string;
+  readonly source?: string;
+  /** The time that consumers get to catch up after the last fault. */
+  readonly within?: Duration;
+  readonly unlessDropped?: true;
+}
+
+export function judgeDelivery(
+  name: DeliveryName,
+  asked: DeliveryQuestion,
+  record: DeliveryRecord,
+): Judgement {
+  const flows = flowsAbout(asked, record);
+  if (flows.length === 0) return noFlow(asked);
+  const checker = DELIVERY_CHECKERS[name];
+  const isLoss = name === 'at-least-once';
+  const found = flows.map(({ messages, down }) => {
+    const excused = [asked.unlessDropped && 'dropped', isLoss && down !== undefined && 'missing'];
+    return checker.check(
+      messages.filter((each) => !excused.includes(fateOf(each))),
+      settingOf(record),
+    );
+  });
+  const judged = sumOf(found, (each) => each.judged);
+  for (const [i, findings] of found.entries()) {
+    const summary = summaryOf(checker, findings);
+    if (summary === undefined) continue;
+    const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
+    const { moment, suspects, messages } = summary.first;
+    const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
+    return judgement('invalid', summary.observed, judged, { reason, at, steps: stepsOf(messages, record) });
+  }
+  const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, judged)) : undefined;
+  if (open !== undefined) return open;
+  if (judged === 0) return judgedNothing(checker.nothing);
+  const asides = isLoss ? ASIDES.map(([fate, words]) => [countOf(flows, fate), words] as const) : [];
+  const told = asides.flatMap(([count, words]) => (count === 0 ? [] : `${formatCount(count)} ${words}`));
+  const unconfirmed = isLoss ? sumOf(flows, neverConfirmed) : 0;
+  if (unconfirmed > 0) told.push(`${formatCount(unconfirmed)} more never confirmed`);
+  const observed = [formatCount(judged, 'message'), ...told].join(', ');
+  // Of several runs, the one with the most unacknowledged messages is shown.
+  return judgement('valid', observed, judged, { value: sumOf(asides, ([count]) => count) });
+}
+
+const ASIDES = [
+  ['dead', 'of them dead letters'],
+  ['rejected', 'of them rejected'],
+  ['dropped', 'more dropped'],
+  ['held', 'more still held'],
+] as const;
+
+/** The subscriptions of a broker, or else those that the group consumes. */
+export function flowsAbout({ group, source }: DeliveryQuestion, record: DeliveryRecord): readonly Flow[] {
+  const all = resultOf(record, deliveries).filter((each) => each.source === source);
+  const own = all.filter(({ broker }) => broker === group);
+  return own.length > 0 ? own : all.filter(({ consumers }) => consumers.includes(group));
+}
+
+export const noFlow = ({ group }: DeliveryQuestion): Judgement =>
+  judgedNothing(`${group} neither has consumers nor consumes from a broker`);
+
+/** When the last fault ended; the end of the run if one lasts. */
+export const calmSince = ({ faults }: DeliveryRecord): Instant =>
+  faults.reduce((last, fault) => (fault.notReached ? last : Math.max(last, calmAt(fault))), 0);
+
+const countOf = (flows: readonly Flow[], fate: Fate): number =>
+  sumOf(
+    flows,
+    ({ messages }) => messages.filter((each) => firstOk(each.publishes) && fateOf(each) === fate).length,
+  );
+
+/** Publishes that failed or timed out, and left no trace. The broker has promised nothing for them. */
+const neverConfirmed = ({ messages }: Flow): number =>
+  messages.filter((each) => !firstOk(each.publishes) && fateOf(each) === 'missing').length;
+
+/** Missing messages may be on the disk of a node that is down. */
+function undecided(flows: readonly Flow[], judged: number): Judgement | undefined {
+  const flow = flows.find((each) => each.down !== undefined && countOf([each], 'missing') > 0);
+  if (flow === undefined) return undefined;
+  const observed = `${formatCount(countOf([flow], 'missing'), 'message')} missing`;
+  const reason = `${observed}, but ${flow.down} is down at the end and may hold them: end its fault earlier`;
+  return judgement('unknown', observed, judged, { reason, idle: 'too short' });
+}
+
+function overdue(
+  flows: readonly Flow[],
+  { within }: DeliveryQuestion,
+  record: DeliveryRecord,
+): Judgement | undefined {
+  if (within === undefined) return undefined;
+  const calm = calmSince(record);
+  const waits = flows.flatMap(({ messages }) => waitsOf(messages));
+  const late = waits.filter(({ from, to }) => Math.min(to, record.endedAt) > Math.max(from, calm) + within);
+  if (late.length === 0)
+    return waits.some(({ from, to }) => from < calm && to === Infinity)
+      ? tooShort(within, waits.length)
+      : undefined;
+  const { message, from } = late[0]!;
+  const at = Math.max(from, calm) + within;
+  const observed = `${formatCount(late.length)} of ${formatCount(waits.length, 'message')} late`;
+  const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, still waited at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
+  return judgement('invalid', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
+}
+
+export function tooShort(within: Duration, judged: number): Judgement {
+  const reason = `the run ends less than ${formatDuration(within)} after the last fault`;
+  return judgement('unknown', reason, judged, { reason, idle: 'too short' });
+}
+
+export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
+  when: ({ at }) => `at ${formatInstant(at)}`,
+  earliest: ({ answered }) => answered!.position,
+  fault(from, to, nodes) {
+    const fault = culprit(faults, from, to, nodes);
+    const hit = nodes.find((node) => fault?.nodes.includes(node));
+    return (
+      fault &&
+      (hit === undefined || fault.text.includes(hit) ? fault.text : `${fault.text}, which hit ${hit}`)
+    );
+  },
+});
+
+/** The earliest fault in that time, preferring those that hit the nodes, and among them crashes. */
+function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
+  const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
+  const during = faults
+    .filter((each) => each.touched > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
+    // A fault of other nodes counts only if it had begun.
+    .filter((each) => hits(each) || each.from <= from.at)
+    .sort((a, b) => a.from - b.from);
+  return greatest(during, (each) => (hits(each) ? 1 + Number(each.kind === 'crash') : 0));
+}

@@ -1,0 +1,72 @@
+/** Each delivery of a message: when, to which consumer, and until its answer. */
+
+import {
+  byName,
+  counted,
+  figuresUpTo,
+  group,
+  highest,
+  notDrawn,
+  runFrame,
+  SERIES,
+  stacked,
+  timeAxis,
+  timePanel,
+} from '../../../reports/charts/toolkit.js';
+import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
+import { deliveriesData } from './deliveries-data.js';
+
+export const deliveriesChart: FamilyChart = {
+  name: 'deliveries',
+  title: 'Deliveries',
+  question: 'Which consumer got which message, when, and how often?',
+  howToRead: () =>
+    'Messages are numbered in the order of publishing. A dot is a delivery, a cross one that is flagged as redelivered. Its line ends when the consumer answers.',
+  needs: 'messages of a broker, and its name in report',
+  dataset: deliveriesData,
+  applies: (data) => (deliveriesData.in(data)?.count ?? 0) > 0,
+  spec,
+};
+
+function spec(data: ReportData): Spec {
+  const { first, count } = deliveriesData.in(data)!;
+  const nodes = [...new Set(first.map(({ node }) => node!))];
+  const names = nodes.length > SERIES.length ? [...nodes.slice(0, SERIES.length - 1), 'others'] : nodes;
+  const rows = first.map(({ time_s, answered_s = time_s, message, node, redelivered }) => ({
+    series: names.includes(node!) ? node! : 'others',
+    time_s,
+    answered_s,
+    message,
+    redelivered,
+  }));
+  const span: Span = [
+    0,
+    Math.min(data.detail.duration_s, 1.05 * highest(rows.map(({ answered_s }) => answered_s)) || 1),
+  ];
+  const encoding = {
+    x: timeAxis(span, 'time_s'),
+    y: { ...figuresUpTo(highest(rows.map(({ message }) => message)), 'message'), field: 'message' },
+    color: byName('series', names, null),
+  };
+  const shape = {
+    field: 'redelivered',
+    type: 'nominal',
+    scale: { domain: [false, true], range: ['circle', 'cross'] },
+    legend: null,
+  };
+  const layers = group(rows, encoding, [
+    { mark: { type: 'rule', opacity: 0.5, clip: true }, encoding: { x2: { field: 'answered_s' } } },
+    { mark: { type: 'point', size: 30, clip: true }, encoding: { shape } },
+  ]);
+  const flagged = rows.filter(({ redelivered }) => redelivered).length;
+  const title = `Deliveries: ${counted(rows.length)}, of which ${counted(flagged)} flagged as redelivered`;
+  const subtitle = [
+    flagged > 0 && 'Crosses: flagged as redelivered.',
+    notDrawn(count - rows.length, 'later one'),
+  ];
+  return runFrame(
+    data,
+    { title, subtitle, span, oneRun: true },
+    stacked([timePanel(data, span, 300, true, layers)], 'shared'),
+  );
+}

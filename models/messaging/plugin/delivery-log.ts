@@ -1,0 +1,113 @@
+/** What happened to the messages of a run, event by event, and the order in which each consumer got them. */
+
+import type { Flow, MessageHistory, Moment, Transfer } from '../../../src/analysis/toolkit.js';
+import { firstOk } from '../../../src/analysis/toolkit.js';
+import { SECOND } from '../../../src/model/index.js';
+import { groupedBy } from '../../../src/plugin.js';
+
+export interface DeliveryEvent {
+  readonly time_s: number;
+  readonly queue: string;
+  /** The groups of the subscription. */
+  readonly consumers: string;
+  /** From 1, in the order of publishing in the whole run. Messages that one operation caused have the same number. */
+  readonly message: number;
+  readonly key: string;
+  /** `left`: still in the queue at the end. */
+  readonly event: 'confirmed' | 'unconfirmed' | 'delivered' | 'dead letter' | 'dropped' | 'left';
+  /** The consumer of a delivery. */
+  readonly node: string | undefined;
+  readonly redelivered: boolean;
+  /** The answer, or the reason. */
+  readonly outcome: string | undefined;
+  readonly answered_s: number | undefined;
+}
+
+export interface DeliveryOrder {
+  readonly queue: string;
+  /** A consumer, all consumers of a subscription, or a kind of event. */
+  readonly of: string;
+  readonly count: number;
+  /** Such as `11..40 1*..10* 41`; a star marks the flag redelivered. */
+  readonly order: string;
+}
+
+/** Ranges in one order. */
+const RANGES_MAX = 60;
+
+/** Sorted by time. A delivery has the time of sending, and counts only if it arrived. Ends at `end`, in ns. */
+export function deliveryLog(flows: readonly Flow[], end: number): readonly DeliveryEvent[] {
+  const own = flows.filter(({ source }) => source === undefined);
+  const first = ({ publishes, deliveries }: MessageHistory) =>
+    (publishes[0] ?? deliveries[0])?.sent.position ?? 0;
+  const inOrder = own.flatMap(({ messages }) => messages).sort((a, b) => first(a) - first(b));
+  const numbers = new Map(
+    [...new Set(inOrder.map(({ origin }) => origin))].map((origin, i) => [origin, i + 1]),
+  );
+  const events: [position: number, DeliveryEvent][] = [];
+  for (const { broker, consumers, messages } of own)
+    for (const { origin, key, publishes, deliveries, dead, moves, dropped, held } of messages) {
+      const add = (
+        event: DeliveryEvent['event'],
+        { at, position }: Moment,
+        transfer?: Transfer,
+        why?: string,
+      ) =>
+        events.push([
+          position,
+          {
+            time_s: at / SECOND,
+            queue: broker,
+            consumers: consumers.join(' '),
+            message: numbers.get(origin)!,
+            key: JSON.stringify(key ?? null),
+            event,
+            node: event === 'delivered' ? transfer!.to : undefined,
+            redelivered: transfer?.redelivered === true,
+            outcome: why ?? transfer?.error ?? transfer?.status,
+            answered_s: transfer?.answered && transfer.answered.at / SECOND,
+          },
+        ]);
+      const publish = firstOk(publishes) ?? publishes.at(-1);
+      if (publish !== undefined)
+        add(publish.status === 'ok' ? 'confirmed' : 'unconfirmed', publish.sent, publish);
+      for (const delivery of deliveries) if (delivery.receipts > 0) add('delivered', delivery.sent, delivery);
+      for (const death of moves?.map(({ answered }) => answered) ?? [dead])
+        if (death !== undefined) add('dead letter', death);
+      if (dropped !== undefined) add('dropped', dropped, undefined, dropped.why);
+      const gone = firstOk(deliveries)?.answered ?? dead ?? dropped;
+      const isLeft = held || (gone !== undefined && gone.at > end);
+      if (isLeft && publish !== undefined && publish.sent.at <= end)
+        add('left', { at: end, position: Number.MAX_SAFE_INTEGER });
+    }
+  return events
+    .sort(([a], [b]) => a - b)
+    .map(([, event]) => event)
+    .filter(({ time_s }) => time_s <= end / SECOND);
+}
+
+export function ordersOf(log: readonly DeliveryEvent[]): readonly DeliveryOrder[] {
+  const subscriptions = groupedBy(log, ({ queue, consumers }) =>
+    consumers === '' ? queue : `${queue} → ${consumers}`,
+  );
+  return [...subscriptions].flatMap(([queue, events]) => {
+    const kinds = groupedBy(events, ({ event }) => event);
+    const nodes = groupedBy(kinds.get('delivered') ?? [], ({ node }) => `to ${node}`);
+    return [...kinds, ...(nodes.size > 1 || events[0]!.consumers.includes(' ') ? nodes : [])].map(
+      ([of, some]) => ({ queue, of, count: some.length, order: rangesOf(some) }),
+    );
+  });
+}
+
+export function rangesOf(events: readonly Pick<DeliveryEvent, 'message' | 'redelivered'>[]): string {
+  const text = (i: number) => `${events[i]!.message}${events[i]!.redelivered ? '*' : ''}`;
+  const ranges: string[] = [];
+  for (let from = 0, to = 0; from < events.length; from = ++to) {
+    if (ranges.length === RANGES_MAX) return `${ranges.join(' ')} …`;
+    const { message, redelivered } = events[from]!;
+    while (events[to + 1]?.message === message + to + 1 - from && events[to + 1]!.redelivered === redelivered)
+      to++;
+    ranges.push(to === from ? text(from) : `${text(from)}${to === from + 1 ? ' ' : '..'}${text(to)}`);
+  }
+  return ranges.join(' ');
+}

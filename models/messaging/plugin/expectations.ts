@@ -1,0 +1,140 @@
+/** Expectations about the messages of a broker or a group of consumers: what is lost, what comes twice, what comes late. */
+
+import type { DeliveryName } from '../../../src/analysis/toolkit.js';
+import type { ClaimData, ClaimWord, Cursor, Group, Groups, Misuse, Read } from '../../../src/plugin.js';
+import {
+  andThen,
+  describe,
+  didYouMean,
+  fail,
+  isSign,
+  namesOf,
+  ok,
+  oneOf,
+  quantityOf,
+  readExpression,
+  readWithin,
+  wholeGroup,
+} from '../../../src/plugin.js';
+import { brokerTrait } from '../api.js';
+import { type DeliveryQuestion, judgeDelivery } from './check-delivery.js';
+import { judgeLag, type LagQuestion } from './check-lag.js';
+import { deliveries } from './observer.js';
+
+export interface DeliveryClaim extends ClaimData, DeliveryQuestion {
+  readonly kind: DeliveryName;
+}
+
+export interface Lag extends ClaimData, LagQuestion {
+  readonly kind: 'lag';
+}
+
+const SUBJECT = 'a broker or a group of its consumers';
+const SHARED = {
+  groups: 'nodes',
+  groupOf: ({ group }: DeliveryQuestion) => group,
+  misuse,
+  needs: [deliveries],
+} as const;
+
+const claim = (name: DeliveryName, clauses: readonly Clause[], about: string): ClaimWord<DeliveryClaim> => ({
+  ...SHARED,
+  name,
+  about,
+  example: `${name}(orders)`,
+  read: (subject) =>
+    wholeGroup(subject, SUBJECT) ??
+    andThen(readClauses(subject.rest, clauses), (read) =>
+      ok({ kind: name, text: subject.text, group: subject.of, ...read }),
+    ),
+  judge: (asked, { record }) => judgeDelivery(name, asked, record),
+  tells: 'one run',
+  // Messages that a fault has delayed arrive after its end, hence the margin.
+  calmAtEnd: ({ within }) => within && 1.25 * within,
+});
+
+export const DELIVERY_CLAIMS = [
+  claim(
+    'at-least-once',
+    ['from GROUP', 'unless dropped', 'within DURATION'],
+    'Of a broker or its consumers: every confirmed message is acknowledged, a dead letter, or still held. With unless dropped, it may expire or overflow. With within 5s, it waits no longer once the faults have ended. With from db, every write to db must become such a message.',
+  ),
+  claim('at-most-once', [], 'The consumers receive no message twice.'),
+  claim(
+    'no-duplicates',
+    [],
+    'The consumers process no message twice: two deliveries never both change another group, or, without such calls, are both acknowledged.',
+  ),
+  claim('duplicates-flagged', [], 'A message that the broker delivers again has the flag redelivered.'),
+  claim(
+    'in-order',
+    ['from GROUP'],
+    'The messages of each key are acknowledged in the order of their publishes.',
+  ),
+];
+
+export const lag: ClaimWord<Lag> = {
+  ...SHARED,
+  name: 'lag',
+  about:
+    'The longest time from a publish to its acknowledgement. May be followed by outside faults, by within 1min (counts from that long after the last fault), and by from db (counts from the write to db). Hunts ignore it.',
+  example: 'lag(billing) < 5s',
+  read: (subject) =>
+    wholeGroup(subject, SUBJECT) ??
+    andThen(readLimit(subject.rest), (limit) =>
+      andThen(readClauses(subject.rest, ['from GROUP', 'outside faults', 'within DURATION']), (read) =>
+        ok({ kind: 'lag', text: subject.text, group: subject.of, ...limit, ...read }),
+      ),
+    ),
+  judge: (asked, { record, scenario }) => judgeLag(asked, record, scenario.warmUp),
+  tells: 'the longest',
+  isPerformance: true,
+};
+
+function readLimit(rest: Cursor): Read<Pick<Lag, 'limit' | 'inclusive'>> {
+  const sign = rest.next();
+  const inclusive = isSign(sign, '<=');
+  if (!inclusive && !isSign(sign, '<'))
+    return fail(sign, `< or <= and a duration, as in ${lag.example}`, describe(sign));
+  return andThen(readExpression(rest, 0), (time) =>
+    andThen(quantityOf(time, 'duration'), (limit) => ok({ limit, inclusive })),
+  );
+}
+
+type Clause = 'from GROUP' | 'within DURATION' | 'unless dropped' | 'outside faults';
+type Clauses = Pick<Lag, 'source' | 'within' | 'unlessDropped' | 'outsideFaults'>;
+
+/** Reads clauses in any order, each at most once. */
+function readClauses(rest: Cursor, allowed: readonly Clause[]): Read<Clauses> {
+  const word = rest.peek();
+  if (word.kind !== 'word' || allowed.length === 0) return ok({});
+  const firsts = allowed.map((each) => each.split(' ')[0]!);
+  const clause = allowed[firsts.indexOf(word.text)];
+  if (clause === undefined)
+    return fail(word, oneOf([...allowed, 'the end']), describe(word), didYouMean(word.text, firsts));
+  const others = allowed.filter((each) => each !== clause);
+  return andThen(readClause(rest, clause), (one) =>
+    andThen(readClauses(rest, others), (more) => ok({ ...one, ...more })),
+  );
+}
+
+function readClause(rest: Cursor, clause: Clause): Read<Clauses> {
+  if (clause === 'within DURATION') return andThen(readWithin(rest, 'within 5s'), (within) => ok({ within }));
+  const [first, second] = [rest.next(), rest.next()];
+  if (clause === 'from GROUP' && second.kind === 'word') return ok({ source: second.text });
+  if (`${first.text} ${second.text}` !== clause) return fail(second, clause, describe(second));
+  return ok(clause === 'unless dropped' ? { unlessDropped: true } : { outsideFaults: true });
+}
+
+function misuse({ source }: DeliveryQuestion, { name }: Group, groups: Groups): Misuse | undefined {
+  const nodes = namesOf(groups, 'nodes');
+  if (source !== undefined && !nodes.includes(source))
+    return { word: source, expected: `a node group: ${oneOf(nodes)}`, hint: didYouMean(source, nodes) };
+  const models = nodes.map((each) => groups.get(each)!.model);
+  if (models.some((model) => model === undefined || brokerTrait.of(model) !== undefined)) return undefined;
+  return {
+    word: name,
+    expected: SUBJECT,
+    hint: 'no group has the model of a broker, such as messaging/queue',
+  };
+}

@@ -1,0 +1,42 @@
+/** `if redelivered`, `if first delivery`: steps of a consumer that depend on the broker's flag. */
+
+import type { Step, StepWord } from '../../../src/plugin.js';
+import { nothing, stepsIn } from '../../../src/plugin.js';
+import { delivery } from '../api.js';
+
+function word<K extends string>(
+  name: K,
+  about: string,
+  redelivered: boolean,
+): StepWord<{ readonly kind: K; readonly steps: readonly Step[] }> {
+  const example = `${name}: [ fail ]`;
+  return {
+    name,
+    about,
+    example,
+    inside: true,
+    read(phrase) {
+      const steps = stepsIn(phrase, example);
+      return steps && { kind: name, steps };
+    },
+    contains: ({ steps }) => ({ how: 'one of', ways: [steps, []] }),
+    print: ({ steps }, inner) => ({ inside: inner(steps) }),
+    compile({ steps }, node) {
+      const go = node.inOrder(steps);
+      return (execution) =>
+        delivery.of(execution.request)?.redelivered === redelivered ? go(execution) : nothing();
+    },
+    withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
+  };
+}
+
+export const ifRedelivered = word(
+  'if redelivered',
+  'These steps for a message that its broker has flagged as redelivered.',
+  true,
+);
+export const ifFirstDelivery = word(
+  'if first delivery',
+  'These steps for a message without that flag.',
+  false,
+);

@@ -1,0 +1,70 @@
+/** Lists what happened to the messages of a violation, with the faults of that time. */
+
+import type { MessageHistory, Moment, Transfer } from '../../../src/analysis/toolkit.js';
+import { fateOf, nameOf } from '../../../src/analysis/toolkit.js';
+import type { RunRecord } from '../../../src/plugin.js';
+
+interface Step extends Moment {
+  readonly text: string;
+}
+
+/** Steps that are kept at each end of a long list. */
+const KEPT = 10;
+
+export function stepsOf(
+  messages: readonly MessageHistory[],
+  { faults, endedAt }: Pick<RunRecord, 'faults' | 'endedAt'>,
+): readonly Step[] {
+  const own = inOrder(
+    messages.flatMap((each) => lifeOf(each, { at: endedAt, position: Number.MAX_SAFE_INTEGER })),
+  );
+  const [first, last] = [own[0]!.at, own.at(-1)!.at];
+  const around = faults
+    .filter(({ touched, from, to }) => touched > 0 && from <= last && to >= first)
+    .flatMap(({ text, from, to }) => [
+      { at: from, position: -1, text: `Fault: ${text}` },
+      ...(from < to && to < last ? [{ at: to, position: -1, text: `End of fault: ${text}` }] : []),
+    ]);
+  const all = inOrder([...own, ...around]);
+  const more = all.length - 2 * KEPT;
+  return more < 2 ? all : all.toSpliced(KEPT, more, { ...all[KEPT]!, text: `… ${more} more events` });
+}
+
+const inOrder = (steps: Step[]) => steps.sort((a, b) => a.at - b.at || a.position - b.position);
+
+const step = (moment: Moment | undefined, text: string): Step[] =>
+  moment === undefined ? [] : [{ at: moment.at, position: moment.position, text }];
+
+function lifeOf(message: MessageHistory, end: Moment): Step[] {
+  const { publishes, unpublished = [], deliveries, dead, onward } = message;
+  const { dropped } = onward ?? message;
+  const name = nameOf(message);
+  const fate = fateOf(message);
+  return [
+    ...[...publishes, ...unpublished].flatMap((each) => transfer(each, name, 'sends', 'confirms')),
+    ...deliveries.flatMap((each) =>
+      transfer(each, name, each.redelivered ? 'redelivers' : 'delivers', 'acknowledges'),
+    ),
+    ...step(dead, `${name} becomes a dead letter`),
+    ...(dropped ? step(dropped, `${dropped.node} drops ${name}: ${dropped.why}`) : []),
+    ...(fate === 'held' ? step(end, `The run ends; ${name} still waits`) : []),
+    ...(fate === 'missing' ? step(end, `The run ends; no broker holds ${name}`) : []),
+  ];
+}
+
+function transfer(one: Transfer, name: string, sends: string, accepts: string): Step[] {
+  const { from, to, sent, receipts, answered, status, error, effects = [] } = one;
+  const parts = [
+    `${from} ${sends} ${name} to ${to}`,
+    receipts > 1 && 'the network duplicates it',
+    effects.length > 0 && `it leads to ${effects.join(', ')}`,
+    answered === undefined && (receipts === 0 ? 'it never arrives' : 'it is never answered'),
+  ];
+  const verb = { ok: accepts, no: 'rejects', redirect: 'redirects', fail: 'fails on', unknown: 'fails on' }[
+    status ?? 'fail'
+  ];
+  return [
+    ...step(sent, parts.filter(Boolean).join('; ')),
+    ...step(answered, `${to} ${verb} ${name}${error ? ` (${error})` : ''}`),
+  ];
+}

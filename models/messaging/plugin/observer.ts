@@ -1,0 +1,141 @@
+/**
+ * Follows messages through brokers by watching requests and replies, so that a broker cannot vouch for itself.
+ *
+ * Exists only in runs whose expectations or charts need it. It schedules nothing, so the run stays the same.
+ */
+
+import type { Flow, Moment } from '../../../src/analysis/toolkit.js';
+import type { Channel, Message, NodeId, Reply, Request } from '../../../src/model/index.js';
+import { READS, SECOND } from '../../../src/model/index.js';
+import type {
+  FaultRecord,
+  ObservedGroup as Group,
+  ObservedNode as Node,
+  Observation,
+  ObservedRun,
+} from '../../../src/plugin.js';
+import { defineObserver, put } from '../../../src/plugin.js';
+import { brokerTrait, type Dropped, delivery as deliverySlot, dropped } from '../api.js';
+import { flowsOf } from './observer/flows.js';
+import type { Entry, Seen } from './observer/types.js';
+
+/** The history of the messages of each subscription. */
+export const deliveries = defineObserver('messaging/deliveries', (run) => new Deliveries(run));
+
+class Deliveries implements Observation<readonly Flow[]> {
+  /** The messages of each broker and the writes of each source, by id. */
+  private readonly entries = new Map<Group, Map<number, Entry>>();
+  /** Unanswered requests, by id. */
+  private readonly open = new Map<number, Seen>();
+  private position = 0;
+  /** A request that has not arrived after this long without faults is lost. Grows with the delays seen. */
+  private transitMax = SECOND;
+
+  /** The groups that expectations name after `from`. */
+  private readonly sources: readonly string[];
+
+  constructor(private readonly run: ObservedRun) {
+    this.sources = run.expectations.flatMap((each: { readonly source?: string }) => each.source ?? []);
+    for (const group of run.groups.values())
+      if (brokerTrait.of(group.model) !== undefined || this.sources.includes(group.name))
+        this.entries.set(group, new Map());
+  }
+
+  sent(from: NodeId, to: NodeId, message: Message): void {
+    const { nodes } = this.run;
+    if (message.kind === 'request') this.requested(nodes[from]!, nodes[to]!, message as Request);
+    else if (message.kind === 'reply') this.replied(message as Reply);
+  }
+
+  received(node: Node, { id }: Request): void {
+    const seen = this.open.get(id);
+    if (seen?.receiver !== node) return;
+    seen.transfer.receipts++;
+    seen.incarnation = node.incarnation;
+    this.transitMax = Math.max(this.transitMax, 2 * (this.run.now() - seen.transfer.sent.at));
+  }
+
+  emitted({ group, name }: Node, channel: Channel<unknown>, event: unknown): void {
+    if (channel.name !== dropped.name) return;
+    const { id, why, subscription } = event as Dropped;
+    const entry = this.entries.get(group)?.get(id);
+    entry?.drops.push({ ...this.now(), node: name, why, subscription });
+  }
+
+  finish(faults: readonly FaultRecord[]): readonly Flow[] {
+    const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
+    const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
+      if (transfer.answered !== undefined) return false;
+      if (transfer.receipts > 0) return receiver.incarnation === incarnation;
+      return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
+    });
+    return flowsOf(this.run, this.entries, this.sources, inProgress);
+  }
+
+  private requested(sender: Node, receiver: Node, request: Request): void {
+    const { id, f, dice } = request;
+    const delivery = deliverySlot.of(request);
+    // A request that is passed on as it is stays one transfer.
+    if (this.open.has(id)) return;
+    const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
+    // Without idempotency keys each attempt has other dice, but the producer means one message.
+    const meant = delivery?.id ?? this.run.diceOf(sender.id, id) ?? dice;
+    const isInternal = sender.group === receiver.group;
+    const isDelivery =
+      delivery !== undefined && !isInternal && brokerTrait.of(sender.group.model) !== undefined;
+    const delivered = isDelivery ? this.entry(sender.group, request, meant, meant) : undefined;
+    const isEffect = parent?.isDelivery === true && !READS.includes(f);
+    if (isEffect) parent.transfer.effects ??= [];
+    const seen = put(this.open, id, {
+      transfer: {
+        from: sender.name,
+        to: receiver.name,
+        sent: this.now(),
+        receipts: 0,
+        answered: undefined,
+        status: undefined,
+        error: undefined,
+        redelivered: delivery?.redelivered === true,
+        effects: undefined,
+      },
+      receiver,
+      incarnation: -1,
+      origin: delivered?.origin ?? parent?.origin ?? meant,
+      isDelivery,
+      effect: isEffect ? { name: `${receiver.group.name}.${f}`, of: parent.transfer.effects! } : undefined,
+    });
+    delivered?.deliveries.push(seen.transfer);
+    if (!isInternal && this.isPublish(receiver.group, f))
+      this.entry(receiver.group, request, meant, seen.origin).publishes.push(seen.transfer);
+  }
+
+  private replied({ id, status, error, twice }: Reply): void {
+    const seen = this.open.get(id);
+    if (seen === undefined) return;
+    const { transfer, effect } = seen;
+    // A reset can overtake the request, and a duplicated request is answered twice.
+    if (twice !== true && status !== 'unknown') this.open.delete(id);
+    if (transfer.status === 'ok') return;
+    transfer.answered = this.now();
+    transfer.status = status;
+    transfer.error = error;
+    if (status === 'ok' && effect?.of.includes(effect.name) === false) effect.of.push(effect.name);
+  }
+
+  private isPublish(group: Group, f: string): boolean {
+    const broker = brokerTrait.of(group.model);
+    if (broker === undefined) return this.entries.has(group) && !READS.includes(f);
+    return broker.publishes?.includes(f) ?? !broker.commands?.includes(f);
+  }
+
+  private entry(group: Group, { key, value, dice }: Request, id: number, origin: number): Entry {
+    const entries = this.entries.get(group)!;
+    const entry =
+      entries.get(id) ?? put(entries, id, { key, value, origin, publishes: [], deliveries: [], drops: [] });
+    return dice === id ? entry : put(entries, dice, entry);
+  }
+
+  private now(): Moment {
+    return { at: this.run.now(), position: this.position++ };
+  }
+}

@@ -1,0 +1,114 @@
+/** Builds the history of each subscription at the end of a run, with what the brokers still hold. */
+
+import type { Flow, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
+import { firstOk } from '../../../../src/analysis/toolkit.js';
+import type { ObservedGroup as Group, ObservedRun } from '../../../../src/plugin.js';
+import { groupedBy } from '../../../../src/plugin.js';
+import { type Broker, brokerTrait } from '../../api.js';
+import { followDeadLetters } from './dead-letters.js';
+import type { Entry, Seen } from './types.js';
+
+interface Traced extends Flow {
+  readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];
+}
+
+/** One flow per subscription, and one more for each source. */
+export function flowsOf(
+  run: ObservedRun,
+  entries: ReadonlyMap<Group, ReadonlyMap<number, Entry>>,
+  sources: readonly string[],
+  inProgress: readonly Seen[],
+): readonly Flow[] {
+  const open = new Set<Transfer>(inProgress.map(({ transfer }) => transfer));
+  const flows = followDeadLetters([...entries].flatMap(([group, own]) => ofBroker(run, group, own, open)));
+  const sourced = [...entries]
+    .filter(([{ name }]) => sources.includes(name))
+    .flatMap(([{ name }, writes]) =>
+      flows.map((flow) => fromSource(flow, name, new Set(writes.values()), flows, inProgress)),
+    );
+  return [...flows, ...sourced];
+}
+
+function ofBroker(
+  { nodes }: ObservedRun,
+  { name, model, members }: Group,
+  entries: ReadonlyMap<number, Entry>,
+  open: ReadonlySet<Transfer>,
+): readonly Traced[] {
+  const broker = brokerTrait.of(model) as Broker<unknown, unknown> | undefined;
+  if (broker === undefined) return [];
+  const own = members.map((id) => nodes[id]!);
+  const subscriptions = broker.subscriptions(own[0]!.ctx.params, (id) => nodes[id]!.name);
+  const namesOf = (ids: readonly number[]) => new Set(ids.map((id) => nodes[id]!.name));
+  const entriesOf = (ids: Iterable<number> = []) => new Set(Array.from(ids, (id) => entries.get(id)));
+  const subscribers = namesOf(subscriptions.flat());
+  return subscriptions.map((ids, index) => {
+    const consumers = namesOf(ids);
+    const [held, dead] = [entriesOf(broker.held(own, index)), entriesOf(broker.dead?.(own, index))];
+    const messages = Array.from(new Set(entries.values()), (entry) => {
+      const { key, value, origin, publishes, drops } = entry;
+      const deliveries = entry.deliveries.filter(({ to }) => consumers.has(to));
+      const moves = entry.deliveries.filter(({ to }) => !subscribers.has(to));
+      const last = (deliveries.at(-1) ?? publishes.at(-1) ?? entry.deliveries.at(-1))!;
+      const dropped = drops.findLast(({ subscription = index }) => subscription === index);
+      const moved = firstOk(moves);
+      // A consumer that never answers does not keep a message that the broker has given up.
+      const givenUp = Math.max(dropped?.position ?? -1, moved?.sent.position ?? -1);
+      const isUnderWay = (each: Transfer) => open.has(each) && each.sent.position > givenUp;
+      return {
+        key,
+        value,
+        origin,
+        publishes,
+        deliveries,
+        dead: dead.has(entry) ? (last.answered ?? last.sent) : moved?.answered,
+        moves: moved && moves.filter(({ status }) => status === 'ok'),
+        dropped,
+        held: held.has(entry) || [...deliveries, ...moves].some(isUnderWay),
+      };
+    });
+    return {
+      broker: name,
+      consumers: [...new Set(ids.map((id) => nodes[id]!.group.name))],
+      source: undefined,
+      messages,
+      down: own.find(({ mode }) => mode === 'down')?.name,
+    };
+  });
+}
+
+/** The flow with the writes of a source in the place of its publishes. Writes and messages are matched by origin. */
+function fromSource(
+  flow: Traced,
+  source: string,
+  writes: Iterable<Entry>,
+  flows: readonly Traced[],
+  inProgress: readonly Seen[],
+): Flow {
+  const others = flows.filter(({ broker }) => broker !== flow.broker);
+  const elsewhere = others.flatMap(({ messages }) => messages.filter(({ held }) => held));
+  const underWay = new Set([...inProgress, ...elsewhere].map(({ origin }) => origin));
+  const caused = groupedBy(flow.messages, ({ origin }) => origin);
+  const messages = [...groupedBy(writes, ({ origin }) => origin)].flatMap(([origin, own]) => {
+    const { key, value } = own[0]!;
+    const publishes = own.flatMap((each) => each.publishes);
+    return (caused.get(origin) ?? [NEVER_SENT]).map(
+      (message): MessageHistory => ({
+        ...message,
+        ...{ key, value, publishes },
+        ...(firstOk(message.publishes) === undefined && {
+          unpublished: message.publishes,
+          held: message.held || underWay.has(origin),
+        }),
+      }),
+    );
+  });
+  return {
+    ...flow,
+    source,
+    messages,
+    down: flow.down ?? others.find(({ down }) => down !== undefined)?.down,
+  };
+}
+
+const NEVER_SENT = { publishes: [], deliveries: [], dead: undefined, dropped: undefined, held: false };

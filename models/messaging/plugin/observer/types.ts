@@ -1,0 +1,26 @@
+import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
+import type { ObservedNode as Node } from '../../../../src/plugin.js';
+
+/** A message at one broker, or a write at one source. */
+export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
+  /** Identifies the client operation that caused it, through any number of services and brokers. */
+  readonly origin: number;
+  readonly publishes: Transfer[];
+  /** To the consumers of all subscriptions, and to dead-letter queues. */
+  readonly deliveries: Transfer[];
+  readonly drops: (Drop & { readonly subscription: number | undefined })[];
+}
+
+/** A request until it is answered. */
+export interface Seen {
+  readonly transfer: { -readonly [K in Exclude<keyof Transfer, 'effects'>]: Transfer[K] } & {
+    effects: string[] | undefined;
+  };
+  readonly receiver: Node;
+  /** The receiver's incarnation when it got the request. */
+  incarnation: number;
+  readonly origin: number;
+  readonly isDelivery: boolean;
+  /** If a consumer sent it to change something: its name, and the effects of that delivery. */
+  readonly effect: { readonly name: string; readonly of: string[] } | undefined;
+}

@@ -1,0 +1,38 @@
+/** `publish`: sends a message to a broker, and waits for its confirmation. */
+
+import type { StepWord } from '../../../src/plugin.js';
+import { andThen, callFor, fail, ok, readCallee } from '../../../src/plugin.js';
+import { brokerTrait } from '../api.js';
+
+interface Publish {
+  readonly kind: 'publish';
+  readonly group: string;
+}
+
+export const publish: StepWord<Publish> = {
+  name: 'publish',
+  about:
+    'Publishes a message with the key and value of the request to that broker, with the policy from calls. Waits for the broker’s confirmation, not for consumers. A repeated request publishes a message with the same id.',
+  example: 'publish orders',
+  inside: false,
+  read: ({ text, groups }) =>
+    text((args) =>
+      andThen(readCallee(args, groups), ({ group, f }) => {
+        const { model } = groups.get(group)!;
+        if (f !== undefined)
+          return fail({ offset: group.length }, `a broker, as in publish ${group}`, args, `call ${args}`);
+        const broker = brokerTrait.of(model);
+        const operations = broker && (broker.publishes ?? ['publish']);
+        if (model === undefined || operations?.includes('publish')) return ok({ kind: 'publish', group });
+        const hint = `${group} is a ${model.name}: use call ${group}`;
+        return fail({ offset: 0 }, 'a broker, such as a messaging/queue', group, hint);
+      }),
+    ),
+  asks: ({ group }) => ({ group, f: 'publish' }),
+  print: ({ group }) => ({ args: group }),
+  compile({ group }, node) {
+    const members = node.members(group);
+    return (execution) => callFor(execution, members, 'publish');
+  },
+  withParts: (step, { group }) => ({ ...step, group: group(step.group) }),
+};

@@ -1,0 +1,81 @@
+/** Costs of a membership change by variant: data moved, duration, and effect on requests. */
+
+import {
+  axisOf,
+  dotPanel,
+  figureScale,
+  figuresIn,
+  frame,
+  notDrawn,
+  number,
+  shareAxis,
+  variantsAlone,
+  variantTitle,
+} from '../../../reports/charts/toolkit.js';
+import type { Chart, Row, Spec, SweepPoint, SweepResult } from '../../../src/plugin.js';
+
+const VARIANTS_MAX = 30;
+const MOVED = 'moved';
+
+/** The store's measures in the order of the panels, with axis titles. */
+const PANELS = [
+  [MOVED, 'keys that moved'],
+  ['change', 'time it took (ms)'],
+  ['sent', 'KiB sent'],
+  ['handed', 'requests handed on'],
+] as const;
+
+export const moves: Chart<SweepResult> = {
+  name: 'moves',
+  title: 'What moves when members change',
+  question: 'How much moves when members change, and for how long?',
+  howToRead: () =>
+    'Each line is one design. Further left is better: fewer keys move, the change is over sooner, and fewer requests reach an owner that has given their keys away. The bar through a mark is its 95 % confidence interval over the runs, where there are enough of them.',
+  needs: 'changes of members in variants that differ in words',
+  applies: (result) => movedOf(result).length > 1,
+  finding,
+  spec,
+};
+
+const rowOf = ({ rows }: SweepPoint, measure: string): Row | undefined =>
+  rows.find((row) => row.measured === measure && row.quantile === undefined && row.value !== null);
+
+/** Moved keys of each variant that has the figure, in ascending order. */
+const movedOf = (result: SweepResult) =>
+  variantsAlone(result)
+    .flatMap(({ told, points }) =>
+      points.flatMap(({ point }) => {
+        const value = rowOf(point, MOVED)?.value;
+        return value == null ? [] : [{ told, value }];
+      }),
+    )
+    .sort((a, b) => a.value - b.value || (a.told < b.told ? -1 : 1));
+
+/** `9.8 % of the keys move with partitioner rendezvous, 83 % with partitioner modulo`. */
+function finding(result: SweepResult): string {
+  const moved = movedOf(result);
+  const [least, most] = [moved[0]!, moved.at(-1)!];
+  return `${number(100 * least.value)} % of the keys move with ${least.told}, ${number(100 * most.value)} % with ${most.told}`;
+}
+
+function spec(result: SweepResult): Spec {
+  const all = variantsAlone(result);
+  const drawn = all.slice(0, VARIANTS_MAX);
+  const panels = PANELS.flatMap(([metric, title], i): Spec[] => {
+    const rows = drawn.flatMap(({ name, points }) =>
+      points.flatMap(({ point }) => {
+        const { value, ciLow, ciHigh, unit } = rowOf(point, metric) ?? {};
+        return value == null ? [] : [{ series: name, value, low: ciLow!, high: ciHigh!, unit: unit! }];
+      }),
+    );
+    const x = rows[0]?.unit === 'ratio' ? shareAxis(title) : figureScale(figuresIn(rows), title, false);
+    const axis = i === 0 ? { title: variantTitle(result, axisOf(result)) } : { labels: false };
+    const names = drawn.map(({ name }) => name);
+    return rows.length === 0 ? [] : [dotPanel({ rows, names, x, axis, width: 150 })];
+  });
+  return frame(
+    result,
+    { title: finding(result), subtitle: [notDrawn(all.length - drawn.length, 'more variant')] },
+    { hconcat: panels },
+  );
+}

@@ -1,0 +1,12 @@
+/** The family `queueing`: the stations, sources and dispatchers of queueing theory. */
+import { defineFamily } from '../../src/plugin.js';
+import { dispatcher } from './dispatcher.js';
+import { forkJoin } from './fork-join.js';
+import { source } from './source.js';
+import { station } from './station.js';
+import { threadPool } from './thread-pool.js';
+
+export const queueing = defineFamily({
+  name: 'queueing',
+  models: [station, source, dispatcher, forkJoin, threadPool],
+});

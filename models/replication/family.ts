@@ -1,0 +1,15 @@
+/** The family `replication`: replicated stores without consensus: leader and followers, chains, several leaders, quorums. */
+import { defineFamily } from '../../src/plugin.js';
+import { chain } from './chain.js';
+import { leaderFollower } from './leader-follower.js';
+import { leaderless } from './leaderless.js';
+import { multiLeader } from './multi-leader.js';
+import { quorumTheory } from './plugin/quorum-theory.js';
+import { tVisibility } from './plugin/t-visibility.js';
+
+export const replication = defineFamily({
+  name: 'replication',
+  models: [leaderFollower, chain, multiLeader, leaderless],
+  predictions: [quorumTheory],
+  sweepCharts: [tVisibility],
+});

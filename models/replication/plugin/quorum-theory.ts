@@ -1,0 +1,118 @@
+/**
+ * Theory of quorums: the WARS model if all replicas are asked, k-staleness if some are chosen at random.
+ *
+ * Only if nothing but the model's four delays takes time, and all nodes of the group are replicas. Uses Monte Carlo
+ * trials with fixed random numbers.
+ */
+
+import type { Quorum, WarsResult } from '../../../src/analysis/toolkit.js';
+import { kStaleness, missProbability, wars } from '../../../src/analysis/toolkit.js';
+import type {
+  Distribution,
+  MeasuresSpec,
+  NodeGroup,
+  ParamSetting,
+  Predictor,
+  Scenario,
+} from '../../../src/plugin.js';
+import { afterName, mean } from '../../../src/plugin.js';
+import type { Quorums } from '../api.js';
+import { quorumsTrait } from '../api.js';
+
+const TRIALS = 200_000;
+const NS_PER_MS = 1e6;
+
+export const quorumTheory: Predictor = (scenario, models, quantiles) => {
+  const { latency } = scenario.network;
+  if (latency.kind !== 'constant' || latency.value !== 0) return [];
+  return scenario.nodes.flatMap((group) => {
+    const model = models.get(group.model);
+    const names = quorumsTrait.of(model);
+    const asked = names?.plain(group.params);
+    if (model === undefined || names === undefined || asked === undefined || mean(group.disk.sync) > 0)
+      return [];
+    const delays = [names.write, names.ack, names.read, names.response].map((name) =>
+      delayOf(group.params[name]),
+    );
+    const quorum = quorumOf(group, names);
+    const titleOf = (measure: string): string => (model.measures as MeasuresSpec)[measure]!.doc;
+    if (asked === 'random')
+      return delays.every((each) => mean(each) === 0) ? versionRows(group.name, quorum, names, titleOf) : [];
+    const [write, ack, read, response] = delays as [Distribution, Distribution, Distribution, Distribution];
+    const result = wars({ ...quorum, write, ack, read, response, trials: TRIALS });
+    return [
+      ...visibleRows(group, names.probes, titleOf(names.sees), result),
+      ...latencyRows(scenario, group.name, result, quantiles),
+    ];
+  });
+};
+
+/** The delay of a parameter; a constant 0 if it takes no time. */
+const delayOf = (setting: ParamSetting | undefined): Distribution =>
+  typeof setting === 'object' && 'distribution' in setting
+    ? setting.distribution
+    : { kind: 'constant', value: Infinity };
+
+function quorumOf({ count, params }: NodeGroup, names: Quorums): Quorum {
+  const number = (name: string) => params[name] as number;
+  const replicas = number(names.replicas);
+  const all = replicas === 0 || replicas > count ? count : replicas;
+  return { replicas: all, r: Math.min(all, number(names.r)), w: Math.min(all, number(names.w)) };
+}
+
+type Rows = ReturnType<Predictor>;
+
+function visibleRows(
+  { name, params }: NodeGroup,
+  probes: string,
+  title: string,
+  { consistentAt }: WarsResult,
+): Rows {
+  const setting = params[probes];
+  const times = typeof setting === 'object' && 'durations' in setting ? setting.durations : [];
+  return [...new Set(times)]
+    .sort((a, b) => a - b)
+    .map((after) => {
+      const metric = afterName(title, after);
+      return [{ metric, of: name, operation: 'all' }, consistentAt(after).value];
+    });
+}
+
+/** Latency rows, if all operations are reads and writes and all are answered. */
+function latencyRows(
+  { clients }: Scenario,
+  target: string,
+  result: WarsResult,
+  quantiles: readonly number[],
+): Rows {
+  const latencies = { read: result.readLatency, write: result.writeLatency };
+  return clients
+    .filter((client) => client.target === target && client.attempts === 1)
+    .flatMap(({ name, operations, timeout }) =>
+      operations.flatMap(({ f }) => {
+        if (f !== 'read' && f !== 'write') return [];
+        const operation = operations.length === 1 ? 'all' : f;
+        return quantiles
+          .map((quantile) => ({ quantile, latency: latencies[f](quantile).value }))
+          .filter(({ latency }) => latency < timeout)
+          .map(({ quantile, latency }) => {
+            const row = { metric: 'latency', of: name, operation, quantile };
+            return [row, latency / NS_PER_MS] as const;
+          });
+      }),
+    );
+}
+
+function versionRows(
+  of: string,
+  quorum: Quorum,
+  { misses, within }: Quorums,
+  titleOf: (measure: string) => string,
+): Rows {
+  const row = (measure: string, value: number) =>
+    [{ metric: titleOf(measure), of, operation: 'all' }, value] as const;
+  return [
+    row(misses, missProbability(quorum)),
+    ...Object.entries(within).map(([k, measure]) => row(measure, kStaleness({ ...quorum, k: Number(k) }))),
+  ];
+}

@@ -1,0 +1,205 @@
+/**
+ * t-visibility: how soon after its acknowledgement a write is visible to reads, and the latency of each setting.
+ *
+ * P. Bailis et al., "Probabilistically bounded staleness for practical partial quorums", PVLDB 5(8), 2012, combines
+ * figure 6 and table 4. Settings that never miss a write share one line.
+ */
+
+import {
+  ARROWS_TOLD,
+  byName,
+  colorIn,
+  curves,
+  dotPanel,
+  figureScale,
+  figuresIn,
+  frame,
+  group,
+  has,
+  INK,
+  levelName,
+  notDrawn,
+  OKABE_ITO,
+  quantity,
+  raised,
+  SERIES,
+  sentences,
+  textWidth,
+  WIDTH,
+} from '../../../reports/charts/toolkit.js';
+import type { Chart, Spec, SweepResult } from '../../../src/plugin.js';
+import { percent, quantileOf, type Setting, settingsOf, soonest, toldOf } from './visibility.js';
+
+const CURVES_MAX = 6;
+const ROWS_MAX = 24;
+const ALWAYS_COLOR = OKABE_ITO.black;
+
+export const tVisibility: Chart<SweepResult> = {
+  name: 't-visibility',
+  title: 'When writes are seen, and what it costs',
+  question: 'How soon does a read see a write, and what does it cost to see it sooner?',
+  howToRead: (result) =>
+    sentences(
+      'Above, each curve is one setting: the share of reads that return a write, by the time since it was acknowledged; shaded, the 95 % confidence interval over the runs.',
+      `Below, the ${levelName(quantileOf(result))} latency of operations with the same settings: the further left, the cheaper.`,
+      hasTheory(settingsOf(result)) &&
+        'Dashed lines and upright strokes: the WARS model, computed from the delays of the quorums and not from the simulation.',
+    ),
+  needs:
+    'reads that look for a write at two times or more (probeAfter of a model), with two settings or more',
+  applies: (result) => settingsOf(result).length > 1,
+  finding,
+  spec,
+};
+
+const hasTheory = (settings: readonly Setting[]): boolean => settings.some(({ seen }) => has(seen, 'theory'));
+
+/** A curve: of one setting that may miss a write, or of all others together. */
+interface Curve {
+  readonly name: string;
+  readonly color: string;
+  readonly setting: Setting;
+}
+
+function curvesOf(settings: readonly Setting[]): readonly Curve[] {
+  const partial = settings.filter(({ always }) => !always).slice(0, CURVES_MAX);
+  const always = settings.filter((each) => each.always);
+  const [one] = always;
+  const own = partial.map((setting, i): Curve => ({ name: setting.name, color: SERIES[i]!, setting }));
+  if (one === undefined) return own;
+  const name = always.length === 1 ? one.name : `${always.length} settings that never miss one`;
+  return [...own, { name, color: ALWAYS_COLOR, setting: one }];
+}
+
+/** Infinite if an operation is not answered. */
+const total = ({ costs }: Setting): number =>
+  costs.reduce((sum, { latency_ms, missing }) => sum + (missing === undefined ? latency_ms : Infinity), 0);
+const isUnanswered = (setting: Setting): boolean => total(setting) === Infinity;
+const cheapest = (settings: readonly Setting[]): Setting | undefined =>
+  settings.toSorted((a, b) => total(a) - total(b) || 0)[0];
+
+/** `44 % of reads see a write at once with R = 1, W = 1; all do with R = 3, W = 1, for 15 ms instead of 11.4 ms`. */
+function finding(result: SweepResult): string {
+  const settings = settingsOf(result);
+  const first = cheapest(settings)!;
+  const strict = cheapest(settings.filter(({ always }) => always));
+  if (first.always) return `${first.name} is cheapest, and every read sees every write at once`;
+  const seen = `${percent(first.seen[0]!.share)} of reads see a write ${soonest(first)} with ${first.name}`;
+  if (strict === undefined || first.costs.length === 0 || isUnanswered(strict)) return seen;
+  return `${seen}; all do with ${strict.name}, for ${quantity(total(strict), 'ms')} instead of ${quantity(total(first), 'ms')}`;
+}
+
+function spec(result: SweepResult): Spec {
+  const settings = settingsOf(result);
+  const drawnCurves = curvesOf(settings);
+  const rows = settings.filter(({ costs }) => costs.length > 0).toSorted((a, b) => total(a) - total(b) || 0);
+  const drawn = rows.slice(0, ROWS_MAX);
+  const level = levelName(quantileOf(result));
+  const operations = [...new Set(drawn.flatMap(({ costs }) => costs.map(({ operation }) => operation)))];
+  return frame(
+    result,
+    {
+      title: finding(result),
+      subtitle: [
+        drawn.length > 0 && `Costs: ${level} of ${operations.join(' and ')} together, the cheapest first.`,
+        hasTheory(settings) && 'Dashed, and upright strokes: theory.',
+        drawn.some(isUnanswered) && ARROWS_TOLD,
+        notDrawn(settings.filter(({ always }) => !always).length - CURVES_MAX, 'more curve'),
+        notDrawn(rows.length - ROWS_MAX, 'more setting'),
+      ],
+    },
+    {
+      vconcat: [
+        seenPanel(drawnCurves),
+        ...(drawn.length > 0 ? [costPanel(drawn, drawnCurves, level, operations)] : []),
+      ],
+      spacing: 26,
+      resolve: { scale: { color: 'independent', shape: 'independent' } },
+    },
+  );
+}
+
+function seenPanel(drawn: readonly Curve[]): Spec {
+  const rows = drawn.flatMap(({ name, setting }) => setting.seen.map((each) => ({ series: name, ...each })));
+  const times = [...new Set(rows.map(({ after_ms }) => after_ms))].sort((a, b) => a - b);
+  const lowest = rows.reduce((low, each) => Math.min(low, each.low ?? each.share), 1);
+  const encoding = {
+    x: {
+      field: 'after_ms',
+      type: 'quantitative',
+      // Linear near 0 and logarithmic beyond, because most writes are visible early, and the tail is long.
+      scale: {
+        type: 'symlog',
+        constant: times.find((time) => time > 0) ?? 1,
+        domain: [times[0]!, times.at(-1)!],
+        nice: false,
+      },
+      axis: {
+        title: 'time since the write was acknowledged (ms)',
+        values: times,
+        format: ',.12~g',
+        grid: false,
+      },
+    },
+    y: {
+      type: 'quantitative',
+      scale: { domain: [Math.floor(lowest * 10) / 10, 1], nice: false },
+      axis: { title: 'share of reads that see the write', format: '.0%', tickCount: 6 },
+    },
+    color: byName(
+      'series',
+      drawn.map(({ name }) => name),
+      null,
+      drawn.map(({ color }) => color),
+    ),
+  };
+  const layer = curves(rows, encoding, { figure: 'share', mark: { point: { size: 44 } } });
+  return { width: WIDTH, height: 300, layer };
+}
+
+const OPERATION_COLORS = [OKABE_ITO.sky, OKABE_ITO.vermillion, OKABE_ITO.purple, OKABE_ITO.orange];
+const OPERATION_SHAPES = ['circle', 'square', 'diamond', 'triangle-up'];
+
+/** One line per setting, with the colour of its curve on the left and its visibility as text on the right. */
+function costPanel(
+  settings: readonly Setting[],
+  drawn: readonly Curve[],
+  level: string,
+  operations: readonly string[],
+): Spec {
+  const rows = raised(
+    settings.flatMap(({ name, costs }) => costs.map((cost) => ({ series: name, ...cost }))),
+  );
+  const told = settings.map((setting) => ({
+    series: setting.name,
+    told: toldOf(setting),
+    // Settings that never miss a write share one curve.
+    color: setting.always
+      ? ALWAYS_COLOR
+      : (drawn.find(({ name }) => name === setting.name)?.color ?? INK.line),
+  }));
+  const width = WIDTH - Math.ceil(Math.max(...told.map((each) => textWidth(each.told, 11))));
+  const panel = dotPanel({
+    rows,
+    names: settings.map(({ name }) => name),
+    figure: 'latency_ms',
+    x: figureScale(figuresIn(rows, 'latency_ms'), `${level} latency (ms)`),
+    axis: { labelPadding: 22 },
+    marks: {
+      color: byName('operation', operations, null, OPERATION_COLORS),
+      shape: byName('operation', operations, null, OPERATION_SHAPES),
+    },
+    width,
+  });
+  const beside = group(told, { y: { field: 'series', type: 'nominal' } }, [
+    {
+      mark: { type: 'point', shape: 'square', size: 110, color: colorIn('color') },
+      encoding: { x: { value: -13 } },
+    },
+    {
+      mark: { type: 'text', align: 'left' },
+      encoding: { x: { value: width + 10 }, text: { field: 'told' } },
+    },
+  ]);
+  return { ...panel, layer: [...(panel.layer as Spec[]), ...beside] };
+}

@@ -1,0 +1,86 @@
+import type { Row as Drawn, Latency } from '../../../reports/charts/toolkit.js';
+import { latencyOf, quantity, valueText } from '../../../reports/charts/toolkit.js';
+import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
+
+/** One setting of the sweep. */
+export interface Setting {
+  readonly name: string;
+  /** Sorted by time since the acknowledgement. */
+  readonly seen: readonly Seen[];
+  readonly costs: readonly Cost[];
+  /** Whether every read of every run saw its write. */
+  readonly always: boolean;
+}
+
+export type Seen = Drawn & {
+  readonly after_ms: number;
+  /** 0..1 */
+  readonly share: number;
+};
+
+export type Cost = Drawn & Latency & { readonly operation: string };
+
+/** Percentiles to choose the cost from. */
+const QUANTILES = [0.999, 0.99, 0.9] as const;
+const ENOUGH = 0.99;
+
+export function settingsOf(result: SweepResult): readonly Setting[] {
+  const quantile = quantileOf(result);
+  return result.points.flatMap((point): Setting[] => {
+    const seen = point.rows.flatMap(seenIn).toSorted((a, b) => a.after_ms - b.after_ms);
+    if (seen.length < 2) return [];
+    const costs = point.rows.flatMap((row) => costIn(row, quantile));
+    const always = seen.every(({ share }) => share === 1);
+    return [{ name: nameOf(point, result), seen, costs, always }];
+  });
+}
+
+/** The highest percentile for which all points have a value. */
+export function quantileOf({ points }: SweepResult): number {
+  const told = (quantile: number) =>
+    points.every(({ rows }) =>
+      rows.some((row) => costIn(row, quantile).some(({ missing }) => missing === undefined)),
+    );
+  return QUANTILES.find(told) ?? 0.5;
+}
+
+function seenIn({ after_ms, value, ciLow: low, ciHigh: high, unit, theory }: Row): readonly Seen[] {
+  if (after_ms === undefined || value === null || unit !== 'ratio') return [];
+  return [{ after_ms, share: value, low, high, theory: theory ?? null }];
+}
+
+function costIn(row: Row, quantile: number): readonly Cost[] {
+  const { metric, operation, ciLow: low, ciHigh: high, theory = null } = row;
+  const latency = latencyOf(row);
+  if (metric !== 'latency' || row.quantile !== quantile || !latency || operation === 'all') return [];
+  return [{ operation, ...latency, low, high, theory }];
+}
+
+/** Name of a setting: `R = 1, W = 2`. Single letters become capitals. */
+const nameOf = ({ at }: SweepPoint, result: SweepResult): string =>
+  result.parameters
+    .map(
+      ({ label }, i) =>
+        `${label.length === 1 ? label.toUpperCase() : label} = ${valueText(result, i, at[i])}`,
+    )
+    .join(', ');
+
+/** The earliest time at which reads look for the write: `at once`, `after 3 ms`. */
+export const soonest = ({ seen: [first] }: Setting): string =>
+  first!.after_ms === 0 ? 'at once' : `after ${quantity(first!.after_ms, 'ms')}`;
+
+/** `44 % at once, 99 % by 50 ms`. */
+export function toldOf(setting: Setting): string {
+  const { seen, always } = setting;
+  if (always) return 'every read sees it at once';
+  const soon = `${percent(seen[0]!.share)} ${soonest(setting)}`;
+  const enough = seen.find(({ share }) => share >= ENOUGH);
+  const last = seen.at(-1)!;
+  return enough === undefined
+    ? `${soon}, ${percent(last.share)} after ${quantity(last.after_ms, 'ms')}`
+    : `${soon}, 99 % by ${quantity(enough.after_ms, 'ms')}`;
+}
+
+/** A percentage that is 100 only if exact. */
+export const percent = (share: number): string =>
+  `${share > 0.99 ? Math.floor(share * 1000) / 10 : Math.round(share * 100)} %`;

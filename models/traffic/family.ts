@@ -1,0 +1,12 @@
+/** The family `traffic`: load balancers, gateways and rate limiters. */
+import { defineFamily } from '../../src/plugin.js';
+import { gateway } from './gateway.js';
+import { limiterStore } from './limiter-store.js';
+import { loadBalancer } from './load-balancer.js';
+import { rotations } from './plugin/rotations.js';
+
+export const traffic = defineFamily({
+  name: 'traffic',
+  models: [loadBalancer, gateway, limiterStore],
+  explanations: [rotations],
+});

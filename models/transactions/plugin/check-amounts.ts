@@ -1,0 +1,54 @@
+/** Judges the transfers and reservations of a run by what clients were told. */
+
+import type { Operation, Sent, TransactionEvidence } from '../../../src/analysis/toolkit.js';
+import { bank, formatCount, judgeSent, refOf, stepsOf } from '../../../src/analysis/toolkit.js';
+import type { Judgement } from '../../../src/plugin.js';
+import { groupedBy, judgedNothing, judgement } from '../../../src/plugin.js';
+
+/** Every audit must find the total with which the accounts started, 0. */
+export const judgeMoney = (group: string, evidence: TransactionEvidence): Judgement =>
+  judgeSent(group, evidence, (sent) => {
+    const operations = sent.flatMap(asBankOperation);
+    const read = operations.find(({ f, outcome }) => f === 'read' && outcome === 'ok');
+    if (read === undefined) return judgedNothing(`no audit committed at ${group}`);
+    const accounts = Object.keys(read.output!);
+    const { judged, failures } = bank.check(operations, { accounts, totalAmount: 0, negativeBalances: true });
+    const [failure] = failures;
+    const seen = formatCount(judged, 'audit');
+    if (failure !== undefined) {
+      const window = failure.window.map(({ id }) => refOf(sent[id]!));
+      return judgement('invalid', seen, judged, { reason: failure.explanation, window });
+    }
+    return operations.some(({ f, outcome }) => f === 'transfer' && outcome === 'ok')
+      ? judgement('valid', seen, judged)
+      : judgedNothing(`no transfer committed at ${group}`);
+  });
+
+function asBankOperation({ operation, of }: Sent, id: number): readonly Operation[] {
+  if (of.kind === 'audit')
+    return [{ ...operation, id, f: 'read', output: stepsOf(operation).map((step) => step[2] ?? 0) }];
+  if (of.kind !== 'transfer') return [];
+  const asked = operation.input as ReturnType<typeof stepsOf>;
+  const [, to, amount] = asked.at(-1)!;
+  return [{ ...operation, id, f: 'transfer', input: { from: asked[0]![1], to, amount } }];
+}
+
+/** No item may have more acknowledged reservations than its stock. */
+export const judgeStock = (group: string, evidence: TransactionEvidence): Judgement =>
+  judgeSent(group, evidence, (sent) => {
+    const sold = sent
+      .filter(({ of, operation }) => of.kind === 'reserve' && operation.outcome === 'ok')
+      .sort((a, b) => a.operation.end - b.operation.end);
+    if (sold.length === 0) return judgedNothing(`no reservation committed at ${group}`);
+    const seen = formatCount(sold.length, 'reservation');
+    for (const [key, sales] of groupedBy(sold, ({ operation }) => stepsOf(operation)[0]![1])) {
+      const stock = sales.reduce((most, { of }) => Math.max(most, of.stock!), 0);
+      const over = sales[stock];
+      if (over === undefined) continue;
+      return judgement('invalid', seen, sold.length, {
+        reason: `the item at key ${key} has a stock of ${formatCount(stock)}, but ${formatCount(sales.length)} reservations were acknowledged`,
+        window: [sales[stock - 1]!, over].map(refOf),
+      });
+    }
+    return judgement('valid', seen, sold.length);
+  });

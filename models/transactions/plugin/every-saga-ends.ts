@@ -1,0 +1,46 @@
+/** `every-saga-ends`: each saga is completed or compensated, entirely and in time. */
+
+import type { Duration } from '../../../src/model/index.js';
+import { SECOND } from '../../../src/model/index.js';
+import type { ClaimData, ClaimWord } from '../../../src/plugin.js';
+import { andThen, ok, readWithin, wholeGroup } from '../../../src/plugin.js';
+import { sagaEvents, sagaRole } from '../api.js';
+import { judgeEnds } from './check-sagas.js';
+import { sagasOf } from './sagas.js';
+
+export interface EverySagaEnds extends ClaimData {
+  readonly kind: 'every-saga-ends';
+  readonly group: string;
+  readonly within: Duration;
+}
+
+const EXAMPLE = 'every-saga-ends(db) within 2s';
+
+export const everySagaEnds: ClaimWord<EverySagaEnds> = {
+  name: 'every-saga-ends',
+  about:
+    'Each saga that this group began ends with all its steps or with none, this long after its start and the last fault; 5s if left out.',
+  example: EXAMPLE,
+  groups: 'nodes',
+  read: (subject) =>
+    wholeGroup(subject, 'a node group') ??
+    andThen(
+      subject.rest.peek().kind === 'end' ? ok(5 * SECOND) : readWithin(subject.rest, EXAMPLE),
+      (within) => ok({ kind: 'every-saga-ends', text: subject.text, group: subject.of, within }),
+    ),
+  groupOf: ({ group }) => group,
+  misuse: (_, { name, model }) =>
+    model === undefined || sagaRole.of(model) === 'coordinator'
+      ? undefined
+      : {
+          word: name,
+          expected: 'nodes that begin sagas, such as transactions/saga',
+          hint: `${name} is ${model.name}`,
+        },
+  judge: ({ group, within }, { record }) => judgeEnds(group, within, sagasOf(record), record),
+  tells: 'checks',
+  needs: [sagaEvents],
+  waitsFor: ({ within }) => within,
+  // Delayed messages arrive after their fault has ended, hence the margin. A run that is too short keeps its faults.
+  calmAtEnd: ({ within }, duration) => (duration >= 1.4 * within ? 1.2 * within : undefined),
+};

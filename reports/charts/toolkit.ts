@@ -1,0 +1,40 @@
+/** The parts that the charts of families are made of, published as `foretell/plugin/charts`. Unstable. */
+export {
+  figureScale,
+  figuresUpTo,
+  highest,
+  nameAxis,
+  shareAxis,
+  spreadsWidely,
+  tidy,
+  timeAxis,
+} from './axes.js';
+export { colorIn } from './cells.js';
+export { dotPanel } from './dot-panel.js';
+export { timePanel } from './fault-bands.js';
+export {
+  byName,
+  frame,
+  notDrawn,
+  type Remarks,
+  runFrame,
+  sentences,
+  stacked,
+} from './frame.js';
+export { curves, figuresIn, group, has, marksTold, type Row } from './marks.js';
+export { levelName } from './sweep-times.js';
+export {
+  axisOf,
+  parameterTitle,
+  settingsText,
+  valueText,
+  variantsAlone,
+  variantsOf,
+  variantTitle,
+  varyingParameters,
+} from './sweep-variants.js';
+export { curvePanel } from './swept-panel.js';
+export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
+export { ARROWS_TOLD, type Latency, latencyOf, raised } from './unanswered.js';
+export { windowStep } from './windows.js';
+export { counted, listed, number, quantity, seconds, wrap } from './words.js';

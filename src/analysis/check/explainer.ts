@@ -1,0 +1,25 @@
+/** Knowledge of a family that the checkers and the timeline of a run use. */
+import type { Observed, Recording } from '../observed.js';
+import type { RunDetail } from '../results/result.js';
+import type { RunRecord } from '../run-record.js';
+import type { StaleRead } from './staleness.js';
+
+type Record = Observed & Pick<RunRecord, 'orders'>;
+
+export interface Explainer {
+  /** What `staleRead` and `versionSource` read. It is recorded whenever the order of versions is. */
+  readonly needs?: readonly Recording[];
+  /** Sentences that say why the read was stale, each after a space; empty if the family had no part in it. */
+  staleRead?(stale: StaleRead, record: Record): string;
+  /** The node group whose order of versions also applies to the groups in front of it, if there is one. */
+  versionSource?(record: Record): string | undefined;
+  /** Lines for the timeline of the run that a report shows, from the series that its nodes tracked. */
+  timeline?(series: RunDetail['series']): RunDetail['timeline'];
+}
+
+export interface Explaining {
+  readonly families: readonly { readonly explanations: readonly Explainer[] }[];
+}
+
+export const explainersOf = ({ families }: Explaining): readonly Explainer[] =>
+  families.flatMap(({ explanations }) => explanations);

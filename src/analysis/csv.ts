@@ -1,0 +1,24 @@
+/** Formats rows as CSV (RFC 4180, with LF line ends). */
+
+export type Field = string | number | boolean | null | undefined;
+
+/** One line per row, with these columns. */
+export const csvOf =
+  <Row extends object>(columns: readonly (keyof Row & string)[]) =>
+  (rows: readonly Row[]): string =>
+    table(
+      columns,
+      rows.map((each) => columns.map((column) => each[column] as Field)),
+    );
+
+export function table(titles: readonly string[], lines: readonly (readonly Field[])[]): string {
+  return [titles, ...lines].map(line).join('');
+}
+
+export const line = (fields: readonly Field[]): string => `${fields.map(field).join(',')}\n`;
+
+/** A cell, quoted if necessary. */
+function field(value: Field): string {
+  if (typeof value !== 'string') return String(value ?? '');
+  return /[",\n\r]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value;
+}

@@ -1,0 +1,45 @@
+/** What a run records for families: the events of channels, and the results of observers. */
+import { invariant } from '../kernel/invariant.js';
+import type { Instant } from '../kernel/time.js';
+
+/** A channel or an observer. A run records it only if an expectation, a chart or an explanation lists it in `needs`. */
+export interface Recording {
+  readonly kind: 'channel' | 'observer';
+  readonly name: string;
+}
+
+/** An event of `ctx.emit`. */
+export interface Emitted<Event> {
+  readonly at: Instant;
+  /** The names of the node that emitted it and of its group. */
+  readonly node: string;
+  readonly group: string;
+  readonly event: Event;
+}
+
+export interface Observed {
+  /** Recordings by {@link keyOf}. */
+  readonly observed: ReadonlyMap<string, unknown>;
+}
+
+export const keyOf = ({ kind, name }: Recording): string => `${kind} ${name}`;
+
+export const isRecorded = ({ observed }: Observed, recording: Recording): boolean =>
+  observed.has(keyOf(recording));
+
+/** The events of a channel in order of time, the warm-up included. Throws if the channel was not among the `needs`. */
+export const eventsOf = <Event>(
+  record: Observed,
+  channel: Recording & { readonly kind: 'channel'; readonly event?: Event },
+): readonly Emitted<Event>[] => recorded(record, channel) as readonly Emitted<Event>[];
+
+/** The result of an observer. Throws if the observer was not among the `needs`. */
+export const resultOf = <Result>(
+  record: Observed,
+  observer: Recording & { readonly kind: 'observer'; readonly result?: Result },
+): Result => recorded(record, observer) as Result;
+
+function recorded(record: Observed, recording: Recording): unknown {
+  invariant(isRecorded(record, recording), `the ${keyOf(recording)} is listed in needs before it is read`);
+  return record.observed.get(keyOf(recording));
+}

@@ -1,0 +1,32 @@
+/**
+ * The type of charts: a pure function from a result to a Vega-Lite specification.
+ *
+ * Specifications are plain JSON, which can be tested, compared and opened in any Vega editor.
+ */
+
+import type { Json } from '../../kernel/json.js';
+import type { ReportData } from './result.js';
+
+/** A Vega-Lite specification, or a part of one. */
+export type Spec = { readonly [key: string]: Json };
+
+/** A chart of a run's data, or of another kind of result. */
+export interface Chart<Data = ReportData> {
+  /** Name in scenario files and file names. */
+  readonly name: string;
+  readonly title: string;
+  /** The question that it answers. */
+  readonly question: string;
+  /** Instructions for first-time readers, about exactly what is drawn. */
+  readonly howToRead: (data: Data) => string;
+  /** What the data must contain, to complete "not drawn, because there are no …". */
+  readonly needs: string;
+  readonly applies: (data: Data) => boolean;
+  /** The main finding as a sentence, if there is one: title of the chart, and answer in the report. */
+  readonly finding?: (data: Data) => string;
+  /** Called only if the chart is applicable. */
+  readonly spec: (data: Data) => Spec;
+}
+
+/** Start and end, in seconds. */
+export type Span = readonly [number, number];

@@ -1,0 +1,40 @@
+/** Checkers, histories, metrics and theory for families, published as `foretell/plugin/analysis`. Unstable. */
+
+export { nameOf, type Setting } from './check/delivery/checker.js';
+export { tellWait } from './check/delivery/lag.js';
+export { DELIVERY_CHECKERS, summaryOf } from './check/delivery.js';
+export { calmAt, overAt } from './check/healing.js';
+export { jsonKey } from './check/objects/value.js';
+export type { StaleRead } from './check/staleness.js';
+export { bank } from './check/tallies/bank.js';
+export {
+  judgeSent,
+  refOf,
+  type Sent,
+  stepsOf,
+  type TransactionEvidence,
+} from './check/transactions/of-run.js';
+export { csvOf } from './csv.js';
+export { formatBeside, formatCount, formatDuration, formatInstant } from './format.js';
+export {
+  type Drop,
+  type Fate,
+  type Flow,
+  fateOf,
+  firstOk,
+  type MessageHistory,
+  type Moment,
+  type Onward,
+  type Transfer,
+  type Wait,
+  waitsOf,
+} from './history/deliveries.js';
+export type { HistoryEvent, Operation } from './history/history.js';
+export { writeJsonlHistory } from './history/jsonl.js';
+export type { DeliveryName } from './history/tally-names.js';
+export { countOf, finiteCountOf, maxOf } from './metrics/histogram.js';
+export { measureQuantile } from './metrics/measure.js';
+export { type Metrics, type Tally, windowsOf } from './metrics/metrics.js';
+export { wholeWindows } from './metrics/windows.js';
+export { list, number, numberOrNull, record, type TypeOf, text } from './results/definition.js';
+export { kStaleness, missProbability, type Quorum, type WarsResult, wars } from './stats/theory.js';

@@ -1,0 +1,27 @@
+/** Adds the datasets of families to the data of a report. */
+import type { ReportData } from '../analysis/results/result.js';
+import { UsageError } from '../kernel/thrown.js';
+import { datasetsIn } from '../scenario/family.js';
+import type { DatasetRun } from '../scenario/scenario.js';
+import type { Aggregate } from './aggregate.js';
+
+/** `shown`: the run that the report shows. */
+export function reportWithDatasets(report: ReportData, aggregate: Aggregate, shown: DatasetRun): ReportData {
+  const datasets = datasetsIn(shown.scenario.families, shown.record);
+  const all = { ...aggregate.datasets(datasets) };
+  const tables = datasets.flatMap((dataset) => {
+    const data = all[dataset.name] ?? dataset.detail?.(shown);
+    if (data === undefined) return [];
+    all[dataset.name] = data;
+    return dataset.table?.(data, shown.record.seed) ?? [];
+  });
+  return withDatasets({ ...report, tables }, all);
+}
+
+/** Throws a `UsageError` if a dataset has the name of a key that is there already. */
+export function withDatasets<T extends object>(holder: T, datasets: Readonly<Record<string, unknown>>): T {
+  const taken = Object.keys(datasets).find((name) => name in holder);
+  if (taken !== undefined)
+    throw new UsageError(`a dataset cannot be named ${taken}, because results use that key`);
+  return { ...holder, ...datasets };
+}

@@ -1,0 +1,71 @@
+/**
+ * Typed keys with which a family adds its own data to models, messages and runs, so that the core needs no field for it.
+ *
+ * Keys are compared by name. Use the name of the family in it, as in `locks/granted`.
+ */
+
+/** A stream of events that models report with `ctx.emit`. Expectations and charts read it with `eventsOf`. */
+export interface Channel<Event> {
+  readonly kind: 'channel';
+  readonly name: string;
+  /** Never set; it carries the type. */
+  readonly event?: Event;
+}
+
+/** Defines a channel. Events must be plain data, and must not be changed after they are emitted. */
+export const defineChannel = <Event>(name: string): Channel<Event> => ({ kind: 'channel', name });
+
+/** The effect of a family's fault on a node, which the model reads with `ctx.fault`. */
+export interface FaultEffect<Value> {
+  readonly kind: 'effect';
+  readonly name: string;
+  /** Never set; it carries the type. */
+  readonly value?: Value;
+}
+
+export const defineFaultEffect = <Value>(name: string): FaultEffect<Value> => ({ kind: 'effect', name });
+
+/** An entry of a model's `traits`. */
+export interface TraitValue {
+  readonly name: string;
+  readonly value: unknown;
+}
+
+/** A fact that a model declares about itself, as in `traits: [sagaRole('ledger')]`. */
+export interface Trait<Value> {
+  (value: Value): TraitValue;
+  /** The value that the model declares, or `undefined`. */
+  of(model: { readonly traits?: readonly TraitValue[] } | undefined): Value | undefined;
+}
+
+export const defineTrait = <Value>(name: string): Trait<Value> =>
+  Object.assign((value: Value): TraitValue => ({ name, value }), {
+    of: (model: Parameters<Trait<Value>['of']>[0]) =>
+      model?.traits?.find((trait) => trait.name === name)?.value as Value | undefined,
+  });
+
+/**
+ * Declares that the model stores every request, even a read, to be processed later. Its reply `ok` is a confirmation and
+ * has no result.
+ */
+export const enqueues = defineTrait<true>('enqueues');
+
+/** Data of families that travels with a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.answer` pass it on. */
+export interface Meta {
+  /** For a request that stands for an earlier one: its `dice`, which then stays the same under every call policy. */
+  readonly dice?: number;
+  readonly [slot: string]: unknown;
+}
+
+/** One typed entry of {@link Meta}. */
+export interface MetaSlot<Value> {
+  /** The entry of a request, reply or result, or `undefined`. */
+  of(message: { readonly meta?: Meta | undefined }): Value | undefined;
+  /** Returns `meta` with this entry added or replaced. */
+  set(value: Value, meta?: Meta): Meta;
+}
+
+export const defineMeta = <Value>(name: string): MetaSlot<Value> => ({
+  of: ({ meta }) => meta?.[name] as Value | undefined,
+  set: (value, meta) => ({ ...meta, [name]: value }),
+});

@@ -1,0 +1,89 @@
+/** Families of models: how one is defined, and what the core looks up in a list of them. */
+import { isRecorded, type Observed } from '../analysis/observed.js';
+import { cached } from '../kernel/cached.js';
+import type { AnyProcess } from '../language/arrivals/index.js';
+import type { AnyWord } from '../language/distributions/index.js';
+import type { AnyKeyChoice } from '../language/keys/index.js';
+import { type OwnWord, type OwnWords, WORD_KINDS } from '../language/outside.js';
+import type { AnyModel } from '../model/model.js';
+import type { AnyFault } from '../sim/faults/index.js';
+import type { AnyStep } from '../sim/steps/words.js';
+import type { AnyClaim } from './expectations/index.js';
+import type { Dataset, Family } from './scenario.js';
+
+interface Definitions {
+  readonly distribution: AnyWord;
+  readonly arrivals: AnyProcess;
+  readonly keys: AnyKeyChoice;
+  readonly expectation: AnyClaim;
+  readonly fault: AnyFault;
+  readonly step: AnyStep;
+}
+
+/** Defines one word. A plugin may export it in place of a family, and a family may list it under `words`. */
+export const defineWord = <K extends keyof Definitions>(word: K, definition: Definitions[K]): OwnWord => ({
+  ...definition,
+  word,
+});
+
+export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnWord>> {
+  /** Unique. By convention the names of its models begin with it, as in `locks/lease`. */
+  readonly name: string;
+  readonly steps?: readonly AnyStep[];
+  readonly expectations?: readonly AnyClaim[];
+  readonly faults?: readonly AnyFault[];
+}
+
+/**
+ * Defines a family. A built-in one is listed in `models/index.ts`; any other is the export of a module that a scenario
+ * lists under `plugins`.
+ */
+export function defineFamily(definition: FamilyDefinition): Family {
+  const { name, steps = [], expectations = [], faults = [], words = [] } = definition;
+  const { models = [], observers = [], predictions = [], explanations = [] } = definition;
+  const { charts = [], sweepCharts = [] } = definition;
+  return {
+    ...{ word: 'family', name, about: '', example: name },
+    ...{ models, observers, predictions, explanations, charts, sweepCharts },
+    words: [
+      ...words,
+      ...steps.map((each) => defineWord('step', each)),
+      ...expectations.map((each) => defineWord('expectation', each)),
+      ...faults.map((each) => defineWord('fault', each)),
+    ],
+  };
+}
+
+/** Defines a dataset. `in` returns its data from the data of a report or from a point of a sweep. */
+export const defineDataset = <Data, OfRun = never>(dataset: Dataset<Data, OfRun>) => ({
+  ...dataset,
+  in: (holder: object) => (holder as Readonly<Record<string, Data | undefined>>)[dataset.name],
+});
+
+/** The models of the families by name. */
+export const modelsOf = (families: readonly Family[]): Map<string, AnyModel> =>
+  new Map(families.flatMap(({ models }) => models.map((model) => [model.name, model])));
+
+/** The words of the families by kind, and the families themselves. */
+export const wordsOf = cached((families: readonly Family[]): OwnWords => {
+  const all = [...families, ...families.flatMap(({ words }) => words)];
+  return Object.fromEntries(WORD_KINDS.map((kind) => [kind, all.filter(({ word }) => word === kind)]));
+});
+
+const chartsOf = (families: readonly Family[]) =>
+  families.flatMap(({ charts, sweepCharts }) => [...charts, ...sweepCharts]);
+
+/** The datasets of the charts with these names; of all charts without names. */
+export const datasetsOf = (families: readonly Family[], charts?: readonly string[]): readonly Dataset[] => [
+  ...new Set(
+    chartsOf(families).flatMap(({ name, dataset }) =>
+      charts?.includes(name) === false ? [] : (dataset ?? []),
+    ),
+  ),
+];
+
+const allDatasets = cached((families: readonly Family[]) => datasetsOf(families));
+
+/** The datasets whose needs the run has recorded. */
+export const datasetsIn = (families: readonly Family[], record: Observed): readonly Dataset[] =>
+  allDatasets(families).filter(({ needs = [] }) => needs.every((each) => isRecorded(record, each)));

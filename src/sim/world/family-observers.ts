@@ -1,0 +1,53 @@
+/** Records the channels and runs the observers that the expectations and charts of one run need. */
+import { type Emitted, keyOf, type Observed, type Recording } from '../../analysis/observed.js';
+import type { FaultRecord } from '../../analysis/run-record.js';
+import type { Channel } from '../../model/extensions.js';
+import type { Message, NodeId, Request } from '../../model/message.js';
+import type { FamilyObserver, Observation, ObservedNode, ObservedRun } from './observed-run.js';
+
+/** Maximum number of events on one channel. A run with more is stopped, and is inconclusive. */
+const EVENTS_MAX = 10_000_000;
+
+export interface Wanted {
+  readonly channels: readonly Recording[];
+  readonly observers: readonly (Pick<ObservedRun, 'expectations'> & { readonly observer: FamilyObserver })[];
+}
+
+export class FamilyObservers {
+  private readonly channels: ReadonlyMap<string, Emitted<unknown>[]>;
+  private readonly running: readonly Observation<unknown>[];
+
+  constructor(
+    private readonly wanted: Wanted,
+    private readonly run: Omit<ObservedRun, 'expectations'>,
+    private readonly stop: (why: string) => void,
+  ) {
+    this.channels = new Map(wanted.channels.map(({ name }) => [name, []]));
+    this.running = wanted.observers.map(({ observer, expectations }) =>
+      observer.start({ ...run, expectations }),
+    );
+  }
+
+  sent(from: NodeId, to: NodeId, message: Message): void {
+    for (const each of this.running) each.sent?.(from, to, message);
+  }
+
+  received(node: ObservedNode, request: Request): void {
+    for (const each of this.running) each.received?.(node, request);
+  }
+
+  emitted(node: ObservedNode, channel: Channel<unknown>, event: unknown): void {
+    for (const each of this.running) each.emitted?.(node, channel, event);
+    const events = this.channels.get(channel.name);
+    if (events?.length === EVENTS_MAX) this.stop(`emitted more than ${EVENTS_MAX} events on ${channel.name}`);
+    else events?.push({ at: this.run.now(), node: node.name, group: node.group.name, event });
+  }
+
+  finish(faults: readonly FaultRecord[]): Observed['observed'] {
+    const { channels, observers } = this.wanted;
+    return new Map([
+      ...channels.map((channel) => [keyOf(channel), this.channels.get(channel.name)] as const),
+      ...observers.map(({ observer }, i) => [keyOf(observer), this.running[i]!.finish(faults)] as const),
+    ]);
+  }
+}

@@ -1,0 +1,62 @@
+/** Observers of families: they watch the messages of a run, and must not change anything. */
+import type { Recording } from '../../analysis/observed.js';
+import type { FaultRecord } from '../../analysis/run-record.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Channel } from '../../model/extensions.js';
+import type { Message, NodeId, Request } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+
+export interface ObservedGroup {
+  readonly name: string;
+  readonly members: readonly NodeId[];
+  /** `undefined` for clients. */
+  readonly model: AnyModel | undefined;
+}
+
+export interface ObservedNode {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly group: ObservedGroup;
+  readonly mode: 'up' | 'paused' | 'down';
+  /** Number of crashes so far. */
+  readonly incarnation: number;
+  readonly state: unknown;
+  readonly ctx: { readonly params: unknown };
+}
+
+/** What an observer can see of the run. */
+export interface ObservedRun {
+  /** By id. */
+  readonly nodes: readonly ObservedNode[];
+  readonly groups: ReadonlyMap<string, ObservedGroup>;
+  /** The parsed expectations that need this observer. */
+  readonly expectations: readonly object[];
+  now(): Instant;
+  /** The `dice` of the operation for which the node has sent this request, whatever its call policy hides. */
+  diceOf(sender: NodeId, request: number): number | undefined;
+}
+
+/** An observer in one run. */
+export interface Observation<Result> {
+  /** A node sends a message, which may not arrive. */
+  sent?(from: NodeId, to: NodeId, message: Message): void;
+  /** A node's handler gets a request. */
+  received?(node: ObservedNode, request: Request): void;
+  /** A node calls `ctx.emit`, with any channel. */
+  emitted?(node: ObservedNode, channel: Channel<unknown>, event: unknown): void;
+  /** Called once, after the run. Returns plain data, which expectations and charts read with `resultOf`. */
+  finish(faults: readonly FaultRecord[]): Result;
+}
+
+export interface FamilyObserver<Result = unknown> extends Recording {
+  readonly kind: 'observer';
+  start(run: ObservedRun): Observation<Result>;
+  /** Never set; it carries the type. */
+  readonly result?: Result;
+}
+
+/** Defines an observer. `start` is called for each run in which an expectation or a chart needs it. */
+export const defineObserver = <Result>(
+  name: string,
+  start: FamilyObserver<Result>['start'],
+): FamilyObserver<Result> => ({ kind: 'observer', name, start });
