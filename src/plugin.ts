@@ -58,8 +58,9 @@ export type {
   Scenario,
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
+export type { Active } from './sim/faults/action.js';
 export { drawTargets } from './sim/faults/drawing/nodes.js';
-export type { Active, FaultWord } from './sim/faults/fault.js';
+export type { FaultWord } from './sim/faults/fault.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { callFor, readCallee } from './sim/steps/callee.js';
 export { nothing } from './sim/steps/execution.js';

@@ -37,6 +37,7 @@ import { keyspacesOf } from '../sim/workload/transactions.js';
 import { FamilyObservers, type Wanted } from '../sim/world/family-observers.js';
 import { compileLink, type LinkRule } from '../sim/world/network.js';
 import type { Observer } from '../sim/world/observer.js';
+import type { WorldView } from '../sim/world/options.js';
 import type { WatchFor } from '../sim/world/resource/watch.js';
 import { resolve } from '../sim/world/selector.js';
 import { createTrace, type Trace } from '../sim/world/trace.js';
@@ -63,7 +64,7 @@ export interface SimulateOptions {
   /** Called before each event; slows the run down. */
   readonly onEvent?: EventWatch;
   /** Creates the observer of calls, requests and jobs; see `follow.ts`. */
-  readonly spans?: (world: World) => Observer;
+  readonly spans?: (world: WorldView) => Observer;
 }
 
 /** Receives operations as they happen. Instants in ns. */

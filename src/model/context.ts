@@ -8,16 +8,19 @@
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Channel, FaultEffect } from './extensions.js';
+import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
 import type {
   ConditionsOf,
+  IfAny,
   MeasuresOf,
   MessagesOf,
   ModelTypes,
-  ParamsIn,
   ResourcesOf,
   SentBy,
+  Unknown,
 } from './names.js';
+import type { Caller, Draw, DrawByOperation, ParamSpec, ParamsSpec, Route } from './params.js';
 import type { Callee, Policy } from './policy.js';
 import type { Call, Process } from './process.js';
 
@@ -40,41 +43,6 @@ export interface Disk<M extends Message> {
   log(name: string): readonly unknown[];
   /** Makes all writes so far durable. Sends `done` to this node when that is complete. */
   sync(done: M): void;
-}
-
-/** Identifies a job at a resource, from 1. Stale tickets are ignored. */
-export type Ticket = number;
-
-export interface WorkOptions {
-  /** For the disciplines `priority` and `preemptive`: smaller is served sooner. Default 0. */
-  readonly priority?: number;
-  /** Class under which waiting and sojourn times are also reported, such as the operation's name. */
-  readonly class?: string;
-}
-
-/** How often and when a job is retried that found the queue full. */
-export interface ComesBack<M extends Message> {
-  /** Maximum number of retries; may be `Infinity`. */
-  readonly times: number;
-  /** Draws the pause before each retry. */
-  readonly after: () => Duration;
-  /** Delivered when the last retry has failed too. */
-  readonly refused: M | undefined;
-}
-
-export interface ServeOptions<M extends Message> extends WorkOptions {
-  /** Leaves the queue if its service has not begun after this long; then `gaveUp` is delivered instead of `done`. */
-  readonly patience?: Duration;
-  readonly gaveUp?: M;
-  /** Delivered when its service begins for the first time. */
-  readonly started?: M;
-  /** Retries when the queue is full; refused at once if omitted. The waiting time counts from the first attempt. */
-  readonly comesBack?: ComesBack<M>;
-}
-
-export interface Occupancy {
-  readonly waiting: number;
-  readonly inService: number;
 }
 
 /** Optional data of a figure. */
@@ -262,4 +230,47 @@ export interface Context<T extends ModelTypes> {
   work(resource: ResourcesOf<T>, service: Duration, options?: WorkOptions): Process<boolean>;
   /** In a process: waits for a server and holds it until `release`; `undefined` at once if the queue is full. */
   acquire(resource: ResourcesOf<T>, options?: WorkOptions): Process<Ticket | undefined>;
+}
+
+// ---- the type of `ctx.params`, which refers back to `Context` because steps run with a `ctx`
+
+/** The parameters as the model sees them. */
+export type ParamsIn<T extends ModelTypes> = IfAny<T, Unknown, ParamsOf<T['params']>>;
+
+/**
+ * The value of one parameter as the model sees it: durations in ns, rates per second, ratios 0..1, sizes in bytes,
+ * bandwidths in bytes per second; `Infinity` for `unlimited`.
+ */
+export type ParamValue<S extends ParamSpec> = S extends { kind: 'choice'; options: readonly (infer O)[] }
+  ? O
+  : S extends { kind: infer K extends keyof ValueOfKind }
+    ? ValueOfKind[K]
+    : number;
+
+interface ValueOfKind {
+  readonly delay: Draw;
+  readonly delays: DrawByOperation;
+  readonly flag: boolean;
+  readonly nodes: readonly NodeId[];
+  readonly routes: readonly Route[];
+  readonly names: readonly string[];
+  readonly list: readonly string[];
+  readonly steps: StepsByOperation;
+  readonly durations: readonly Duration[];
+  readonly counts: readonly number[];
+}
+
+/** The values of all parameters as the model sees them. */
+export type ParamsOf<S extends ParamsSpec> = { readonly [K in keyof S]: ParamValue<S[K]> };
+
+/** The parameters as data, before a run: delays and groups of nodes are not resolved yet. */
+export type SettingsOf<S extends ParamsSpec> = {
+  readonly [K in keyof S]: ParamValue<S[K]> extends number | string | boolean ? ParamValue<S[K]> : unknown;
+};
+
+/** Runs the scenario's steps for a request, and returns the result to answer with: `ctx.answer(request, result)`. */
+export interface StepsByOperation {
+  // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has the resources they name
+  (request: Request, ctx: Context<any>, caller?: Caller): Process<CallResult>;
+  readonly operations: readonly string[];
 }

@@ -9,9 +9,10 @@ export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
-export type { Context, Disk, Occupancy, ServeOptions, Ticket, WorkOptions } from './context.js';
+export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export { defineChannel, defineFaultEffect, defineMeta, defineTrait, enqueues } from './extensions.js';
+export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
   Ask,
   CallResult,
@@ -51,11 +52,8 @@ export type {
   ListProblem,
   MeasureSpec,
   ParamSpec,
-  ParamsOf,
   ParamsSpec,
   Route,
-  SettingsOf,
-  StepsByOperation,
 } from './params.js';
 export {
   bandwidth,

@@ -6,12 +6,12 @@
  */
 
 import type { Json } from '../kernel/json.js';
-import type { Context } from './context.js';
+import type { Context, ParamsOf, SettingsOf } from './context.js';
 import type { TraitValue } from './extensions.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
-import type { MeasureSpec, ParamsOf, ParamsSpec, SettingsOf } from './params.js';
+import type { MeasureSpec, ParamsSpec } from './params.js';
 import type { Process } from './process.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */

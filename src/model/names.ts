@@ -1,7 +1,7 @@
 /**
  * Types of a model: parameters, messages, and the names that it declares.
  *
- * A model with messages of its own defines them in one interface, from which {@link Context} and `Model` are derived:
+ * A model with messages of its own defines them in one interface, from which `Context` and `Model` are derived:
  *
  *     interface Cache {
  *       params: typeof params;
@@ -13,7 +13,7 @@
  *     export const cache: Model<Cache> = { … };
  */
 import type { Message, Request } from './message.js';
-import type { ParamsOf, ParamsSpec } from './params.js';
+import type { ParamsSpec } from './params.js';
 
 /** The types of one model. Omit what it does not have. */
 export interface ModelTypes {
@@ -33,12 +33,10 @@ export interface ModelTypes {
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: of any model nothing is known
-type Unknown = any;
+export type Unknown = any;
 /** For `T = any`, the type `Yes`, so that nothing is checked. */
-type IfAny<T, Yes, No> = 0 extends 1 & T ? Yes : No;
+export type IfAny<T, Yes, No> = 0 extends 1 & T ? Yes : No;
 
-/** The parameters as the model sees them. */
-export type ParamsIn<T extends ModelTypes> = IfAny<T, Unknown, ParamsOf<T['params']>>;
 export type MessagesOf<T> = IfAny<T, Unknown, T extends { messages: infer M extends Message } ? M : Request>;
 export type SentBy<T> = T extends { sends: infer M extends Message } ? M : never;
 export type MeasuresOf<T> = T extends { measures: infer Name extends string } ? Name : never;

@@ -5,8 +5,7 @@
  * `quantity.ts` parses the notation.
  */
 import type { Duration } from '../kernel/time.js';
-import type { Context } from './context.js';
-import type { Ask, CallResult, NodeId, Request } from './message.js';
+import type { Ask, CallResult, NodeId } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
 
@@ -75,13 +74,6 @@ export interface Caller {
   call(to: Callee, ask: Ask): Process<CallResult>;
 }
 
-/** Runs the scenario's steps for a request, and returns the result to answer with: `ctx.answer(request, result)`. */
-export interface StepsByOperation {
-  // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has the resources they name
-  (request: Request, ctx: Context<any>, caller?: Caller): Process<CallResult>;
-  readonly operations: readonly string[];
-}
-
 /** A node group that requests may be routed to next, with its share. */
 export interface Route {
   readonly group: string;
@@ -92,37 +84,6 @@ export interface Route {
 
 /** Tolerance for the sum of shares, because a third is not a decimal. */
 export const SHARE_TOLERANCE = 1e-9;
-
-/**
- * The value of one parameter as the model sees it: durations in ns, rates per second, ratios 0..1, sizes in bytes,
- * bandwidths in bytes per second; `Infinity` for `unlimited`.
- */
-export type ParamValue<S extends ParamSpec> = S extends { kind: 'choice'; options: readonly (infer O)[] }
-  ? O
-  : S extends { kind: infer K extends keyof ValueOfKind }
-    ? ValueOfKind[K]
-    : number;
-
-interface ValueOfKind {
-  readonly delay: Draw;
-  readonly delays: DrawByOperation;
-  readonly flag: boolean;
-  readonly nodes: readonly NodeId[];
-  readonly routes: readonly Route[];
-  readonly names: readonly string[];
-  readonly list: readonly string[];
-  readonly steps: StepsByOperation;
-  readonly durations: readonly Duration[];
-  readonly counts: readonly number[];
-}
-
-/** The values of all parameters as the model sees them. */
-export type ParamsOf<S extends ParamsSpec> = { readonly [K in keyof S]: ParamValue<S[K]> };
-
-/** The parameters as data, before a run: delays and groups of nodes are not resolved yet. */
-export type SettingsOf<S extends ParamsSpec> = {
-  readonly [K in keyof S]: ParamValue<S[K]> extends number | string | boolean ? ParamValue<S[K]> : unknown;
-};
 
 /**
  * A measure of a model. A share is the mean of booleans; durations and counts have percentiles too. Expectations use

@@ -6,7 +6,7 @@
  * microtasks.
  */
 import type { Duration } from '../kernel/time.js';
-import type { WorkOptions } from './context.js';
+import type { WorkOptions } from './job.js';
 import type { Ask, CallResult, Request } from './message.js';
 import type { Callee, Policy } from './policy.js';
 

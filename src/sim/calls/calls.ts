@@ -10,22 +10,13 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Ask, Message, NodeId, Reply } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import { after } from './balance.js';
-import type { Edge } from './edge.js';
+import { Attempt, add, type Edge, firstOf, Operation, remove, underWay } from './edge.js';
 import { type Engine, nothing, TIMEOUT } from './engine.js';
 import { joined, wasAsked } from './fallback.js';
 import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
-import {
-  type Answer,
-  Attempt,
-  add,
-  firstOf,
-  Operation,
-  type Question,
-  remove,
-  underWay,
-} from './operation.js';
 import type { CallsPort } from './port.js';
+import type { Answer, Question } from './question.js';
 import { choose, oneWayRequest, requestOf } from './request.js';
 import { goesOn, REST, sendHedge } from './retry.js';
 import { Timeouts } from './timeouts.js';

@@ -1,25 +1,29 @@
 /**
- * The state of one caller for one callee: the policy, and what it has learnt from earlier calls.
+ * The state of one caller for one callee: the policy, what it has learnt from earlier calls, and the operations and
+ * attempts in progress.
  *
- * Kept in the caller's memory, so that a crash clears it.
+ * Kept in the caller's memory, so that a crash clears it. The three classes refer to each other: an attempt belongs to
+ * an operation, an operation to an edge, and the edge's pool queues attempts.
  */
+
 import { cached } from '../../kernel/cached.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import type { Router } from '../../model/model.js';
 import type { Callee, Policy } from '../../model/policy.js';
+import type { Pauses } from './backoff.js';
 import { type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
 import { POLICY_DEFAULTS } from './defaults.js';
 import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
-import { hashOf } from './identity.js';
+import { hashOf, type Tokens } from './identity.js';
 import { createPool, type Pool } from './limit.js';
-import type { Attempt } from './operation.js';
 import { Pace } from './pace.js';
 import { withProgram } from './programs.js';
+import type { Answer, Question } from './question.js';
 import { Throttle } from './throttle.js';
 
 /** Converts durations between the caller's clock and virtual time. */
@@ -115,6 +119,90 @@ export class Edge {
     }
     return this.merged;
   }
+}
+
+/** A call in progress, with all its attempts. */
+export class Operation {
+  /** Number of attempts, without hedged requests. */
+  tries = 0;
+  hedges = 0;
+  over = false;
+  /** Set if an earlier attempt may have taken effect: the reason. */
+  doubt: Pick<Answer, 'error' | 'code'> | undefined = undefined;
+  /** Created after a failure. `scheduled`: hedged requests that wait for a pause. `givenUp`: only the fallback is left. */
+  retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
+  /** Cost of the last retry. */
+  paid = 0;
+  /** Tokens from failed attempts. */
+  tokens: Tokens | undefined = undefined;
+  /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
+  relayed = false;
+  /** The member asked last; -1 if none. */
+  asked: NodeId = -1;
+  /** The member of the first request, from the second on; -1 before. */
+  askedFirst: NodeId = -1;
+  /** The operation that this one is a fallback for. */
+  insteadOf: Operation | undefined = undefined;
+  /** The last attempt in progress; attempts form a linked list. */
+  last: Attempt | undefined = undefined;
+
+  constructor(
+    readonly edge: Edge,
+    readonly policy: Policy,
+    readonly question: Question,
+    readonly until: Instant,
+    readonly answered: (answer: Answer, operation: Operation) => void,
+  ) {}
+}
+
+/** One attempt of an operation. */
+export class Attempt {
+  /** The previous attempt in progress. */
+  before: Attempt | undefined = undefined;
+  /** Id of the request that it waits for; changes with each redirect. */
+  id = 0;
+  to: NodeId = -1;
+  sentAt: Instant = 0;
+  endsAt: Instant = 0;
+  /** Whether its timeout has an event. */
+  armed = false;
+  hops = 0;
+  /** Whether the callee has started to work on it; then there is no other attempt in progress. */
+  begun = false;
+  over = false;
+
+  constructor(
+    readonly operation: Operation,
+    /** Period of the breaker. */
+    readonly period: number,
+  ) {}
+}
+
+export function add(operation: Operation, attempt: Attempt): void {
+  attempt.before = operation.last;
+  operation.last = attempt;
+}
+
+/** Removes an attempt that has ended; harmless if it was removed before. */
+export function remove(operation: Operation, attempt: Attempt): void {
+  if (operation.last === attempt) operation.last = attempt.before;
+  else
+    for (let each = operation.last; each !== undefined; each = each.before)
+      if (each.before === attempt) each.before = attempt.before;
+}
+
+/** The first attempt in progress; there must be one. */
+export function firstOf({ last }: Operation): Attempt {
+  let first = last!;
+  while (first.before !== undefined) first = first.before;
+  return first;
+}
+
+/** All attempts in progress, as a copy that stays valid when they end. */
+export function underWay({ last }: Operation): readonly Attempt[] {
+  const all: Attempt[] = [];
+  for (let each = last; each !== undefined; each = each.before) all.push(each);
+  return all;
 }
 
 /** Without a spread, which gives each policy its own hidden class and so makes every access slow. */

@@ -2,9 +2,9 @@
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
-import type { Edge } from './edge.js';
-import type { Answer, Operation } from './operation.js';
+import type { Edge, Operation } from './edge.js';
 import type { CallsPort } from './port.js';
+import type { Answer } from './question.js';
 
 export interface Engine {
   readonly port: CallsPort;

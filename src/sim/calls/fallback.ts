@@ -1,7 +1,8 @@
 /** Fallbacks: substitute answers when the callee fails. They are marked as degraded up to the client. */
 import type { Variant } from '../../language/variants.js';
+import type { Operation } from './edge.js';
 import { joinTokens } from './identity.js';
-import type { Answer, Operation } from './operation.js';
+import type { Answer } from './question.js';
 
 export const FALLBACKS: readonly Variant[] = [
   { name: 'none', about: 'None: the failure is returned.', example: 'none', arguments: {} },

@@ -1,8 +1,8 @@
 /** Gates before an attempt: the pace, a breaker whose probes others wait for, and connections that are all down. */
 
 import type { Cause } from '../../model/policy.js';
+import type { Operation } from './edge.js';
 import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
-import type { Operation } from './operation.js';
 
 /** Starts the operation's next attempt when all gates are open, or fails it when its time is over. */
 export function passGates(engine: Engine, operation: Operation): void {

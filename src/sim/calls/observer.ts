@@ -1,5 +1,6 @@
 /** What the engine for calls reports to an observer, which must not change anything. Implemented in `src/sim/spans`. */
-import type { Answer, Attempt, Operation } from './operation.js';
+import type { Attempt, Operation } from './edge.js';
+import type { Answer } from './question.js';
 
 export interface CallObserver {
   callBegan(operation: Operation): void;

@@ -3,9 +3,9 @@ import type { Duration } from '../../kernel/time.js';
 import { type Ask, CONNECT, type NodeId, type Request } from '../../model/message.js';
 import type { Policy } from '../../model/policy.js';
 import { after } from './balance.js';
-import type { Edge } from './edge.js';
+import { type Edge, type Operation, underWay } from './edge.js';
 import { stepOf } from './identity.js';
-import { type Operation, type Question, underWay } from './operation.js';
+import type { Question } from './question.js';
 
 /** Kind of the message that opens a connection. */
 export const HANDSHAKE = 'open connection';

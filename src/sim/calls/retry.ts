@@ -2,9 +2,10 @@
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
+import type { Operation } from './edge.js';
 import { type Engine, nothing, TIMEOUT } from './engine.js';
-import type { Answer, Operation } from './operation.js';
 import { agreedPause } from './pushback.js';
+import type { Answer } from './question.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
 
 /** Pause after a redirect without a target, or after all members refused: there may be an election. */

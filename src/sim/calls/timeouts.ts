@@ -6,7 +6,7 @@
  */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Attempt } from './operation.js';
+import type { Attempt } from './edge.js';
 import type { Waiting } from './waiting.js';
 
 export class Timeouts {

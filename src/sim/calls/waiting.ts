@@ -4,7 +4,7 @@
  * Ids are consecutive and most attempts are short, so nearly all fit in an array; the others are in a map. Much faster
  * than a map alone.
  */
-import type { Attempt } from './operation.js';
+import type { Attempt } from './edge.js';
 
 const FIRST_SLOTS = 64;
 /** The array grows to keep at least this many slots for each attempt. */

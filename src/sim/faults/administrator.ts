@@ -4,19 +4,31 @@
  * It retries until the request is carried out or the attempts are used up, at the node it was redirected to or else at
  * what the selector then resolves to. A failed request is sent anew, as another operation.
  */
+
+import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
+import type { Selector } from '../../language/selectors/selector.js';
 import type { NodeId, Reply, Request } from '../../model/message.js';
 import { ownSession } from '../world/node.js';
 import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
-import type { Ask } from './ask.js';
-import type { Active } from './fault.js';
+import type { Action, Active } from './action.js';
 
 /** A name that no group of a scenario can have. */
 const NAME = '(administrator)';
 const ASK_AGAIN: Duration = 200 * MILLISECOND;
 const MAX_ASKS = 50;
+
+/** A request of a fault plan. */
+export interface Ask extends Action {
+  readonly kind: 'ask';
+  readonly node: Selector;
+  readonly f: string;
+  readonly value: Json;
+  /** Nodes whose ids are the request's value. */
+  readonly nodes: Selector | undefined;
+}
 
 export interface Administrator {
   /** Sends the request; `undefined` if the selector matches no node. */

@@ -1,23 +1,16 @@
 /** An administrator's request to one node, such as a change of membership. */
+
 import * as z from 'zod';
 import { type Choose, chance, oneOf, weighted } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
 import { text } from '../../language/field.js';
 import { selector } from '../../language/selectors/field.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import type { Ask } from './administrator.js';
 import type { Target } from './drawing/cluster.js';
 import { drawMembers, drawNode, groupOf, nodeOf } from './drawing/nodes.js';
-import { type Action, type FaultWord, printNodes } from './fault.js';
+import { type FaultWord, printNodes } from './fault.js';
 import { simplerSelectors, weightOfSelector } from './simpler/selectors.js';
-
-export interface Ask extends Action {
-  readonly kind: 'ask';
-  readonly node: Selector;
-  readonly f: string;
-  readonly value: Json;
-  /** Nodes whose ids are the request's value. */
-  readonly nodes: Selector | undefined;
-}
 
 export const ask: FaultWord<Ask> = {
   name: 'ask',

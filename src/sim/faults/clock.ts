@@ -1,22 +1,15 @@
 /** Clock faults: a jump moves the wall clock for good, a drift lasts as long as the fault. */
+
 import { type Choose, chance, spread, weighted } from '../../kernel/choose.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { quantity } from '../../language/field.js';
 import { durationNotation, notation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
-import { drawDrift } from './drawing/clocks.js';
+import { type ClockFault, drawDrift } from './drawing/clocks.js';
 import type { Cluster, Moment, Target } from './drawing/cluster.js';
 import { drawNode, drawNodes, groupOf } from './drawing/nodes.js';
 import { drawNear, rounded } from './drawing/times.js';
-import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
-
-export interface ClockFault extends OnNodes {
-  readonly kind: 'clock';
-  /** Added to the wall clock at once, in ns. */
-  readonly jump: Duration;
-  /** Change of the rate of both clocks: 0.01 runs 1 % fast. */
-  readonly drift: number;
-}
+import { hasModel, hitsNodes, ids } from './hits-nodes.js';
 
 export const clock = hitsNodes<ClockFault>({
   name: 'clock',

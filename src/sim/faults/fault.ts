@@ -1,49 +1,17 @@
 /** Definition of a kind of fault: its syntax, its effect on the world, and how hunts draw and simplify it. */
 
-import type { Leftovers } from '../../analysis/run-record.js';
 import type { Choose } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Duration, Instant } from '../../kernel/time.js';
 import type { Outside } from '../../language/outside.js';
 import type { Fields, Values } from '../../language/section.js';
 import { printSelector, type Selector } from '../../language/selectors/selector.js';
 import type { Word } from '../../language/word.js';
-import type { NodeId } from '../../model/message.js';
 import type { World } from '../world/world.js';
+import type { Action, Active } from './action.js';
 import type { Administrator } from './administrator.js';
 import type { Cluster, Moment, Target } from './drawing/cluster.js';
 import type { Scope } from './simpler/selectors.js';
-
-/** What a fault does, as data. */
-export interface Action {
-  readonly kind: string;
-}
-
-/** When a fault begins and how long it lasts. */
-export interface When {
-  readonly at: Instant;
-  /** In ns; `undefined`: until the end of the run, or no duration at all. */
-  readonly duration: Duration | undefined;
-}
-
-/** A fault in progress: what it has affected so far, and how to end it. */
-export interface Active {
-  readonly nodes: readonly NodeId[];
-  readonly unit: string;
-  touched(): number;
-  /** Why it touched nothing, if so. */
-  whyIdle?(): string;
-  /** When the last message that it delayed arrives, which may be after its end. */
-  settledAt?(): Instant;
-  /** For a request: when it was carried out, or `undefined`. */
-  doneAt?(): Instant | undefined;
-  end(): void;
-  /** Whether its effect ended early because another fault restarted or crashed its nodes. */
-  isOver?(): boolean;
-  /** Effects that outlast it; called after its end. */
-  left?(): Leftovers | undefined;
-}
 
 /** Properties as in a file; `undefined` ones are omitted. */
 export type Printed = Readonly<Record<string, Json | undefined>>;

@@ -10,7 +10,8 @@ import type { FaultEffect } from '../../model/extensions.js';
 import type { Node } from '../world/node.js';
 import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
-import { type Action, type Active, type FaultWord, type Printed, printNodes } from './fault.js';
+import type { Action, Active } from './action.js';
+import { type FaultWord, type Printed, printNodes } from './fault.js';
 import { type Scope, simplerSelectors, weightOfSelector } from './simpler/selectors.js';
 
 export interface OnNodes extends Action {

@@ -8,6 +8,7 @@ import { durationNotation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import { type Own, wordOf } from '../../language/word.js';
 import type { World } from '../world/world.js';
+import type { Active, When } from './action.js';
 import type { Administrator } from './administrator.js';
 import { ask } from './ask.js';
 import { clock } from './clock.js';
@@ -17,7 +18,7 @@ import { delay } from './delay.js';
 import { disk } from './disk.js';
 import type { Cluster, Moment, Target } from './drawing/cluster.js';
 import { fail } from './fail.js';
-import type { Active, FaultWord, When } from './fault.js';
+import type { FaultWord } from './fault.js';
 import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
@@ -58,6 +59,11 @@ const BUILT_IN = [
   dropNext,
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
+
+/** A cluster with the kinds of faults to draw for it. */
+export interface HuntedCluster extends Cluster {
+  readonly kinds: readonly AnyFault[];
+}
 
 export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;
 type DataOf<W> = W extends FaultWord<infer A> ? A : never;

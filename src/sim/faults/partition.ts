@@ -11,8 +11,9 @@ import {
 import type { Selector } from '../../language/selectors/selector.js';
 import type { Rule } from '../world/network.js';
 import { cut } from '../world/partition.js';
+import type { Action } from './action.js';
 import { canCut, drawShape } from './drawing/shapes.js';
-import type { Action, FaultWord } from './fault.js';
+import type { FaultWord } from './fault.js';
 import { type Scope, simplerSelectors, weightOfSelector } from './simpler/selectors.js';
 
 export interface Partition extends Action {

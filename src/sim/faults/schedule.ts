@@ -12,8 +12,8 @@ import { onFirstUse, type Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { wordOf } from '../../language/word.js';
 import type { World } from '../world/world.js';
+import type { Active } from './action.js';
 import { type Administrator, createAdministrator } from './administrator.js';
-import type { Active } from './fault.js';
 import { FAULTS, type Fault, inject, isInstant, kindOf } from './index.js';
 
 interface Planned {

@@ -1,11 +1,11 @@
 /** Follows calls and their attempts at the caller, with its pools and breakers. */
 
 import { put } from '../../kernel/collect.js';
-import type { Edge } from '../calls/edge.js';
+import type { Attempt, Edge, Operation } from '../calls/edge.js';
 import type { CallObserver } from '../calls/observer.js';
-import type { Answer, Attempt, Operation } from '../calls/operation.js';
+import type { Answer } from '../calls/question.js';
 import type { Node } from '../world/node.js';
-import type { World } from '../world/world.js';
+import type { WorldView } from '../world/options.js';
 import { Gauge } from './gauge.js';
 import type { EdgeRecord, Ledger } from './ledger.js';
 import type { Operations } from './operations.js';
@@ -48,7 +48,7 @@ export class CallSpans implements CallObserver {
   private replaced: Span | undefined = undefined;
 
   constructor(
-    private readonly world: World,
+    private readonly world: WorldView,
     private readonly ledger: Ledger,
     private readonly visits: Visits,
     private readonly operations: Operations,

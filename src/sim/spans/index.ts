@@ -10,7 +10,7 @@ import type { Instant } from '../../kernel/time.js';
 import type { ClientGroup } from '../workload/client-group.js';
 import type { Node } from '../world/node.js';
 import type { JobObserver, Observer } from '../world/observer.js';
-import type { World } from '../world/world.js';
+import type { WorldView } from '../world/options.js';
 import { CallSpans } from './calls.js';
 import { edgeFigures, nodeFigures } from './figures.js';
 import { findingsOf } from './findings.js';
@@ -49,7 +49,7 @@ export class Spans implements Observer {
   private readonly sample: Sample | undefined;
 
   constructor(
-    private readonly world: World,
+    private readonly world: WorldView,
     private readonly scenario: FollowedScenario,
     follow: Follow,
   ) {

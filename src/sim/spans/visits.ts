@@ -6,7 +6,7 @@ import { enqueues } from '../../model/extensions.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
-import type { World } from '../world/world.js';
+import type { WorldView } from '../world/options.js';
 import type { Ledger } from './ledger.js';
 import { addValue, isMeasured, windowAt } from './series.js';
 import { isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
@@ -35,7 +35,7 @@ export class Visits implements RequestObserver {
   private sweepAt = SWEEP_FROM;
 
   constructor(
-    private readonly world: World,
+    private readonly world: WorldView,
     private readonly ledger: Ledger,
   ) {}
 

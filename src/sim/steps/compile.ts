@@ -2,8 +2,9 @@
 
 import type { Instant } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
+import type { StepsByOperation } from '../../model/context.js';
 import type { CallResult, NodeId, Request } from '../../model/message.js';
-import type { Caller, Draw, StepsByOperation } from '../../model/params.js';
+import type { Caller, Draw } from '../../model/params.js';
 import type { Process } from '../../model/process.js';
 import { answerOf, newExecution } from './execution.js';
 import { groupsAsked } from './parts.js';

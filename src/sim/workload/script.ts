@@ -16,7 +16,7 @@ import { type Access, TXN } from '../../model/transaction.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge } from '../calls/edge.js';
 import { joinTokens, type Tokens } from '../calls/identity.js';
-import type { Answer } from '../calls/operation.js';
+import type { Answer } from '../calls/question.js';
 import type { World } from '../world/world.js';
 import type { ClientGroup } from './client-group.js';
 import type { Clients } from './clients.js';

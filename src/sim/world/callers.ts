@@ -9,14 +9,20 @@ import type { Json } from '../../kernel/json.js';
 import type { Ask, Failure, Message, Ping, Received, Reply, Request } from '../../model/message.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
-import { Edge } from '../calls/edge.js';
+import { Edge, type Operation } from '../calls/edge.js';
 import { REFUSED } from '../calls/engine.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
-import type { Answer, Operation, Question } from '../calls/operation.js';
+import type { Answer, Question } from '../calls/question.js';
 import { HANDSHAKE } from '../calls/request.js';
+import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
 import { type Node, ownSession } from './node.js';
-import type { World } from './world.js';
+
+/** What calls need from the world. */
+type CallersPort = Pick<
+  WorldCore,
+  'kernel' | 'nodes' | 'groups' | 'spans' | 'observers' | 'stream' | 'send' | 'callback'
+>;
 
 const NOT_STATED: Partial<Policy> = {};
 
@@ -27,7 +33,7 @@ export class Callers {
   /** How to stop the work for a request that may be cancelled. */
   private readonly undo = new Map<number, { readonly node: Node; readonly stop: () => void }[]>();
 
-  constructor(private readonly world: World) {
+  constructor(private readonly world: CallersPort) {
     const { kernel, nodes } = world;
     this.calls = new Calls({
       kernel,

@@ -7,9 +7,9 @@
 import { put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { ConnectionEvent, Message, NodeId, Received } from '../../model/message.js';
+import type { WorldCore } from './core.js';
 import type { Rule } from './network.js';
 import type { Node } from './node.js';
-import type { World } from './world.js';
 
 const PAUSE_MIN: Duration = 200 * MILLISECOND;
 const PAUSE_MAX: Duration = 120 * SECOND;
@@ -30,7 +30,7 @@ export class Connections {
   private readonly pipes = new Map<NodeId, Map<NodeId, Pipe>>();
   private readonly retransmission: number;
 
-  constructor(private readonly world: World) {
+  constructor(private readonly world: Pick<WorldCore, 'kernel' | 'network'>) {
     const { kernel } = world;
     this.retransmission = kernel.handler((from, to, blocked) =>
       this.retransmit(this.pipe(from, to), blocked),

@@ -1,14 +1,14 @@
 /** Implements `ctx.disk`: the part of a node's disk that its model may use. */
 import type { Disk } from '../../model/context.js';
 import type { Message, NodeId } from '../../model/message.js';
+import type { WorldCore } from './core.js';
 import type { NodeDisk } from './disk.js';
 import { deepFreeze } from './node.js';
 import { signed } from './signed.js';
-import type { World } from './world.js';
 
 export class ContextDisk implements Disk<Message> {
   constructor(
-    private readonly world: World,
+    private readonly world: Pick<WorldCore, 'nodes' | 'freeze' | 'sync'>,
     private readonly id: NodeId,
   ) {}
 

@@ -8,16 +8,9 @@ import { reportVersion } from '../../analysis/history/version-order.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type {
-  Context,
-  Disk,
-  FigureOptions,
-  Occupancy,
-  ServeOptions,
-  Ticket,
-  WorkOptions,
-} from '../../model/context.js';
+import type { Disk, FigureOptions } from '../../model/context.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
+import type { Occupancy, ServeOptions, Ticket, WorkOptions } from '../../model/job.js';
 import type {
   Ask,
   CallResult,
@@ -32,17 +25,24 @@ import type {
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process } from '../../model/process.js';
 import { drawFrom } from '../calls/identity.js';
+import type { Callers } from './callers.js';
 import { Connections } from './connections.js';
 import { ContextDisk } from './context-disk.js';
-import { deepCopy, deepFreeze, type Node } from './node.js';
+import type { WorldCore } from './core.js';
+import { type ContextWithTimers, deepCopy, deepFreeze, type Node } from './node.js';
 import { NodeTimers } from './node-timers.js';
-import type { Station } from './resource/station.js';
+import type { NodeResource } from './resource/node-resource.js';
 import { signed, signedIn } from './signed.js';
 import { track } from './track.js';
-import type { World } from './world.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: see `params`
-export class NodeContext implements Context<any> {
+/** What a `ctx` needs from the world. */
+export interface ContextPort extends WorldCore {
+  readonly callers: Callers;
+  /** Created by the first `ctx.connect`. */
+  connections: Connections | undefined;
+}
+
+export class NodeContext implements ContextWithTimers {
   readonly self: NodeId;
   readonly members: readonly NodeId[];
   readonly disk: Disk<Message>;
@@ -50,11 +50,11 @@ export class NodeContext implements Context<any> {
   params: any = undefined;
   readonly timers: NodeTimers;
   private uniform: Stream | undefined = undefined;
-  private lastStation: Station | undefined = undefined;
+  private lastStation: NodeResource | undefined = undefined;
   private node!: Node;
 
   constructor(
-    private readonly world: World,
+    private readonly world: ContextPort,
     id: NodeId,
     members: readonly NodeId[],
   ) {
@@ -352,7 +352,7 @@ export class NodeContext implements Context<any> {
   }
 
   /** Caches the last resource, because most models use the same one repeatedly. */
-  private station(resource: string): Station {
+  private station(resource: string): NodeResource {
     const { lastStation } = this;
     if (lastStation?.name === resource) return lastStation;
     const station = this.world.stations.of(this.node, resource);

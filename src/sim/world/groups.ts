@@ -10,12 +10,11 @@ import type { NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Policy } from '../../model/policy.js';
 import { type Clock, createClock } from './clock.js';
-import { NodeContext } from './context.js';
+import { type ContextPort, NodeContext } from './context.js';
 import { createDisk } from './disk.js';
 import { compileDraw } from './draw.js';
 import { createInbox } from './inbox.js';
 import { type Group, nodeName, type Receiver } from './node.js';
-import type { World } from './world.js';
 
 export interface GroupOptions {
   readonly name: string;
@@ -37,7 +36,7 @@ export interface GroupOptions {
 const NO_TIME: Distribution = { kind: 'constant', value: 0 };
 
 /** Adds the nodes of a group to the world, in the order of their numbers. */
-export function addNodes(world: World, group: Group, options: GroupOptions): void {
+export function addNodes(world: ContextPort, group: Group, options: GroupOptions): void {
   const sync = compileDraw(options.disk?.sync ?? NO_TIME);
   const clock = compileClock(options.clock);
   const hasModel = group.model !== undefined;

@@ -8,27 +8,8 @@
  */
 
 import { Fifo } from '../../kernel/fifo.js';
-import type { Handle, Kernel } from '../../kernel/kernel.js';
-import type { Duration, Instant } from '../../kernel/time.js';
-import type { Draw } from '../../model/params.js';
-import type { Node } from './node.js';
-
-/** A fault that delays a node: each message, timer and completion is handled this much later. */
-export interface DelayBy {
-  readonly by: Draw;
-  /** Number of messages, timers and completions that it delayed. */
-  touched: number;
-}
-
-/** The queue of one node. */
-export interface Inbox {
-  readonly waiting: Fifo<() => void>;
-  /** The current delay, if any, and its end. */
-  step: Handle | undefined;
-  stepEnds: Instant;
-  /** Remaining time of a delay that a pause interrupted, in ns. */
-  left: Duration | undefined;
-}
+import type { Kernel } from '../../kernel/kernel.js';
+import type { Inbox, Node } from './node.js';
 
 export const createInbox = (): Inbox => ({
   waiting: new Fifo(),

@@ -4,15 +4,36 @@
  * A crash keeps only what is durable. A pause stops the node's own work, while messages, syncs and clocks continue, and
  * their effects wait for it.
  */
+
 import { invariant } from '../../kernel/invariant.js';
-import type { DelayBy } from './inbox.js';
-import { deepCopy, type FailBy, type Mode, type Node } from './node.js';
-import { type SlowBy, setSlowness } from './slowness.js';
+import type { Callers } from './callers.js';
+import type { Connections } from './connections.js';
+import type { WorldCore } from './core.js';
+import { type DelayBy, deepCopy, type FailBy, type Mode, type Node, type SlowBy } from './node.js';
+import { setSlowness } from './slowness.js';
 import { track } from './track.js';
-import type { World } from './world.js';
+
+/** What the life cycle of nodes needs from the world. */
+interface LifecyclePort
+  extends Pick<
+    WorldCore,
+    | 'kernel'
+    | 'nodes'
+    | 'inboxes'
+    | 'stations'
+    | 'trace'
+    | 'spans'
+    | 'series'
+    | 'conditions'
+    | 'asNode'
+    | 'step'
+  > {
+  readonly callers: Callers;
+  readonly connections: Connections | undefined;
+}
 
 /** Starts or restarts a node. Its model creates the state from what is durable. */
-export function start(world: World, node: Node): void {
+export function start(world: LifecyclePort, node: Node): void {
   const { model } = node.group;
   const { now } = world.kernel;
   invariant(model !== undefined && node.mode === 'down', 'only a node with a model that is down can start');
@@ -31,7 +52,7 @@ export function start(world: World, node: Node): void {
  * Drops everything that is not durable. `keep`: share of the disk's pending writes that survive, 0..1. Returns the
  * number of lost writes.
  */
-export function crash(world: World, node: Node, keep: number): number {
+export function crash(world: LifecyclePort, node: Node, keep: number): number {
   const { now } = world.kernel;
   invariant(
     node.mode !== 'down' && node.group.model !== undefined,
@@ -58,7 +79,7 @@ export function crash(world: World, node: Node, keep: number): number {
 }
 
 /** Pauses a node, as SIGSTOP does: it handles nothing, and its servers stand still. */
-export function pause(world: World, node: Node): void {
+export function pause(world: LifecyclePort, node: Node): void {
   invariant(node.mode === 'up', 'only a node that is up can be paused');
   setMode(node, 'paused');
   node.fullSpeed = false;
@@ -67,7 +88,7 @@ export function pause(world: World, node: Node): void {
 }
 
 /** Resumes a node: it first handles everything that arrived meanwhile, in order. */
-export function resume(world: World, node: Node): void {
+export function resume(world: LifecyclePort, node: Node): void {
   invariant(node.mode === 'paused', 'only a node that is paused can go on');
   setMode(node, 'up');
   node.workedAt += world.kernel.now - node.pausedAt;
@@ -82,7 +103,7 @@ export function delay(node: Node, by: DelayBy): void {
 }
 
 /** Ends the delay; queued items are handled now, in order. */
-export function endDelay(world: World, node: Node): void {
+export function endDelay(world: LifecyclePort, node: Node): void {
   node.delay = undefined;
   setMode(node, node.mode);
   if (node.mode === 'up') world.inboxes.go(node);
@@ -108,19 +129,19 @@ export function stopFailing(node: Node, by: FailBy): void {
 }
 
 /** Slows down all work of the node, including the rest of the current work. */
-export function slowDown(world: World, node: Node, by: SlowBy): void {
+export function slowDown(world: LifecyclePort, node: Node, by: SlowBy): void {
   node.slowBy.push(by);
   changeSpeed(world, node);
   for (const station of node.stations ?? []) by.touched += station.occupancy().inService;
 }
 
 /** Ends a fault that slows the node down. */
-export function speedUp(world: World, node: Node, by: SlowBy): void {
+export function speedUp(world: LifecyclePort, node: Node, by: SlowBy): void {
   node.slowBy.splice(node.slowBy.indexOf(by), 1);
   changeSpeed(world, node);
 }
 
-function changeSpeed(world: World, node: Node): void {
+function changeSpeed(world: LifecyclePort, node: Node): void {
   setSlowness(node, world.kernel.now);
   world.stations.changeSpeed(node);
 }

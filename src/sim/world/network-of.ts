@@ -1,15 +1,18 @@
 /** Creates the network of a world, with random streams named after nodes, and sizes of messages. */
 import type { Message } from '../../model/message.js';
+import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
 import { type CompiledLink, type LinkRule, Network } from './network.js';
 import type { Node } from './node.js';
-import type { World } from './world.js';
+
+/** What the network needs from the world. */
+type NetworkHost = Pick<WorldCore, 'kernel' | 'nodes' | 'trace' | 'stream' | 'giveUp' | 'asNode'>;
 
 const DEFAULT_BYTES = 256;
 
 /** `deliver`: the event that delivers a message. */
 export function networkOf(
-  world: World,
+  world: NetworkHost,
   deliver: number,
   { link, linkRules = [] }: { readonly link: CompiledLink; readonly linkRules?: readonly LinkRule[] },
 ): Network {
@@ -33,7 +36,7 @@ export function networkOf(
 }
 
 /** The size that the sender's model states for its own messages; a default for all others. */
-function bytesOf(world: World, from: Node, message: Message): number {
+function bytesOf(world: NetworkHost, from: Node, message: Message): number {
   const { model } = from.group;
   if (model?.bytes === undefined || handlerOf(from.group, message.kind) === undefined) return DEFAULT_BYTES;
   return world.asNode(from, () => model.bytes!(message));

@@ -1,9 +1,19 @@
 /** The timers of one node: one for each kind of message. */
+
 import { objectList } from '../../kernel/collect.js';
+import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
 import { signed } from './signed.js';
-import type { World } from './world.js';
+
+/** What timers need from the world. */
+export interface TimerPort {
+  readonly kernel: Kernel;
+  /** Creates the kernel's timer for the node's timer with this index. */
+  addTimer(id: NodeId, index: number): number;
+  /** Sets a kernel's timer to a time on the node's clock. */
+  armTimer(id: NodeId, timer: number, after: Duration): void;
+}
 
 interface NamedTimer {
   readonly kind: string;
@@ -17,7 +27,7 @@ export class NodeTimers {
   private readonly timers = objectList<NamedTimer>();
 
   constructor(
-    private readonly world: World,
+    private readonly world: TimerPort,
     private readonly self: NodeId,
   ) {}
 

@@ -4,22 +4,24 @@
  * `world.ts` (messages, timers) and `lifecycle.ts` (crash, restart, pause) change it.
  */
 
+import type { Fifo } from '../../kernel/fifo.js';
 import { invariant } from '../../kernel/invariant.js';
+import type { Handle } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { Context } from '../../model/context.js';
 import type { Failure, Message, NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Monitor } from '../../model/monitor.js';
+import type { Draw } from '../../model/params.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Edge } from '../calls/edge.js';
 import type { Clock } from './clock.js';
-import type { NodeContext } from './context.js';
 import type { NodeDisk } from './disk.js';
-import type { DelayBy, Inbox } from './inbox.js';
+import type { NodeTimers } from './node-timers.js';
 import type { Processes } from './processes.js';
 import type { Job } from './resource/job.js';
-import type { Station } from './resource/station.js';
-import type { SlowBy } from './slowness.js';
+import type { NodeResource } from './resource/node-resource.js';
 
 /** Nodes with the same name and model, numbered from 1: `db/1`, `db/2`, … */
 export interface Group {
@@ -44,7 +46,7 @@ export interface Group {
 export interface CompiledHandler {
   readonly kind: string;
   readonly id: number;
-  readonly run: (state: unknown, message: Message, ctx: NodeContext) => unknown;
+  readonly run: (state: unknown, message: Message, ctx: ContextWithTimers) => unknown;
 }
 
 /** Receives the messages of a node without a model. */
@@ -63,7 +65,7 @@ export interface Node {
   /** Number of crashes, to ignore events of earlier incarnations. */
   incarnation: number;
   state: unknown;
-  readonly ctx: NodeContext;
+  readonly ctx: ContextWithTimers;
   readonly clock: Clock;
   readonly disk: NodeDisk;
   processes: Processes | undefined;
@@ -72,7 +74,7 @@ export interface Node {
   /** The edge used last, to save the look-up. */
   lastEdge: Edge | undefined;
   /** Its resources, from its first start on; a crash empties them. */
-  stations: readonly Station[] | undefined;
+  stations: readonly NodeResource[] | undefined;
   /** Events that arrived while it was paused or delayed. */
   readonly inbox: Inbox;
   delay: DelayBy | undefined;
@@ -97,6 +99,37 @@ export interface Node {
   persisted: unknown;
   /** Number of sessions that it has opened itself; not reset by a crash. */
   readonly taken: { sessions: number };
+}
+
+/** A node's `ctx` as the world sees it. Implemented in `context.ts`. */
+// biome-ignore lint/suspicious/noExplicitAny: each group has its own model's types
+export interface ContextWithTimers extends Context<any> {
+  readonly timers: NodeTimers;
+}
+
+/** The queue of a node that is paused or delayed; see `inbox.ts`. */
+export interface Inbox {
+  readonly waiting: Fifo<() => void>;
+  /** The current delay, if any, and its end. */
+  step: Handle | undefined;
+  stepEnds: Instant;
+  /** Remaining time of a delay that a pause interrupted, in ns. */
+  left: Duration | undefined;
+}
+
+/** A fault that delays a node: each message, timer and completion is handled this much later. */
+export interface DelayBy {
+  readonly by: Draw;
+  /** Number of messages, timers and completions that it delayed. */
+  touched: number;
+}
+
+/** A fault that slows a node down. */
+export interface SlowBy {
+  /** Factor by which work takes longer. */
+  readonly factor: number;
+  /** Number of jobs and disk syncs that it affected. */
+  touched: number;
 }
 
 /** A fault that makes a node fail requests. */

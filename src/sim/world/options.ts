@@ -1,11 +1,14 @@
 /** What a world is made from, and who observes it. */
 import type { EventQueue } from '../../kernel/queue.js';
 import type { EventWatch } from '../../kernel/watched.js';
+import type { WorldCore } from './core.js';
 import type { CompiledLink, LinkRule } from './network.js';
 import type { Observer } from './observer.js';
 import type { WatchFor } from './resource/watch.js';
 import type { Trace } from './trace.js';
-import type { World } from './world.js';
+
+/** What an observer reads of the world. The kernel is created after the observer. */
+export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups'>;
 
 export interface WorldOptions {
   readonly seed: string;
@@ -20,7 +23,7 @@ export interface WorldOptions {
   readonly shuffleTies?: boolean;
   readonly trace?: Trace | undefined;
   readonly onEvent?: EventWatch | undefined;
-  readonly spans?: ((world: World) => Observer) | undefined;
+  readonly spans?: ((world: WorldView) => Observer) | undefined;
   /** Observes stations; not observed if omitted. */
   readonly watch?: WatchFor | undefined;
   /** Whether jobs without a class are measured by the operation that they belong to. */

@@ -1,9 +1,13 @@
 /** What processes need from the world. */
+import type { Callers } from './callers.js';
+import type { WorldCore } from './core.js';
 import { type Node, ownSession } from './node.js';
 import type { ProcessPort } from './processes.js';
-import type { World } from './world.js';
 
-export function processPort(world: World, node: Node): ProcessPort {
+export function processPort(
+  world: Pick<WorldCore, 'stations' | 'spans' | 'later'> & { readonly callers: Callers },
+  node: Node,
+): ProcessPort {
   const { callers, stations, spans } = world;
   const { taken, id } = node;
   return {

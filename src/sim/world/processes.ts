@@ -7,11 +7,12 @@
 
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration } from '../../kernel/time.js';
-import type { Ticket, WorkOptions } from '../../model/context.js';
+import type { Ticket, WorkOptions } from '../../model/job.js';
 import { type CallResult, doubt, type Relayed, type Request } from '../../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
+import type { Operation } from '../calls/edge.js';
 import { hashOf, type Identity, mix, stepOf } from '../calls/identity.js';
-import type { Answer, Operation } from '../calls/operation.js';
+import type { Answer } from '../calls/question.js';
 
 export interface ProcessPort {
   /** Tells an observer which request the next job is for. */

@@ -1,5 +1,5 @@
 /** Adds the sender to the messages of models. */
-import type { ServeOptions } from '../../model/context.js';
+import type { ServeOptions } from '../../model/job.js';
 import type { Message, NodeId } from '../../model/message.js';
 
 /**

@@ -7,14 +7,6 @@
 import { type Duration, type Instant, wholeNs } from '../../kernel/time.js';
 import type { Node } from './node.js';
 
-/** A fault that slows a node down. */
-export interface SlowBy {
-  /** Factor by which work takes longer. */
-  readonly factor: number;
-  /** Number of jobs and disk syncs that it affected. */
-  touched: number;
-}
-
 /** Work time since the node's start. */
 export const workTime = (node: Node, now: Instant): Duration =>
   node.worked + ((node.mode === 'paused' ? node.pausedAt : now) - node.workedAt) / node.slowness;

@@ -5,13 +5,16 @@
  * the patience of waiting jobs continue during a pause.) A slow node has slow servers; a delayed node's servers have
  * normal speed, but the node handles completions late.
  */
+
 import { copyOf, mapped, objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Resource } from '../../model/model.js';
 import type { Node } from './node.js';
 import type { StationAudit } from './resource/counters.js';
 import type { Job } from './resource/job.js';
-import { Station, type StationPort } from './resource/station.js';
+import type { NodeResource } from './resource/node-resource.js';
+import type { StationPort } from './resource/port.js';
+import { Station } from './resource/station.js';
 import { asWaiting, nobodyWatches, type StationWatch, type WatchFor } from './resource/watch.js';
 
 /** What stations need from the world. */
@@ -54,7 +57,7 @@ export class Stations {
   }
 
   /** The node's resource with that name. */
-  of(node: Node, name: string): Station {
+  of(node: Node, name: string): NodeResource {
     const { stations } = node;
     if (stations !== undefined)
       for (let i = 0; i < stations.length; i++) if (stations[i]!.name === name) return stations[i]!;

@@ -1,12 +1,17 @@
 /** Series: values that a model tracks, such as a node's role, recorded when they change. */
 import type { NodeId } from '../../model/message.js';
-import type { World } from './world.js';
+import type { WorldCore } from './core.js';
 
 /** Maximum number of points; the node's counters include the number of others. */
 const MAX_SERIES = 200_000;
 const LOST_POINTS = 'series points beyond the maximum, not kept';
 
-export function track(world: World, id: NodeId, series: string, value: number | string): void {
+export function track(
+  world: Pick<WorldCore, 'kernel' | 'nodes' | 'series' | 'trace'>,
+  id: NodeId,
+  series: string,
+  value: number | string,
+): void {
   const { kernel, trace } = world;
   const { name, tracked, counters } = world.nodes[id]!;
   if (tracked.get(series) === value) return;

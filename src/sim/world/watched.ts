@@ -5,8 +5,8 @@ import { copyOf } from '../../kernel/collect.js';
 import type { NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Watched } from '../../model/monitor.js';
+import type { WorldCore } from './core.js';
 import type { Group } from './node.js';
-import type { World } from './world.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's names
 export type AnyWatched = Watched<any>;
@@ -34,7 +34,7 @@ export function watchedBy(
 
 /** Declares the measures of a new group; creates its model's monitor, if there is one, and the counts of its rules. */
 export function monitored(
-  { nodes, figures }: Pick<World, 'nodes' | 'figures'>,
+  { nodes, figures }: Pick<WorldCore, 'nodes' | 'figures'>,
   group: string,
   members: readonly NodeId[],
   model: AnyModel | undefined,

@@ -2,7 +2,8 @@
  * The world: nodes and their network, and the handling of messages, timers and syncs.
  *
  * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
- * It contains neither lost messages nor the contents of messages, only their effects.
+ * It contains neither lost messages nor the contents of messages, only their effects. `core.ts` documents the members
+ * that the world's parts use.
  */
 
 import type { OrderRecord } from '../../analysis/history/version-order.js';
@@ -21,6 +22,7 @@ import { HANDSHAKE } from '../calls/request.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { Connections } from './connections.js';
+import type { WorldCore } from './core.js';
 import { describeEvents } from './events.js';
 import type { FamilyObservers } from './family-observers.js';
 import { Figures } from './figures.js';
@@ -44,7 +46,7 @@ import { monitored } from './watched.js';
 /** Maximum number of violations kept. */
 const MAX_VIOLATIONS = 20;
 
-export class World {
+export class World implements WorldCore {
   readonly kernel: Kernel;
   readonly streams: Streams;
   readonly network: Network;
@@ -55,7 +57,6 @@ export class World {
   readonly callers: Callers;
   connections: Connections | undefined = undefined;
   readonly freeze: boolean;
-  /** Operation of the current message; only with {@link WorldOptions.byOperation}. */
   operation: string | undefined = undefined;
   private readonly byOperation: boolean;
   readonly trace: Trace | undefined;
@@ -65,7 +66,6 @@ export class World {
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
   readonly figures = new Figures();
-  /** The recorded order of versions by group, if an expectation needs it. */
   readonly orders = new Map<string, OrderRecord>();
   /** Why the run was stopped early, if it was. */
   stopped: string | undefined;
@@ -188,13 +188,11 @@ export class World {
     this.stopped = 'a model threw an exception';
   }
 
-  /** Ends the run after the current event, because a maximum was exceeded. */
   giveUp(reason: string): void {
     this.stopped ??= reason;
     this.kernel.stop();
   }
 
-  /** Runs a model's code in the context of a node, so that exceptions can be attributed. */
   asNode<T>(node: Node, run: () => T): T {
     const before = this.current;
     this.current = node;
@@ -203,7 +201,6 @@ export class World {
     return result;
   }
 
-  /** Like `asNode`, for code that may change the node's state: calls the monitor afterwards. */
   step(node: Node, run: () => void): void {
     this.current = node;
     run();
@@ -337,13 +334,11 @@ export class World {
     kernel.post(kernel.now + node.clock.inVirtualTime(delay), this.event.self, id, node.incarnation, message);
   }
 
-  /** Runs a function in the context of the node after a time on its clock, unless it has crashed. */
   later(node: Node, delay: Duration, run: () => void): void {
     const at = this.kernel.now + node.clock.inVirtualTime(delay);
     this.kernel.post(at, this.event.callback, node.id, node.incarnation, run);
   }
 
-  /** Resumes a process of the node. */
   callback(node: Node, run: () => void): void {
     if (node.plain === true) this.goOn(node, run);
     else this.admit(node, this.goOn.bind(this, node, run));

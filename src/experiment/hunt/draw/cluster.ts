@@ -5,9 +5,9 @@ import { type Distribution, quantile } from '../../../language/distributions/ind
 import type { Assumptions, Mishap } from '../../../model/model.js';
 import { claimOf } from '../../../scenario/expectations/index.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
-import type { Cluster, Target } from '../../../sim/faults/drawing/cluster.js';
+import type { Target } from '../../../sim/faults/drawing/cluster.js';
 import { overBy } from '../../../sim/faults/drawing/times.js';
-import { FAULTS } from '../../../sim/faults/index.js';
+import { FAULTS, type HuntedCluster } from '../../../sim/faults/index.js';
 import type { Models } from '../../simulate.js';
 import { isSystem } from '../asks.js';
 import type { Habit } from '../habits.js';
@@ -30,7 +30,7 @@ export function clusterOf(
   models: Models,
   hunting: Hunting,
   habits?: readonly Habit[],
-): Cluster {
+): HuntedCluster {
   const { duration, nodes, clients, network } = scenario;
   const assumed = nodes.map(({ model, params }) => models.get(model)!.assumes?.(params) ?? {});
   // Most designs assume connections that do not duplicate messages, so this is left as the file says.

@@ -19,14 +19,18 @@ import {
   toStep,
   WAIT,
 } from '../../../sim/faults/drawing/times.js';
-import type { Fault } from '../../../sim/faults/index.js';
-import { type AnyFault, drawAction, faultText } from '../../../sim/faults/index.js';
+import {
+  type AnyFault,
+  drawAction,
+  type Fault,
+  faultText,
+  type HuntedCluster,
+} from '../../../sim/faults/index.js';
 import { restart } from '../../../sim/faults/restart.js';
 import { drawGone } from './gone.js';
 import { drawGroup, isJump, victimsOf } from './groups.js';
 import { drawRhythm } from './rhythm.js';
 
-export type { Cluster } from '../../../sim/faults/drawing/cluster.js';
 export { clusterOf } from './cluster.js';
 
 type Drawn = Omit<Fault, 'text'>;
@@ -34,7 +38,7 @@ type Drawn = Omit<Fault, 'text'>;
 /** Between `min` and `max` faults, sorted by begin; none if the cluster tolerates none. */
 export function drawFaults(
   choose: Choose,
-  cluster: Cluster,
+  cluster: HuntedCluster,
   { min, max }: Hunting['faults'],
 ): readonly Fault[] {
   const count = choose.integer(min, max);
@@ -71,14 +75,16 @@ const rhythmOf = ({ duration, times }: Cluster): number => (times[0]! > duration
 /** Probability of each kind to occur in a plan. */
 const ON = 0.4;
 
-const possibleKinds = cached((cluster: Cluster): readonly AnyFault[] =>
+const possibleKinds = cached((cluster: HuntedCluster): readonly AnyFault[] =>
   cluster.kinds.filter((kind) => cluster.groups.some((group) => kind.canDraw(cluster, group))),
 );
 
-const lastingKinds = cached((cluster: Cluster) => possibleKinds(cluster).filter((kind) => !kind.instant));
+const lastingKinds = cached((cluster: HuntedCluster) =>
+  possibleKinds(cluster).filter((kind) => !kind.instant),
+);
 
 /** Draws the kinds of a plan, at least one. */
-function drawKinds(choose: Choose, cluster: Cluster): readonly AnyFault[] {
+function drawKinds(choose: Choose, cluster: HuntedCluster): readonly AnyFault[] {
   const possible = possibleKinds(cluster);
   const on = filtered(possible, () => chance(choose, ON));
   return on.length > 0 || possible.length === 0 ? on : [oneOf(choose, possible)];
@@ -105,7 +111,7 @@ const ENDLESS = 0.3;
 /** The next fault, or two if one alone would have no effect. */
 function drawNext(
   choose: Choose,
-  cluster: Cluster,
+  cluster: HuntedCluster,
   span: Span,
   kinds: readonly AnyFault[],
   plan: readonly Drawn[],
@@ -143,7 +149,7 @@ const latest = (choose: Choose, plan: readonly Drawn[]): Drawn =>
 /** A crash, and a restart during it. */
 function drawRestart(
   choose: Choose,
-  cluster: Cluster,
+  cluster: HuntedCluster,
   span: Span,
   group: Target,
   at: number,

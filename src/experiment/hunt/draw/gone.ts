@@ -3,10 +3,9 @@
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import { ask } from '../../../sim/faults/ask.js';
 import { crash } from '../../../sim/faults/crash.js';
-import type { Cluster } from '../../../sim/faults/drawing/cluster.js';
 import { drawMembers } from '../../../sim/faults/drawing/nodes.js';
 import { drawInstant, type Span } from '../../../sim/faults/drawing/times.js';
-import type { AnyFault, Fault, FaultAction } from '../../../sim/faults/index.js';
+import type { AnyFault, Fault, FaultAction, HuntedCluster } from '../../../sim/faults/index.js';
 import { partition } from '../../../sim/faults/partition.js';
 import { pause } from '../../../sim/faults/pause.js';
 
@@ -15,7 +14,7 @@ const OFTEN = 0.5;
 /** At most one fault that lasts until the end, if the run has a phase without faults. */
 export function drawGone(
   choose: Choose,
-  cluster: Cluster,
+  cluster: HuntedCluster,
   kinds: readonly AnyFault[],
   span: Span,
 ): readonly Omit<Fault, 'text'>[] {

@@ -13,10 +13,8 @@ import { crash } from '../../../sim/faults/crash.js';
 import { degrade } from '../../../sim/faults/degrade.js';
 import { delay } from '../../../sim/faults/delay.js';
 import { disk } from '../../../sim/faults/disk.js';
-import type { Cluster } from '../../../sim/faults/drawing/cluster.js';
 import { drawBeside, drawNear, rounded, type Span, toStep } from '../../../sim/faults/drawing/times.js';
-import type { Fault } from '../../../sim/faults/index.js';
-import { type AnyFault, drawAction } from '../../../sim/faults/index.js';
+import { type AnyFault, drawAction, type Fault, type HuntedCluster } from '../../../sim/faults/index.js';
 import { slow } from '../../../sim/faults/slow.js';
 import { drawGroup, isJump } from './groups.js';
 
@@ -37,7 +35,7 @@ const SHORT_CRASH = 0.7;
 /** Up to `count` faults, as many as fit. */
 export function drawRhythm(
   choose: Choose,
-  cluster: Cluster,
+  cluster: HuntedCluster,
   possible: readonly AnyFault[],
   span: Span,
   count: number,

@@ -1,9 +1,9 @@
 /** What hunts need to know of a scenario to draw its faults: which nodes can be hit, and what their models tolerate. */
+
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { AdminRequest, Mishap } from '../../../model/model.js';
-import type { When } from '../fault.js';
-import type { AnyFault, FaultAction } from '../index.js';
+import type { Action, When } from '../action.js';
 
 /** A node group that faults may hit. */
 export interface Target {
@@ -47,15 +47,13 @@ export interface Cluster {
   readonly never: ReadonlySet<Mishap>;
   /** Whether all links keep their messages in order. */
   readonly inOrder: boolean;
-  /** Kinds of faults to draw. */
-  readonly kinds: readonly AnyFault[];
 }
 
 /** Times of the fault to draw, and of the others. */
 export interface Moment extends When {
   /** Nodes to hit; any if `undefined`. */
   readonly nodes: Selector | undefined;
-  readonly others: readonly (When & { readonly action: FaultAction })[];
+  readonly others: readonly (When & { readonly action: Action })[];
   /** For clock faults: whether it is a jump, by about as much as the models' own times. */
   readonly jumps?: boolean;
 }

@@ -4,19 +4,10 @@
  * A job that leaves marks its entry as dead; dead entries are skipped at the top, and removed when they are the
  * majority. heap-js is not stable, so the order of arrival breaks ties.
  */
+
 import { Heap } from 'heap-js';
 import { invariant } from '../../../kernel/invariant.js';
-import type { Job } from './job.js';
-
-/** The entry of a job. A separate object, because job records are reused while dead entries remain. */
-export interface Entry {
-  /** `undefined` if dead. */
-  job: Job | undefined;
-  readonly priority: number;
-  /** Remaining work or, for a job in service, the attained work at which it is complete. */
-  work: number;
-  readonly order: number;
-}
+import type { Entry, Job } from './job.js';
 
 export const entryOf = (job: Job, work: number): Entry => ({
   job,

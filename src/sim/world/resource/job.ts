@@ -6,13 +6,31 @@
  */
 import { invariant } from '../../../kernel/invariant.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
-import type { Ticket } from '../../../model/context.js';
+import type { Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
-import type { Entry } from './entry.js';
-import type { Station } from './station.js';
 
 /** A message to the node itself, or a function that resumes a process. */
 export type Done = Message | ((how?: 'shed') => void);
+
+/** The station of a job, as those who hold only the job see it. */
+export interface JobOwner {
+  /** The job's event occurred: it is complete, or its patience has ended. */
+  comesUp(job: Job): void;
+  /** Continues a job whose event occurred during a pause. */
+  catchUp(job: Job): void;
+  /** Overload control drops a waiting job. */
+  shed(job: Job, notice: Done | undefined): void;
+}
+
+/** The entry of a job in a heap. A separate object, because job records are reused while dead entries remain. */
+export interface Entry {
+  /** `undefined` if dead. */
+  job: Job | undefined;
+  readonly priority: number;
+  /** Remaining work or, for a job in service, the attained work at which it is complete. */
+  work: number;
+  readonly order: number;
+}
 
 export const FREE = 0;
 export const WAITING = 1;
@@ -67,7 +85,7 @@ export class Job {
   entry: Entry | undefined = undefined;
 
   constructor(
-    readonly station: Station,
+    readonly station: JobOwner,
     readonly slot: number,
   ) {}
 
@@ -83,7 +101,7 @@ export class Jobs {
   private readonly all: Job[] = [];
   private free: Job | undefined = undefined;
 
-  constructor(private readonly station: Station) {}
+  constructor(private readonly station: JobOwner) {}
 
   take(): Job {
     const job = this.free ?? this.make();

@@ -4,11 +4,11 @@
  * Their waiting time continues. A retry has its own event, unless the customer's patience ends before.
  */
 import type { Instant } from '../../../kernel/time.js';
-import type { ComesBack } from '../../../model/context.js';
+import type { ComesBack } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Node } from '../node.js';
 import { AWAY, type Job } from './job.js';
-import type { StationPort } from './station.js';
+import type { StationPort } from './port.js';
 
 /** The state of a retrying customer. */
 interface Plan {

@@ -2,8 +2,8 @@
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { Overload } from '../../../model/model.js';
 import { Codel } from './codel.js';
-import { byPriority, byWork, Entries, type Entry, reversed } from './entry.js';
-import type { Done, Job } from './job.js';
+import { byPriority, byWork, Entries, reversed } from './entry.js';
+import type { Done, Entry, Job } from './job.js';
 import type { Line } from './line.js';
 
 export class ControlledLine implements Line {

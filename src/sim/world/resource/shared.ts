@@ -14,10 +14,10 @@ import type { Duration } from '../../../kernel/time.js';
 import type { Discipline, Resource } from '../../../model/model.js';
 import type { Node } from '../node.js';
 import { lengthOfWork, workTime } from '../slowness.js';
-import { byPriority, byWork, Entries, type Entry, entryOf, reversed } from './entry.js';
-import type { Job } from './job.js';
+import { byPriority, byWork, Entries, entryOf, reversed } from './entry.js';
+import type { Entry, Job } from './job.js';
+import type { StationPort } from './port.js';
 import type { Servers } from './servers.js';
-import type { StationPort } from './station.js';
 
 /** The attained work is reset to 0 at this value, to keep its precision below 2^-20 ns. */
 const REBASE_AT = 4_294_967_296;

@@ -4,45 +4,29 @@
  * The queue orders waiting jobs, the servers do the work, and counters and watch record the numbers. It accesses the
  * world only through its port.
  */
+
 import { invariant } from '../../../kernel/invariant.js';
 import type { Kernel } from '../../../kernel/kernel.js';
-import type { Stream } from '../../../kernel/random.js';
 import { type Duration, wholeNs } from '../../../kernel/time.js';
-import type { Occupancy, ServeOptions, Ticket } from '../../../model/context.js';
+import type { Occupancy, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
-import type { Resource } from '../../../model/model.js';
+import type { Discipline, Resource } from '../../../model/model.js';
 import type { Node } from '../node.js';
-import type { JobObserver, Observer } from '../observer.js';
+import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
 import { Counters, type StationAudit } from './counters.js';
-import { AWAY, type Done, type Job, Jobs, NONE, SERVING, WAITING } from './job.js';
+import { AWAY, type Done, type Job, type JobOwner, Jobs, NONE, SERVING, WAITING } from './job.js';
 import { createLine, type Line } from './line.js';
+import type { Jobbing, NodeResource } from './node-resource.js';
 import { Orbit } from './orbit.js';
 import { ControlledLine } from './overload.js';
-import { createServers, type Servers } from './servers.js';
+import { PlainServers } from './plain.js';
+import type { StationPort } from './port.js';
+import type { Servers } from './servers.js';
+import { SharedServers } from './shared.js';
 import type { StationWatch } from './watch.js';
 
-export interface StationPort {
-  readonly kernel: Kernel;
-  readonly spans?: Observer | undefined;
-  /**
-   * Handler number of the station's events. With a job, the node and its incarnation: calls {@link Station.comesUp},
-   * unless the node has crashed. Without a job, and with the node and the station's number: calls {@link
-   * Station.timerUp}.
-   */
-  readonly event: number;
-  /** Delivers a job's completion now. */
-  readonly done: (node: Node, done: Done) => void;
-  /** Delivers it in an event of its own, after the current one. */
-  readonly tell: (node: Node, done: Done) => void;
-  readonly stream: (purpose: string) => Stream;
-  /** Runs the model's code in the context of the node. */
-  readonly asNode: <T>(node: Node, run: () => T) => T;
-}
-
-export type Jobbing = ServeOptions<Message>;
-
-export class Station {
+export class Station implements NodeResource, JobOwner {
   private readonly counters: Counters;
   private readonly kernel: Kernel;
   private readonly jobs = new Jobs(this);
@@ -89,7 +73,6 @@ export class Station {
 
   // ---- what a model asks for
 
-  /** `started` is used in addition to that of the options, and first. */
   serve(
     work: Duration,
     done: Done | undefined,
@@ -152,7 +135,6 @@ export class Station {
 
   // ---- what happens to it
 
-  /** A job's event occurred: it is complete, or its patience has ended. */
   comesUp(job: Job): void {
     if (job.phase !== SERVING) {
       if (job.phase === WAITING) this.renege(job);
@@ -160,7 +142,6 @@ export class Station {
     } else if (this.servers.comesUp(job)) this.complete(job);
   }
 
-  /** Overload control drops a waiting job. */
   shed(job: Job, notice: Done | undefined): void {
     this.leaveLine(job, 'shed');
     if (notice !== undefined) this.port.tell(this.node, notice);
@@ -171,23 +152,19 @@ export class Station {
     if (job !== undefined) this.complete(job);
   }
 
-  /** Continues a job whose event occurred during a pause. */
   catchUp(job: Job): void {
     if (job.phase === AWAY) this.comeBack(job);
     else this.servers.catchUp(job);
   }
 
-  /** The node resumes after a pause. */
   thaw(): void {
     this.servers.thaw();
   }
 
-  /** The speed of the node has changed: moves the completions of jobs in service. */
   changeSpeed(): void {
     this.servers.changeSpeed(this.jobs.present());
   }
 
-  /** The node crashed: drops all jobs. */
   crash(): void {
     for (const job of this.orbit.jobs()) this.leaveOrbit(job, 'crash');
     const there = this.everybody();
@@ -395,4 +372,17 @@ export class Station {
     invariant(served.length === this.inService, 'as many are with the servers as are in service');
     return [...this.line.jobs(), ...served, ...this.orbit.jobs()];
   }
+}
+
+function createServers(
+  port: StationPort,
+  node: Node,
+  index: number,
+  spec: Resource,
+  discipline: Discipline,
+): Servers {
+  const shares = ['preemptive', 'processor-sharing', 'srpt'].includes(discipline);
+  return shares || spec.pace !== undefined
+    ? new SharedServers(port, node, index, spec, discipline)
+    : new PlainServers(port.kernel, port.event, node);
 }

@@ -1,0 +1,64 @@
+/**
+ * The state and the services that the world offers to its parts.
+ *
+ * `World` implements it and creates the parts, so the parts do not import `World`. Each picks the members that it needs.
+ */
+import type { OrderRecord } from '../../analysis/history/version-order.js';
+import type { SeriesPoint } from '../../analysis/run-record.js';
+import type { Stream } from '../../kernel/random.js';
+import type { Duration } from '../../kernel/time.js';
+import type { Message, NodeId } from '../../model/message.js';
+import type { Conditions } from './conditions.js';
+import type { FamilyObservers } from './family-observers.js';
+import type { Figures } from './figures.js';
+import type { Inboxes } from './inbox.js';
+import type { Network } from './network.js';
+import type { Group, Node } from './node.js';
+import type { TimerPort } from './node-timers.js';
+import type { Observer } from './observer.js';
+import type { Stations } from './stations.js';
+import type { Trace } from './trace.js';
+
+export interface WorldCore extends TimerPort {
+  readonly network: Network;
+  /** By id. */
+  readonly nodes: Node[];
+  readonly groups: ReadonlyMap<string, Group>;
+  readonly inboxes: Inboxes;
+  readonly stations: Stations;
+  /** Whether messages and disk records are frozen. */
+  readonly freeze: boolean;
+  /** Operation of the current message; only with the option `byOperation`. */
+  readonly operation: string | undefined;
+
+  // ---- what a run records
+
+  readonly trace: Trace | undefined;
+  readonly spans: Observer | undefined;
+  readonly observers: FamilyObservers | undefined;
+  readonly series: SeriesPoint[];
+  readonly conditions: Conditions;
+  readonly figures: Figures;
+  /** The recorded order of versions by group, if an expectation needs it. */
+  readonly orders: ReadonlyMap<string, OrderRecord>;
+
+  // ---- services
+
+  /** The random stream for this purpose. */
+  stream(purpose: string): Stream;
+  /** Ends the run after the current event, because a maximum was exceeded. */
+  giveUp(reason: string): void;
+  /** Runs a model's code in the context of a node, so that exceptions can be attributed. */
+  asNode<T>(node: Node, run: () => T): T;
+  /** Like `asNode`, for code that may change the node's state: calls the monitor afterwards. */
+  step(node: Node, run: () => void): void;
+  /** Resumes a process of the node. */
+  callback(node: Node, run: () => void): void;
+  /** Runs a function in the context of the node after a time on its clock, unless it has crashed. */
+  later(node: Node, delay: Duration, run: () => void): void;
+  send(from: NodeId, to: NodeId, message: Message): void;
+  /** Delivers a message to the node after a time on its clock, unless it has crashed. */
+  tellSelfLater(id: NodeId, delay: Duration, message: Message): void;
+  /** Starts a sync of the node's disk, and delivers `done` when it is complete. */
+  sync(id: NodeId, done: Message): void;
+}

@@ -1,0 +1,23 @@
+/** What a station and its parts need from the world. */
+import type { Kernel } from '../../../kernel/kernel.js';
+import type { Stream } from '../../../kernel/random.js';
+import type { Node } from '../node.js';
+import type { Observer } from '../observer.js';
+import type { Done } from './job.js';
+
+export interface StationPort {
+  readonly kernel: Kernel;
+  readonly spans?: Observer | undefined;
+  /**
+   * Handler number of the station's events. With a job, the node and its incarnation: calls the station's `comesUp`,
+   * unless the node has crashed. Without a job, and with the node and the station's number: calls its `timerUp`.
+   */
+  readonly event: number;
+  /** Delivers a job's completion now. */
+  readonly done: (node: Node, done: Done) => void;
+  /** Delivers it in an event of its own, after the current one. */
+  readonly tell: (node: Node, done: Done) => void;
+  readonly stream: (purpose: string) => Stream;
+  /** Runs the model's code in the context of the node. */
+  readonly asNode: <T>(node: Node, run: () => T) => T;
+}
