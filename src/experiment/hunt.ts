@@ -9,7 +9,6 @@ import type { HuntResult, Minimal } from '../analysis/results/hunt.js';
 import { sumDigests } from '../kernel/digest.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
-import type { Expectation } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type CaseOutcome, isClaim } from './hunt/case.js';
 import type { OwnTime } from './hunt/own-times.js';
@@ -22,7 +21,6 @@ import type { Models } from './simulate.js';
 export interface Found {
   readonly signature: string;
   readonly explanation: string;
-  readonly expect: readonly Expectation[];
   /** In order; the first one is explained and shrunk. */
   readonly seeds: string[];
   /** When the failure had occurred with the first seed. */

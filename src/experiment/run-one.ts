@@ -68,11 +68,17 @@ export function runJob(
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
-  if (cases !== undefined) return runCase(drawScenario(cases, models, seed), models, options);
+  if (cases !== undefined) return portable(runCase(drawScenario(cases, models, seed), models, options));
   if (!needsPilots(scenario))
     return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
   return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
 }
+
+/** Expectations of families contain functions, which cannot be sent between threads. Shrinking runs the case again. */
+const portable = (outcome: CaseOutcome): CaseOutcome =>
+  outcome.failures.length === 0
+    ? outcome
+    : { ...outcome, failures: outcome.failures.map((failure) => ({ ...failure, expect: [] })) };
 
 /** Runs the scenario once, and judges it. */
 export function runOne(

@@ -41,8 +41,12 @@ export const withWords = <T>(data: T, words: OwnWords): T =>
     return found;
   });
 
-const isOwnWord = (data: object): data is OwnWord =>
-  WORD_KINDS.some((kind) => kind === (data as Partial<OwnWord>).word) && 'name' in data;
+export const isOwnWord = (data: unknown): data is OwnWord =>
+  typeof data === 'object' &&
+  data !== null &&
+  'word' in data &&
+  'name' in data &&
+  WORD_KINDS.some((kind) => kind === data.word);
 
 /** The data with its words replaced; the same object if there are none. */
 function replaced<T>(data: T, other: (word: OwnWord) => object): T {

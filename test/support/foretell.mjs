@@ -1,19 +1,20 @@
 /**
- * Carries out command lines one after the other, each as a `foretell` of its own would: what `foretell.ts` starts.
+ * Executes command lines one after the other, each as a separate `foretell` would. Started by `foretell.ts`.
  *
- *     node test/support/foretell.mjs REQUESTS ANSWERS      two named pipes
+ *     node test/support/foretell.mjs REQUESTS ANSWERS      two named pipes, with one line of JSON per message
+ *
+ * It ends when the first pipe is closed, so it cannot outlive the process that started it.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { openSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { readLine } from './read-line.mjs';
 
-const [, , requests, answers] = process.argv;
+const [requests, answers] = [openSync(process.argv[2], 'r'), openSync(process.argv[3], 'w')];
 const cli = new URL('../../dist/bundle/cli.js', import.meta.url).href;
 
-const answer = (done) => writeFileSync(answers, JSON.stringify(done));
-process.on('exit', () => answer({ ended: true }));
-
 for (let i = 0; ; i++) {
-  const args = JSON.parse(readFileSync(requests, 'utf8'));
+  const line = readLine(requests);
+  if (line === undefined) process.exit();
   const told = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr']) {
     process[name].write = (text, ...rest) => {
@@ -22,11 +23,11 @@ for (let i = 0; ; i++) {
       return true;
     };
   }
-  process.argv = [process.execPath, fileURLToPath(cli), ...args];
+  process.argv = [process.execPath, fileURLToPath(cli), ...JSON.parse(line)];
   process.exitCode = undefined;
   // The command is a module that runs when it is loaded; under another address it is loaded again.
   await import(`${cli}?${i}`);
   for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners('error');
   process.removeAllListeners('uncaughtException');
-  answer({ status: process.exitCode ?? 0, ...told });
+  writeFileSync(answers, `${JSON.stringify({ status: process.exitCode ?? 0, ...told })}\n`);
 }

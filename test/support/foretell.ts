@@ -5,11 +5,11 @@
  * Modules of users' models stay loaded. Tests of signals, of pipes and of what ends the process start one of their own.
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
+import { readLine } from './read-line.mjs';
 
 const HOST = new URL('foretell.mjs', import.meta.url).pathname;
 
@@ -22,22 +22,31 @@ export interface Done {
   readonly stderr: string;
 }
 
-/** Carries out commands in this folder, until the tests of the file are over. Throws if one ends the process. */
+/** Executes commands in this folder, until the tests of the file are over. Throws if one ends the process. */
 export function foretellIn(folder: string): (...args: readonly string[]) => Done {
+  let host: ReturnType<typeof start> | undefined;
+  const stop = () => {
+    if (host !== undefined) for (const pipe of [host.requests, host.answers]) closeSync(pipe);
+    host = undefined;
+  };
+  afterAll(stop);
+  return (...args) => {
+    host ??= start(folder);
+    writeFileSync(host.requests, `${JSON.stringify(args)}\n`);
+    const line = readLine(host.answers);
+    if (line !== undefined) return JSON.parse(line) as Done;
+    stop();
+    throw new Error(`foretell ${args.join(' ')} ended its process`);
+  };
+}
+
+/** The process ends when its pipes are closed, also if this one is killed. */
+function start(folder: string) {
   const pipes = mkdtempSync(join(tmpdir(), 'foretell-pipes-'));
   const [requests, answers] = [join(pipes, 'requests'), join(pipes, 'answers')];
   spawnSync('mkfifo', [requests, answers]);
-  const start = () => spawn('node', [SHORT_LIVED, HOST, requests, answers], { cwd: folder, stdio: 'ignore' });
-  let host = start();
-  afterAll(async () => {
-    if (host.kill('SIGKILL')) await once(host, 'exit');
-    rmSync(pipes, { recursive: true });
-  });
-  return (...args) => {
-    writeFileSync(requests, JSON.stringify(args));
-    const done = JSON.parse(readFileSync(answers, 'utf8')) as Done | { readonly ended: true };
-    if (!('ended' in done)) return done;
-    host = start();
-    throw new Error(`foretell ${args.join(' ')} ended its process`);
-  };
+  spawn('node', [SHORT_LIVED, HOST, requests, answers], { cwd: folder, stdio: 'ignore' }).unref();
+  const opened = { requests: openSync(requests, 'w'), answers: openSync(answers, 'r') };
+  rmSync(pipes, { recursive: true });
+  return opened;
 }

@@ -1,5 +1,5 @@
 /** Projects of other people: folders outside of the package that have it, and their test runner, installed. */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
   chmodSync,
   cpSync,
@@ -32,10 +32,12 @@ interface Options {
   readonly type?: 'commonjs' | 'module';
   /** Packages that are not installed. */
   readonly without?: readonly string[];
+  /** Unpacks the archive of `npm pack`, which is slower than copying the build. */
+  readonly isPacked?: boolean;
 }
 
 /** An empty project that has `foretell` installed, `vitest` and `fast-check` as well. The package is built. */
-export function projectOutside({ type = 'commonjs', without = [] }: Options = {}): Project {
+export function projectOutside({ type = 'commonjs', without = [], isPacked = false }: Options = {}): Project {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-outside-')));
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify({ private: true, type })}\n`);
   const modules = join(folder, 'node_modules');
@@ -44,9 +46,11 @@ export function projectOutside({ type = 'commonjs', without = [] }: Options = {}
   for (const name of readdirSync(join(ROOT, 'node_modules')))
     if (!name.startsWith('.') && !without.includes(name))
       symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'dir');
+  if (isPacked) unpack(join(modules, 'foretell'));
   // A copy, so that it lies in `node_modules` as it does when it was installed.
-  for (const part of ['package.json', 'dist/src', 'dist/models', 'dist/bundle', 'scenarios'])
-    cpSync(join(ROOT, part), join(modules, 'foretell', part), { recursive: true, filter: isShipped });
+  else
+    for (const part of ['package.json', 'dist/src', 'dist/models', 'dist/bundle', 'scenarios'])
+      cpSync(join(ROOT, part), join(modules, 'foretell', part), { recursive: true, filter: isShipped });
   chmodSync(join(modules, 'foretell', MAIN), 0o755);
   symlinkSync(join('../foretell', MAIN), join(commands, 'foretell'));
   if (!without.includes('vitest')) symlinkSync('../vitest/vitest.mjs', join(commands, 'vitest'));
@@ -64,6 +68,13 @@ export function projectOutside({ type = 'commonjs', without = [] }: Options = {}
     },
     remove: () => rmSync(folder, { recursive: true, force: true }),
   };
+}
+
+function unpack(folder: string): void {
+  mkdirSync(folder);
+  const args = ['pack', '--silent', '--ignore-scripts', '--pack-destination', folder];
+  const archive = execFileSync('npm', args, { cwd: ROOT, encoding: 'utf8' }).trim();
+  execFileSync('tar', ['-xzf', archive, '--strip-components=1'], { cwd: folder });
 }
 
 /** The environment without what a test runner puts into it, nor colours: for processes that tests start. */

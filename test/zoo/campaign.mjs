@@ -16,9 +16,9 @@ export function campaign(mutant, { models, runCase, drawScenario, minimise }, ca
     const seed = String(first + done - 1);
     const [failure] = runCase(drawScenario(cases, models, seed), models).failures;
     if (failure === undefined) continue;
-    const { signature, explanation, expect } = failure;
+    const { signature, explanation } = failure;
     const ms = performance.now() - begun;
-    const found = { signature, expect, seeds: [seed] };
+    const found = { signature, seeds: [seed] };
     const { minimal } = minimise(cases, models, found, { goOn: (tried) => tried < triesMax });
     return {
       verdict: expected.includes(signature) ? 'found' : 'wrong',

@@ -1,3 +1,4 @@
+/** Data of t-visibility: how soon writes are visible with each setting of a sweep, and its latency. */
 import type { Row as Drawn, Latency } from '../../../reports/charts/toolkit.js';
 import { latencyOf, quantity, valueText } from '../../../reports/charts/toolkit.js';
 import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';

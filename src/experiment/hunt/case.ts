@@ -29,7 +29,7 @@ export interface Failure {
   readonly context: string;
   /** When the failure had occurred; the run need not be longer. */
   readonly at: Instant;
-  /** Expectations that fail in the same way; empty if every run is checked for it anyway. */
+  /** Expectations that fail in the same way. Empty if every run is checked for it anyway, and in the outcomes of jobs. */
   readonly expect: readonly Expectation[];
 }
 

@@ -34,12 +34,13 @@ const NS_PER_S = 1e9;
 export function minimise(
   cases: Cases,
   models: Models,
-  { signature, expect, seeds }: Pick<Found, 'signature' | 'expect' | 'seeds'>,
+  { signature, seeds }: Pick<Found, 'signature' | 'seeds'>,
   { goOn, ...options }: MinimiseOptions = {},
 ): Minimised {
   const seed = seeds[0]!;
   const drawn = drawScenario(cases, models, seed);
   const before = runCase(drawn, models, options);
+  const expect = before.failures.find((each) => each.signature === signature)?.expect ?? drawn.expect;
   const failing: Scenario = { ...drawn, expect, runs: 1, warmUp: 0, warmUpBy: { kind: 'time' }, report: [] };
   const failureIn = ({ failures }: CaseOutcome) => failures.find((each) => each.signature === signature);
   const isSame = controlsOf(failing, models, signature);

@@ -4,8 +4,10 @@
  * Greedy: a simpler scenario that fails is simplified next. Repeats all passes until none finds anything, or the budget
  * is used up. The seed does not change.
  */
+
 import { createDigest } from '../../kernel/digest.js';
 import type { Instant } from '../../kernel/time.js';
+import { isOwnWord } from '../../language/outside.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Knowledge, Simpler } from './simpler/step.js';
 import { PASSES, type Propose } from './simpler.js';
@@ -87,6 +89,10 @@ function isNew(known: Set<string>, scenario: Scenario): boolean {
 /** Equal for equal scenarios. Distinguishes `Infinity` from a missing value, unlike JSON. */
 function keyOf(scenario: Scenario): string {
   const digest = createDigest();
-  digest.text(JSON.stringify(scenario, (_, value) => (value === Infinity ? 'unlimited' : value)));
+  digest.text(
+    JSON.stringify(scenario, (_, value) =>
+      value === Infinity ? 'unlimited' : isOwnWord(value) ? value.name : value,
+    ),
+  );
   return digest.hex();
 }

@@ -38,7 +38,7 @@ mutants:
   - name: a replica of the cache that answers with an error counts as empty
     source: 'Gray and Cheriton, "Leases", SOSP 1989, §2'
     file: models/caching/cache/replicas.ts
-    find: "each.error === REFUSED"
+    find: "each.code === 'refused'"
     replace: "each.status === 'failed'"
     scenario: scenarios/caching/leases-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]

@@ -49,8 +49,8 @@ mutants:
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
     seen: 'scylladb/scylladb issue 7258'
     file: src/sim/calls/calls.ts
-    find: nothing('unknown', TIMEOUT)
-    replace: nothing('fail', TIMEOUT)
+    find: nothing('unknown', TIMEOUT, 'timeout')
+    replace: nothing('fail', TIMEOUT, 'timeout')
     foundBy: [linearizable(app)]
   - name: a redirect counts as done
     source: Raft §8

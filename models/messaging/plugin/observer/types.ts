@@ -1,3 +1,4 @@
+/** What the observer of deliveries keeps during a run. */
 import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
 

@@ -1,3 +1,4 @@
+/** Lag: the time from the publish of a message to its acknowledgement. A message that still waits counts with its age. */
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';
 import { type Wait, waitsOf } from '../../history/deliveries.js';

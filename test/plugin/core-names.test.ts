@@ -1,0 +1,40 @@
+/** The code of the core names no model, step, fault, expectation or chart of a family. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { builtinFamilies } from '../../models/index.js';
+
+const ROOT = new URL('../../', import.meta.url);
+
+const NAMES = builtinFamilies.flatMap(({ models, words, charts, sweepCharts }) =>
+  [...models.filter(({ name }) => name.includes('/')), ...words, ...charts, ...sweepCharts].map(
+    ({ name }) => name,
+  ),
+);
+
+/** Files that use such a name for something else. */
+const OTHER_MEANINGS: Readonly<Record<string, string>> = {
+  'src/model/policy.ts': 'the balancing algorithm in-order',
+  'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
+  'src/scenario/read/unsent.ts': 'the operation publish',
+  'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',
+  'src/host/cli/theory/quorums.ts': 'the formula t-visibility',
+  'src/analysis/history/tally-names.ts': 'checkers for recorded histories',
+  'src/analysis/check/tallies.ts': 'checkers for recorded histories',
+  'src/analysis/check/tallies/delivery.ts': 'checkers for recorded histories',
+  'src/analysis/check/delivery.ts': 'checkers for recorded histories',
+  'src/host/cli/check/questions.ts': 'checkers for recorded histories',
+  'src/host/cli/check/tallies.ts': 'checkers for recorded histories',
+};
+
+const namesIn = (code: string) => NAMES.filter((name) => code.includes(`'${name}'`));
+
+test('no string in src or reports is the name of a part of a family', () => {
+  const files = ['src', 'reports'].flatMap((folder) =>
+    readdirSync(new URL(folder, ROOT), { recursive: true }).map((path) => `${folder}/${path}`),
+  );
+  const found = files
+    .filter((path) => path.endsWith('.ts') && !(path in OTHER_MEANINGS))
+    .flatMap((path) => namesIn(readFileSync(new URL(path, ROOT), 'utf8')).map((name) => `${path}: ${name}`));
+  expect(found).toEqual([]);
+  expect(namesIn("if (kind === 'every-saga-ends' || model === 'messaging/queue')")).toHaveLength(2);
+});

@@ -1,0 +1,53 @@
+/** Without `models/messaging` and its entry in the list of families, the rest builds and runs. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { QUIET } from '../support/outside.js';
+
+const ROOT = new URL('../..', import.meta.url).pathname;
+const folder = mkdtempSync(join(tmpdir(), 'foretell-without-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function run(line: string) {
+  const { status, stdout, stderr } = spawnSync(line, {
+    cwd: folder,
+    shell: true,
+    encoding: 'utf8',
+    env: QUIET,
+  });
+  return { status, output: stdout + stderr };
+}
+const foretell = (args: string) => run(`node dist/bundle/cli.js ${args} --jobs 1`);
+
+beforeAll(() => {
+  for (const part of ['src', 'models', 'reports', 'bench', 'scenarios', 'package.json', 'tsconfig.json'])
+    cpSync(join(ROOT, part), join(folder, part), { recursive: true });
+  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
+  rmSync(join(folder, 'models/messaging'), { recursive: true });
+  const list = join(folder, 'models/index.ts');
+  writeFileSync(list, readFileSync(list, 'utf8').replace(/^.*\bmessaging\b.*\n/gm, ''));
+  expect(run('npm run -s build')).toEqual({ status: 0, output: '' });
+});
+
+test('scenarios of other families run with their reports, and can be hunted', () => {
+  expect(foretell('run scenarios/services/orders.yaml --runs 2').output).toMatch(/^valid/);
+  expect(foretell('hunt scenarios/transactions/saga-hunt.yaml --seed 1 --seeds 20').output).toMatch(/^valid/);
+});
+
+test('its models, steps, expectations and charts are unknown', () => {
+  writeFileSync(
+    join(folder, 'gone.yaml'),
+    `nodes:
+  queue: { model: messaging/queue }
+  api: { model: service, params: { operations: [publish queue] } }
+expect: [at-least-once(api)]
+report: [backlog]
+`,
+  );
+  const { status, output } = foretell('run gone.yaml');
+  expect(status).toBe(64);
+  for (const path of ['nodes.queue.model', 'nodes.api.params.operations', 'expect[0]', 'report[0]'])
+    expect(output).toContain(path);
+});
