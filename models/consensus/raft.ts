@@ -20,7 +20,7 @@ import { monitor } from '../kit/raft/monitor.js';
 import { params } from '../kit/raft/params.js';
 import { start } from '../kit/raft/start.js';
 import { configOf, type State } from '../kit/raft/state.js';
-import { startSync } from '../kit/raft/storage.js';
+import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import type { Raft, RaftMessage } from '../kit/raft/types.js';
 
@@ -41,7 +41,7 @@ export const raft: Model<Raft> = {
     heartbeat >= lease && { param: 'heartbeat', problem: 'must be shorter than the lease' },
   ],
   init: (_durable, ctx) => start(ctx),
-  after: startSync,
+  after: syncLog,
   on: handlers,
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),

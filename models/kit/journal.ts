@@ -1,41 +1,47 @@
-/** Group commit: a node acts on its writes when they are durable, and one sync serves all that waited for it. */
-import { type Message, SECOND } from '../../src/model/index.js';
+/** Messages that a node receives when its writes are durable: group commit for models without a periodic timer. */
+import { type Duration, type Message, MILLISECOND } from '../../src/model/index.js';
+import {
+  finishSync,
+  type GroupCommit,
+  noWrites,
+  type SyncContext,
+  type Synced,
+  startSync,
+} from './group-commit.js';
 
-export interface Journal<M extends Message> {
-  /** Number of the batch in `syncing`. */
-  batch: number;
-  syncing: M[];
-  waiting: M[];
+export interface Journal<M extends Message> extends GroupCommit {
+  /** One message for each write that is not durable yet, oldest first. */
+  readonly waiting: M[];
 }
 
-export type Synced = { readonly kind: 'synced'; readonly batch: number } | { readonly kind: 'resync' };
+/** A model passes `synced` to {@link synced}, and the timer `resync` to {@link sync}. */
+export type JournalMessage = Synced | { readonly kind: 'resync' };
 
-interface Ctx<M> {
-  readonly disk: { sync(done: Synced): void };
-  after(delay: number, message: M): void;
-  setTimer(message: Synced, after: number): void;
+interface Ctx<M> extends SyncContext {
+  after(delay: Duration, message: M): void;
+  setTimer(message: JournalMessage, after: Duration): void;
 }
 
-export const emptyJournal = <M extends Message>(): Journal<M> => ({ batch: 0, syncing: [], waiting: [] });
+export const emptyJournal = <M extends Message>(): Journal<M> => ({ ...noWrites(), waiting: [] });
 
 /** Delivers the message to this node when all its writes so far are durable. */
 export function whenDurable<M extends Message>(journal: Journal<M>, ctx: Ctx<M>, message: M): void {
   journal.waiting.push(message);
-  if (journal.syncing.length === 0) synced(journal, journal.batch, ctx);
+  journal.writes += 1;
+  if (journal.syncingWrites === 0) sync(journal, ctx);
 }
 
-export function synced<M extends Message>(journal: Journal<M>, batch: number, ctx: Ctx<M>): void {
-  if (batch !== journal.batch) return;
-  journal.batch++;
-  for (const message of journal.syncing) ctx.after(0, message);
-  journal.syncing = journal.waiting;
-  journal.waiting = [];
+export function synced<M extends Message>(journal: Journal<M>, writes: number, ctx: Ctx<M>): void {
+  const count = writes - journal.durableWrites;
+  if (!finishSync(journal, writes)) return;
+  for (const message of journal.waiting.splice(0, count)) ctx.after(0, message);
   sync(journal, ctx);
 }
 
-/** Repeated by a timer, because a sync on a full disk never completes. */
-export function sync<M extends Message>({ syncing, batch }: Journal<M>, ctx: Ctx<M>): void {
-  if (syncing.length === 0) return;
-  ctx.disk.sync({ kind: 'synced', batch });
-  ctx.setTimer({ kind: 'resync' }, SECOND);
+/** Starts a sync if one is due, and sets the timer for its timeout. */
+export function sync<M extends Message>(journal: Journal<M>, ctx: Ctx<M>): void {
+  if (journal.waiting.length === 0) return;
+  startSync(journal, ctx);
+  const left = journal.syncingSince + journal.syncTimeout - ctx.monotonicClock();
+  ctx.setTimer({ kind: 'resync' }, Math.max(left, MILLISECOND));
 }

@@ -21,7 +21,7 @@ import { params } from './raft/params.js';
 import { appendCommand, replicate, sendAppend } from './raft/replication.js';
 import { start } from './raft/start.js';
 import type { State } from './raft/state.js';
-import { startSync } from './raft/storage.js';
+import { syncLog } from './raft/storage.js';
 import type { Ctx, RaftMessage } from './raft/types.js';
 
 export const logParams = {
@@ -130,7 +130,7 @@ export class ReplicatedLog<Command, Saved = unknown> {
     }
     if (this.hasUnsent) replicate(raft, ctx);
     this.hasUnsent = false;
-    startSync(raft, ctx);
+    syncLog(raft, ctx);
   }
 
   private applyCommitted(): void {

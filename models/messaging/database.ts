@@ -60,7 +60,7 @@ export const database: Model<Database> = {
       compact(state, ctx);
       wakeCapture(state, ctx);
     },
-    synced: ({ journal }, { batch }, ctx) => synced(journal, batch, ctx),
+    synced: ({ journal }, { writes }, ctx) => synced(journal, writes, ctx),
     resync: ({ journal }, _, ctx) => sync(journal, ctx),
     *poll(state, _timer, ctx) {
       yield* poll(state, ctx);

@@ -16,7 +16,7 @@ import {
   onReply,
   watchConsumers,
 } from './queue/channels.js';
-import { onStored } from './queue/journal.js';
+import { journalSynced } from './queue/journal.js';
 import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { onResend, onTick, proceed, start } from './queue/node.js';
@@ -58,8 +58,11 @@ export const queue: Model<Broker> = {
   on: {
     request: onRequest,
     reply: onReply,
-    stored: onStored,
     ...logHandlers(({ log }: State) => log!),
+    synced(state, message, ctx) {
+      if (state.log === undefined) journalSynced(state, message.writes, ctx);
+      else state.log.receive(message);
+    },
     ...mirrorHandlers,
     submit(state, { command }, ctx) {
       if (state.role === 'leader') propose(state, command, ctx);

@@ -15,7 +15,9 @@
  * specification (slots, MOVED); C. Clark et al., NSDI 2005 (pre-copy); C. Lee et al., "RIFL", SOSP 2015 (completion
  * records move with the data). The first node of the group is the coordinator and holds no keys. Each concept has its
  */
+
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
+import { startSync } from '../kit/group-commit.js';
 import { OPERATIONS } from '../kit/key-value.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
 import { goOn, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
@@ -28,7 +30,7 @@ import { router } from './sharded-store/router.js';
 import { onRequest, onServed, route } from './sharded-store/routing.js';
 import { sendAgain } from './sharded-store/sending.js';
 import { createState, type State } from './sharded-store/state.js';
-import { finishSync, startSync } from './sharded-store/storage.js';
+import { logSynced } from './sharded-store/storage.js';
 import { onChunk, onUnpacked } from './sharded-store/taking.js';
 import { admin, assumes, sometimes } from './sharded-store/testing.js';
 import { trackLoad } from './sharded-store/tracking.js';
@@ -81,8 +83,8 @@ export const shardedStore: Model<ShardedStore> = {
     served: (state, served, ctx) => onServed(state, served, ctx),
     packed: (state, { attempt }, ctx) => onPacked(state, attempt, ctx),
     unpacked: onUnpacked,
-    synced: (state, { records }, ctx) => {
-      finishSync(state, records, ctx);
+    synced: (state, { writes }, ctx) => {
+      logSynced(state, writes, ctx);
       advanceAll(state, ctx);
     },
   },

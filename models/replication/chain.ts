@@ -17,7 +17,7 @@ import { params } from './chain/params.js';
 import { createState, isMember, type State } from './chain/state.js';
 import { assumes, sometimes } from './chain/testing.js';
 import type { Chain, Config, Ctx } from './chain/types.js';
-import { finishSync, startSync } from './durable-log.js';
+import { logSynced, syncLog } from './durable-log.js';
 
 export const chain: Model<Chain> = {
   name: 'replication/chain',
@@ -40,10 +40,10 @@ export const chain: Model<Chain> = {
     const state = createState(durable as Config | undefined, ctx);
     if (state.isMaster) startMaster(state, ctx);
     onTick(state, ctx);
-    startSync(state, ctx);
+    syncLog(state, ctx);
     return state;
   },
-  after: startSync,
+  after: syncLog,
   on: {
     request: (state, request, ctx) => onRequest(state, request, request.from, ctx),
     passedOn: (state, { request, from }, ctx) => onRequest(state, request, from, ctx),
@@ -56,7 +56,7 @@ export const chain: Model<Chain> = {
     version: onVersion,
     tick: (state, _, ctx) => onTick(state, ctx),
     synced: (state, { writes }, ctx) => {
-      if (finishSync(state, writes)) settle(state, ctx);
+      if (logSynced(state, writes)) settle(state, ctx);
     },
   },
   bytes: (message) => (message.kind === 'forward' ? 64 + 64 * message.entries.length : 64),

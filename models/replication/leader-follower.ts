@@ -8,7 +8,7 @@
 import type { Model } from '../../src/model/index.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
-import { finishSync, startSync } from './durable-log.js';
+import { logSynced, syncLog } from './durable-log.js';
 import { onRequest } from './leader-follower/client.js';
 import { watch } from './leader-follower/detector.js';
 import {
@@ -51,10 +51,10 @@ export const leaderFollower: Model<LeaderFollower> = {
     ctx.track('role', 'follower');
     if (durable === undefined && ctx.self === ctx.members[0]) startLeading(state, ctx);
     else watch(state, ctx);
-    startSync(state, ctx);
+    syncLog(state, ctx);
     return state;
   },
-  after: startSync,
+  after: syncLog,
   on: {
     request: onRequest,
     append: onAppend,
@@ -69,7 +69,7 @@ export const leaderFollower: Model<LeaderFollower> = {
     decide: (state, _, ctx) => onDecide(state, ctx),
     beat: (state, _, ctx) => onBeat(state, ctx),
     synced: (state, { writes }, ctx) => {
-      if (!finishSync(state, writes)) return;
+      if (!logSynced(state, writes)) return;
       countCopies(state, ctx);
       acknowledge(state, ctx);
     },

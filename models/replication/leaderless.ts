@@ -10,7 +10,9 @@
  *   reads may see a concurrent write in the wrong order, so reads are not monotonic.
  * All other settings guarantee only that replicas converge once they can communicate (`converges`), given anti-entropy.
  */
+
 import type { Model } from '../../src/model/index.js';
+import { startSync } from '../kit/group-commit.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
@@ -21,7 +23,7 @@ import { params } from './leaderless/params.js';
 import { quorums } from './leaderless/quorums.js';
 import { onGet, onKeep, onLook, onPut, onSynced } from './leaderless/replica.js';
 import { onPatience } from './leaderless/silence.js';
-import { armPurge, onPurge, start, startSync } from './leaderless/store.js';
+import { armPurge, onPurge, start } from './leaderless/store.js';
 import { assumes, sometimes } from './leaderless/testing.js';
 import type { Leaderless, LeaderlessMessage, State } from './leaderless/types.js';
 
@@ -67,7 +69,7 @@ export const leaderless: Model<Leaderless> = {
     found: onFound,
     put: onPut,
     keep: (state, { put }, ctx) => onKeep(state, put, ctx),
-    synced: (state, { upTo }, ctx) => onSynced(state, upTo, ctx),
+    synced: (state, { writes }, ctx) => onSynced(state, writes, ctx),
     stored: onStored,
     depart: (_state, { to, message }, ctx) => ctx.send(to, message),
     hand: onHand,

@@ -27,7 +27,7 @@ import { monitor, RULES } from './multi-leader/monitor.js';
 import { params } from './multi-leader/params.js';
 import { type Resolve, resolutionOf } from './multi-leader/resolution.js';
 import { start } from './multi-leader/state.js';
-import { finishSync, startSync, store } from './multi-leader/storage.js';
+import { logSynced, store, syncLog } from './multi-leader/storage.js';
 import { assumes, sometimes } from './multi-leader/testing.js';
 import type { Ctx, MultiLeader, State } from './multi-leader/types.js';
 
@@ -84,8 +84,8 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
     compare: onCompare,
     resend: (state, _message, ctx) => sendAgain(state, ctx),
     antiEntropy: (state, _message, ctx) => compareWithOne(state, ctx),
-    synced: (state, { length }, ctx) => {
-      finishSync(state, length, ctx);
+    synced: (state, { writes }, ctx) => {
+      logSynced(state, writes, ctx);
       sendNew(state, ctx);
     },
   },
@@ -100,6 +100,6 @@ export const multiLeader: AnyModel = multiLeaderWith(resolutionOf);
 
 /** After each handler: starts disk writes, and answers clients whose writes are durable. */
 function finish(state: State, ctx: Ctx): void {
-  startSync(state, ctx);
+  syncLog(state, ctx);
   acknowledge(state, ctx);
 }

@@ -40,7 +40,7 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'sagaRole'
       if (saga === undefined) read(state, request, ctx);
       else execute(state, request, ctx, saga);
     },
-    synced: ({ journal }, { batch }, ctx) => synced(journal, batch, ctx),
+    synced: ({ journal }, { writes }, ctx) => synced(journal, writes, ctx),
     resync: ({ journal }, _, ctx) => sync(journal, ctx),
     committed(state, { id, net, request, result }, ctx) {
       report(state, ctx, id, net);

@@ -52,7 +52,7 @@ export const saga: Model<Coordinator> = {
       if (!state.sagas.get(event.id)?.saga.hasEnded) save(state, ctx, event);
       whenDurable(state.journal, ctx, { kind: 'acknowledge', request });
     },
-    synced: ({ journal }, { batch }, ctx) => synced(journal, batch, ctx),
+    synced: ({ journal }, { writes }, ctx) => synced(journal, writes, ctx),
     resync: ({ journal }, _, ctx) => sync(journal, ctx),
     saved: drive,
     answer,

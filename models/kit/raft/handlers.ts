@@ -12,14 +12,14 @@ import {
 } from './election.js';
 import { onAppend, onInstallSnapshot } from './follower.js';
 import { countOwnEntries, onAppendReply, onHeartbeatTimer } from './leader.js';
-import { finishSync } from './storage.js';
+import { logSynced } from './storage.js';
 import type { Raft } from './types.js';
 
 export const handlers: Model<Raft>['on'] = {
   append: onAppend,
   appendReply: onAppendReply,
   synced: (state, { writes }, ctx) => {
-    finishSync(state, writes, ctx);
+    logSynced(state, writes, ctx);
     countOwnVote(state, ctx);
     countOwnEntries(state, ctx);
   },

@@ -12,7 +12,7 @@ import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';
 import { resetElectionTimer } from './role.js';
 import type { State } from './state.js';
-import { dropUnusable, load, type Stored, startSync } from './storage.js';
+import { dropUnusable, load, type Stored, syncLog } from './storage.js';
 import type { Ctx, Snapshot } from './types.js';
 
 export function start(ctx: Ctx): State {
@@ -29,7 +29,7 @@ export function start(ctx: Ctx): State {
   state.durableIndex = lastIndex(state.log);
   if (stored.snapshot !== undefined) ctx.sometimes('a node starts from a snapshot');
   dropUnusable(state, stored, ctx);
-  startSync(state, ctx);
+  syncLog(state, ctx);
   resetElectionTimer(state, ctx);
   ctx.track('role', 'follower');
   ctx.track('term', state.term);
@@ -78,9 +78,10 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   leaseForfeited: false,
   writes: 0,
   durableWrites: 0,
-  voteWrite: 0,
   syncingWrites: 0,
   syncingSince: -Infinity,
+  syncTimeout: Infinity,
+  voteWrite: 0,
   durableIndex: 0,
   syncingIndex: 0,
   diskFirst: stored.diskFirst,

@@ -5,6 +5,7 @@
  */
 
 import type { Duration, Fifo, NodeId, Request } from '../../../src/model/index.js';
+import type { GroupCommit } from '../group-commit.js';
 import type { Machine } from '../key-value.js';
 import type { ByNode } from './by-node.js';
 import type { Log } from './log.js';
@@ -66,7 +67,7 @@ export interface Held {
   readonly message: RaftMessage;
 }
 
-export interface State {
+export interface State extends GroupCommit {
   readonly id: NodeId;
   /** `params.lease`, for the monitor. */
   readonly lease: Duration;
@@ -123,13 +124,10 @@ export interface State {
   /** After a transfer request, another leader may be elected at any time, so there are no leases. */
   leaseForfeited: boolean;
 
-  // Disk writes: issued, durable, and covered by the current sync; last durable entry, and last one covered.
-  writes: number;
-  durableWrites: number;
+  // Storage.
   /** Number of the write that stored the current term and vote. */
   voteWrite: number;
-  syncingWrites: number;
-  syncingSince: Duration;
+  /** The last durable entry, and the last one that the sync in progress covers. */
   durableIndex: number;
   syncingIndex: number;
   /** Index of the first record of the log on disk. */

@@ -1,11 +1,12 @@
 /**
  * Raft's storage: all writes to disk, and messages that wait until they are durable.
  *
- * There is one sync at a time; writes issued meanwhile are covered by the next one (group commit). A crash may lose or
- * tear unsynced writes, so `sendDurably` delays a message until the state that it depends on is durable (figure 2:
- * "updated on stable storage before responding").
+ * A crash may lose or tear unsynced writes, so `sendDurably` delays a message until the state that it depends on is
+ * durable (figure 2: "updated on stable storage before responding").
  */
-import { type Duration, type NodeId, type Received, SECOND } from '../../../src/model/index.js';
+
+import type { NodeId } from '../../../src/model/index.js';
+import { finishSync, startSync } from '../group-commit.js';
 import { compact, type Log, lastIndex } from './log.js';
 import type { State } from './state.js';
 import type { Ctx, Entry, RaftMessage, Snapshot } from './types.js';
@@ -13,9 +14,6 @@ import type { Ctx, Entry, RaftMessage, Snapshot } from './types.js';
 const HARD = 'term-and-vote';
 const SNAPSHOT = 'snapshot';
 const LOG = 'log';
-
-/** A sync that takes longer is restarted, because on a full disk it never completes. */
-const SYNC_RETRY: Duration = 10 * SECOND;
 
 /** Writes the term and the vote. */
 export function storeVote(state: State, ctx: Ctx): void {
@@ -78,27 +76,14 @@ export function sendDurably(state: State, to: NodeId, message: RaftMessage, ctx:
   else state.outbox.push({ writes: state.writes, to, message });
 }
 
-/** Starts a sync if there are writes to sync and none is in progress. Called after every handler. */
-export function startSync(state: State, ctx: Ctx): void {
-  if (state.writes !== state.durableWrites) sync(state, ctx);
-}
-
-function sync(state: State, ctx: Ctx): void {
-  const now = ctx.monotonicClock();
-  const isSyncing = state.syncingWrites > 0;
-  if (isSyncing && now - state.syncingSince < SYNC_RETRY) return;
-  state.syncingWrites = state.writes;
-  state.syncingSince = now;
-  state.syncingIndex = lastIndex(state.log);
-  const done: Received<RaftMessage> = { kind: 'synced', writes: state.writes, from: state.id };
-  ctx.disk.sync(done);
+/** Starts a sync if one is due. Called after every handler. */
+export function syncLog(state: State, ctx: Ctx): void {
+  if (startSync(state, ctx)) state.syncingIndex = lastIndex(state.log);
 }
 
 /** A sync is complete: sends the messages that waited for it. */
-export function finishSync(state: State, writes: number, ctx: Ctx): void {
-  if (writes !== state.syncingWrites) return; // a sync that was given up; a later one is in progress
-  state.durableWrites = writes;
-  state.syncingWrites = 0;
+export function logSynced(state: State, writes: number, ctx: Ctx): void {
+  if (!finishSync(state, writes)) return;
   state.durableIndex = Math.max(state.durableIndex, state.syncingIndex);
   if (state.snapshot.index >= state.diskFirst) dropCovered(state, ctx);
   const { outbox } = state;

@@ -3,7 +3,9 @@
  *
  * Entries, configurations and snapshots are immutable, so nodes, messages and disks share them.
  */
+
 import type { Context, Json, NodeId, ParamsOf, Request } from '../../../src/model/index.js';
+import type { Synced } from '../group-commit.js';
 import type { Operation, Session } from '../key-value.js';
 import type { measures } from './monitor/measures.js';
 import type { Rule } from './monitor/watch.js';
@@ -116,8 +118,7 @@ export type RaftMessage =
   | { readonly kind: 'election' }
   /** Timer of the leader. */
   | { readonly kind: 'heartbeat' }
-  /** The first `writes` disk writes of this incarnation are durable. */
-  | { readonly kind: 'synced'; readonly writes: number };
+  | Synced;
 
 export type Params = ParamsOf<typeof params>;
 

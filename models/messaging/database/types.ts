@@ -10,7 +10,7 @@ import {
   nodes,
   type Request,
 } from '../../../src/model/index.js';
-import type { Journal, Synced } from '../../kit/journal.js';
+import type { Journal, JournalMessage } from '../../kit/journal.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
 
 export const params = {
@@ -77,7 +77,7 @@ export interface Database {
   messages:
     | Request
     | Committed
-    | Synced
+    | JournalMessage
     | { readonly kind: 'poll' }
     | { readonly kind: 'capture' }
     | { readonly kind: 'checkpoint' };

@@ -2,9 +2,10 @@
  * The log of a single node, a primary or a mirror. An entry is applied at once; its effects wait until it is safe, as
  * `confirm` defines it. Entries that arrive during a sync share the next one.
  */
+import { finishSync, startSync } from '../../kit/group-commit.js';
 import { applyEntry, deliverAll, perform } from './effects.js';
 import { restore, type Snapshot, save } from './machine/snapshot.js';
-import type { Ctx, Entry, Of, State } from './types.js';
+import type { Ctx, Entry, State } from './types.js';
 
 /** A snapshot and the entries after it are in one of two logs, so that one write switches both. */
 interface Stored {
@@ -31,7 +32,7 @@ export function recover(state: State, ctx: Ctx): void {
 export function append(state: State, entry: Entry, ctx: Ctx): void {
   const { journal } = state;
   ctx.disk.append(journal.log, entry);
-  journal.hasUnsynced = true;
+  journal.writes += 1;
   const index = ++journal.index;
   const effects = applyEntry(state, entry, ctx);
   if (isSnapshotDue(state, ctx)) takeSnapshot(state, ctx);
@@ -58,7 +59,7 @@ export function takeSnapshot({ journal, queue, term }: State, ctx: Ctx): void {
   ctx.disk.write('queue', { term, index: journal.index, snapshot: save(queue), log } satisfies Stored);
   journal.log = log;
   journal.snapshotIndex = journal.index;
-  journal.hasUnsynced = true;
+  journal.writes += 1;
 }
 
 /** Carries out the effects of safe entries, and starts a sync if one is needed. */
@@ -76,22 +77,14 @@ export function flushJournal(state: State, ctx: Ctx): void {
     perform(state, entry, effects, ctx);
     if (!deliverEarly) deliverAll(state, effects, ctx);
   }
-  if (!journal.hasUnsynced || journal.isSyncing) return;
-  journal.hasUnsynced = false;
-  journal.isSyncing = true;
-  ctx.disk.sync({ kind: 'stored', epoch: state.epoch, index: journal.index });
+  if (!startSync(journal, ctx)) return;
+  journal.syncingEpoch = state.epoch;
+  journal.syncingIndex = journal.index;
 }
 
-export function onStored({ journal, epoch, leader }: State, stored: Of<'stored'>, ctx: Ctx): void {
-  journal.isSyncing = false;
-  if (stored.epoch !== epoch) return;
-  journal.durable = stored.index;
+export function journalSynced({ journal, epoch, leader }: State, writes: number, ctx: Ctx): void {
+  if (!finishSync(journal, writes) || journal.syncingEpoch !== epoch) return;
+  journal.durable = journal.syncingIndex;
   if (leader !== undefined && leader !== ctx.self)
-    ctx.send(leader, { kind: 'mirrored', epoch, index: stored.index });
-}
-
-/** A sync on a full disk never completes, so it is started again from time to time. */
-export function retrySync({ journal }: State): void {
-  journal.hasUnsynced ||= journal.isSyncing;
-  journal.isSyncing = false;
+    ctx.send(leader, { kind: 'mirrored', epoch, index: journal.durable });
 }

@@ -52,8 +52,9 @@ function follow(state: State, primary: NodeId | undefined, ctx: Ctx): void {
   journal.mirrors.clear();
   journal.unsafe.clear();
   journal.durable = -1;
-  journal.hasUnsynced = false;
-  journal.isSyncing = false;
+  // Nothing waits for the earlier writes any more.
+  journal.durableWrites = journal.writes;
+  journal.syncingWrites = 0;
   newEpoch(state, ctx);
   ctx.track('role', 'follower');
 }

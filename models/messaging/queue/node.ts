@@ -1,8 +1,10 @@
 /** A broker node starts, and does what is due after each event. */
+
 import { Fifo, type NodeId, SECOND } from '../../../src/model/index.js';
+import { noWrites } from '../../kit/group-commit.js';
 import { updateChannels, watchConsumers } from './channels.js';
 import { resendDeadLetters } from './dead-letters.js';
-import { flushJournal, recover, retrySync } from './journal.js';
+import { flushJournal, recover } from './journal.js';
 import { emptyQueue } from './machine/state.js';
 import { dueAt } from './machine.js';
 import { watchPeers } from './peers.js';
@@ -32,8 +34,9 @@ export function start(ctx: Ctx): State {
       index: 0,
       snapshotIndex: 0,
       durable: -1,
-      hasUnsynced: false,
-      isSyncing: false,
+      ...noWrites(),
+      syncingEpoch: 0,
+      syncingIndex: 0,
       mirrors: new Map(),
       unsafe: new Fifo(),
     },
@@ -96,7 +99,6 @@ export function onTick(state: State, ctx: Ctx): void {
 
 /** Repeats what may have been lost. */
 export function onResend(state: State, ctx: Ctx): void {
-  retrySync(state);
   if (state.role === 'leader') resendDeadLetters(state, ctx);
   else for (const command of state.unsettled.values()) submit(state, command, ctx);
   ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);

@@ -1,4 +1,5 @@
 /** The state of a broker node, and its messages. */
+
 import type {
   ConnectionEvent,
   Context,
@@ -9,6 +10,7 @@ import type {
   Reply,
   Request,
 } from '../../../src/model/index.js';
+import type { GroupCommit } from '../../kit/group-commit.js';
 import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
 import type { Command, Deliver, Effect, Letter } from './machine/commands.js';
 import type { Snapshot } from './machine/snapshot.js';
@@ -50,7 +52,7 @@ export interface Link {
 }
 
 /** The log of a single node, or of a primary or a mirror. */
-export interface Journal {
+export interface Journal extends GroupCommit {
   /** Name of the log on disk. */
   log: 'even' | 'odd';
   /** Number of entries that were applied, and of those in the snapshot. */
@@ -58,8 +60,9 @@ export interface Journal {
   snapshotIndex: number;
   /** Entries that are durable; -1 while none is known to be. */
   durable: number;
-  hasUnsynced: boolean;
-  isSyncing: boolean;
+  /** The node's epoch and `index` when the sync in progress began. */
+  syncingEpoch: number;
+  syncingIndex: number;
   /** For each mirror of this primary: its epoch, and the entries that are durable there. */
   readonly mirrors: Map<NodeId, { readonly epoch: number; durable: number }>;
   /** Effects that wait until their entry is safe. */
@@ -126,8 +129,7 @@ export type QueueMessage =
     }
   | { readonly kind: 'mirror'; readonly epoch: number; readonly entry: Entry }
   | { readonly kind: 'mirrored'; readonly epoch: number; readonly index: number }
-  /** Sync of the journal, and timers. */
-  | { readonly kind: 'stored'; readonly epoch: number; readonly index: number }
+  /** Timers. */
   | { readonly kind: 'renew'; readonly id: number }
   | { readonly kind: 'tick' }
   | { readonly kind: 'resend' }

@@ -23,23 +23,23 @@ export const emptySlot = (view: number): Slot => ({
 /** Replays the log after a crash; all its records are durable. */
 export function replay(state: State, records: readonly Record[]): void {
   for (const record of records) applyRecord(state, record);
-  state.durableRecords = state.records;
+  state.durableWrites = state.writes;
 }
 
 export function applyRecord(state: State, record: Record): void {
-  state.records += 1;
+  state.writes += 1;
   const number = record.kind === 'taken' ? record.chunk.slot : record.slot;
   if (record.kind === 'taken') take(state, record.chunk);
   const slot = state.slots.get(number);
   invariant(slot !== undefined, 'a record is of a slot that is here');
-  slot.lastRecord = state.records;
+  slot.lastRecord = state.writes;
   if (record.kind === 'entries') {
     const { view, after, operations, committed } = record;
     while (slot.applied < committed && slot.pending.length > 0) applyNext(state, number, slot);
     invariant(after >= slot.applied, 'what is committed stays');
     slot.view = view;
     slot.pending.length = Math.min(slot.pending.length, after - slot.applied);
-    for (const operation of operations) slot.pending.push({ operation, record: state.records });
+    for (const operation of operations) slot.pending.push({ operation, record: state.writes });
   } else if (record.kind === 'dropped') {
     state.slots.delete(number);
     state.events.push({ kind: 'deleted', slot: number });

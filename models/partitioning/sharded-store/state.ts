@@ -1,5 +1,7 @@
 /** State of a node, its initial value, and functions on it. */
+
 import type { Duration, Json, NodeId, Request } from '../../../src/model/index.js';
+import { type GroupCommit, noWrites } from '../../kit/group-commit.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
 import { firstConfig } from './assignment.js';
 import { emptySlot, replay } from './records.js';
@@ -98,7 +100,8 @@ export type Event =
     }
   | { readonly kind: 'owns' | 'leaves' | 'deleted'; readonly slot: number };
 
-export interface State {
+/** Each disk record is one write of the group commit. */
+export interface State extends GroupCommit {
   readonly id: NodeId;
   readonly coordinator: NodeId;
   /** The latest configuration that this node has received. */
@@ -108,11 +111,6 @@ export interface State {
   readonly open: Set<number>;
   /** Slots that this node owned before. */
   readonly left: Set<number>;
-  /** Numbers of disk records: written, covered by the current sync, durable. */
-  records: number;
-  syncingRecords: number;
-  durableRecords: number;
-  syncingSince: Duration;
   outbox: Outgoing[];
   /** Requests for slots that will belong to this node. */
   readonly waiting: Map<number, Forward[]>;
@@ -142,10 +140,7 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
     slots: new Map(),
     open: new Set(),
     left: new Set(),
-    records: 0,
-    syncingRecords: 0,
-    durableRecords: 0,
-    syncingSince: 0,
+    ...noWrites(),
     outbox: [],
     waiting: new Map(),
     copy: undefined,
@@ -173,9 +168,9 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
 export const lengthOf = ({ applied, pending }: Slot): number => applied + pending.length;
 
 /** Number of operations that are durable here. */
-export function durableLength({ applied, pending }: Slot, { durableRecords }: State): number {
+export function durableLength({ applied, pending }: Slot, { durableWrites }: State): number {
   let durable = 0;
-  while (durable < pending.length && pending[durable]!.record <= durableRecords) durable += 1;
+  while (durable < pending.length && pending[durable]!.record <= durableWrites) durable += 1;
   return applied + durable;
 }
 

@@ -1,5 +1,7 @@
 /** Messages and disk records of the sharded store. Records are immutable. */
+
 import type { Context, Json, NodeId, ParamsOf, Received, Request } from '../../../src/model/index.js';
+import type { Synced } from '../../kit/group-commit.js';
 import type { Operation, Session } from '../../kit/key-value.js';
 import type { Layout } from '../../kit/partitioners/index.js';
 import type { measures } from './figures.js';
@@ -130,8 +132,7 @@ export type Message =
   | { readonly kind: 'served'; readonly request: Request; readonly slot: number; readonly hops: number }
   | { readonly kind: 'packed'; readonly attempt: number }
   | { readonly kind: 'unpacked'; readonly name: string; readonly chunk: Chunk; readonly sender: NodeId }
-  /** The records up to this number are durable. */
-  | { readonly kind: 'synced'; readonly records: number };
+  | Synced;
 
 /** A message of that kind, with its sender. */
 export type Arrived<Kind extends Message['kind']> = Received<Extract<Message, { kind: Kind }>>;

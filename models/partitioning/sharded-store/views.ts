@@ -48,7 +48,7 @@ function takeUp(state: State, number: number, slot: Slot, view: View, ctx: Ctx):
   const before = slot.tenure;
   slot.tenure = {
     view,
-    since: state.records,
+    since: state.writes,
     inherited: after,
     peers: new Map(others.map((id) => [id, peerOf()])),
     requests: before?.requests ?? new Map(),

@@ -1,5 +1,7 @@
 /** Messages and stored records of the chain and its master. Entries are immutable. */
+
 import type { Context, Duration, NodeId, ParamsOf, Request } from '../../../src/model/index.js';
+import type { Synced } from '../../kit/group-commit.js';
 import type { Operation } from '../../kit/key-value.js';
 import type { RULES } from './monitor.js';
 import type { params } from './params.js';
@@ -91,8 +93,7 @@ export type Message =
   | Version
   /** Timer. */
   | { readonly kind: 'tick' }
-  /** This sync is complete. */
-  | { readonly kind: 'synced'; readonly writes: number };
+  | Synced;
 
 export type Params = ParamsOf<typeof params>;
 

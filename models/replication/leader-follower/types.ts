@@ -1,5 +1,7 @@
 /** Messages and stored records of leader-follower replication. Entries are immutable. */
+
 import type { Context, ParamsOf, Request } from '../../../src/model/index.js';
+import type { Synced } from '../../kit/group-commit.js';
 import type { Operation } from '../../kit/key-value.js';
 import type { measures } from './monitor/measures.js';
 import type { RULES } from './monitor.js';
@@ -71,8 +73,7 @@ export type Message =
   | { readonly kind: 'claiming' }
   | { readonly kind: 'decide' }
   | { readonly kind: 'beat' }
-  /** Disk writes up to this number are durable. */
-  | { readonly kind: 'synced'; readonly writes: number };
+  | Synced;
 
 export type Params = ParamsOf<typeof params>;
 

@@ -29,8 +29,8 @@ export function onKeep(state: State, { from, id, slot, owner, versions }: Arrive
   keep(state, { slot, owner }, versions, from, { kind: 'stored', id }, ctx);
 }
 
-export function onSynced(state: State, upTo: number, ctx: Ctx): void {
-  for (const filing of takeSynced(state, upTo)) {
+export function onSynced(state: State, writes: number, ctx: Ctx): void {
+  for (const filing of takeSynced(state, writes)) {
     showKept(state, filing, ctx);
     const { receipt, to } = filing;
     if (receipt !== undefined && receipt.kind !== 'reconciled')

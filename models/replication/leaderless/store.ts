@@ -3,15 +3,15 @@
  *
  * Versions are returned and acknowledged only when they are durable. Tombstones are dropped after their grace period.
  */
-import { type Instant, type NodeId, SECOND } from '../../../src/model/index.js';
+
+import type { Instant, NodeId } from '../../../src/model/index.js';
+import { finishSync, noWrites } from '../../kit/group-commit.js';
 import { replicasOf } from './ring.js';
 import type { Ctx, Filing, Hint, Place, Receipt, Slot, State, Versions } from './types.js';
 import { merge, mergeAll, sameVersions } from './versions.js';
 
 /** Numbers reserved on disk at a time; a crash skips the unused ones. */
 const RESERVED = 1000;
-/** A sync that takes longer is restarted, because on a full disk it never completes. */
-const SYNC_RETRY = SECOND;
 
 const NAMES = 'names';
 const NOTHING: Versions = [];
@@ -38,9 +38,7 @@ export function start(durable: unknown, ctx: Ctx): State {
     filed: new Set(),
     isHandoffArmed: false,
     filings: [],
-    lastFiling: 0,
-    syncingUpTo: 0,
-    syncingSince: 0,
+    ...noWrites(),
     operations: new Map(),
     probes: 0,
     notes: [],
@@ -93,24 +91,14 @@ export function keep(
     const since = before.length === 0 ? ctx.wallClock() : filed!.since;
     ctx.disk.write(name, { place, versions: after, since } satisfies Filed);
   }
-  state.filings.push({ number: ++state.lastFiling, place, versions, to, receipt });
-}
-
-/** Starts a sync if there are records to sync and none is in progress. It covers all records written until now. */
-export function startSync(state: State, ctx: Ctx): void {
-  if (state.filings.length === 0) return;
-  const now = ctx.monotonicClock();
-  if (state.syncingUpTo > 0 && now - state.syncingSince < SYNC_RETRY) return;
-  state.syncingUpTo = state.lastFiling;
-  state.syncingSince = now;
-  ctx.disk.sync({ kind: 'synced', upTo: state.lastFiling });
+  state.writes += 1;
+  state.filings.push({ place, versions, to, receipt });
 }
 
 /** Removes and returns the records that a sync has made durable, oldest first. */
-export function takeSynced(state: State, upTo: number): readonly Filing[] {
-  if (upTo >= state.syncingUpTo) state.syncingUpTo = 0;
-  const count = state.filings.filter(({ number }) => number <= upTo).length;
-  return state.filings.splice(0, count);
+export function takeSynced(state: State, writes: number): readonly Filing[] {
+  const count = writes - state.durableWrites;
+  return finishSync(state, writes) ? state.filings.splice(0, count) : [];
 }
 
 /** Versions of {@link keep} are durable and become readable. */

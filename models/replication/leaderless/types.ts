@@ -1,5 +1,7 @@
 /** Messages, stored versions, and notes for the monitor. */
+
 import type { Context, Duration, Instant, NodeId, Received, Request } from '../../../src/model/index.js';
+import type { GroupCommit, Synced } from '../../kit/group-commit.js';
 import type { measures } from './monitor/measures.js';
 import type { RULES } from './monitor.js';
 import type { params } from './params.js';
@@ -60,7 +62,7 @@ export type LeaderlessMessage =
   | { readonly kind: 'look'; readonly get: Arrived<'get'> }
   | { readonly kind: 'keep'; readonly put: Arrived<'put'> }
   | { readonly kind: 'depart'; readonly to: NodeId; readonly message: LeaderlessMessage }
-  | { readonly kind: 'synced'; readonly upTo: number }
+  | Synced
   /** To the node itself: timers. */
   | { readonly kind: 'patience'; readonly id: number; readonly phase: Phase }
   | { readonly kind: 'timeout'; readonly id: number }
@@ -135,14 +137,13 @@ export type Note =
 
 /** Versions being written to disk, and what to do when they are durable. */
 export interface Filing {
-  readonly number: number;
   readonly place: Place;
   readonly versions: Versions;
   readonly to: NodeId;
   readonly receipt: Receipt | undefined;
 }
 
-export interface State {
+export interface State extends GroupCommit {
   readonly id: NodeId;
   readonly rule: Rule;
   /** Whether every node stores every key. */
@@ -162,10 +163,6 @@ export interface State {
   isHandoffArmed: boolean;
   /** Writes that are not durable yet, oldest first. */
   filings: Filing[];
-  lastFiling: number;
-  /** The last write that the current sync covers; 0 if none is in progress. */
-  syncingUpTo: number;
-  syncingSince: number;
   readonly operations: Map<number, Operation>;
   /** Number of probes scheduled so far. */
   probes: number;

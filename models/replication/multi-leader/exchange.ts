@@ -49,7 +49,7 @@ export function owe(state: State, { from, again }: Arrived<'ops'>, ctx: Ctx): vo
 
 /** Sends the acknowledgements that are due, with everything that is durable now. */
 export function acknowledge(state: State, ctx: Ctx): void {
-  if (state.durable < state.log.length) return;
+  if (state.durableWrites < state.log.length) return;
   for (const [index, peer] of state.peers) {
     if (peer.owed === 'nothing') continue;
     const again = peer.owed === 'more';

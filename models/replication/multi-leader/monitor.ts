@@ -50,7 +50,7 @@ export const monitor =
         const isStart = state !== seen.state;
         if (isStart) measures.restarted(state.self);
         const lost = isStart ? started(look, seen, state) : undefined;
-        seen.durable = state.durable;
+        seen.durable = state.durableWrites;
         if (lost !== undefined) return lost;
         if (state.log.length === seen.length) return undefined;
         const byStamp =

@@ -1,4 +1,5 @@
 /** The state of a member when it starts, rebuilt from its log on disk. */
+import { noWrites } from '../../kit/group-commit.js';
 import { perform } from './perform.js';
 import type { Resolution } from './resolution.js';
 import { linksOf } from './topology.js';
@@ -16,9 +17,7 @@ export function start(resolution: Resolution<unknown, unknown>, ctx: Ctx): State
     object: params.object,
     delivery: params.delivery,
     log: [],
-    durable: 0,
-    syncing: 0,
-    syncingSince: 0,
+    ...noWrites(),
     byOrigin: members.map(() => []),
     seen: members.map(() => 0),
     past: members.map(() => 0),
@@ -35,7 +34,7 @@ export function start(resolution: Resolution<unknown, unknown>, ctx: Ctx): State
   const usable = usableOf(stored, state.seen);
   if (usable < stored.length) ctx.disk.truncate(LOG, usable);
   for (const op of stored.slice(0, usable)) perform(state, op, resolution);
-  state.durable = usable;
+  state.durableWrites = usable;
   state.durableSeen = state.seen;
   if (usable > 0) ctx.sometimes('a member starts from its log');
   for (const index of linksOf(params.topology, self, members.length).neighbours)

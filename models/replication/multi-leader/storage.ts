@@ -1,15 +1,14 @@
 /**
- * The log on disk, with one sync at a time, and the answers that wait for it.
+ * The log on disk, with group commit, and the answers that wait for it.
  *
  * Operations, acknowledgements and answers are sent only when everything that they depend on is durable. This includes
  * reads, because a value that was read must not disappear in a crash.
  */
-import { type Duration, type Json, MILLISECOND, type Request } from '../../../src/model/index.js';
+
+import type { Json, Request } from '../../../src/model/index.js';
+import { finishSync, startSync } from '../../kit/group-commit.js';
 import { LOG } from './state.js';
 import type { Ctx, Op, State } from './types.js';
-
-/** A sync that takes longer is restarted, because on a full disk it never completes. Either completion counts. */
-const SYNC_RETRY: Duration = 500 * MILLISECOND;
 
 /** Writes the operations that this handler applied. */
 export function store(ops: readonly Op[], ctx: Ctx): void {
@@ -18,30 +17,25 @@ export function store(ops: readonly Op[], ctx: Ctx): void {
 
 /** Answers a client when all operations applied so far are durable. */
 export function answerDurably(state: State, request: Request, value: Json, ctx: Ctx): void {
-  if (state.durable === state.log.length) ctx.ok(request, value);
+  if (state.durableWrites === state.log.length) ctx.ok(request, value);
   else state.held.push({ length: state.log.length, request, value });
 }
 
-/** Starts a sync if there are operations to sync and none is in progress. */
-export function startSync(state: State, ctx: Ctx): void {
-  if (state.durable === state.log.length) return;
-  const isSyncing = state.syncing > 0;
-  if (isSyncing && ctx.monotonicClock() - state.syncingSince < SYNC_RETRY) return;
-  state.syncing = state.log.length;
-  state.syncingSince = ctx.monotonicClock();
-  ctx.disk.sync({ kind: 'synced', length: state.log.length });
+/** Starts a sync if one is due. Each operation in the log is one write. */
+export function syncLog(state: State, ctx: Ctx): void {
+  state.writes = state.log.length;
+  startSync(state, ctx);
 }
 
 /** A sync is complete: sends the answers that waited for it. */
-export function finishSync(state: State, length: number, ctx: Ctx): void {
-  if (length === state.syncing) state.syncing = 0;
-  if (length <= state.durable) return; // a sync that was given up, and a later one completed first
+export function logSynced(state: State, length: number, ctx: Ctx): void {
+  const before = state.durableWrites;
+  if (!finishSync(state, length)) return;
   const seen = [...state.durableSeen];
-  for (let at = state.durable; at < length; at++) {
+  for (let at = before; at < length; at++) {
     const { origin, number } = state.log[at]!.stamp;
     seen[origin] = number;
   }
-  state.durable = length;
   state.durableSeen = seen;
   const due = state.held.findIndex((each) => each.length > length);
   const answered = state.held.splice(0, due === -1 ? state.held.length : due);

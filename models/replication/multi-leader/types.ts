@@ -1,13 +1,7 @@
 /** State and messages of the members. */
-import type {
-  Context,
-  Duration,
-  Instant,
-  Json,
-  ParamsOf,
-  Received,
-  Request,
-} from '../../../src/model/index.js';
+
+import type { Context, Instant, Json, ParamsOf, Received, Request } from '../../../src/model/index.js';
+import type { GroupCommit, Synced } from '../../kit/group-commit.js';
 import type { Stamp } from '../crdt/lww-register.js';
 import type { measures } from './measures.js';
 import type { RULES } from './monitor.js';
@@ -57,7 +51,7 @@ export interface Held {
   readonly value: Json;
 }
 
-export interface State {
+export interface State extends GroupCommit {
   /** The member's index. */
   readonly self: number;
   /** `params.conflicts`, `params.object` and `params.delivery`, for the monitor, which sees only states. */
@@ -65,12 +59,8 @@ export interface State {
   readonly object: Params['object'];
   readonly delivery: Params['delivery'];
 
-  /** All operations applied here, in order, as on disk. The first `durable` ones are durable. */
+  /** All operations applied here, in order, as on disk. The first `durableWrites` ones are durable. */
   readonly log: Op[];
-  durable: number;
-  /** Length of the log when the current sync started, and the time of that; 0 if none is in progress. */
-  syncing: number;
-  syncingSince: Duration;
   /** The same operations by the member that accepted them. */
   readonly byOrigin: readonly Op[][];
   seen: VersionVector;
@@ -106,8 +96,7 @@ export type Message =
   /** Timers. */
   | { readonly kind: 'resend' }
   | { readonly kind: 'antiEntropy' }
-  /** The log up to that length is durable. */
-  | { readonly kind: 'synced'; readonly length: number };
+  | Synced;
 
 /** A message of that kind, with its sender. */
 export type Arrived<Kind extends Message['kind']> = Received<Extract<Message, { kind: Kind }>>;

@@ -11,7 +11,7 @@ import {
   type Request,
   ratio,
 } from '../../../src/model/index.js';
-import type { Journal, Synced } from '../../kit/journal.js';
+import type { Journal, JournalMessage } from '../../kit/journal.js';
 import { retryParams } from '../saga/events.js';
 import type { Result, Saga } from '../saga/flow.js';
 
@@ -106,7 +106,7 @@ export interface State {
 export interface Participant {
   params: typeof params;
   state: State;
-  messages: Request | Synced | Durable | { readonly kind: 'expire'; readonly id: string };
+  messages: Request | JournalMessage | Durable | { readonly kind: 'expire'; readonly id: string };
   measures: 'held' | 'unfinished' | 'expired';
   resources: 'servers';
   conditions: 'a step arrives again' | 'a reservation expires' | 'a step meets a lock';

@@ -9,7 +9,7 @@ import {
   type Request,
   ratio,
 } from '../../../src/model/index.js';
-import type { Journal, Synced } from '../../kit/journal.js';
+import type { Journal, JournalMessage } from '../../kit/journal.js';
 import { retryParams } from './events.js';
 import type { Saga } from './flow.js';
 
@@ -70,7 +70,7 @@ export interface State {
 export interface Coordinator {
   params: typeof params;
   state: State;
-  messages: Request | Synced | Durable;
+  messages: Request | JournalMessage | Durable;
   measures: 'compensated' | 'duration';
   conditions: (typeof CONDITIONS)[number];
 }

@@ -1,5 +1,7 @@
 /** The write-ahead log of a shard without replicas, with group commit and checkpoints. */
-import { Fifo, SECOND } from '../../../src/model/index.js';
+
+import { Fifo } from '../../../src/model/index.js';
+import { finishSync, noWrites, startSync } from '../../kit/group-commit.js';
 import type { LogMessage, ReplicatedLog, StateMachine } from '../../kit/replicated-log.js';
 import type { Data, LogRecord } from './data.js';
 import type { Ctx } from './types.js';
@@ -13,18 +15,14 @@ interface Checkpoint {
   readonly pending: readonly LogRecord[];
 }
 
-/** A sync that takes longer is started again, because on a full disk it never completes. */
-const SYNC_RETRY = 10 * SECOND;
-
 export class LocalLog implements Log {
   readonly leader = undefined;
   private readonly pending = new Fifo<LogRecord>();
+  private readonly commit = noWrites();
   private file = 'log after 0';
   /** Numbers of records. */
   private checkpointed = 0;
   private applied = 0;
-  private syncing = 0;
-  private syncingSince = 0;
 
   /** `term`: how often the node has restarted. */
   constructor(
@@ -49,23 +47,21 @@ export class LocalLog implements Log {
   propose(record: LogRecord): number {
     this.ctx.disk.append(this.file, record);
     this.pending.push(record);
+    this.commit.writes += 1;
     return this.applied + this.pending.length;
   }
 
   receive(message: LogMessage): void {
     if (message.kind !== 'synced') return;
-    while (this.applied < message.writes) this.machine.apply(this.pending.shift()!, ++this.applied);
+    const count = message.writes - this.commit.durableWrites;
+    if (!finishSync(this.commit, message.writes)) return;
+    for (let i = 0; i < count; i++) this.machine.apply(this.pending.shift()!, ++this.applied);
     const every = this.ctx.params.snapshotEvery;
     if (every > 0 && this.applied - this.checkpointed >= every) this.checkpoint();
   }
 
   flush(): void {
-    if (this.pending.length === 0) return;
-    const now = this.ctx.monotonicClock();
-    if (this.syncing > this.applied && now - this.syncingSince < SYNC_RETRY) return;
-    this.syncing = this.applied + this.pending.length;
-    this.syncingSince = now;
-    this.ctx.disk.sync({ kind: 'synced', writes: this.syncing });
+    startSync(this.commit, this.ctx);
   }
 
   private checkpoint(): void {

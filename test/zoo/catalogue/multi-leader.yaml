@@ -43,8 +43,8 @@ mutants:
   - name: a client is answered before the disk has its write
     source: Mohan et al., ARIES, TODS 17(1), 1992
     file: models/replication/multi-leader/storage.ts
-    find: 'if (state.durable === state.log.length) ctx.ok(request, value);'
-    replace: 'if (state.durable <= state.log.length) ctx.ok(request, value);'
+    find: 'if (state.durableWrites === state.log.length) ctx.ok(request, value);'
+    replace: 'if (state.durableWrites <= state.log.length) ctx.ok(request, value);'
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
     seeds: 10000

@@ -60,8 +60,8 @@ mutants:
     source: 'Gray and Reuter 1993'
     file: models/transactions/store/local-log.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
-    find: "this.ctx.disk.sync({ kind: 'synced', writes: this.syncing });"
-    replace: "this.ctx.after(0, { kind: 'synced', writes: this.syncing });"
+    find: "startSync(this.commit, this.ctx);"
+    replace: "startSync(this.commit, { self: this.ctx.self, monotonicClock: () => this.ctx.monotonicClock(), disk: { sync: (done) => this.ctx.after(0, done) } });"
     foundBy: [strict-serializable(app), atomic-commit]
   - name: a shared lock is upgraded beside other readers
     source: 'Gray and Reuter 1993'

@@ -1,0 +1,71 @@
+/**
+ * Group commit: one sync at a time, and the next sync covers all writes that were issued meanwhile.
+ *
+ * A model adds 1 to `writes` for each write, calls {@link startSync} after every handler, and passes the message
+ * `synced` to {@link finishSync}. Write number `n` is durable when `durableWrites >= n`.
+ *
+ * A sync on a full disk never completes, so {@link startSync} replaces a sync that has timed out. The timeout is short,
+ * so that a node recovers soon after the disk has room again. If a replaced sync completes after all, the disk is slow
+ * and not full. The timeout then doubles, because further syncs would only queue behind each other.
+ */
+import { type Duration, type NodeId, type Received, SECOND } from '../../src/model/index.js';
+
+/** Part of a node's state. Writes are numbered from 1. */
+export interface GroupCommit {
+  /** The last write that was issued. */
+  writes: number;
+  /** The last write that is durable. */
+  durableWrites: number;
+  /** The last write that the sync in progress covers; 0 if there is none. */
+  syncingWrites: number;
+  /** When that sync began, by the monotonic clock, and how long it may take. */
+  syncingSince: Duration;
+  syncTimeout: Duration;
+}
+
+/** The writes up to this number are durable. */
+export type Synced = { readonly kind: 'synced'; readonly writes: number };
+
+/** The parts of `Context` that group commit uses. */
+export interface SyncContext {
+  readonly self: NodeId;
+  readonly disk: { sync(done: Synced): void };
+  monotonicClock(): Duration;
+}
+
+const SYNC_TIMEOUT: Duration = SECOND;
+const SYNC_TIMEOUT_MAX: Duration = 10 * SECOND;
+
+/** The state of a node that has not written anything. */
+export const noWrites = (): GroupCommit => ({
+  writes: 0,
+  durableWrites: 0,
+  syncingWrites: 0,
+  syncingSince: 0,
+  syncTimeout: SYNC_TIMEOUT,
+});
+
+/** Starts a sync if there are writes to sync, and none is in progress or it has timed out. Returns whether it did. */
+export function startSync(commit: GroupCommit, ctx: SyncContext): boolean {
+  if (commit.writes === commit.durableWrites) return false;
+  const now = ctx.monotonicClock();
+  if (commit.syncingWrites === 0) commit.syncTimeout = SYNC_TIMEOUT;
+  else if (now - commit.syncingSince < commit.syncTimeout) return false;
+  commit.syncingWrites = commit.writes;
+  commit.syncingSince = now;
+  // A message that names its sender is not copied.
+  const done: Received<Synced> = { kind: 'synced', writes: commit.writes, from: ctx.self };
+  ctx.disk.sync(done);
+  return true;
+}
+
+/** Records that a sync is complete. Returns false, and leaves `durableWrites` as it is, for one that was replaced. */
+export function finishSync(commit: GroupCommit, writes: number): boolean {
+  if (writes !== commit.syncingWrites) {
+    commit.syncTimeout = Math.min(2 * commit.syncTimeout, SYNC_TIMEOUT_MAX);
+    return false;
+  }
+  commit.durableWrites = writes;
+  commit.syncingWrites = 0;
+  return true;
+}
