@@ -8,8 +8,8 @@ import { createCache } from '../kit/cache.js';
 import { fetchFromOrigin } from './http-proxy/fetch.js';
 import { PURGES, pass, purge } from './http-proxy/invalidate.js';
 import { lookUp, poll } from './http-proxy/look-up.js';
-import { checkParams, params } from './http-proxy/params.js';
-import { DEFAULTS_LIKE, HABITS } from './http-proxy/programs.js';
+import { checkParams, DEFAULTS_LIKE, params } from './http-proxy/params.js';
+import { HABITS } from './http-proxy/programs.js';
 import { urlOf } from './http-proxy/store.js';
 import type { HttpProxy } from './http-proxy/types.js';
 

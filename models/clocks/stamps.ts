@@ -14,11 +14,10 @@ import {
   RULES,
   type Stamp,
 } from './stamps/clocks.js';
-import { measures } from './stamps/figures.js';
 import { monitor } from './stamps/monitor.js';
 import { params } from './stamps/params.js';
 import { assumes, sometimes } from './stamps/testing.js';
-import type { Ctx, Event, EventId, Stamps, State } from './stamps/types.js';
+import { type Ctx, type Event, type EventId, measures, type Stamps, type State } from './stamps/types.js';
 
 /** The model with other implementations of the clocks. */
 export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({

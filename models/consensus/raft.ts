@@ -14,15 +14,14 @@ import type { Model, NodeId, NodeView } from '../../src/model/index.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { handlers } from '../kit/raft/handlers.js';
-import { measures } from '../kit/raft/monitor/measures.js';
-import { RULES } from '../kit/raft/monitor/watch.js';
+import type { RaftMessage } from '../kit/raft/messages.js';
 import { monitor } from '../kit/raft/monitor.js';
 import { params } from '../kit/raft/params.js';
 import { start } from '../kit/raft/start.js';
 import { configOf, type State } from '../kit/raft/state.js';
 import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
-import type { Raft, RaftMessage } from '../kit/raft/types.js';
+import { measures, type Raft, RULES } from '../kit/raft/types.js';
 
 export const raft: Model<Raft> = {
   name: 'consensus/raft',

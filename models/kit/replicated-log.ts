@@ -17,12 +17,13 @@ import { takeSnapshot } from './raft/apply.js';
 import { campaign } from './raft/election.js';
 import { handlers } from './raft/handlers.js';
 import { entryAt } from './raft/log.js';
+import type { RaftMessage } from './raft/messages.js';
 import { params } from './raft/params.js';
 import { appendCommand, replicate, sendAppend } from './raft/replication.js';
 import { start } from './raft/start.js';
 import type { State } from './raft/state.js';
 import { syncLog } from './raft/storage.js';
-import type { Ctx, RaftMessage } from './raft/types.js';
+import type { Ctx } from './raft/types.js';
 
 export const logParams = {
   electionTimeout: params.electionTimeout,

@@ -19,7 +19,7 @@ import {
 import { journalSynced } from './queue/journal.js';
 import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
-import { onResend, onTick, proceed, start } from './queue/node.js';
+import { held, onResend, onTick, proceed, start } from './queue/node.js';
 import { checkParams, params } from './queue/params.js';
 import { onStatus, peerCrashed, watchPeers } from './queue/peers.js';
 import { PROGRAMS } from './queue/programs.js';
@@ -27,7 +27,7 @@ import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
 import { announce } from './queue/role.js';
 import { subscriptionsOf } from './queue/subscriptions.js';
-import { assumes, held, sometimes } from './queue/testing.js';
+import { assumes, sometimes } from './queue/testing.js';
 import type { Broker, State } from './queue/types.js';
 
 export const queue: Model<Broker> = {

@@ -12,10 +12,10 @@
 import type { Model } from '../../src/model/index.js';
 import { coolDown, merge } from './hot-keys/cool.js';
 import { notice } from './hot-keys/detect.js';
-import { measures, monitor, RULES } from './hot-keys/monitor.js';
+import { monitor } from './hot-keys/monitor.js';
 import { params } from './hot-keys/params.js';
 import { read } from './hot-keys/read.js';
-import { type HotKeys, start } from './hot-keys/state.js';
+import { type HotKeys, measures, RULES, start } from './hot-keys/state.js';
 import { write } from './hot-keys/write.js';
 
 export const hotKeys: Model<HotKeys> = {

@@ -21,20 +21,21 @@ import { startSync } from '../kit/group-commit.js';
 import { OPERATIONS } from '../kit/key-value.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
 import { goOn, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
-import { measures } from './sharded-store/figures.js';
 import { onAppend } from './sharded-store/following.js';
-import { monitor, RULES } from './sharded-store/monitor.js';
+import type { Durable } from './sharded-store/messages.js';
+import { monitor } from './sharded-store/monitor.js';
 import { params } from './sharded-store/params.js';
 import { advanceAll, onAppended } from './sharded-store/replication.js';
 import { router } from './sharded-store/router.js';
 import { onRequest, onServed, route } from './sharded-store/routing.js';
 import { sendAgain } from './sharded-store/sending.js';
-import { createState, type State } from './sharded-store/state.js';
+import { createState } from './sharded-store/start.js';
+import type { State } from './sharded-store/state.js';
 import { logSynced } from './sharded-store/storage.js';
 import { onChunk, onUnpacked } from './sharded-store/taking.js';
 import { admin, assumes, sometimes } from './sharded-store/testing.js';
 import { trackLoad } from './sharded-store/tracking.js';
-import type { Ctx, Durable, ShardedStore } from './sharded-store/types.js';
+import { type Ctx, measures, RULES, type ShardedStore } from './sharded-store/types.js';
 import { onConfig, report } from './sharded-store/views.js';
 
 export const shardedStore: Model<ShardedStore> = {

@@ -8,8 +8,17 @@
 import type { Model } from '../../src/model/index.js';
 import { balance } from './tablets/balance.js';
 import { rowKey } from './tablets/keys.js';
-import { monitor, RULES } from './tablets/monitor.js';
-import { type Ctx, measures, params, start, type Tablet, type Tablets, tabletOf } from './tablets/types.js';
+import { monitor } from './tablets/monitor.js';
+import {
+  type Ctx,
+  measures,
+  params,
+  RULES,
+  start,
+  type Tablet,
+  type Tablets,
+  tabletOf,
+} from './tablets/types.js';
 
 const SAMPLE_MAX = 64;
 

@@ -11,12 +11,12 @@ import type { Model, NodeId, NodeView } from '../../src/model/index.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
 import { acknowledge, onForward, onHave, settle } from './chain/links.js';
 import { dropSilent, onRenew, startMaster } from './chain/master.js';
-import { monitor, RULES } from './chain/monitor.js';
+import { monitor } from './chain/monitor.js';
 import { onAsk, onRenewed, onRequest, onVersion, renew } from './chain/node.js';
 import { params } from './chain/params.js';
-import { createState, isMember, type State } from './chain/state.js';
+import { createState, isMember } from './chain/state.js';
 import { assumes, sometimes } from './chain/testing.js';
-import type { Chain, Config, Ctx } from './chain/types.js';
+import { type Chain, type Config, type Ctx, RULES, type State } from './chain/types.js';
 import { logSynced, syncLog } from './durable-log.js';
 
 export const chain: Model<Chain> = {

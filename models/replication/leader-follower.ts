@@ -23,12 +23,11 @@ import {
 } from './leader-follower/failover.js';
 import { acknowledge, onAppend } from './leader-follower/follower.js';
 import { countCopies, onAppended, onBeat, onMismatch } from './leader-follower/leader.js';
-import { measures } from './leader-follower/monitor/measures.js';
-import { monitor, RULES } from './leader-follower/monitor.js';
+import { monitor } from './leader-follower/monitor.js';
 import { params } from './leader-follower/params.js';
-import { createState, type Durable, type State } from './leader-follower/state.js';
+import { createState, type Durable } from './leader-follower/state.js';
 import { assumes, sometimes } from './leader-follower/testing.js';
-import type { LeaderFollower } from './leader-follower/types.js';
+import { type LeaderFollower, measures, RULES, type State } from './leader-follower/types.js';
 
 export const leaderFollower: Model<LeaderFollower> = {
   name: 'replication/leader-follower',

@@ -17,15 +17,14 @@ import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-ent
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
 import { armHandoff, onHand, onHanded, onHandoff } from './leaderless/hints.js';
-import { measures } from './leaderless/monitor/measures.js';
-import { monitor, RULES } from './leaderless/monitor.js';
+import { monitor } from './leaderless/monitor.js';
 import { params } from './leaderless/params.js';
 import { quorums } from './leaderless/quorums.js';
 import { onGet, onKeep, onLook, onPut, onSynced } from './leaderless/replica.js';
 import { onPatience } from './leaderless/silence.js';
 import { armPurge, onPurge, start } from './leaderless/store.js';
 import { assumes, sometimes } from './leaderless/testing.js';
-import type { Leaderless, LeaderlessMessage, State } from './leaderless/types.js';
+import { type Leaderless, type LeaderlessMessage, measures, RULES, type State } from './leaderless/types.js';
 
 export const leaderless: Model<Leaderless> = {
   name: 'replication/leaderless',

@@ -22,14 +22,14 @@ import {
   sendAgain,
   sendNew,
 } from './multi-leader/exchange.js';
-import { measures } from './multi-leader/measures.js';
-import { monitor, RULES } from './multi-leader/monitor.js';
+import { monitor } from './multi-leader/monitor.js';
 import { params } from './multi-leader/params.js';
-import { type Resolve, resolutionOf } from './multi-leader/resolution.js';
+import type { Resolve } from './multi-leader/resolution.js';
+import { resolutionOf } from './multi-leader/resolutions.js';
 import { start } from './multi-leader/state.js';
 import { logSynced, store, syncLog } from './multi-leader/storage.js';
 import { assumes, sometimes } from './multi-leader/testing.js';
-import type { Ctx, MultiLeader, State } from './multi-leader/types.js';
+import { type Ctx, type MultiLeader, measures, RULES, type State } from './multi-leader/types.js';
 
 /** The model with other implementations of conflict resolution. */
 export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({

@@ -11,14 +11,14 @@ import {
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { cacheParams } from '../../kit/cache.js';
-import { NGINX, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
+import { NGINX, PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 
 const unlimited = { unlimited: true };
 const { policy, capacity, memory, valueSize } = cacheParams;
 
 export const params = {
   like: choice(
-    ['none', VARNISH, NGINX, SQUID, TRAFFICSERVER],
+    PROGRAMS,
     'none',
     'a real program whose defaults and rules apply; none: RFC 9111 and RFC 5861',
   ),
@@ -68,6 +68,39 @@ export const params = {
 };
 
 export type Params = ParamsOf<typeof params>;
+
+const PLAIN = { defaultTtl: '0s', uncacheableTtl: '0s' };
+
+export const DEFAULTS_LIKE = {
+  [VARNISH]: {
+    defaultTtl: '120s',
+    negativeTtl: '120s',
+    grace: '10s',
+    errorsReplace: true,
+    rush: 9,
+    invalidate: false,
+  },
+  [NGINX]: {
+    ...PLAIN,
+    collapse: false,
+    lockTimeout: '5s',
+    lockAge: '5s',
+    lockPoll: '500ms',
+    backgroundUpdate: false,
+    invalidate: false,
+    inactive: '10min',
+  },
+  [SQUID]: { ...PLAIN, timeout: '15min', collapse: false },
+  [TRAFFICSERVER]: {
+    ...PLAIN,
+    timeout: '30s',
+    attempts: 4,
+    lockTimeout: '900ms',
+    lockPoll: '100ms',
+    staleIfError: '7d',
+    staleIfDown: '7d',
+  },
+} satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };

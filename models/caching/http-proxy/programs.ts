@@ -1,43 +1,12 @@
-/** Real proxies as measured: their defaults, and the rules that they have no setting for. */
-import type { Params } from './params.js';
+/** Real proxies as measured: the rules that they have no setting for. */
 
 export const VARNISH = 'varnish@7.1';
 export const NGINX = 'nginx@1.22';
 export const SQUID = 'squid@5.7';
 export const TRAFFICSERVER = 'trafficserver@9.2';
 
-const PLAIN = { defaultTtl: '0s', uncacheableTtl: '0s' };
-
-export const DEFAULTS_LIKE = {
-  [VARNISH]: {
-    defaultTtl: '120s',
-    negativeTtl: '120s',
-    grace: '10s',
-    errorsReplace: true,
-    rush: 9,
-    invalidate: false,
-  },
-  [NGINX]: {
-    ...PLAIN,
-    collapse: false,
-    lockTimeout: '5s',
-    lockAge: '5s',
-    lockPoll: '500ms',
-    backgroundUpdate: false,
-    invalidate: false,
-    inactive: '10min',
-  },
-  [SQUID]: { ...PLAIN, timeout: '15min', collapse: false },
-  [TRAFFICSERVER]: {
-    ...PLAIN,
-    timeout: '30s',
-    attempts: 4,
-    lockTimeout: '900ms',
-    lockPoll: '100ms',
-    staleIfError: '7d',
-    staleIfDown: '7d',
-  },
-} satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
+/** The values of `like`. */
+export const PROGRAMS = ['none', VARNISH, NGINX, SQUID, TRAFFICSERVER] as const;
 
 export interface Habits {
   /** Headers without effect. */
@@ -68,7 +37,7 @@ const RFC: Habits = {
   blockBytes: 1,
 };
 
-export const HABITS: Readonly<Record<Params['like'], Habits>> = {
+export const HABITS: Readonly<Record<(typeof PROGRAMS)[number], Habits>> = {
   none: RFC,
   [VARNISH]: {
     ...RFC,

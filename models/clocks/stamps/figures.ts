@@ -1,18 +1,9 @@
 /** Measures of timestamps, for all clocks. */
-import { count, duration, share, type Watched } from '../../../src/model/index.js';
+import type { Watched } from '../../../src/model/index.js';
 import { bytesOf, type Clock, type Stamp } from './clocks.js';
 import type { Known } from './rules.js';
 import type { Happened } from './truth.js';
 import type { Stamps } from './types.js';
-
-export const measures = {
-  inverted: share('effects not stamped after their cause'),
-  misordered: share('writes not stamped after one answered before'),
-  off: duration('stamps off true time'),
-  wait: duration('commit wait'),
-  bytes: count('bytes of a stamp'),
-  count: count('events counted under one time'),
-};
 
 /** Measures a newly stamped event. */
 export function measureEvent(

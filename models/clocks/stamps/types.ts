@@ -1,7 +1,15 @@
 /** State and messages of the nodes; JSON-shaped. */
-import type { Context, Duration, Instant, NodeId, Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  count,
+  type Duration,
+  duration,
+  type Instant,
+  type NodeId,
+  type Request,
+  share,
+} from '../../../src/model/index.js';
 import type { ClockName, Rule, Stamp } from './clocks.js';
-import type { measures } from './figures.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 
@@ -33,6 +41,15 @@ export type Message =
   /** The commit wait of a write is over. */
   | { readonly kind: 'commit'; readonly request: Request; readonly write: Event }
   | { readonly kind: 'news'; readonly write: Event };
+
+export const measures = {
+  inverted: share('effects not stamped after their cause'),
+  misordered: share('writes not stamped after one answered before'),
+  off: duration('stamps off true time'),
+  wait: duration('commit wait'),
+  bytes: count('bytes of a stamp'),
+  count: count('events counted under one time'),
+};
 
 export interface Stamps {
   params: typeof params;

@@ -1,7 +1,6 @@
 /** Admission: whether a key that is not cached is handed to the policy at all. */
-import type { Store } from './store.js';
+import type { Settings, Store } from './store.js';
 import { NONE, Table } from './table.js';
-import type { Settings } from './types.js';
 
 export type Admission = (key: number, size: number) => boolean;
 

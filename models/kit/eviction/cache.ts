@@ -1,8 +1,8 @@
 /** A cache of numeric keys without values: expiry and admission around an eviction policy. */
 import { type Admission, admissionOf } from './admission.js';
-import { Store } from './store.js';
+import { type Cause, type Settings, Store } from './store.js';
 import { NONE, type Slot, type Table } from './table.js';
-import type { Cause, Eviction, Policy, Settings } from './types.js';
+import type { Eviction, Policy } from './types.js';
 
 /**
  * Keys are safe integers, sizes whole numbers (0 counts as 1), times in ns. `next` is the position of the key’s next request in

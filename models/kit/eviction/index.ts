@@ -3,5 +3,6 @@
 export type { KeyCache } from './cache.js';
 export { REDIS_EMPTY_BYTES } from './policies/redis/memory.js';
 export { createKeyCache, POLICIES, type PolicyName } from './policies.js';
+export type { Cause, Settings } from './store.js';
 export { PREFETCH } from './table.js';
-export type { Cause, Policy, Settings } from './types.js';
+export type { Policy } from './types.js';

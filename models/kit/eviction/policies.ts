@@ -16,7 +16,7 @@ import { s3Fifo, s3FifoFill } from './policies/s3-fifo.js';
 import { sieve } from './policies/sieve.js';
 import { slru } from './policies/slru.js';
 import { wTinyLfu } from './policies/w-tinylfu.js';
-import type { Settings } from './types.js';
+import type { Settings } from './store.js';
 
 export const POLICIES = [
   lru,

@@ -1,39 +1,6 @@
 /** The settings of a cache, and what an eviction policy implements. Times are in ns. */
-import type { Store } from './store.js';
+import type { Settings, Store } from './store.js';
 import type { Slot } from './table.js';
-
-/** Why an entry left the cache by itself. */
-export type Cause = 'evicted' | 'expired';
-
-export interface Settings {
-  /** The most that the sizes of all entries add up to; `Infinity` for no limit. */
-  readonly capacity: number;
-  /** Whether sizes are bytes; otherwise each size is 1. Only the policies of real programs and sketches need to know. */
-  readonly bytes?: boolean;
-  /**
-   * Repairs two flaws that come with libCacheSim’s results: segments of tiny caches are rounded down to nothing, and `lirs`
-   * can hold more than its capacity. Default `false`.
-   */
-  readonly repair?: boolean;
-  /** 0..1: the share of a larger cache that this one stands for, which makes its sketch smaller; default 1. */
-  readonly sample?: number;
-  /** Time to live of an entry that is given none; default `Infinity`. */
-  readonly ttl?: number;
-  /** 0..1: each time to live is shortened by a uniformly random share up to this; default 0. */
-  readonly jitter?: number;
-  /** A key is stored when it is inserted for the n-th time in the recent past; default 1. */
-  readonly admitAfter?: number;
-  /** 0..1: the probability that a new key is stored; default 1. */
-  readonly admitShare?: number;
-  /** Larger entries are not stored; default `Infinity`. */
-  readonly admitSize?: number;
-  /** Redis’ `maxmemory-samples`; default 5. */
-  readonly samples?: number;
-  /** Uniform in [0, 1); by default a stream with a fixed seed. */
-  readonly random?: () => number;
-  /** Called for each entry that is evicted or expires, but not by `remove`. It must not use the cache. */
-  readonly onEvict?: (key: number, cause: Cause) => void;
-}
 
 /** The state of a policy in one cache. `next` is the position of the key’s next request. */
 export interface Eviction {

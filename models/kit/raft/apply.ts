@@ -1,9 +1,10 @@
 /** Applies committed entries in order (§5.3), answers the waiting clients, and takes snapshots (§7). */
 import { answer, applyAndTell, type NoOutcome, type Outcome } from '../key-value.js';
 import { entryAt, termAt } from './log.js';
+import type { Config, Snapshot } from './messages.js';
 import type { State } from './state.js';
 import { storeSnapshot } from './storage.js';
-import type { Config, Ctx, Snapshot } from './types.js';
+import type { Ctx } from './types.js';
 
 /** Applies entries that are committed and not applied yet. */
 export function applyCommitted(state: State, ctx: Ctx): void {

@@ -2,6 +2,7 @@
 import type { Received } from '../../../src/model/index.js';
 import { lead } from './leader.js';
 import { isUpToDate, lastIndex, lastTerm } from './log.js';
+import type { PreVote, PreVoteReply, TimeoutNow, Vote, VoteReply } from './messages.js';
 import { isVoter, voteResult } from './quorum.js';
 import {
   becomeFollower,
@@ -12,7 +13,7 @@ import {
 } from './role.js';
 import { configOf, type State } from './state.js';
 import { sendDurably, storeVote } from './storage.js';
-import type { Ctx, PreVote, PreVoteReply, TimeoutNow, Vote, VoteReply } from './types.js';
+import type { Ctx } from './types.js';
 
 /** The election timeout is over: first asks whether the node could win an election. */
 export function onElectionTimeout(state: State, ctx: Ctx): void {

@@ -2,10 +2,11 @@
 import type { Received } from '../../../src/model/index.js';
 import { applyCommitted, forgetPending, restore } from './apply.js';
 import { termAt } from './log.js';
+import type { Append, InstallSnapshot } from './messages.js';
 import { acknowledge, followSender, refuse, refuseTerm, takeEntries } from './replication.js';
 import type { State } from './state.js';
 import { replaceBySnapshot, storeSnapshot } from './storage.js';
-import type { Append, Ctx, InstallSnapshot } from './types.js';
+import type { Ctx } from './types.js';
 
 export function onAppend(state: State, message: Received<Append>, ctx: Ctx): void {
   if (message.term < state.term) {

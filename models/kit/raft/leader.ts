@@ -3,13 +3,14 @@ import type { Received } from '../../../src/model/index.js';
 import { applyCommitted } from './apply.js';
 import { lastIndex, termAt } from './log.js';
 import { advanceChange, onCommitted } from './membership.js';
+import type { AppendReply, RaftMessage } from './messages.js';
 import { answerReads } from './reads.js';
 import { advancePeer, appendCommand, backUp, isStaleRefusal, sendAppend, trackPeers } from './replication.js';
 import { becomeFollower, observeTerm } from './role.js';
 import { beginRound, confirmRounds, hasLostQuorum } from './rounds.js';
 import { quorumMatch, type State } from './state.js';
 import { advanceTransfer, expireTransfer } from './transfer.js';
-import type { AppendReply, Ctx, RaftMessage } from './types.js';
+import type { Ctx } from './types.js';
 
 const HEARTBEAT: RaftMessage = { kind: 'heartbeat' };
 

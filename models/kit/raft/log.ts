@@ -4,7 +4,7 @@
  * Indices start at 1; a lookup outside the log returns `undefined` or term -1.
  */
 import { objectList } from '../../../src/model/index.js';
-import type { Entry } from './types.js';
+import type { Entry } from './messages.js';
 
 export interface Log {
   /** Index and term of the last entry that the snapshot covers; 0 and 0 without one. */

@@ -6,10 +6,11 @@
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import { lastIndex } from './log.js';
+import type { Config } from './messages.js';
 import { appendCommand, replicate, sendAppend, sendHeartbeats, trackPeers } from './replication.js';
 import { becomeFollower } from './role.js';
 import { configOf, matchOf, type State } from './state.js';
-import type { Config, Ctx } from './types.js';
+import type { Ctx } from './types.js';
 
 /** An administrator requests new members: node numbers, or names such as `db/4`. */
 export function onChangeMembership(state: State, request: Request, ctx: Ctx): void {

@@ -7,6 +7,7 @@
 
 import { type Instant, type Monitor, objectList, type Watched } from '../../../src/model/index.js';
 import { ByNode } from './by-node.js';
+import type { Entry } from './messages.js';
 import {
   checkAcknowledgedKept,
   checkApplied,
@@ -45,7 +46,7 @@ import {
 } from './monitor/rounds.js';
 import { endOf, type Found, lastOf, newSeen, type Seen, type Watch } from './monitor/watch.js';
 import type { State } from './state.js';
-import type { Entry, Raft } from './types.js';
+import type { Raft } from './types.js';
 
 export function monitor({ members, name, check, judged, measure }: Watched<Raft>): Monitor<Raft> {
   const watch: Watch = {

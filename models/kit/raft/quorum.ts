@@ -4,7 +4,7 @@
  * Pure functions.
  */
 import type { NodeId } from '../../../src/model/index.js';
-import type { Config } from './types.js';
+import type { Config } from './messages.js';
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 

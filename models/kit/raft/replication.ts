@@ -9,10 +9,11 @@
 import type { NodeId, Received } from '../../../src/model/index.js';
 import { forgetPending } from './apply.js';
 import { entriesFrom, entryAt, firstOfTerm, lastIndex, lastOfTerm, termAt } from './log.js';
+import type { Append, AppendReply, Command, Config, Entry, InstallSnapshot } from './messages.js';
 import { becomeFollower, resetElectionTimer } from './role.js';
 import { configOf, type Peer, type State } from './state.js';
 import { sendDurably, storeEntry, truncateFrom } from './storage.js';
-import type { Append, AppendReply, Command, Config, Ctx, Entry, InstallSnapshot } from './types.js';
+import type { Ctx } from './types.js';
 
 /** Number of heartbeat rounds after which an unacknowledged snapshot is sent again. */
 const SNAPSHOT_ROUNDS = 10;

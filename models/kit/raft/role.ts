@@ -1,8 +1,9 @@
 /** Changes of term and role (§5.1, §5.2). */
 import type { NodeId } from '../../../src/model/index.js';
+import type { RaftMessage } from './messages.js';
 import type { State } from './state.js';
 import { storeVote } from './storage.js';
-import type { Ctx, RaftMessage } from './types.js';
+import type { Ctx } from './types.js';
 
 const ELECTION: RaftMessage = { kind: 'election' };
 

@@ -10,10 +10,11 @@ import { emptyMachine } from '../key-value.js';
 import { restore } from './apply.js';
 import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';
+import type { Snapshot } from './messages.js';
 import { resetElectionTimer } from './role.js';
 import type { State } from './state.js';
 import { dropUnusable, load, type Stored, syncLog } from './storage.js';
-import type { Ctx, Snapshot } from './types.js';
+import type { Ctx } from './types.js';
 
 export function start(ctx: Ctx): State {
   const stored = load(ctx);

@@ -9,8 +9,8 @@ import type { GroupCommit } from '../group-commit.js';
 import type { Machine } from '../key-value.js';
 import type { ByNode } from './by-node.js';
 import type { Log } from './log.js';
+import type { Config, RaftMessage, Snapshot } from './messages.js';
 import { quorumReached } from './quorum.js';
-import type { Config, RaftMessage, Snapshot } from './types.js';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 

@@ -8,8 +8,9 @@
 import type { NodeId } from '../../../src/model/index.js';
 import { finishSync, startSync } from '../group-commit.js';
 import { compact, type Log, lastIndex } from './log.js';
+import type { Entry, RaftMessage, Snapshot } from './messages.js';
 import type { State } from './state.js';
-import type { Ctx, Entry, RaftMessage, Snapshot } from './types.js';
+import type { Ctx } from './types.js';
 
 const HARD = 'term-and-vote';
 const SNAPSHOT = 'snapshot';

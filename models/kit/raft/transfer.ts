@@ -5,9 +5,10 @@
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import { lastIndex } from './log.js';
+import type { TimeoutNow } from './messages.js';
 import { sendAppend } from './replication.js';
 import { configOf, type State, type Transfer } from './state.js';
-import type { Ctx, TimeoutNow } from './types.js';
+import type { Ctx } from './types.js';
 
 /** Maximum number of requests held during a transfer; beyond it clients are told to retry later. */
 const HELD_MAX = 10_000;

@@ -1,126 +1,41 @@
-/**
- * Messages of Raft, log entries, configurations and snapshots.
- *
- * Entries, configurations and snapshots are immutable, so nodes, messages and disks share them.
- */
+/** The types of the Raft model, with its invariants and measures. */
 
-import type { Context, Json, NodeId, ParamsOf, Request } from '../../../src/model/index.js';
-import type { Synced } from '../group-commit.js';
-import type { Operation, Session } from '../key-value.js';
-import type { measures } from './monitor/measures.js';
-import type { Rule } from './monitor/watch.js';
+import { type Context, duration, type ParamsOf, share } from '../../../src/model/index.js';
+import type { RaftMessage } from './messages.js';
 import type { params } from './params.js';
 import type { State } from './state.js';
 import type { Condition } from './testing.js';
 
-/** The voters. `outgoing` is C_old during a membership change (joint consensus, §6), else empty. */
-export interface Config {
-  readonly voters: readonly NodeId[];
-  readonly outgoing: readonly NodeId[];
-}
-
-/** The command of a log entry. */
-export type Command =
-  | { readonly kind: 'noop' }
-  | Operation
-  /** For the state machine of a `ReplicatedLog`. */
-  | { readonly kind: 'custom'; readonly value: unknown }
-  | { readonly kind: 'config'; readonly config: Config };
-
-export interface Entry {
-  readonly index: number;
-  readonly term: number;
-  readonly command: Command;
-}
-
-/** The state after all entries up to `index`, with everything needed to continue from there (§7). */
-export interface Snapshot {
-  readonly index: number;
-  /** Term of the entry at `index`, for the consistency check of the next entry. */
-  readonly term: number;
-  readonly config: Config;
-  readonly data: readonly (readonly [Json, Json])[];
-  readonly sessions: readonly (readonly [number, Session])[];
-}
-
-export type Vote = {
-  readonly kind: 'vote';
-  readonly term: number;
-  readonly lastIndex: number;
-  readonly lastTerm: number;
-  /** Whether the leader requested it: voters then do not wait for an election timeout (dissertation §3.10). */
-  readonly transfer: boolean;
-};
-
-export type PreVote = {
-  readonly kind: 'preVote';
-  /** The term that the sender would campaign in; does not change anyone's term. */
-  readonly term: number;
-  readonly lastIndex: number;
-  readonly lastTerm: number;
-  /** Number of the sender's attempt, repeated in the reply. */
-  readonly attempt: number;
-};
-
-export type PreVoteReply = {
-  readonly kind: 'preVoteReply';
-  readonly term: number;
-  readonly granted: boolean;
-  readonly attempt: number;
-};
-
-export type VoteReply = { readonly kind: 'voteReply'; readonly term: number; readonly granted: boolean };
-
-export type Append = {
-  readonly kind: 'append';
-  readonly term: number;
-  readonly prevIndex: number;
-  readonly prevTerm: number;
-  readonly entries: readonly Entry[];
-  readonly commit: number;
-  /** The leader's latest heartbeat round, repeated in the reply (ReadIndex, leases, check-quorum). */
-  readonly round: number;
-};
-
-export type AppendReply = {
-  readonly kind: 'appendReply';
-  readonly term: number;
-  readonly success: boolean;
-  /** On success: the last index known to match. On refusal: the `prevIndex` that did not match. */
-  readonly index: number;
-  /** On refusal: the index and term at which the leader should continue (term 0: the log is too short). */
-  readonly conflictIndex: number;
-  readonly conflictTerm: number;
-  readonly round: number;
-};
-
-export type InstallSnapshot = {
-  readonly kind: 'installSnapshot';
-  readonly term: number;
-  readonly snapshot: Snapshot;
-  readonly round: number;
-};
-
-export type TimeoutNow = { readonly kind: 'timeoutNow'; readonly term: number };
-
-export type RaftMessage =
-  | Request
-  | PreVote
-  | PreVoteReply
-  | Vote
-  | VoteReply
-  | Append
-  | AppendReply
-  | InstallSnapshot
-  /** Asks the receiver to start an election at once (dissertation §3.10). */
-  | TimeoutNow
-  /** Timer: no message from a leader for an election timeout. */
-  | { readonly kind: 'election' }
-  /** Timer of the leader. */
-  | { readonly kind: 'heartbeat' }
-  | Synced;
-
 export type Params = ParamsOf<typeof params>;
+
+/** The five properties of figure 3, then the rules that they depend on. */
+export const RULES = [
+  'election-safety',
+  'leader-append-only',
+  'log-matching',
+  'leader-completeness',
+  'state-machine-safety',
+  'one-vote-per-term',
+  'elected-by-majority',
+  'votes-up-to-date',
+  'pre-vote',
+  'undisturbed-leader',
+  'check-quorum',
+  'read-round',
+  'no-op-first',
+  'commit-by-majority',
+  'acknowledged-is-stored',
+  'back-up',
+  'snapshot-complete',
+  'membership-by-joint',
+] as const;
+
+export type Rule = (typeof RULES)[number];
+
+export const measures = {
+  failover: duration('time to replace a crashed leader'),
+  split: share('first vote split'),
+};
 
 export interface Raft {
   params: typeof params;

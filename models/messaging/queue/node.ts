@@ -1,6 +1,6 @@
 /** A broker node starts, and does what is due after each event. */
 
-import { Fifo, type NodeId, SECOND } from '../../../src/model/index.js';
+import { Fifo, type NodeId, type NodeView, SECOND } from '../../../src/model/index.js';
 import { noWrites } from '../../kit/group-commit.js';
 import { updateChannels, watchConsumers } from './channels.js';
 import { resendDeadLetters } from './dead-letters.js';
@@ -102,4 +102,15 @@ export function onResend(state: State, ctx: Ctx): void {
   if (state.role === 'leader') resendDeadLetters(state, ctx);
   else for (const command of state.unsettled.values()) submit(state, command, ctx);
   ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);
+}
+
+/** Ids of the messages that the leaders hold, or all nodes if none leads. Split mirrors have several leaders. */
+export function* held(nodes: readonly NodeView<State>[], subscription: number): Iterable<number> {
+  const states = nodes.flatMap(({ state }) => state ?? []);
+  const leaders = states.filter(({ role }) => role === 'leader');
+  for (const { queue, log } of leaders.length > 0 ? leaders : states) {
+    for (const { letter } of queue.subscriptions[subscription]!.items.values()) yield letter.id;
+    for (const dead of queue.dead.values()) if (dead.subscription === subscription) yield dead.letter.id;
+    for (const { command } of log?.unapplied() ?? []) if (command.kind === 'publish') yield command.letter.id;
+  }
 }

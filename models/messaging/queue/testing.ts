@@ -1,7 +1,6 @@
-/** What a queue assumes, what hunts should reach, and what it holds at the end. */
-import type { Assumptions, NodeView, SettingsOf } from '../../../src/model/index.js';
+/** What a queue assumes, and what hunts should reach. */
+import type { Assumptions, SettingsOf } from '../../../src/model/index.js';
 import type { params } from './params.js';
-import type { State } from './types.js';
 
 export const sometimes = (p: SettingsOf<typeof params>) =>
   [
@@ -16,14 +15,3 @@ export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;
 
 /** Windows and timeouts are measured by wall clocks, because they outlast restarts and leaders. */
 export const assumes = (): Assumptions => ({ never: ['message-altered', 'record-lost', 'clock-jump'] });
-
-/** Ids of the messages that the leaders hold, or all nodes if none leads. Split mirrors have several leaders. */
-export function* held(nodes: readonly NodeView<State>[], subscription: number): Iterable<number> {
-  const states = nodes.flatMap(({ state }) => state ?? []);
-  const leaders = states.filter(({ role }) => role === 'leader');
-  for (const { queue, log } of leaders.length > 0 ? leaders : states) {
-    for (const { letter } of queue.subscriptions[subscription]!.items.values()) yield letter.id;
-    for (const dead of queue.dead.values()) if (dead.subscription === subscription) yield dead.letter.id;
-    for (const { command } of log?.unapplied() ?? []) if (command.kind === 'publish') yield command.letter.id;
-  }
-}

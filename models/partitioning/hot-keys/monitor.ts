@@ -2,20 +2,8 @@
  * Measures the load of the shards behind a router, and checks that no read misses an acknowledged write, except with
  * caches, shared reads and asynchronous copies.
  */
-import { count, duration, type Monitor, share, type Watched } from '../../../src/model/index.js';
-import type { HotKeys, State } from './state.js';
-
-export const measures = {
-  busiest: count('busiest shard over the mean'),
-  work: count('work for the shards per request'),
-  stale: share('reads that missed an acknowledged write'),
-  staleness: duration('time since the first write that such a read missed'),
-  hot: share('requests for keys found hot'),
-  found: duration('time to find a hot key'),
-  cooled: duration('time to cool down'),
-};
-
-export const RULES = ['reads-see-what-was-acknowledged'] as const;
+import type { Monitor, Watched } from '../../../src/model/index.js';
+import { type HotKeys, RULES, type State } from './state.js';
 
 export function monitor({ name, check, measure }: Watched<HotKeys>): Monitor<HotKeys> {
   const states = new Set<State>();

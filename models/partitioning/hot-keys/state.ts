@@ -1,5 +1,14 @@
 /** State and messages of the router. */
-import type { Context, Json, Message, NodeId, Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  count,
+  duration,
+  type Json,
+  type Message,
+  type NodeId,
+  type Request,
+  share,
+} from '../../../src/model/index.js';
 import {
   countMin,
   keyOf,
@@ -10,7 +19,6 @@ import {
   spaceSaving,
 } from '../../kit/partitioners/index.js';
 import type { Cell, Drop } from '../shard.js';
-import type { measures, RULES } from './monitor.js';
 import type { params } from './params.js';
 import type { Acknowledged } from './staleness.js';
 
@@ -24,6 +32,18 @@ interface Merge extends Message {
   readonly kind: 'merge';
   readonly key: string;
 }
+
+export const measures = {
+  busiest: count('busiest shard over the mean'),
+  work: count('work for the shards per request'),
+  stale: share('reads that missed an acknowledged write'),
+  staleness: duration('time since the first write that such a read missed'),
+  hot: share('requests for keys found hot'),
+  found: duration('time to find a hot key'),
+  cooled: duration('time to cool down'),
+};
+
+export const RULES = ['reads-see-what-was-acknowledged'] as const;
 
 export interface HotKeys {
   params: typeof params;

@@ -1,10 +1,8 @@
 /** Invariants of a layout: each key has a present owner, and moves only if it must. */
 import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
 import { algorithmOf } from '../../kit/partitioners/index.js';
-import type { Placement, State } from '../placement.js';
 import { CHANGES } from './measure.js';
-
-export const RULES = ['owned', 'moves-least'] as const;
+import type { Placement, State } from './types.js';
 
 export function monitor({ name, check }: Watched<Placement>): Monitor<Placement> {
   const checked = new Map<NodeId, State>();

@@ -17,7 +17,8 @@ import {
   remainder,
   replicasOf,
 } from '../../kit/partitioners/index.js';
-import type { Durable, Group, Params, View } from './types.js';
+import type { Durable, View } from './messages.js';
+import type { Group, Params } from './types.js';
 
 const HASH = 'murmur3-128';
 /**

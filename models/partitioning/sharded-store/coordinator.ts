@@ -10,9 +10,10 @@
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import { isAt, layoutWith, slotTargets } from './assignment.js';
+import type { Arrived, Durable, View } from './messages.js';
 import type { Lead, State } from './state.js';
 import { sendWhenDurable } from './storage.js';
-import type { Arrived, Ctx, Durable, View } from './types.js';
+import type { Ctx } from './types.js';
 
 /** An administrator sets the members: node numbers, or names such as `store/4`. The coordinator is not a member. */
 export function onChangeMembership(state: State, request: Request, ctx: Ctx): void {

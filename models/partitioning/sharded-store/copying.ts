@@ -9,10 +9,11 @@
  */
 import { type Json, SECOND } from '../../../src/model/index.js';
 import { keyInData, type Operation } from '../../kit/key-value.js';
+import type { Arrived, Chunk, Item } from './messages.js';
 import { sendLog } from './sending.js';
 import type { Copy, State } from './state.js';
 import { sendWhenDurable } from './storage.js';
-import type { Arrived, Chunk, Ctx, Item } from './types.js';
+import type { Ctx } from './types.js';
 
 /**
  * After sending this many times the slot's size, the rest is sent at once, because copying might never end otherwise

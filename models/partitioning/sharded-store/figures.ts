@@ -1,16 +1,8 @@
 /** Costs of changes: data moved, their duration, and how long slots had no owner. */
-import { count, duration, type Instant, type NodeId, share, type Watched } from '../../../src/model/index.js';
+import type { Instant, NodeId, Watched } from '../../../src/model/index.js';
+import type { Config } from './messages.js';
 import type { State } from './state.js';
-import type { Config, ShardedStore } from './types.js';
-
-export const measures = {
-  moved: share('keys that moved'),
-  change: duration('change of members'),
-  ownerless: duration('slot without an owner'),
-  short: duration('slot with too few copies'),
-  sent: count('KiB sent in a change'),
-  handed: count('requests handed on by old owners in a change'),
-};
+import type { ShardedStore } from './types.js';
 
 const KIB = 1024;
 

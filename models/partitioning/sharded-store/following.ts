@@ -5,11 +5,12 @@
  * replicas ignore messages of other configurations; Vertical Paxos: a new configuration seals the old one).
  */
 import { isSameOperation, type Operation } from '../../kit/key-value.js';
+import type { Arrived } from './messages.js';
 import { applyNext } from './records.js';
 import { leave } from './routing.js';
 import { isWhole, lengthOf, type Slot, type State } from './state.js';
 import { sendWhenDurable, write } from './storage.js';
-import type { Arrived, Ctx } from './types.js';
+import type { Ctx } from './types.js';
 
 export function onAppend(state: State, message: Arrived<'append'>, ctx: Ctx): void {
   const { from, slot: number, view, after, operations, committed, round } = message;

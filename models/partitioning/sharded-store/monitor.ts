@@ -14,17 +14,10 @@ import { applyOperation } from '../../kit/key-value.js';
 import { isAt } from './assignment.js';
 import { measureChanges } from './figures.js';
 import { emptyLedger, type Ledger, lackOf } from './ledger.js';
+import type { Config, View } from './messages.js';
 import { durableLength, type Event, isWhole, type State } from './state.js';
-import type { Config, ShardedStore, View } from './types.js';
+import type { RULES, ShardedStore } from './types.js';
 
-export const RULES = [
-  'one-owner',
-  'one-log',
-  'copies-whole',
-  'one-view-per-number',
-  'complete-means-held',
-  'deleted-when-left',
-] as const;
 type Found = Violation<(typeof RULES)[number]> | undefined;
 type Applied = Extract<Event, { kind: 'applied' }>;
 

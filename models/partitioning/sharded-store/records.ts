@@ -5,8 +5,8 @@
  */
 import { invariant } from '../../../src/model/index.js';
 import { applyOperation, emptyMachine } from '../../kit/key-value.js';
+import type { Chunk, Item, Record } from './messages.js';
 import type { Entry, Slot, State } from './state.js';
-import type { Chunk, Item, Record } from './types.js';
 
 /** A complete copy of an empty slot. */
 export const emptySlot = (view: number): Slot => ({

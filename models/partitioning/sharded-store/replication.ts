@@ -8,12 +8,13 @@
 import type { Request } from '../../../src/model/index.js';
 import { answer, answered, type Operation } from '../../kit/key-value.js';
 import { noteCommitted } from './copying.js';
+import type { Arrived } from './messages.js';
 import { answerReads } from './reads.js';
 import { applyNext } from './records.js';
 import { leastOf, sendToAll } from './sending.js';
 import { durableLength, lengthOf, type Slot, type State, type Tenure } from './state.js';
 import { write } from './storage.js';
-import type { Arrived, Ctx } from './types.js';
+import type { Ctx } from './types.js';
 
 /** Appends an operation to the log, to be answered when it is committed. */
 export function propose(

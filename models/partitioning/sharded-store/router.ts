@@ -4,7 +4,8 @@
  */
 import type { Json, NodeId, Router } from '../../../src/model/index.js';
 import { firstConfig, slotOfKey } from './assignment.js';
-import type { Config, Group } from './types.js';
+import type { Config } from './messages.js';
+import type { Group } from './types.js';
 
 /** Owners by slot. */
 interface Owners {

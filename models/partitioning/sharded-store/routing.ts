@@ -8,10 +8,11 @@
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { slotOfKey } from './assignment.js';
 import { onChangeMembership } from './coordinator.js';
+import type { Forward } from './messages.js';
 import { ownersKnown } from './router.js';
 import { carryOut } from './serving.js';
 import type { Slot, State } from './state.js';
-import type { Ctx, Forward } from './types.js';
+import type { Ctx } from './types.js';
 
 /** After this many hops a request goes back to the client, because the nodes' configurations are outdated. */
 const HOPS_MAX = 4;

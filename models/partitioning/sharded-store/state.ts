@@ -1,12 +1,9 @@
-/** State of a node, its initial value, and functions on it. */
+/** State of a node, and functions on it. */
 
 import type { Duration, Json, NodeId, Request } from '../../../src/model/index.js';
-import { type GroupCommit, noWrites } from '../../kit/group-commit.js';
+import type { GroupCommit } from '../../kit/group-commit.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
-import { firstConfig } from './assignment.js';
-import { emptySlot, replay } from './records.js';
-import { noteStart } from './start.js';
-import type { Chunk, Config, Ctx, Durable, Forward, Outgoing, Record, View } from './types.js';
+import type { Chunk, Config, Durable, Forward, Outgoing, View } from './messages.js';
 
 /** An operation, and the number of the disk record that contains it. */
 export interface Entry {
@@ -128,40 +125,6 @@ export interface State extends GroupCommit {
   movedBytes: number;
   toldAt: Duration;
   toldServed: number;
-}
-
-export function createState(durable: Durable | undefined, ctx: Ctx): State {
-  const first = firstConfig(ctx);
-  const coordinator = ctx.members[0]!;
-  const state: State = {
-    id: ctx.self,
-    coordinator,
-    config: first.config,
-    slots: new Map(),
-    open: new Set(),
-    left: new Set(),
-    ...noWrites(),
-    outbox: [],
-    waiting: new Map(),
-    copy: undefined,
-    attempts: 0,
-    unpacking: new Set(),
-    mayAt: 0,
-    lead: undefined,
-    events: [],
-    served: 0,
-    handedOn: 0,
-    movedBytes: 0,
-    toldAt: 0,
-    toldServed: 0,
-  };
-  if (ctx.self === coordinator)
-    state.lead = { durable: durable ?? first, heardAt: new Map(), lookedAt: 0, request: undefined };
-  for (const [slot, { number, holders }] of first.config.views.entries())
-    if (holders.includes(ctx.self)) state.slots.set(slot, emptySlot(number));
-  replay(state, ctx.disk.log('log') as readonly Record[]);
-  noteStart(state, ctx);
-  return state;
 }
 
 /** Length of the log, including uncommitted operations. */

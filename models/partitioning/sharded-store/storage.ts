@@ -4,9 +4,10 @@
  * A node sends nothing that a crash could make untrue.
  */
 import { finishSync } from '../../kit/group-commit.js';
+import type { Message, Outgoing, Record } from './messages.js';
 import { applyRecord } from './records.js';
 import type { State } from './state.js';
-import type { Ctx, Message, Outgoing, Record } from './types.js';
+import type { Ctx } from './types.js';
 
 export function write(state: State, record: Record, ctx: Ctx): void {
   ctx.disk.append('log', record);

@@ -5,9 +5,10 @@
  * assignments: Adya et al., OSDI 2016).
  */
 import type { NodeId } from '../../../src/model/index.js';
+import type { Arrived, Chunk } from './messages.js';
 import type { Slot, State } from './state.js';
 import { sendWhenDurable, write } from './storage.js';
-import type { Arrived, Chunk, Ctx } from './types.js';
+import type { Ctx } from './types.js';
 
 export function onChunk(state: State, { from, chunk }: Arrived<'chunk'>, ctx: Ctx): void {
   const { slot, view, attempt, number } = chunk;

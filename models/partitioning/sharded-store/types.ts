@@ -1,150 +1,30 @@
-/** Messages and disk records of the sharded store. Records are immutable. */
+/** The types of the sharded store, with its invariants and measures. */
 
-import type { Context, Json, NodeId, ParamsOf, Received, Request } from '../../../src/model/index.js';
-import type { Synced } from '../../kit/group-commit.js';
-import type { Operation, Session } from '../../kit/key-value.js';
-import type { Layout } from '../../kit/partitioners/index.js';
-import type { measures } from './figures.js';
-import type { RULES } from './monitor.js';
+import { type Context, count, duration, type ParamsOf, share } from '../../../src/model/index.js';
+import type { Message } from './messages.js';
 import type { params } from './params.js';
 import type { State } from './state.js';
 import type { Condition } from './testing.js';
 
-/** The holders of a slot, and the one that answers clients. The views of a slot are numbered without gaps. */
-export interface View {
-  readonly number: number;
-  readonly owner: NodeId;
-  /** Nodes that have all committed operations on disk, including the owner. */
-  readonly holders: readonly NodeId[];
-}
-
-/** The coordinator's decisions. */
-export interface Config {
-  /** Number of the decision; larger is newer. */
-  readonly version: number;
-  /** Number of the change of targets, from 1. */
-  readonly change: number;
-  /** Views by slot. */
-  readonly views: readonly View[];
-  /** Target nodes of each slot, the owner first. */
-  readonly targets: readonly (readonly NodeId[])[];
-  /** Nodes considered failed; targets do not contain them. */
-  readonly gone: readonly NodeId[];
-  /** Whether every slot is held by its target nodes. */
-  readonly complete: boolean;
-}
-
-/** What the coordinator persists before it sends a decision. */
-export interface Durable {
-  readonly config: Config;
-  readonly layout: Layout;
-  /** Nodes that should be members, including failed ones. */
-  readonly wanted: readonly string[];
-}
-
-export type Item =
-  | { readonly kind: 'key'; readonly key: Json; readonly value: Json }
-  | { readonly kind: 'session'; readonly client: number; readonly session: Session };
-
-/** A part of a slot, sent to a new holder. */
-export interface Chunk {
-  readonly slot: number;
-  /** The view in which the owner sends it. */
-  readonly view: number;
-  /** Number of the owner's attempt in this view. */
-  readonly attempt: number;
-  /** Number of the chunk within the attempt, from 1. */
-  readonly number: number;
-  readonly items: readonly Item[];
-  /** In the last chunk: the number of operations that the copy contains. */
-  readonly position: number | undefined;
-}
-
-/** A disk record. Replaying all records gives the durable state. */
-export type Record =
-  /** In this view, the log continues with these operations after position `after`, and nothing else. */
-  | {
-      readonly kind: 'entries';
-      readonly slot: number;
-      readonly view: number;
-      readonly after: number;
-      readonly operations: readonly Operation[];
-      readonly committed: number;
-    }
-  | { readonly kind: 'taken'; readonly chunk: Chunk }
-  | { readonly kind: 'dropped'; readonly slot: number };
-
-/** A client's request, forwarded to the owner. */
-export type Forward = {
-  readonly kind: 'forward';
-  readonly request: Request;
-  readonly slot: number;
-  readonly hops: number;
-  /** The view in which, as the sender knows, the receiver owns the slot. */
-  readonly view: number;
-};
-
-export interface Proposal {
-  readonly slot: number;
-  readonly view: View;
-}
-
-export type Message =
-  | Request
-  | Forward
-  /** From the coordinator. */
-  | { readonly kind: 'config'; readonly config: Config }
-  /** To the coordinator: a heartbeat with the known version, and proposals for the next views. */
-  | { readonly kind: 'report'; readonly version: number; readonly proposals: readonly Proposal[] }
-  /** From the owner to another holder: its log after position `after`, and the commit position. */
-  | {
-      readonly kind: 'append';
-      readonly slot: number;
-      readonly view: number;
-      readonly after: number;
-      readonly operations: readonly Operation[];
-      readonly committed: number;
-      /** Number of the round in which the owner confirms its view. */
-      readonly round: number;
-      readonly bytes: number;
-    }
-  /** Acknowledgement: length of the durable log here. Sent only if no later view is known. */
-  | {
-      readonly kind: 'appended';
-      readonly slot: number;
-      readonly view: number;
-      readonly length: number;
-      readonly round: number;
-    }
-  | { readonly kind: 'chunk'; readonly chunk: Chunk; readonly bytes: number }
-  /** Acknowledgement of a durable chunk. */
-  | {
-      readonly kind: 'took';
-      readonly slot: number;
-      readonly view: number;
-      readonly attempt: number;
-      readonly number: number;
-    }
-  /** To the node itself: resend what was not acknowledged; send the next chunk. */
-  | { readonly kind: 'tick' }
-  | { readonly kind: 'pace' }
-  /** The server has processed the request. */
-  | { readonly kind: 'served'; readonly request: Request; readonly slot: number; readonly hops: number }
-  | { readonly kind: 'packed'; readonly attempt: number }
-  | { readonly kind: 'unpacked'; readonly name: string; readonly chunk: Chunk; readonly sender: NodeId }
-  | Synced;
-
-/** A message of that kind, with its sender. */
-export type Arrived<Kind extends Message['kind']> = Received<Extract<Message, { kind: Kind }>>;
-
-/** A message that waits until the records up to `after` are durable. */
-export interface Outgoing {
-  readonly after: number;
-  readonly to: NodeId;
-  readonly message: Message;
-}
-
 export type Params = ParamsOf<typeof params>;
+
+export const RULES = [
+  'one-owner',
+  'one-log',
+  'copies-whole',
+  'one-view-per-number',
+  'complete-means-held',
+  'deleted-when-left',
+] as const;
+
+export const measures = {
+  moved: share('keys that moved'),
+  change: duration('change of members'),
+  ownerless: duration('slot without an owner'),
+  short: duration('slot with too few copies'),
+  sent: count('KiB sent in a change'),
+  handed: count('requests handed on by old owners in a change'),
+};
 
 export interface ShardedStore {
   params: typeof params;

@@ -9,12 +9,13 @@
 import type { NodeId } from '../../../src/model/index.js';
 import { isAt } from './assignment.js';
 import { goOn } from './copying.js';
+import type { Config, Proposal, View } from './messages.js';
 import { answerReads } from './reads.js';
 import { leave, release } from './routing.js';
 import { sendToAll } from './sending.js';
 import { isWhole, lengthOf, type Peer, type Slot, type State, type Tenure } from './state.js';
 import { sendWhenDurable, write } from './storage.js';
-import type { Config, Ctx, Proposal, View } from './types.js';
+import type { Ctx } from './types.js';
 
 /** Applies a configuration if it is newer than the current one. */
 export function onConfig(state: State, config: Config, ctx: Ctx): void {

@@ -1,8 +1,6 @@
 /** Invariants of tablets across splits and merges. */
 import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
-import type { Tablet, Tablets } from './types.js';
-
-export const RULES = ['every-key-has-one-tablet'] as const;
+import { RULES, type Tablet, type Tablets } from './types.js';
 
 export function monitor({ name, check }: Watched<Tablets>): Monitor<Tablets> {
   const latest = new Map<NodeId, readonly Tablet[]>();

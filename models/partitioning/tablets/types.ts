@@ -10,7 +10,6 @@ import {
   type Request,
 } from '../../../src/model/index.js';
 import { layoutOf, member, rangeOf } from '../../kit/partitioners/index.js';
-import type { RULES } from './monitor.js';
 
 export const params = {
   servers: nodes('the servers'),
@@ -53,6 +52,8 @@ export const measures = {
   busiest: count('busiest server over the mean, by window'),
   tablets: count('tablets, by window'),
 };
+
+export const RULES = ['every-key-has-one-tablet'] as const;
 
 export interface Tablets {
   params: typeof params;

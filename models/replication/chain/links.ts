@@ -6,8 +6,8 @@
 import type { Received } from '../../../src/model/index.js';
 import { answer, applyAndTell } from '../../kit/key-value.js';
 import { cut, epochAt, store } from '../durable-log.js';
-import { isHead, isTail, predecessorOf, type State, successorOf } from './state.js';
-import type { Ctx, Entry, Forward, Have } from './types.js';
+import { isHead, isTail, predecessorOf, successorOf } from './state.js';
+import type { Ctx, Entry, Forward, Have, State } from './types.js';
 
 export function onForward(state: State, message: Received<Forward>, ctx: Ctx): void {
   const { from, epoch, prevIndex, prevEpoch, entries, committed, complete } = message;

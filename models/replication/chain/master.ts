@@ -6,8 +6,7 @@
  * does not change. If it hears from no node at all, it assumes that it is partitioned itself and removes none.
  */
 import type { Duration, Received } from '../../../src/model/index.js';
-import type { State } from './state.js';
-import type { Config, Ctx, Params, Renew } from './types.js';
+import type { Config, Ctx, Params, Renew, State } from './types.js';
 
 /** Time on the master's clock after which a lease has certainly expired, whatever the clocks' drift. */
 export const leaseOver = ({ lease, driftBound }: Params): Duration =>

@@ -11,16 +11,9 @@
 import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { epochAt } from '../durable-log.js';
 import { checkSamePast } from '../same-past.js';
-import { isMember, isTail, predecessorOf, type State } from './state.js';
-import type { Chain, Entry } from './types.js';
+import { isMember, isTail, predecessorOf } from './state.js';
+import type { Chain, Entry, RULES, State } from './types.js';
 
-export const RULES = [
-  'same-entry-same-past',
-  'predecessor-has-more',
-  'committed-by-all',
-  'committed-is-kept',
-  'applied-is-committed',
-] as const;
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
 /** A node's state when it was last checked. */

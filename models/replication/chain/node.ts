@@ -8,8 +8,8 @@ import type { NodeId, Received, Request } from '../../../src/model/index.js';
 import { lookUp, operationOf } from '../../kit/key-value.js';
 import { store } from '../durable-log.js';
 import { acknowledge, advance, settle } from './links.js';
-import { headOf, isHead, isMember, isTail, type State, tailOf } from './state.js';
-import type { Ask, Ctx, Renewed, Version } from './types.js';
+import { headOf, isHead, isMember, isTail, tailOf } from './state.js';
+import type { Ask, Ctx, Renewed, State, Version } from './types.js';
 
 /** Maximum numbers of waiting entries and reads; beyond them clients are told to retry. */
 const WAITING_MAX = 10_000;

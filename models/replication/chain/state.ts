@@ -1,41 +1,8 @@
-/** State of a node in the chain, its initial value, and predicates on it. */
-import type { Duration, NodeId, Request } from '../../../src/model/index.js';
-import { emptyMachine, type Machine } from '../../kit/key-value.js';
-import { type DurableLog, openLog } from '../durable-log.js';
-import type { Config, Ctx, Entry } from './types.js';
-
-export interface State extends DurableLog<Entry> {
-  readonly id: NodeId;
-  readonly isMaster: boolean;
-  /** Number of this incarnation, to ignore answers to earlier ones. */
-  readonly life: number;
-  /** `undefined` until the master has sent it. */
-  config: Config | undefined;
-  leaseUntil: Duration;
-  /**
-   * The tail has all entries up to this one, so they are committed, and applied here. At the tail: the last durable
-   * entry.
-   */
-  committed: number;
-  readonly machine: Machine;
-  /** Up to this entry the log matches its predecessor's in this configuration; at the head, all of it. */
-  matched: number;
-  /**
-   * The successor's progress: the last entry sent to it (-1 before its first message), and the last that it
-   * acknowledged.
-   */
-  sent: number;
-  had: number;
-  /** Length of the log when this configuration began; for a joining node its predecessor's, or -1 if unknown. */
-  complete: number;
-  /** For a joining node: the epoch in which it has caught up. */
-  joined: number;
-  /** CRAQ: reads that wait for the tail's answer. */
-  readonly tailQueries: Map<number, Request>;
-  asked: number;
-  // For the master
-  readonly heardAt: Map<NodeId, Duration>;
-}
+/** The initial state of a node in the chain, and predicates on its state. */
+import type { NodeId } from '../../../src/model/index.js';
+import { emptyMachine } from '../../kit/key-value.js';
+import { openLog } from '../durable-log.js';
+import type { Config, Ctx, Entry, State } from './types.js';
 
 export function createState(durable: Config | undefined, ctx: Ctx): State {
   const isMaster = ctx.self === ctx.members[0];

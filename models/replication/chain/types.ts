@@ -2,10 +2,9 @@
 
 import type { Context, Duration, NodeId, ParamsOf, Request } from '../../../src/model/index.js';
 import type { Synced } from '../../kit/group-commit.js';
-import type { Operation } from '../../kit/key-value.js';
-import type { RULES } from './monitor.js';
+import type { Machine, Operation } from '../../kit/key-value.js';
+import type { DurableLog } from '../durable-log.js';
 import type { params } from './params.js';
-import type { State } from './state.js';
 import type { Condition } from './testing.js';
 
 /** A configuration: the nodes of the chain, head first. */
@@ -95,7 +94,48 @@ export type Message =
   | { readonly kind: 'tick' }
   | Synced;
 
+export interface State extends DurableLog<Entry> {
+  readonly id: NodeId;
+  readonly isMaster: boolean;
+  /** Number of this incarnation, to ignore answers to earlier ones. */
+  readonly life: number;
+  /** `undefined` until the master has sent it. */
+  config: Config | undefined;
+  leaseUntil: Duration;
+  /**
+   * The tail has all entries up to this one, so they are committed, and applied here. At the tail: the last durable
+   * entry.
+   */
+  committed: number;
+  readonly machine: Machine;
+  /** Up to this entry the log matches its predecessor's in this configuration; at the head, all of it. */
+  matched: number;
+  /**
+   * The successor's progress: the last entry sent to it (-1 before its first message), and the last that it
+   * acknowledged.
+   */
+  sent: number;
+  had: number;
+  /** Length of the log when this configuration began; for a joining node its predecessor's, or -1 if unknown. */
+  complete: number;
+  /** For a joining node: the epoch in which it has caught up. */
+  joined: number;
+  /** CRAQ: reads that wait for the tail's answer. */
+  readonly tailQueries: Map<number, Request>;
+  asked: number;
+  // For the master
+  readonly heardAt: Map<NodeId, Duration>;
+}
+
 export type Params = ParamsOf<typeof params>;
+
+export const RULES = [
+  'same-entry-same-past',
+  'predecessor-has-more',
+  'committed-by-all',
+  'committed-is-kept',
+  'applied-is-committed',
+] as const;
 
 export interface Chain {
   params: typeof params;

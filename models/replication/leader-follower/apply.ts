@@ -6,8 +6,7 @@
 import type { Json } from '../../../src/model/index.js';
 import { answer, applyAndTell, emptyMachine } from '../../kit/key-value.js';
 import { epochAt } from '../durable-log.js';
-import type { State } from './state.js';
-import type { Ctx } from './types.js';
+import type { Ctx, State } from './types.js';
 
 export function applyCommitted(state: State, ctx: Ctx): void {
   while (state.lastApplied < state.commitIndex) {

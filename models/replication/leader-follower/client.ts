@@ -11,8 +11,7 @@ import { epochAt } from '../durable-log.js';
 import { tokenOf } from './apply.js';
 import { append } from './leader.js';
 import { waitForRead } from './reads.js';
-import type { State } from './state.js';
-import type { Ctx } from './types.js';
+import type { Ctx, State } from './types.js';
 
 /** Maximum number of writes waiting for acknowledgement; beyond it clients are told to retry. */
 const PENDING_MAX = 10_000;

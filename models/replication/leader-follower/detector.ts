@@ -6,8 +6,7 @@
  * recent ones. The timer is set to the instant at which phi reaches the threshold.
  */
 import type { Duration } from '../../../src/model/index.js';
-import type { State } from './state.js';
-import type { Ctx } from './types.js';
+import type { Ctx, State } from './types.js';
 
 /** Number of recent intervals kept. The paper's experiments use 1000; fewer adapt sooner. */
 const WINDOW = 100;

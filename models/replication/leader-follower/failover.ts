@@ -10,8 +10,8 @@ import type { NodeId, Received } from '../../../src/model/index.js';
 import { watch } from './detector.js';
 import { enterEpoch } from './follower.js';
 import { lead, stepDown } from './leader.js';
-import { isBehind, majorityOf, positionOf, type State, storeEpochs } from './state.js';
-import type { Claim, Ctx, Granted, Position } from './types.js';
+import { isBehind, majorityOf, positionOf, storeEpochs } from './state.js';
+import type { Claim, Ctx, Granted, Position, State } from './types.js';
 
 /** The leader is suspected. Waits for a short random time, so that not all nodes claim an epoch at once. */
 export function onSuspect(state: State, ctx: Ctx): void {

@@ -9,8 +9,8 @@ import { cut, epochAt, store } from '../durable-log.js';
 import { applyCommitted, undo } from './apply.js';
 import { heardLeader } from './detector.js';
 import { stepDown } from './leader.js';
-import { type State, storeEpochs } from './state.js';
-import type { Append, Ctx, Entry } from './types.js';
+import { storeEpochs } from './state.js';
+import type { Append, Ctx, Entry, State } from './types.js';
 
 export function onAppend(state: State, message: Received<Append>, ctx: Ctx): void {
   const { from, epoch, prevIndex, prevEpoch, entries, commit, round, beat } = message;

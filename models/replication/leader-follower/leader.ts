@@ -10,8 +10,7 @@ import { store } from '../durable-log.js';
 import { applyCommitted } from './apply.js';
 import { answerReads } from './reads.js';
 import { beginRound, confirmRounds, send } from './sending.js';
-import type { Peer, State } from './state.js';
-import type { Appended, Ctx, Entry, Mismatch } from './types.js';
+import type { Appended, Ctx, Entry, Mismatch, Peer, State } from './types.js';
 
 /** Starts leading the node's current epoch. */
 export function lead(state: State, ctx: Ctx): void {

@@ -15,17 +15,8 @@ import { epochAt } from '../durable-log.js';
 import { checkSamePast } from '../same-past.js';
 import { createLedger } from './monitor/ledger.js';
 import { measureFailovers } from './monitor/measures.js';
-import type { State } from './state.js';
-import type { Entry, LeaderFollower } from './types.js';
+import type { Entry, LeaderFollower, RULES, State } from './types.js';
 
-export const RULES = [
-  'one-leader-per-epoch',
-  'epochs-only-grow',
-  'same-entry-same-past',
-  'enough-copies',
-  'applied-in-order',
-  'acknowledged-is-kept',
-] as const;
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
 /** A node's state when it was last checked. */

@@ -9,8 +9,7 @@ import type { Json, Request } from '../../../src/model/index.js';
 import { lookUp } from '../../kit/key-value.js';
 import { tokenOf } from './apply.js';
 import { beginRound } from './sending.js';
-import type { State } from './state.js';
-import type { Ctx } from './types.js';
+import type { Ctx, State } from './types.js';
 
 /** Maximum number of waiting reads; beyond it clients are told to retry. */
 const READS_MAX = 10_000;

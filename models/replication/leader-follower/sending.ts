@@ -1,7 +1,7 @@
 /** Messages of the leader: entries, and heartbeat rounds that confirm its leadership. */
 import { epochAt } from '../durable-log.js';
-import { majorityOf, type Peer, type State } from './state.js';
-import type { Ctx } from './types.js';
+import { majorityOf } from './state.js';
+import type { Ctx, Peer, State } from './types.js';
 
 /** Maximum number of entries in a message. */
 const BATCH_MAX = 64;

@@ -1,66 +1,7 @@
-/** State of a node, its initial value, and functions on its log. */
-import type { Duration, NodeId, Request } from '../../../src/model/index.js';
-import { emptyMachine, type Machine } from '../../kit/key-value.js';
-import { type DurableLog, epochAt, openLog } from '../durable-log.js';
-import type { Ctx, Entry, Params, Position } from './types.js';
-
-/** The leader's knowledge of a follower. */
-export interface Peer {
-  readonly id: NodeId;
-  /** The next entry to send. */
-  next: number;
-  /**
-   * Searching for the last common entry, with one message at a time. Otherwise entries are sent without waiting for
-   * acknowledgements.
-   */
-  probing: boolean;
-  /** Last entry known to be on its disk. */
-  match: number;
-  /** Latest round that it answered. */
-  round: number;
-  heardAt: Duration;
-}
-
-/** A read to be answered when a majority has answered `round` and the entry is applied. */
-export interface WaitingRead {
-  readonly request: Request;
-  readonly round: number;
-  readonly index: number;
-}
-
-export interface State extends DurableLog<Entry> {
-  readonly id: NodeId;
-  readonly fencing: boolean;
-  /** Number of nodes that have a write on disk when it is acknowledged. */
-  readonly copies: number;
-  /** Whether acknowledged writes survive every failover. */
-  readonly keeps: boolean;
-  role: 'follower' | 'claimant' | 'leader';
-  /** With fencing: the highest epoch granted or followed. Without: the epoch of the current leader. */
-  epoch: number;
-  /** The highest epoch known, and the last one that it led. On disk at once. */
-  highest: number;
-  led: number;
-  leader: NodeId | undefined;
-  /** For a follower: the last entry known to match its leader's log, and the last round it received. */
-  matched: number;
-  round: number;
-  commitIndex: number;
-  lastApplied: number;
-  machine: Machine;
-  /** Clients' requests that wait for an entry, by its index. */
-  readonly pending: Map<number, Request>;
-  // While claiming an epoch
-  readonly grants: Map<NodeId, Position>;
-  // As leader
-  readonly peers: Map<NodeId, Peer>;
-  startIndex: number;
-  confirmedRound: number;
-  reads: WaitingRead[];
-  // Failure detection
-  beatAt: Duration | undefined;
-  readonly intervals: Duration[];
-}
+/** The initial state of a node, and functions on its log. */
+import { emptyMachine } from '../../kit/key-value.js';
+import { epochAt, openLog } from '../durable-log.js';
+import type { Ctx, Entry, Params, Position, State } from './types.js';
 
 /** State that is written and synced in an instant, so that grants and promotions survive crashes. */
 export interface Durable {

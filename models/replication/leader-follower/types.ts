@@ -1,12 +1,18 @@
 /** Messages and stored records of leader-follower replication. Entries are immutable. */
 
-import type { Context, ParamsOf, Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  count,
+  type Duration,
+  duration,
+  type NodeId,
+  type ParamsOf,
+  type Request,
+} from '../../../src/model/index.js';
 import type { Synced } from '../../kit/group-commit.js';
-import type { Operation } from '../../kit/key-value.js';
-import type { measures } from './monitor/measures.js';
-import type { RULES } from './monitor.js';
+import type { Machine, Operation } from '../../kit/key-value.js';
+import type { DurableLog } from '../durable-log.js';
 import type { params } from './params.js';
-import type { State } from './state.js';
 import type { Condition } from './testing.js';
 
 /** `begin` is the first entry of each leader; once it is committed, all earlier entries are too. */
@@ -75,7 +81,79 @@ export type Message =
   | { readonly kind: 'beat' }
   | Synced;
 
+/** The leader's knowledge of a follower. */
+export interface Peer {
+  readonly id: NodeId;
+  /** The next entry to send. */
+  next: number;
+  /**
+   * Searching for the last common entry, with one message at a time. Otherwise entries are sent without waiting for
+   * acknowledgements.
+   */
+  probing: boolean;
+  /** Last entry known to be on its disk. */
+  match: number;
+  /** Latest round that it answered. */
+  round: number;
+  heardAt: Duration;
+}
+
+/** A read to be answered when a majority has answered `round` and the entry is applied. */
+export interface WaitingRead {
+  readonly request: Request;
+  readonly round: number;
+  readonly index: number;
+}
+
+export interface State extends DurableLog<Entry> {
+  readonly id: NodeId;
+  readonly fencing: boolean;
+  /** Number of nodes that have a write on disk when it is acknowledged. */
+  readonly copies: number;
+  /** Whether acknowledged writes survive every failover. */
+  readonly keeps: boolean;
+  role: 'follower' | 'claimant' | 'leader';
+  /** With fencing: the highest epoch granted or followed. Without: the epoch of the current leader. */
+  epoch: number;
+  /** The highest epoch known, and the last one that it led. On disk at once. */
+  highest: number;
+  led: number;
+  leader: NodeId | undefined;
+  /** For a follower: the last entry known to match its leader's log, and the last round it received. */
+  matched: number;
+  round: number;
+  commitIndex: number;
+  lastApplied: number;
+  machine: Machine;
+  /** Clients' requests that wait for an entry, by its index. */
+  readonly pending: Map<number, Request>;
+  // While claiming an epoch
+  readonly grants: Map<NodeId, Position>;
+  // As leader
+  readonly peers: Map<NodeId, Peer>;
+  startIndex: number;
+  confirmedRound: number;
+  reads: WaitingRead[];
+  // Failure detection
+  beatAt: Duration | undefined;
+  readonly intervals: Duration[];
+}
+
 export type Params = ParamsOf<typeof params>;
+
+export const RULES = [
+  'one-leader-per-epoch',
+  'epochs-only-grow',
+  'same-entry-same-past',
+  'enough-copies',
+  'applied-in-order',
+  'acknowledged-is-kept',
+] as const;
+
+export const measures = {
+  rpo: count('acknowledged writes lost in a failover (RPO)'),
+  rto: duration('time to the next answered write (RTO)'),
+};
 
 export interface LeaderFollower {
   params: typeof params;

@@ -6,15 +6,9 @@
 import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { measureAgreement } from './monitor/agreement.js';
 import { measureNotes } from './monitor/measures.js';
-import type { Leaderless, Note, Place, State, Versions } from './types.js';
+import type { Leaderless, Note, Place, RULES, State, Versions } from './types.js';
 import { covers, idOf, merge, type Version } from './versions.js';
 
-export const RULES = [
-  'only-what-was-written',
-  'acknowledged-is-stored',
-  'deleted-stays-deleted',
-  'reconciled',
-] as const;
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
 export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<Leaderless> {

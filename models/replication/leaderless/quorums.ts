@@ -4,8 +4,8 @@
  * Bailis et al., VLDB 2012, §5: no repairs, no timeouts, and one message per write and replica.
  */
 import type { Quorums } from '../../../src/model/index.js';
-import type { measures } from './monitor/measures.js';
 import type { params } from './params.js';
+import type { measures } from './types.js';
 
 export const quorums: Quorums<typeof params, keyof typeof measures> = {
   replicas: 'replicas',

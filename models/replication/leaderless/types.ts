@@ -1,9 +1,17 @@
 /** Messages, stored versions, and notes for the monitor. */
 
-import type { Context, Duration, Instant, NodeId, Received, Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  count,
+  type Duration,
+  duration,
+  type Instant,
+  type NodeId,
+  type Received,
+  type Request,
+  share,
+} from '../../../src/model/index.js';
 import type { GroupCommit, Synced } from '../../kit/group-commit.js';
-import type { measures } from './monitor/measures.js';
-import type { RULES } from './monitor.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 import type { Rule, Version } from './versions.js';
@@ -168,6 +176,30 @@ export interface State extends GroupCommit {
   probes: number;
   notes: Note[];
 }
+
+export const RULES = [
+  'only-what-was-written',
+  'acknowledged-is-stored',
+  'deleted-stays-deleted',
+  'reconciled',
+] as const;
+
+export const measures = {
+  stale: share('reads that missed an acknowledged write'),
+  staleness: duration('time since the first write that such a read missed'),
+  missed: count('writes that such a read missed'),
+  behind: count('versions that a read was behind'),
+  'within-2': share('reads of one of the last 2 versions'),
+  'within-3': share('reads of one of the last 3 versions'),
+  'within-5': share('reads of one of the last 5 versions'),
+  'within-10': share('reads of one of the last 10 versions'),
+  /** A curve over the time since the write. */
+  sees: share('reads that see a write'),
+  apart: share('reads that found replicas apart'),
+  lost: share('acknowledged writes lost to an earlier one'),
+  'hint-wait': duration('time a hint waited'),
+  differ: share('keys whose replicas differ at the end'),
+};
 
 export interface Leaderless {
   params: typeof params;

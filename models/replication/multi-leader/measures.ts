@@ -5,16 +5,9 @@
  * Each operation counts once. With last-write-wins, a write is lost if the final value of its key does not depend on
  * it, directly or through the writes that its writer had read.
  */
-import { duration, type Instant, share, type Watched } from '../../../src/model/index.js';
+import type { Instant, Watched } from '../../../src/model/index.js';
 import { isLater } from '../crdt/lww-register.js';
 import type { MultiLeader, Op } from './types.js';
-
-export const measures = {
-  'time-to-reach-most': duration('time-to-reach-most'),
-  'time-to-reach-all': duration('time-to-reach-all'),
-  'in-conflict': share('in-conflict'),
-  lost: share('lost'),
-};
 
 interface Fate {
   readonly op: Op;

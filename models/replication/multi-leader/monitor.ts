@@ -13,10 +13,9 @@
 import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { measureSpreading } from './measures.js';
 import type { Resolve } from './resolution.js';
-import type { Entry, MultiLeader, Op, State } from './types.js';
+import type { Entry, MultiLeader, Op, RULES, State } from './types.js';
 import { covers, seenOf } from './version-vector.js';
 
-export const RULES = ['applied-once', 'causal-order', 'durable', 'strong-eventual-consistency'] as const;
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
 /** What the monitor has checked of one member. */

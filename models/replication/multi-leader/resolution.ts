@@ -1,12 +1,5 @@
-/**
- * The interface of conflict resolution: how operations change a key, in any allowed order.
- *
- * Also selects the implementation for the parameters.
- */
+/** The interface of conflict resolution: how operations change a key, in any allowed order. */
 import type { Ask, Instant, Json } from '../../../src/model/index.js';
-import { crdtCounter, crdtList, crdtRegister, crdtSet } from './crdts.js';
-import { lastWriteWins } from './last-write-wins.js';
-import { mergedSiblings } from './merged-siblings.js';
 import type { Op, Params } from './types.js';
 
 /** Data for a new operation: its timestamp, and random numbers. */
@@ -42,16 +35,3 @@ export interface Loss {
 
 export type Choice = Pick<Params, 'conflicts' | 'object'>;
 export type Resolve = (choice: Choice) => Resolution<unknown, unknown>;
-
-export const resolutionOf: Resolve = ({ conflicts, object }) => {
-  if (conflicts === 'lww') return lastWriteWins(object);
-  if (conflicts === 'merge') return mergedSiblings(object);
-  return CRDTS[object];
-};
-
-const CRDTS: Readonly<Record<Params['object'], Resolution<unknown, unknown>>> = {
-  register: crdtRegister,
-  counter: crdtCounter,
-  set: crdtSet,
-  'list-append': crdtList,
-};

@@ -1,10 +1,17 @@
 /** State and messages of the members. */
 
-import type { Context, Instant, Json, ParamsOf, Received, Request } from '../../../src/model/index.js';
+import {
+  type Context,
+  duration,
+  type Instant,
+  type Json,
+  type ParamsOf,
+  type Received,
+  type Request,
+  share,
+} from '../../../src/model/index.js';
 import type { GroupCommit, Synced } from '../../kit/group-commit.js';
 import type { Stamp } from '../crdt/lww-register.js';
-import type { measures } from './measures.js';
-import type { RULES } from './monitor.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 import type { VersionVector } from './version-vector.js';
@@ -102,6 +109,15 @@ export type Message =
 export type Arrived<Kind extends Message['kind']> = Received<Extract<Message, { kind: Kind }>>;
 
 export type Params = ParamsOf<typeof params>;
+
+export const RULES = ['applied-once', 'causal-order', 'durable', 'strong-eventual-consistency'] as const;
+
+export const measures = {
+  'time-to-reach-most': duration('time-to-reach-most'),
+  'time-to-reach-all': duration('time-to-reach-all'),
+  'in-conflict': share('in-conflict'),
+  lost: share('lost'),
+};
 
 export interface MultiLeader {
   params: typeof params;

@@ -2,11 +2,9 @@
 
 import { Fifo } from '../../../src/model/index.js';
 import { finishSync, noWrites, startSync } from '../../kit/group-commit.js';
-import type { LogMessage, ReplicatedLog, StateMachine } from '../../kit/replicated-log.js';
+import type { LogMessage, StateMachine } from '../../kit/replicated-log.js';
 import type { Data, LogRecord } from './data.js';
-import type { Ctx } from './types.js';
-
-export type Log = Pick<ReplicatedLog<LogRecord>, 'term' | 'leader' | 'propose' | 'receive' | 'flush'>;
+import type { Ctx, Log } from './types.js';
 
 /** The state after `index` records, and the records that were not applied yet. Later ones are in a new file. */
 interface Checkpoint {

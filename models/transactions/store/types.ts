@@ -9,9 +9,8 @@ import type {
   NodeId,
   Request,
 } from '../../../src/model/index.js';
-import type { LogMessage } from '../../kit/replicated-log.js';
+import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
 import type { Commit, Data, LogRecord, Version, Writes } from './data.js';
-import type { Log } from './local-log.js';
 import type { Level, measures, params, sometimes } from './params.js';
 
 /** `id` is the transaction's. `step` counts its reads and writes, from 0. `branch`: see {@link Branch.number}. */
@@ -50,6 +49,8 @@ type Protocol =
 export type Sent<Kind extends Protocol['kind'] = Protocol['kind']> = Readonly<
   Extract<Protocol, { kind: Kind }>
 > & { readonly from?: NodeId };
+
+export type Log = Pick<ReplicatedLog<LogRecord>, 'term' | 'leader' | 'propose' | 'receive' | 'flush'>;
 
 /** A search for a deadlock, started by transaction `id`, which waits at `shard`. */
 export interface Probe {

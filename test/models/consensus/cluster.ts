@@ -6,9 +6,10 @@
  */
 
 import { raft } from '../../../models/consensus/raft.js';
+import type { RaftMessage } from '../../../models/kit/raft/messages.js';
 import { monitor } from '../../../models/kit/raft/monitor.js';
 import type { State } from '../../../models/kit/raft/state.js';
-import type { Ctx, Params, RaftMessage } from '../../../models/kit/raft/types.js';
+import type { Ctx, Params } from '../../../models/kit/raft/types.js';
 import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
 import type { NodeContext } from '../../../src/sim/world/context.js';
 import { createDisk, type NodeDisk } from '../../../src/sim/world/disk.js';

@@ -1,6 +1,6 @@
 /** Raft with all its rules, through everything at once: every property holds, over many seeds. */
 import { expect, test } from 'vitest';
-import { RULES } from '../../../models/kit/raft/monitor/watch.js';
+import { RULES } from '../../../models/kit/raft/types.js';
 import { effort } from '../../support/effort.js';
 import { chaosRecord, chaosVerdict, runChaos } from './raft-chaos.js';
 

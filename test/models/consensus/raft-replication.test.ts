@@ -1,6 +1,6 @@
 /** Replication and commitment, one test per rule: Raft §5.3, §5.4.2, §7, figure 2; dissertation §10.2.1. */
 import { expect, test } from 'vitest';
-import type { Append, Entry } from '../../../models/kit/raft/types.js';
+import type { Append, Entry } from '../../../models/kit/raft/messages.js';
 import { type Cluster, createCluster, type Sent } from './cluster.js';
 
 const terms = (c: Cluster, node: number) => c.state(node).log.entries.map(({ term }) => term);

@@ -1,6 +1,6 @@
 /** The monitor of the sharded store: silent where all is right, and each rule broken by a store that breaks it. */
 import { describe, expect, test } from 'vitest';
-import { RULES } from '../../../models/partitioning/sharded-store/monitor.js';
+import { RULES } from '../../../models/partitioning/sharded-store/types.js';
 import type { Models } from '../../../src/experiment/simulate.js';
 import { JOIN, P, runOf, storeWith } from './sharded-store.js';
 

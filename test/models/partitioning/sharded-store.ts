@@ -1,6 +1,8 @@
 /** Runs of the sharded store for tests, as it is and with a mistake in one handler. */
+
+import type { Message } from '../../../models/partitioning/sharded-store/messages.js';
 import type { State } from '../../../models/partitioning/sharded-store/state.js';
-import type { Ctx, Message } from '../../../models/partitioning/sharded-store/types.js';
+import type { Ctx } from '../../../models/partitioning/sharded-store/types.js';
 import { shardedStore } from '../../../models/partitioning/sharded-store.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import { type Models, simulate } from '../../../src/experiment/simulate.js';

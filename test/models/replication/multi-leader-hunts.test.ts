@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { crdtSet } from '../../../models/replication/multi-leader/crdts.js';
-import { resolutionOf } from '../../../models/replication/multi-leader/resolution.js';
+import { resolutionOf } from '../../../models/replication/multi-leader/resolutions.js';
 import { join } from '../../../models/replication/multi-leader/version-vector.js';
 import { multiLeader, multiLeaderWith } from '../../../models/replication/multi-leader.js';
 import { assertHolds, loadScenario } from '../../../src/host/testing/index.js';

@@ -3,9 +3,9 @@
  * class; and background threads that move items and pages. A cache that counts entries has one class.
  */
 import { MILLISECOND, SECOND } from '../../../../src/kernel/time.js';
-import type { Store } from '../store.js';
+import type { Settings, Store } from '../store.js';
 import { NONE, type Slot } from '../table.js';
-import { definePolicy, type Eviction, type Settings } from '../types.js';
+import { definePolicy, type Eviction } from '../types.js';
 import { automove } from './memcached/automove.js';
 import { Slabs } from './memcached/slabs.js';
 

@@ -1,8 +1,8 @@
 /** The eight values of Redis’ `maxmemory-policy`, as measured with Redis 7.0.15. */
 import { Buckets } from '../buckets.js';
-import type { Store } from '../store.js';
+import type { Settings, Store } from '../store.js';
 import { NONE, type Slot } from '../table.js';
-import { definePolicy, type Eviction, type Settings } from '../types.js';
+import { definePolicy, type Eviction } from '../types.js';
 import { expiryCycle } from './redis/expiry.js';
 import { memoryOf, REDIS_EMPTY_BYTES } from './redis/memory.js';
 import { createPool, drawKey } from './redis/pool.js';

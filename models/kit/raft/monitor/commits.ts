@@ -3,8 +3,8 @@
  * machine safety (§5.4.3); acknowledgements survive crashes; log back-up (§5.3); snapshots (§7).
  */
 import type { NodeId } from '../../../../src/model/index.js';
+import type { Config, Entry } from '../messages.js';
 import type { Peer, State } from '../state.js';
-import type { Config, Entry } from '../types.js';
 import { checkLeadersHold } from './elections.js';
 import { enter, isWrittenAgain, keyOf, matches, show } from './ledger.js';
 import {

@@ -6,7 +6,7 @@
  * they only grow; each record has the length at its time.
  */
 import { type Json, objectList } from '../../../../src/model/index.js';
-import type { Entry } from '../types.js';
+import type { Entry } from '../messages.js';
 
 export interface Committed {
   readonly entry: Entry;

@@ -4,8 +4,8 @@
  * Checks only what changed since the last check, and compares the whole log with its copy at intervals.
  */
 import type { NodeId } from '../../../../src/model/index.js';
+import type { Config, Entry } from '../messages.js';
 import type { State } from '../state.js';
-import type { Config, Entry } from '../types.js';
 import { describe, type Found, isSame, type Seen, type Variant, type Watch } from './watch.js';
 
 /** The whole log is compared after this many changes, plus a number proportional to its length. */

@@ -3,13 +3,8 @@
  *
  * The two figures of the paper's §9.3 (figure 16).
  */
-import { duration, type Instant, type NodeId, share, type Watched } from '../../../../src/model/index.js';
+import type { Instant, NodeId, Watched } from '../../../../src/model/index.js';
 import type { Raft } from '../types.js';
-
-export const measures = {
-  failover: duration('time to replace a crashed leader'),
-  split: share('first vote split'),
-};
 
 /**
  * The first election after a crash. It is split if there are several candidates, and none wins before a later term

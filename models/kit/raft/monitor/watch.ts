@@ -12,33 +12,10 @@ import {
   type Watched,
 } from '../../../../src/model/index.js';
 import { ByNode } from '../by-node.js';
+import type { Config, Entry, Snapshot } from '../messages.js';
 import type { Peer, PendingRead, State } from '../state.js';
-import type { Config, Entry, Raft, Snapshot } from '../types.js';
+import type { Raft, Rule } from '../types.js';
 import type { Ledger } from './ledger.js';
-
-/** The five properties of figure 3, then the rules that they depend on. */
-export const RULES = [
-  'election-safety',
-  'leader-append-only',
-  'log-matching',
-  'leader-completeness',
-  'state-machine-safety',
-  'one-vote-per-term',
-  'elected-by-majority',
-  'votes-up-to-date',
-  'pre-vote',
-  'undisturbed-leader',
-  'check-quorum',
-  'read-round',
-  'no-op-first',
-  'commit-by-majority',
-  'acknowledged-is-stored',
-  'back-up',
-  'snapshot-complete',
-  'membership-by-joint',
-] as const;
-
-export type Rule = (typeof RULES)[number];
 
 /** A node's state when it was last checked. */
 export interface Seen {

@@ -6,13 +6,8 @@
  * not crash, at the last acknowledged write, and ends with the first write that the new leader acknowledges. Writes
  * that an old leader acknowledges later still count as lost in the last failover.
  */
-import { count, duration, type Instant, type NodeId, type Watched } from '../../../../src/model/index.js';
+import type { Instant, NodeId, Watched } from '../../../../src/model/index.js';
 import type { LeaderFollower } from '../types.js';
-
-export const measures = {
-  rpo: count('acknowledged writes lost in a failover (RPO)'),
-  rto: duration('time to the next answered write (RTO)'),
-};
 
 export function measureFailovers(measure: Watched<LeaderFollower>['measure']) {
   /** Writes lost in the latest failover, which may still increase; `undefined` before the first. */

@@ -4,34 +4,9 @@
  * A read is stale if a write with a higher rank than its result was acknowledged before it began: the t-visibility and
  * k-staleness of Bailis et al., VLDB 2012, §2 and §3.
  */
-import {
-  count,
-  type Duration,
-  duration,
-  type Instant,
-  type NodeId,
-  share,
-  type Watched,
-} from '../../../../src/model/index.js';
+import type { Duration, Instant, NodeId, Watched } from '../../../../src/model/index.js';
 import type { Leaderless, Note } from '../types.js';
 import { compareRank, idOf, type Rule, type Version } from '../versions.js';
-
-export const measures = {
-  stale: share('reads that missed an acknowledged write'),
-  staleness: duration('time since the first write that such a read missed'),
-  missed: count('writes that such a read missed'),
-  behind: count('versions that a read was behind'),
-  'within-2': share('reads of one of the last 2 versions'),
-  'within-3': share('reads of one of the last 3 versions'),
-  'within-5': share('reads of one of the last 5 versions'),
-  'within-10': share('reads of one of the last 10 versions'),
-  /** A curve over the time since the write. */
-  sees: share('reads that see a write'),
-  apart: share('reads that found replicas apart'),
-  lost: share('acknowledged writes lost to an earlier one'),
-  'hint-wait': duration('time a hint waited'),
-  differ: share('keys whose replicas differ at the end'),
-};
 
 interface Commit {
   readonly version: Version;
