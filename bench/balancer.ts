@@ -7,9 +7,8 @@
  * Sizes alternate, and the median of the rounds counts.
  */
 import { builtinModels } from '../models/index.js';
-import { leastConnections } from '../models/traffic/load-balancer/pick/least.js';
 import { simulate } from '../src/experiment/simulate.js';
-import type { Request } from '../src/model/index.js';
+import { leastConnections } from '../src/model/index.js';
 import { parseScenario } from '../src/scenario/parse.js';
 import { median } from './measure.js';
 
@@ -41,7 +40,6 @@ clients:
 /** Each new request replaces one of those in progress. */
 function algorithm(count: number): number {
   const servers = Array.from({ length: count }, (_, index) => ({
-    name: '',
     index,
     weight: 1,
     load: 0,
@@ -58,7 +56,7 @@ function algorithm(count: number): number {
     for (let i = 0; i < REQUESTS; i++) {
       const slot = (Math.imul(i, 0x9e3779b1) >>> 8) % ((7 * count) / 10);
       change(busy[slot], -1);
-      busy[slot] = picker.pick(() => true, {} as Request)!;
+      busy[slot] = picker.pick(() => true)!;
       change(busy[slot], 1);
     }
   });

@@ -1,20 +1,26 @@
 /** Which algorithm a value of `balance` means, in general and in each program. */
-import type { NodeId, Request } from '../../../src/model/index.js';
+import {
+  leastConnections,
+  type NodeId,
+  peakEwma,
+  powerOfChoices,
+  type Request,
+  roundRobin,
+  smoothWeighted,
+} from '../../../src/model/index.js';
 import { type Key, keyOf } from '../../kit/partitioners/index.js';
 import { HAPROXY, NGINX } from './params.js';
 import { haproxyRoundRobin } from './pick/haproxy-round-robin.js';
-import { leastConnections, leastTime, nginxLeastConnections } from './pick/least.js';
-import type { Picker } from './pick/picker.js';
-import { powerOfChoices } from './pick/random.js';
+import { nginxLeastConnections } from './pick/nginx-least-connections.js';
+import type { RequestPicker } from './pick/picker.js';
 import { consistentHash, haproxyRandom } from './pick/ring.js';
-import { roundRobin, smoothWeighted } from './pick/round-robin.js';
 import { nginxHash, staticRoundRobin, tableHash } from './pick/table.js';
 import type { Ctx, Server } from './types.js';
 
 /** Points on the ring for each unit of weight. */
 const POINTS = { none: 160, [NGINX]: 160, [HAPROXY]: 16 };
 
-export function createPicker(servers: readonly Server[], ctx: Ctx): Picker<Server> {
+export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicker<Server> {
   const { like, balance, choices, decay, loadBound } = ctx.params;
   const random = () => ctx.random();
   const key = (request: Request): Key => keyOf(hashedText(request, ctx), 'murmur3-128');
@@ -31,7 +37,7 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): Picker<Serve
     case 'least-connections':
       return like === NGINX ? nginxLeastConnections(servers) : leastConnections(servers);
     case 'least-time':
-      return leastTime(servers, decay, () => ctx.monotonicClock());
+      return peakEwma(servers, decay, () => ctx.monotonicClock());
     case 'random':
     case 'power-of-d':
       if (like === HAPROXY) return haproxyRandom(servers, POINTS[like], choices, random);

@@ -11,9 +11,9 @@ import type {
   Ticket,
 } from '../../../src/model/index.js';
 import type { params } from './params.js';
-import type { Candidate, Picker } from './pick/picker.js';
+import type { NamedCandidate, RequestPicker } from './pick/picker.js';
 
-export interface Server extends Candidate {
+export interface Server extends NamedCandidate {
   readonly id: NodeId;
   /** Index of its priority level. */
   readonly level: number;
@@ -49,7 +49,7 @@ export interface Server extends Candidate {
 /** Servers of the same priority. */
 export interface Level {
   readonly servers: readonly Server[];
-  readonly picker: Picker<Server>;
+  readonly picker: RequestPicker<Server>;
   /** Number of servers in rotation. */
   usable: number;
   /** Its share of new requests, 0..1. */

@@ -1,15 +1,15 @@
 /**
  * Load balancing: chooses the member of a group to call.
  *
- * Each caller uses only its own observations. Sources: smooth weighted round robin as in nginx; M. Mitzenmacher, "The
- * Power of Two Choices in Randomized Load Balancing", IEEE TPDS 12(10), 2001; moving averages of latency as in
- * Finagle's "peak EWMA".
+ * Each caller uses only its own observations. The algorithms that compare servers are in `model/balancing/`.
  */
 import type { Json } from '../../kernel/json.js';
-import { exp } from '../../kernel/math.js';
-import { shuffleFront } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
+import { leastConnections, peakEwma } from '../../model/balancing/least.js';
+import type { Candidate, Picker } from '../../model/balancing/picker.js';
+import { powerOfChoices } from '../../model/balancing/random.js';
+import { smoothWeighted } from '../../model/balancing/round-robin.js';
 import type { Ask, NodeId } from '../../model/message.js';
 import type { Router } from '../../model/model.js';
 import type { Balance, Cause } from '../../model/policy.js';
@@ -153,14 +153,19 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
       return { pick: any };
     case 'round-robin':
       return inTurn(members, place);
-    case 'weighted':
-      return { pick: smoothly(members, data.weights) };
-    case 'fewest-requests':
-      return leastLoaded(members, members.length, uniform);
+    case 'weighted': {
+      const picker = smoothWeighted(serversOf(members, data.weights));
+      return { pick: () => picker.pick(always)!.id };
+    }
+    case 'fewest-requests': {
+      // Ties go to the first in this order, so callers start with different members.
+      const start = place % members.length;
+      return byLoad([...members.slice(start), ...members.slice(0, start)], leastConnections);
+    }
     case 'choices':
-      return leastLoaded(members, data.of, uniform);
+      return byLoad(members, (all) => powerOfChoices(all, Math.min(data.of, all.length), 'first', uniform));
     case 'latency':
-      return fastest(members, data.decay);
+      return byLoad(members, (all) => peakEwma(all, data.decay, port.now));
     case 'hash':
       return { pick: ({ key }) => members[placeOf(key) % members.length]!, next };
     case 'by-key': {
@@ -228,78 +233,46 @@ function inTurn(members: readonly NodeId[], place: number): Balancer {
   };
 }
 
-function smoothly(members: readonly NodeId[], weights: readonly number[]): () => NodeId {
-  const weightOf = (i: number): number => weights[i % weights.length]!;
-  const all = members.reduce((sum, _, i) => sum + weightOf(i), 0);
-  const credit = members.map(() => 0);
-  return () => {
-    let best = 0;
-    for (let i = 0; i < members.length; i++) {
-      credit[i]! += weightOf(i);
-      if (credit[i]! > credit[best]!) best = i;
-    }
-    credit[best]! -= all;
-    return members[best]!;
-  };
+interface Server extends Candidate {
+  readonly id: NodeId;
 }
 
-/** The member with the fewest outstanding requests among `of` random ones; ties are broken at random. */
-function leastLoaded(members: readonly NodeId[], of: number, uniform: () => number): Balancer {
-  const drawn = [...members];
-  const count = Math.min(of, drawn.length);
-  const underWay = new Map<NodeId, number>();
-  const change = (member: NodeId, by: number) => underWay.set(member, (underWay.get(member) ?? 0) + by);
+const always = (): boolean => true;
+
+/** The weights repeat if there are more members. */
+const serversOf = (members: readonly NodeId[], weights: readonly number[]): Server[] =>
+  members.map((id, index) => ({ id, index, weight: weights[index % weights.length]!, load: 0, penalty: 0 }));
+
+/** Uses an algorithm for which the load of a member is the number of this caller's pending requests to it. */
+function byLoad(
+  members: readonly NodeId[],
+  create: (servers: readonly Server[]) => Picker<Server>,
+): Balancer {
+  const servers = serversOf(members, [1]);
+  const byId = new Map(servers.map((server) => [server.id, server]));
+  const picker = create(servers);
+  /** The last pick, until a request is sent. */
+  let unused: Server | undefined;
   return {
     pick() {
-      if (count < drawn.length) shuffleFront(drawn, count, uniform);
-      let best = drawn[0]!;
-      let least = Infinity;
-      let equals = 0;
-      for (let i = 0; i < count; i++) {
-        const has = underWay.get(drawn[i]!) ?? 0;
-        if (has > least) continue;
-        equals = has < least ? 1 : equals + 1;
-        least = has;
-        // The k-th of equal members replaces the chosen one with probability 1/k.
-        if (equals === 1 || uniform() * equals < 1) best = drawn[i]!;
-      }
-      return best;
+      // A caller that picks again has rejected that member: it goes behind those with the same load.
+      if (unused !== undefined) picker.loadChanged?.(unused);
+      unused = picker.pick(always)!;
+      return unused.id;
     },
-    sent: (to) => change(to, 1),
-    ended: (by) => change(by, -1),
-  };
-}
-
-interface Seen {
-  latency: number;
-  at: Instant;
-  underWay: number;
-}
-
-/**
- * Members without any request yet come first. The average follows an increase of latency at once, and a decrease
- * slowly.
- */
-function fastest(members: readonly NodeId[], decay: Duration): Balancer {
-  const seen = new Map<NodeId, Seen>(members.map((id) => [id, { latency: 0, at: 0, underWay: 0 }]));
-  const cost = (member: NodeId): number => {
-    const { latency, underWay } = seen.get(member)!;
-    return latency === 0 ? underWay : latency * (underWay + 1);
-  };
-  return {
-    pick: () => members.reduce((best, member) => (cost(member) < cost(best) ? member : best)),
     sent(to) {
-      const member = seen.get(to);
-      if (member !== undefined) member.underWay++;
+      unused = undefined;
+      const server = byId.get(to);
+      if (server === undefined) return;
+      server.load++;
+      picker.loadChanged?.(server);
     },
-    ended(by, latency, now) {
-      const member = seen.get(by);
-      if (member === undefined) return;
-      member.underWay--;
-      if (latency === undefined) return;
-      const kept = exp(-(now - member.at) / decay);
-      member.latency = latency > member.latency ? latency : member.latency * kept + latency * (1 - kept);
-      member.at = now;
+    ended(by, latency) {
+      const server = byId.get(by);
+      if (server === undefined) return;
+      server.load--;
+      picker.loadChanged?.(server);
+      if (latency !== undefined) picker.attemptEnded?.(server, latency);
     },
   };
 }

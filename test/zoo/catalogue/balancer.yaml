@@ -2,14 +2,14 @@ about: "The load balancer: each algorithm and rule of health has a test that fai
 mutants:
   - name: round robin ignores weights
     source: models/traffic/README.md
-    file: models/traffic/load-balancer/pick/round-robin.ts
+    file: src/model/balancing/round-robin.ts
     test: test/models/traffic/load-balancer.test.ts
     find: "credit >= cost"
     replace: "credit > 0"
     foundBy: ["round robin, with weights"]
   - name: smooth round robin gives a tie to the last server
     source: nginx 1.22.1, measured
-    file: models/traffic/load-balancer/pick/round-robin.ts
+    file: src/model/balancing/round-robin.ts
     test: test/models/traffic/nginx.test.ts
     find: "! > scores[best"
     replace: "! >= scores[best"
@@ -37,38 +37,38 @@ mutants:
     foundBy: ["first fills"]
   - name: least connections ignores weights
     source: HAProxy 2.6.12, measured
-    file: models/traffic/load-balancer/pick/least.ts
+    file: src/model/balancing/least.ts
     test: test/models/traffic/haproxy.test.ts
     find: "0 : (load + 1) / weight"
     replace: "0 : load + 1"
     foundBy: ["leastconn heeds"]
   - name: nginx's least connections gives every tie to the first
     source: nginx 1.22.1, measured
-    file: models/traffic/load-balancer/pick/least.ts
+    file: models/traffic/load-balancer/pick/nginx-least-connections.ts
     test: test/models/traffic/nginx.test.ts
     find: "best && ties"
     replace: "best ?? ties"
     foundBy: ["least_conn breaks"]
   - name: peak EWMA has no peak
     source: Finagle, peak EWMA
-    file: models/traffic/load-balancer/pick/least.ts
+    file: src/model/balancing/least.ts
     test: test/models/traffic/load-balancer.test.ts
     find: "Math.max(latency, "
     replace: "Math.max(0, "
     foundBy: ["least time leaves"]
   - name: random ignores weights
     source: models/traffic/README.md
-    file: models/traffic/load-balancer/pick/random.ts
+    file: src/model/balancing/random.ts
     test: test/models/traffic/load-balancer.test.ts
     find: "total += weight"
     replace: "total += Math.sign(weight)"
     foundBy: ["random follows"]
   - name: two choices may be the same server
     source: Mitzenmacher 2001
-    file: models/traffic/load-balancer/pick/random.ts
+    file: src/model/balancing/random.ts
     test: test/models/traffic/load-balancer.test.ts
-    find: " && !drawn.includes(server)"
-    replace: ""
+    find: 'drawnIn[next.index] = picks;'
+    replace: ''
     foundBy: ["two choices are"]
   - name: HAProxy's random draws once
     source: HAProxy 2.6.12, measured

@@ -4,8 +4,8 @@
  * Picks are numbered within a cycle, and a server is due every (total weight / its weight) picks. It is `fresh` before
  * its first pick of the cycle, then `running`, and `later` when its next turn lies beyond the cycle.
  */
-import { type Candidate, type Picker, totalWeight } from './picker.js';
-import { NONE, Ranking } from './ranking.js';
+import { type Candidate, NO_SERVER, type Picker, Ranking } from '../../../../src/model/index.js';
+import { totalWeight } from './picker.js';
 
 /** Weights are counted in sixteenths, for slow start. */
 export const SCALE = 16;
@@ -25,11 +25,11 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
   function take(): S | undefined {
     const first = running.first();
     const unused = fresh.first();
-    if (first !== NONE && (turns[first]!.due <= position || unused === NONE)) {
+    if (first !== NO_SERVER && (turns[first]!.due <= position || unused === NO_SERVER)) {
       running.remove(first);
       return servers[first];
     }
-    if (unused === NONE) return undefined;
+    if (unused === NO_SERVER) return undefined;
     fresh.remove(unused);
     turns[unused] = { due: position, last: 0, remainder: 0 };
     return servers[unused];

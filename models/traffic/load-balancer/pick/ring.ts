@@ -1,5 +1,5 @@
 /** Algorithms on a hash ring: consistent hashing with bounded loads, and HAProxy's `random`. */
-import type { Request } from '../../../../src/model/index.js';
+import { type Candidate, isBusier, type Request } from '../../../../src/model/index.js';
 import {
   type Key,
   layoutOf,
@@ -7,15 +7,15 @@ import {
   type Partitioner,
   partitionerOf,
 } from '../../../kit/partitioners/index.js';
-import { type Candidate, isBusier, type Picker, totalWeight } from './picker.js';
+import { type NamedCandidate, type RequestPicker, totalWeight } from './picker.js';
 
 /** The first server on the ring from the key's place that has at most `boundPercent` of its fair share of the load. */
-export function consistentHash<S extends Candidate>(
+export function consistentHash<S extends NamedCandidate>(
   servers: readonly S[],
   points: number,
   boundPercent: number,
   keyOf: (request: Request) => Key,
-): Picker<S> {
+): RequestPicker<S> {
   const { next, weightChanged } = ringOf(servers, points);
   return {
     pick(allowed, request) {
@@ -31,12 +31,12 @@ export function consistentHash<S extends Candidate>(
 }
 
 /** Draws places on the ring, so a server can be drawn twice. A later draw wins unless it is busier. */
-export function haproxyRandom<S extends Candidate>(
+export function haproxyRandom<S extends NamedCandidate>(
   servers: readonly S[],
   points: number,
   draws: number,
   random: () => number,
-): Picker<S> {
+): RequestPicker<S> {
   const { next, weightChanged } = ringOf(servers, points);
   return {
     pick(allowed) {
@@ -64,7 +64,7 @@ function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly 
 }
 
 /** A server that is out keeps its points and is passed over, so only a new weight needs a new ring. */
-function ringOf<S extends Candidate>(servers: readonly S[], points: number) {
+function ringOf<S extends NamedCandidate>(servers: readonly S[], points: number) {
   let ring: Partitioner | undefined;
   return {
     next(key: Key, allowed: (server: S) => boolean): S | undefined {

@@ -1,14 +1,13 @@
 /** Algorithms with a table in which each server has as many slots as its weight: static round robin and modulo hashes. */
-import type { Request } from '../../../../src/model/index.js';
+import { type Candidate, type Request, smoothWeighted } from '../../../../src/model/index.js';
 import { type Key, mix32 } from '../../../kit/partitioners/index.js';
-import { type Candidate, type Picker, totalWeight } from './picker.js';
-import { smoothWeighted } from './round-robin.js';
+import { type RequestPicker, totalWeight } from './picker.js';
 
 /** How often nginx hashes anew before it falls back to round robin. */
 const REHASHES_MAX = 20;
 
 /** HAProxy's `static-rr`: walks the table, and goes on at the same slot when the table changes. */
-export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
+export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): RequestPicker<S> {
   const { slots, weightChanged } = tableOf(servers);
   let next = 0;
   return {
@@ -31,7 +30,7 @@ export function tableHash<S extends Candidate>(
   servers: readonly S[],
   keyOf: (request: Request) => Key,
   probes: boolean,
-): Picker<S> {
+): RequestPicker<S> {
   const { slots, weightChanged } = tableOf(servers);
   return {
     pick(allowed, request) {
@@ -48,7 +47,7 @@ export function tableHash<S extends Candidate>(
 export function nginxHash<S extends Candidate>(
   servers: readonly S[],
   keyOf: (request: Request) => Key,
-): Picker<S> {
+): RequestPicker<S> {
   const table = servers.flatMap((server) => new Array<S>(server.weight).fill(server));
   const fallback = smoothWeighted(servers);
   return {
@@ -58,7 +57,7 @@ export function nginxHash<S extends Candidate>(
         const server = table[(mix32(low + i) >>> 0) % table.length];
         if (server !== undefined && allowed(server)) return server;
       }
-      return fallback.pick(allowed, request);
+      return fallback.pick(allowed);
     },
   };
 }

@@ -11,8 +11,7 @@ interface Bucket {
   tail: number;
 }
 
-/** No server. */
-export const NONE = -1;
+export const NO_SERVER = -1;
 
 export class Ranking {
   /** In ascending order of keys; none is empty. */
@@ -28,12 +27,12 @@ export class Ranking {
     this.previous = new Int32Array(size);
   }
 
-  /** The first server that is allowed, or {@link NONE}. */
+  /** The first server that is allowed, or {@link NO_SERVER}. */
   first(allowed?: (index: number) => boolean): number {
     for (const { head } of this.buckets)
-      for (let index = head; index !== NONE; index = this.next[index]!)
+      for (let index = head; index !== NO_SERVER; index = this.next[index]!)
         if (allowed?.(index) !== false) return index;
-    return NONE;
+    return NO_SERVER;
   }
 
   has(index: number): boolean {
@@ -44,11 +43,11 @@ export class Ranking {
   set(index: number, key: number): void {
     this.remove(index);
     const at = this.search(key);
-    if (this.buckets[at]?.key !== key) this.buckets.splice(at, 0, { key, head: NONE, tail: NONE });
+    if (this.buckets[at]?.key !== key) this.buckets.splice(at, 0, { key, head: NO_SERVER, tail: NO_SERVER });
     const bucket = this.buckets[at]!;
     this.bucketOf[index] = bucket;
     this.link(bucket, bucket.tail, index);
-    this.link(bucket, index, NONE);
+    this.link(bucket, index, NO_SERVER);
   }
 
   remove(index: number): void {
@@ -56,13 +55,13 @@ export class Ranking {
     if (bucket === undefined) return;
     this.bucketOf[index] = undefined;
     this.link(bucket, this.previous[index]!, this.next[index]!);
-    if (bucket.head === NONE) this.buckets.splice(this.search(bucket.key), 1);
+    if (bucket.head === NO_SERVER) this.buckets.splice(this.search(bucket.key), 1);
   }
 
   private link(bucket: Bucket, before: number, after: number): void {
-    if (before === NONE) bucket.head = after;
+    if (before === NO_SERVER) bucket.head = after;
     else this.next[before] = after;
-    if (after === NONE) bucket.tail = before;
+    if (after === NO_SERVER) bucket.tail = before;
     else this.previous[after] = before;
   }
 

@@ -1,4 +1,8 @@
-/** Random choice by weight, and the power of d choices without replacement. */
+/**
+ * Random choice by weight, and the power of d choices without replacement.
+ *
+ * M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS 12(10), 2001.
+ */
 import { type Candidate, isBusier, type Picker } from './picker.js';
 import { firstWhere } from './ranking.js';
 
@@ -13,22 +17,28 @@ export function powerOfChoices<S extends Candidate>(
   random: () => number,
 ): Picker<S> {
   let any: ((uniform: number) => S | undefined) | undefined;
+  /** For each server, the number of the last pick that drew it. */
+  const drawnIn = servers.map(() => 0);
+  let picks = 0;
+  const isNew = ({ index }: S): boolean => drawnIn[index] !== picks;
+  const drawFromList = (allowed: (server: S) => boolean): S | undefined =>
+    byWeight(servers.filter((server) => allowed(server) && isNew(server)))(random());
   const draw = (allowed: (server: S) => boolean): S | undefined => {
     any ??= byWeight(servers);
     for (let i = 0; i < DRAWS_MAX; i++) {
       const server = any(random());
-      if (server !== undefined && allowed(server)) return server;
+      if (server !== undefined && allowed(server) && isNew(server)) return server;
     }
-    return byWeight(servers.filter(allowed))(random());
+    return drawFromList(allowed);
   };
   return {
     pick(allowed) {
-      const drawn: S[] = [];
+      picks++;
       let best: S | undefined;
-      while (drawn.length < choices) {
-        const next = draw((server) => allowed(server) && !drawn.includes(server));
+      for (let i = 0; i < choices; i++) {
+        const next = draw(allowed);
         if (next === undefined) break;
-        drawn.push(next);
+        drawnIn[next.index] = picks;
         if (best === undefined || (tie === 'first' ? isBusier(best, next) : !isBusier(next, best)))
           best = next;
       }
@@ -47,5 +57,7 @@ function byWeight<S extends Candidate>(servers: readonly S[]): (uniform: number)
     total += weight;
     return total;
   });
+  if (total > 0 && servers.every(({ weight }) => weight === servers[0]!.weight))
+    return (uniform) => servers[Math.floor(uniform * servers.length)];
   return (uniform) => servers[firstWhere(ends.length, (i) => ends[i]! > uniform * total)];
 }

@@ -1,0 +1,32 @@
+/** Balancers that compare members, as a caller drives them. */
+import { expect, test } from 'vitest';
+import { type Ask, MILLISECOND, type Router, SECOND } from '../../../src/model/index.js';
+import type { Balance } from '../../../src/model/policy.js';
+import { createBalancer } from '../../../src/sim/calls/balance.js';
+
+const ASK = { f: 'read' } as Ask;
+
+const balancer = (balance: Balance, place = 0, now = () => 0) =>
+  createBalancer(balance, { members: [4, 5, 6], place, now, uniform: () => 0, router: () => ({}) as Router });
+
+test('fewest-requests: callers start with different members, and a repeated pick takes another idle one', () => {
+  const calls = balancer({ kind: 'fewest-requests' }, 1);
+  expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 4]);
+  calls.sent!(4);
+  expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 5]);
+});
+
+test('latency: a member that was slow once is tried again when its average has decayed', () => {
+  let now = 0;
+  const calls = balancer({ kind: 'latency', decay: SECOND }, 0, () => now);
+  const picks = Array.from({ length: 40 }, (_, i) => {
+    const member = calls.pick(ASK);
+    calls.sent!(member);
+    now += 100 * MILLISECOND;
+    calls.ended!(member, (i === 0 ? 100 : 10) * MILLISECOND, now);
+    return member;
+  });
+  // The average falls to a tenth in ln(10) = 2.3 s.
+  expect(picks.indexOf(4, 1)).toBeGreaterThan(22);
+  expect(picks.indexOf(4, 1)).toBeLessThan(28);
+});
