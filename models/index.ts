@@ -24,7 +24,6 @@ import { dispatcher } from './queueing/dispatcher.js';
 import { forkJoin } from './queueing/fork-join.js';
 import { source } from './queueing/source.js';
 import { station } from './queueing/station.js';
-import { threadPool } from './queueing/thread-pool.js';
 import { chain } from './replication/chain.js';
 import { leaderFollower } from './replication/leader-follower.js';
 import { leaderless } from './replication/leaderless.js';
@@ -74,7 +73,6 @@ export {
   tablets,
   task,
   tenants,
-  threadPool,
 };
 
 export const builtinModels: readonly AnyModel[] = [
@@ -111,7 +109,6 @@ export const builtinModels: readonly AnyModel[] = [
   source,
   dispatcher,
   forkJoin,
-  threadPool,
   exampleStation,
   frontend,
   gossip,

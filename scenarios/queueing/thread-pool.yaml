@@ -14,7 +14,9 @@ duration: 60s
 warmUp: 5s
 runs: 5
 nodes:
-  pool: { model: queueing/thread-pool, params: { threads: 72, queueLimit: 300, cores: 8, compute: exponential(2ms), wait: exponential(18ms) } }
+  pool:
+    model: service
+    params: { threads: 72, queue: 300, cores: 8, operations: [ compute exponential(2ms), wait exponential(18ms) ] }
 network:
   latency: 0ms
 clients:

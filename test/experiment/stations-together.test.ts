@@ -125,10 +125,10 @@ describe('waits by operation', () => {
 
   test('of processes, too, whose work goes on after other messages', () => {
     const text = queueText({ operations: 'short: 50%, long: 50%' })
-      .replace('queueing/station', 'queueing/thread-pool')
+      .replace('queueing/station', 'service')
       .replace(
         /params: \{.*\} \}/,
-        'params: { rounds: 2, compute: { short: 100us, long: 900us, other: 1ms }, wait: 1ms } }',
+        'params: { cores: 8, operations: { short: [repeat 2: [compute 100us, wait 1ms]], long: [repeat 2: [compute 900us, wait 1ms]] } } }',
       );
     const { rows } = resultOf(parsed(text), 1);
     const sojourn = (operation: string) => rowIn(rows, 'sojourn', 'server cores', { operation })!.value!;

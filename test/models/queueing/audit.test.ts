@@ -60,7 +60,8 @@ const front = fc.oneof(
     ),
   wordOf('1', '4').map(
     (threads) =>
-      `queueing/thread-pool, params: { threads: ${threads}, queueLimit: 5, cores: 2, downstream: [q], timeout: 20ms }`,
+      `service, params: { threads: ${threads}, queue: 5, cores: 2, operations: [compute exponential(1ms), call q] }, ` +
+      'calls: { q: { timeout: 20ms, balance: random } }',
   ),
 );
 

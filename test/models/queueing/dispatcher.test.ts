@@ -152,7 +152,7 @@ test.each(['random', 'least-outstanding', 'redundant'])(
   users: { model: test/asker, params: { pause: 10ms, targets: [front] } }
   front: { model: queueing/dispatcher, params: { servers: [app], policy: ${policy} } }
   app: { model: queueing/station, count: 2, params: { service: 1ms, next: { db: 100% } } }
-  db: { model: queueing/thread-pool, params: { compute: 1ms, wait: 1ms } }`;
+  db: { model: service, params: { operations: [compute 1ms, wait 1ms] } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
     expect(new Set(outcome('users.asked').sojourns)).toEqual(new Set([0.003]));
     expect(outcome('users.asked').sojourns.length).toBe(99);

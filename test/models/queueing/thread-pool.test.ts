@@ -1,11 +1,11 @@
-/** Thread pools: a thread is held while its request computes and waits, and so many are needed as the rule says. */
+/** The thread pool of `service`: a request holds its thread while it computes and waits. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation } from './markov.js';
 import { average, type Figures, figures, misfits, simulated } from './simulated.js';
 
 const pool = (params: string, population = 40) => `
   users: { model: test/asker, params: { population: ${population}, pause: 1us, targets: [app] } }
-  app: { model: queueing/thread-pool, params: { compute: exponential(1ms), wait: exponential(4ms), ${params} } }`;
+  app: { model: service, params: { operations: [compute exponential(1ms), wait exponential(4ms)], ${params} } }`;
 
 const saturated = (threads: number): Figures =>
   figures(pool(`threads: ${threads}, cores: 2`), { warmUp: 0.2, duration: 4 }, (outcome) => ({
@@ -46,7 +46,7 @@ describe('as many requests as there are threads', () => {
 test('a request computes and waits in turns, and holds its thread all the time', () => {
   const nodes = `
   users: { model: test/asker, params: { pause: 100ms, targets: [app] } }
-  app: { model: queueing/thread-pool, params: { threads: 2, cores: 1, rounds: 3, compute: 2ms, wait: 5ms } }`;
+  app: { model: service, params: { threads: 2, cores: 1, operations: [repeat 3: [compute 2ms, wait 5ms]] } }`;
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
   expect(new Set(outcome('users.asked').sojourns)).toEqual(new Set([0.021]));
   expect(new Set(outcome('app.threads').sojourns)).toEqual(new Set([0.021]));
@@ -57,7 +57,7 @@ test('it may call others instead of waiting; what they refuse or do not answer f
   const run = (db: string) => {
     const nodes = `
   users: { model: test/asker, params: { pause: 100ms, targets: [app] } }
-  app: { model: queueing/thread-pool, params: { compute: 2ms, downstream: [db], timeout: 50ms } }
+  app: { model: service, params: { threads: 50, operations: [compute 2ms, call db] }, calls: { db: { timeout: 50ms } } }
   db: { model: queueing/station, params: { ${db} } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
     const { sojourns, dropped } = outcome('users.asked');
@@ -69,7 +69,7 @@ test('it may call others instead of waiting; what they refuse or do not answer f
 });
 
 test('without a thread in time it is refused', () => {
-  const nodes = pool('threads: 1, queueLimit: 0, cores: 1', 2);
+  const nodes = pool('threads: 1, queue: 0, cores: 1', 2);
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 0.1, freeze: true });
   expect(outcome('app.threads').dropped.get('full')).toBeGreaterThan(1000);
   expect(outcome('app.threads').present).toBeLessThanOrEqual(1);
