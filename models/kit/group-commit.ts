@@ -47,7 +47,11 @@ export const noWrites = (): GroupCommit => ({
 
 /** Starts a sync if there are writes to sync, and none is in progress or it has timed out. Returns whether it did. */
 export function startSync(commit: GroupCommit, ctx: SyncContext): boolean {
-  if (commit.writes === commit.durableWrites) return false;
+  // This runs after every handler, so it is kept small enough to be inlined.
+  return commit.writes !== commit.durableWrites && syncIfDue(commit, ctx);
+}
+
+function syncIfDue(commit: GroupCommit, ctx: SyncContext): boolean {
   const now = ctx.monotonicClock();
   if (commit.syncingWrites === 0) commit.syncTimeout = SYNC_TIMEOUT;
   else if (now - commit.syncingSince < commit.syncTimeout) return false;
