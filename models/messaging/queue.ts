@@ -19,10 +19,10 @@ import {
   onReply,
   watchConsumers,
 } from './queue/channels.js';
-import { onStored } from './queue/journal.js';
+import { journalSynced } from './queue/journal.js';
 import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
-import { onResend, onTick, proceed, start } from './queue/node.js';
+import { held, onResend, onTick, proceed, start } from './queue/node.js';
 import { checkParams, params } from './queue/params.js';
 import { onStatus, peerCrashed, watchPeers } from './queue/peers.js';
 import { PROGRAMS } from './queue/programs.js';
@@ -30,7 +30,7 @@ import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
 import { announce } from './queue/role.js';
 import { subscriptionsOf } from './queue/subscriptions.js';
-import { assumes, held, sometimes } from './queue/testing.js';
+import { assumes, sometimes } from './queue/testing.js';
 import type { Broker, State } from './queue/types.js';
 
 export const queue: Model<Broker> = {
@@ -56,8 +56,11 @@ export const queue: Model<Broker> = {
   on: {
     request: onRequest,
     reply: onReply,
-    stored: onStored,
     ...logHandlers(({ log }: State) => log!),
+    synced(state, message, ctx) {
+      if (state.log === undefined) journalSynced(state, message.writes, ctx);
+      else state.log.receive(message);
+    },
     ...mirrorHandlers,
     submit(state, { command }, ctx) {
       if (state.role === 'leader') propose(state, command, ctx);

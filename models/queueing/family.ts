@@ -4,9 +4,8 @@ import { dispatcher } from './dispatcher.js';
 import { forkJoin } from './fork-join.js';
 import { source } from './source.js';
 import { station } from './station.js';
-import { threadPool } from './thread-pool.js';
 
 export const queueing = defineFamily({
   name: 'queueing',
-  models: [station, source, dispatcher, forkJoin, threadPool],
+  models: [station, source, dispatcher, forkJoin],
 });

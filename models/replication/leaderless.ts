@@ -13,19 +13,19 @@
 
 import type { Model } from '../../src/model/index.js';
 import { quorumSystem } from './api.js';
+import { startSync } from '../kit/group-commit.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
 import { armHandoff, onHand, onHanded, onHandoff } from './leaderless/hints.js';
-import { measures } from './leaderless/monitor/measures.js';
-import { monitor, RULES } from './leaderless/monitor.js';
+import { monitor } from './leaderless/monitor.js';
 import { params } from './leaderless/params.js';
 import { quorums } from './leaderless/quorums.js';
 import { onGet, onKeep, onLook, onPut, onSynced } from './leaderless/replica.js';
 import { onPatience } from './leaderless/silence.js';
-import { armPurge, onPurge, start, startSync } from './leaderless/store.js';
+import { armPurge, onPurge, start } from './leaderless/store.js';
 import { assumes, sometimes } from './leaderless/testing.js';
-import type { Leaderless, LeaderlessMessage, State } from './leaderless/types.js';
+import { type Leaderless, type LeaderlessMessage, measures, RULES, type State } from './leaderless/types.js';
 
 export const leaderless: Model<Leaderless> = {
   name: 'replication/leaderless',
@@ -69,7 +69,7 @@ export const leaderless: Model<Leaderless> = {
     found: onFound,
     put: onPut,
     keep: (state, { put }, ctx) => onKeep(state, put, ctx),
-    synced: (state, { upTo }, ctx) => onSynced(state, upTo, ctx),
+    synced: (state, { writes }, ctx) => onSynced(state, writes, ctx),
     stored: onStored,
     depart: (_state, { to, message }, ctx) => ctx.send(to, message),
     hand: onHand,

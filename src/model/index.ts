@@ -13,6 +13,11 @@ export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './co
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export { defineChannel, defineFaultEffect, defineMeta, defineTrait, enqueues } from './extensions.js';
 export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
+export { leastConnections, peakEwma } from './balancing/least.js';
+export { type Candidate, isBusier, type Picker } from './balancing/picker.js';
+export { powerOfChoices } from './balancing/random.js';
+export { NO_SERVER, Ranking } from './balancing/ranking.js';
+export { roundRobin, smoothWeighted } from './balancing/round-robin.js';
 export type {
   Ask,
   CallResult,

@@ -10,10 +10,11 @@ import { emptyMachine } from '../key-value.js';
 import { restore } from './apply.js';
 import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';
+import type { Snapshot } from './messages.js';
 import { resetElectionTimer } from './role.js';
 import type { State } from './state.js';
-import { dropUnusable, load, type Stored, startSync } from './storage.js';
-import type { Ctx, Snapshot } from './types.js';
+import { dropUnusable, load, type Stored, syncLog } from './storage.js';
+import type { Ctx } from './types.js';
 
 export function start(ctx: Ctx): State {
   const stored = load(ctx);
@@ -29,7 +30,7 @@ export function start(ctx: Ctx): State {
   state.durableIndex = lastIndex(state.log);
   if (stored.snapshot !== undefined) ctx.sometimes('a node starts from a snapshot');
   dropUnusable(state, stored, ctx);
-  startSync(state, ctx);
+  syncLog(state, ctx);
   resetElectionTimer(state, ctx);
   ctx.track('role', 'follower');
   ctx.track('term', state.term);
@@ -78,9 +79,10 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   leaseForfeited: false,
   writes: 0,
   durableWrites: 0,
-  voteWrite: 0,
   syncingWrites: 0,
   syncingSince: -Infinity,
+  syncTimeout: Infinity,
+  voteWrite: 0,
   durableIndex: 0,
   syncingIndex: 0,
   diskFirst: stored.diskFirst,

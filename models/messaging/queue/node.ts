@@ -1,8 +1,10 @@
 /** A broker node starts, and does what is due after each event. */
-import { Fifo, type NodeId, SECOND } from '../../../src/model/index.js';
+
+import { Fifo, type NodeId, type NodeView, SECOND } from '../../../src/model/index.js';
+import { noWrites } from '../../kit/group-commit.js';
 import { updateChannels, watchConsumers } from './channels.js';
 import { resendDeadLetters } from './dead-letters.js';
-import { flushJournal, recover, retrySync } from './journal.js';
+import { flushJournal, recover } from './journal.js';
 import { emptyQueue } from './machine/state.js';
 import { dueAt } from './machine.js';
 import { watchPeers } from './peers.js';
@@ -32,8 +34,9 @@ export function start(ctx: Ctx): State {
       index: 0,
       snapshotIndex: 0,
       durable: -1,
-      hasUnsynced: false,
-      isSyncing: false,
+      ...noWrites(),
+      syncingEpoch: 0,
+      syncingIndex: 0,
       mirrors: new Map(),
       unsafe: new Fifo(),
     },
@@ -96,8 +99,18 @@ export function onTick(state: State, ctx: Ctx): void {
 
 /** Repeats what may have been lost. */
 export function onResend(state: State, ctx: Ctx): void {
-  retrySync(state);
   if (state.role === 'leader') resendDeadLetters(state, ctx);
   else for (const command of state.unsettled.values()) submit(state, command, ctx);
   ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);
+}
+
+/** Ids of the messages that the leaders hold, or all nodes if none leads. Split mirrors have several leaders. */
+export function* held(nodes: readonly NodeView<State>[], subscription: number): Iterable<number> {
+  const states = nodes.flatMap(({ state }) => state ?? []);
+  const leaders = states.filter(({ role }) => role === 'leader');
+  for (const { queue, log } of leaders.length > 0 ? leaders : states) {
+    for (const { letter } of queue.subscriptions[subscription]!.items.values()) yield letter.id;
+    for (const dead of queue.dead.values()) if (dead.subscription === subscription) yield dead.letter.id;
+    for (const { command } of log?.unapplied() ?? []) if (command.kind === 'publish') yield command.letter.id;
+  }
 }

@@ -1,10 +1,9 @@
-/** State of a node, its initial value, and functions on it. */
+/** State of a node, and functions on it. */
+
 import type { Duration, Json, NodeId, Request } from '../../../src/model/index.js';
+import type { GroupCommit } from '../../kit/group-commit.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
-import { firstConfig } from './assignment.js';
-import { emptySlot, replay } from './records.js';
-import { noteStart } from './start.js';
-import type { Chunk, Config, Ctx, Durable, Forward, Outgoing, Record, View } from './types.js';
+import type { Chunk, Config, Durable, Forward, Outgoing, View } from './messages.js';
 
 /** An operation, and the number of the disk record that contains it. */
 export interface Entry {
@@ -98,7 +97,8 @@ export type Event =
     }
   | { readonly kind: 'owns' | 'leaves' | 'deleted'; readonly slot: number };
 
-export interface State {
+/** Each disk record is one write of the group commit. */
+export interface State extends GroupCommit {
   readonly id: NodeId;
   readonly coordinator: NodeId;
   /** The latest configuration that this node has received. */
@@ -108,11 +108,6 @@ export interface State {
   readonly open: Set<number>;
   /** Slots that this node owned before. */
   readonly left: Set<number>;
-  /** Numbers of disk records: written, covered by the current sync, durable. */
-  records: number;
-  syncingRecords: number;
-  durableRecords: number;
-  syncingSince: Duration;
   outbox: Outgoing[];
   /** Requests for slots that will belong to this node. */
   readonly waiting: Map<number, Forward[]>;
@@ -132,50 +127,13 @@ export interface State {
   toldServed: number;
 }
 
-export function createState(durable: Durable | undefined, ctx: Ctx): State {
-  const first = firstConfig(ctx);
-  const coordinator = ctx.members[0]!;
-  const state: State = {
-    id: ctx.self,
-    coordinator,
-    config: first.config,
-    slots: new Map(),
-    open: new Set(),
-    left: new Set(),
-    records: 0,
-    syncingRecords: 0,
-    durableRecords: 0,
-    syncingSince: 0,
-    outbox: [],
-    waiting: new Map(),
-    copy: undefined,
-    attempts: 0,
-    unpacking: new Set(),
-    mayAt: 0,
-    lead: undefined,
-    events: [],
-    served: 0,
-    handedOn: 0,
-    movedBytes: 0,
-    toldAt: 0,
-    toldServed: 0,
-  };
-  if (ctx.self === coordinator)
-    state.lead = { durable: durable ?? first, heardAt: new Map(), lookedAt: 0, request: undefined };
-  for (const [slot, { number, holders }] of first.config.views.entries())
-    if (holders.includes(ctx.self)) state.slots.set(slot, emptySlot(number));
-  replay(state, ctx.disk.log('log') as readonly Record[]);
-  noteStart(state, ctx);
-  return state;
-}
-
 /** Length of the log, including uncommitted operations. */
 export const lengthOf = ({ applied, pending }: Slot): number => applied + pending.length;
 
 /** Number of operations that are durable here. */
-export function durableLength({ applied, pending }: Slot, { durableRecords }: State): number {
+export function durableLength({ applied, pending }: Slot, { durableWrites }: State): number {
   let durable = 0;
-  while (durable < pending.length && pending[durable]!.record <= durableRecords) durable += 1;
+  while (durable < pending.length && pending[durable]!.record <= durableWrites) durable += 1;
   return applied + durable;
 }
 

@@ -1,7 +1,17 @@
 /** Messages, stored versions, and notes for the monitor. */
-import type { Context, Duration, Instant, NodeId, Received, Request } from '../../../src/model/index.js';
-import type { measures } from './monitor/measures.js';
-import type { RULES } from './monitor.js';
+
+import {
+  type Context,
+  count,
+  type Duration,
+  duration,
+  type Instant,
+  type NodeId,
+  type Received,
+  type Request,
+  share,
+} from '../../../src/model/index.js';
+import type { GroupCommit, Synced } from '../../kit/group-commit.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 import type { Rule, Version } from './versions.js';
@@ -60,7 +70,7 @@ export type LeaderlessMessage =
   | { readonly kind: 'look'; readonly get: Arrived<'get'> }
   | { readonly kind: 'keep'; readonly put: Arrived<'put'> }
   | { readonly kind: 'depart'; readonly to: NodeId; readonly message: LeaderlessMessage }
-  | { readonly kind: 'synced'; readonly upTo: number }
+  | Synced
   /** To the node itself: timers. */
   | { readonly kind: 'patience'; readonly id: number; readonly phase: Phase }
   | { readonly kind: 'timeout'; readonly id: number }
@@ -135,14 +145,13 @@ export type Note =
 
 /** Versions being written to disk, and what to do when they are durable. */
 export interface Filing {
-  readonly number: number;
   readonly place: Place;
   readonly versions: Versions;
   readonly to: NodeId;
   readonly receipt: Receipt | undefined;
 }
 
-export interface State {
+export interface State extends GroupCommit {
   readonly id: NodeId;
   readonly rule: Rule;
   /** Whether every node stores every key. */
@@ -162,15 +171,35 @@ export interface State {
   isHandoffArmed: boolean;
   /** Writes that are not durable yet, oldest first. */
   filings: Filing[];
-  lastFiling: number;
-  /** The last write that the current sync covers; 0 if none is in progress. */
-  syncingUpTo: number;
-  syncingSince: number;
   readonly operations: Map<number, Operation>;
   /** Number of probes scheduled so far. */
   probes: number;
   notes: Note[];
 }
+
+export const RULES = [
+  'only-what-was-written',
+  'acknowledged-is-stored',
+  'deleted-stays-deleted',
+  'reconciled',
+] as const;
+
+export const measures = {
+  stale: share('reads that missed an acknowledged write'),
+  staleness: duration('time since the first write that such a read missed'),
+  missed: count('writes that such a read missed'),
+  behind: count('versions that a read was behind'),
+  'within-2': share('reads of one of the last 2 versions'),
+  'within-3': share('reads of one of the last 3 versions'),
+  'within-5': share('reads of one of the last 5 versions'),
+  'within-10': share('reads of one of the last 10 versions'),
+  /** A curve over the time since the write. */
+  sees: share('reads that see a write'),
+  apart: share('reads that found replicas apart'),
+  lost: share('acknowledged writes lost to an earlier one'),
+  'hint-wait': duration('time a hint waited'),
+  differ: share('keys whose replicas differ at the end'),
+};
 
 export interface Leaderless {
   params: typeof params;

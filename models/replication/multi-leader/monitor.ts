@@ -13,10 +13,9 @@
 import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { measureSpreading } from './measures.js';
 import type { Resolve } from './resolution.js';
-import type { Entry, MultiLeader, Op, State } from './types.js';
+import type { Entry, MultiLeader, Op, RULES, State } from './types.js';
 import { covers, seenOf } from './version-vector.js';
 
-export const RULES = ['applied-once', 'causal-order', 'durable', 'strong-eventual-consistency'] as const;
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
 /** What the monitor has checked of one member. */
@@ -50,7 +49,7 @@ export const monitor =
         const isStart = state !== seen.state;
         if (isStart) measures.restarted(state.self);
         const lost = isStart ? started(look, seen, state) : undefined;
-        seen.durable = state.durable;
+        seen.durable = state.durableWrites;
         if (lost !== undefined) return lost;
         if (state.log.length === seen.length) return undefined;
         const byStamp =

@@ -1,16 +1,17 @@
 /** State and messages of the members. */
-import type {
-  Context,
-  Duration,
-  Instant,
-  Json,
-  ParamsOf,
-  Received,
-  Request,
+
+import {
+  type Context,
+  duration,
+  type Instant,
+  type Json,
+  type ParamsOf,
+  type Received,
+  type Request,
+  share,
 } from '../../../src/model/index.js';
+import type { GroupCommit, Synced } from '../../kit/group-commit.js';
 import type { Stamp } from '../crdt/lww-register.js';
-import type { measures } from './measures.js';
-import type { RULES } from './monitor.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 import type { VersionVector } from './version-vector.js';
@@ -57,7 +58,7 @@ export interface Held {
   readonly value: Json;
 }
 
-export interface State {
+export interface State extends GroupCommit {
   /** The member's index. */
   readonly self: number;
   /** `params.conflicts`, `params.object` and `params.delivery`, for the monitor, which sees only states. */
@@ -65,12 +66,8 @@ export interface State {
   readonly object: Params['object'];
   readonly delivery: Params['delivery'];
 
-  /** All operations applied here, in order, as on disk. The first `durable` ones are durable. */
+  /** All operations applied here, in order, as on disk. The first `durableWrites` ones are durable. */
   readonly log: Op[];
-  durable: number;
-  /** Length of the log when the current sync started, and the time of that; 0 if none is in progress. */
-  syncing: number;
-  syncingSince: Duration;
   /** The same operations by the member that accepted them. */
   readonly byOrigin: readonly Op[][];
   seen: VersionVector;
@@ -106,13 +103,21 @@ export type Message =
   /** Timers. */
   | { readonly kind: 'resend' }
   | { readonly kind: 'antiEntropy' }
-  /** The log up to that length is durable. */
-  | { readonly kind: 'synced'; readonly length: number };
+  | Synced;
 
 /** A message of that kind, with its sender. */
 export type Arrived<Kind extends Message['kind']> = Received<Extract<Message, { kind: Kind }>>;
 
 export type Params = ParamsOf<typeof params>;
+
+export const RULES = ['applied-once', 'causal-order', 'durable', 'strong-eventual-consistency'] as const;
+
+export const measures = {
+  'time-to-reach-most': duration('time-to-reach-most'),
+  'time-to-reach-all': duration('time-to-reach-all'),
+  'in-conflict': share('in-conflict'),
+  lost: share('lost'),
+};
 
 export interface MultiLeader {
   params: typeof params;
