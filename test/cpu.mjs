@@ -2,7 +2,7 @@
  * Runs `npm test` stage by stage, and prints its CPU time by stage, by folder and for the slowest files. Linux only.
  *
  *     npm run test:cpu                   everything; remove `dist` first to include a full build
- *     npm run test:cpu -- test/analysis/check     only these tests
+ *     npm run test:cpu -- test/analysis/check     only these tests, the slow ones too
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ const LOG = resolve('out/test-cpu.tsv');
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'));
 const all = scripts.test.replace('npm run -s check', scripts.check).split(' && ');
 const only = process.argv.slice(2).join(' ');
-const commands = only === '' ? all : [`${all.find((command) => command.startsWith('vitest'))} ${only}`];
+const commands = only === '' ? all : [`${scripts.only.split(' && ').at(-1)} ${only}`];
 
 mkdirSync('out', { recursive: true });
 writeFileSync(LOG, '');

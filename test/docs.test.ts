@@ -202,7 +202,9 @@ describe('the README', () => {
     const [first] = blocks.filter(({ language }) => language === 'sh');
     const commands = first!.text.split('\n').map((line) => line.replace(/\s*#.*/, ''));
     expect(commands).toEqual(['npm install && npm start', 'npm install && npm test', '']);
-    expect(readFileSync(join(ROOT, '.ci/run'), 'utf8')).toMatch(/^npm install && npm test$/m);
+    expect(readFileSync(join(ROOT, '.ci/run'), 'utf8')).toMatch(
+      /^npm install && npm test\nnpm run test:all$/m,
+    );
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
     // The first half of `npm start` is what `npm test` began with, and other tests use what it built.
     const [build, run] = scripts.start.split(' && ');

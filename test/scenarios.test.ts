@@ -1,66 +1,11 @@
-/**
- * Every scenario of the repository runs, comes out as its file says, and gives the same bytes when run again.
- *
- * A file that is meant to fail says `EXPECTED: invalid` in its comment; that is the gallery's negative control.
- * What a file sweeps over is run at the first and at the last point, where its expectations must hold too.
- */
-
+/** Every scenario of the repository is valid as a file, and one of each family runs. `scenarios.slow.test.ts` runs all. */
 import { readFileSync } from 'node:fs';
-import { isDeepStrictEqual } from 'node:util';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { builtinFamilies } from '../models/index.js';
-import { createExperiment } from '../src/experiment/experiment.js';
-import { runOne } from '../src/experiment/run-one.js';
-import { seedsOf } from '../src/experiment/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import { scenarioJsonSchema } from '../src/scenario/json-schema.js';
-import { validate } from './scenario/json-schema-validator.js';
 import { chartNames } from './support/charts.js';
-import { effort } from './support/effort.js';
-import { once } from './support/once.js';
-import {
-  FOLDER,
-  files,
-  load,
-  models,
-  pointOf,
-  type Settings,
-  scenarioOf,
-  textOf,
-} from './support/small-scenario.js';
-
-/** Enough to see that it works; the files' own numbers are for people. */
-const RUNS = effort(1, 2);
-/** Queues that change slowly take more to tell what these expect. */
-const MORE: Readonly<Record<string, number>> = {
-  'capacity/ad-serving.yaml': 2,
-  'queueing/hockey-stick.yaml': 4,
-  'queueing/priority.yaml': 2,
-  'queueing/variability.yaml': 2,
-};
-const rate = (group: string, perS: number): Settings => ({
-  [`clients.${group}.arrivals`]: `poisson(${perS}/s)`,
-});
-/** Outside of campaigns, these run with fewer operations still: a few thousand decide what they expect. */
-const FEWER: Readonly<Record<string, Settings>> = {
-  'capacity/ad-serving.yaml': { duration: '6s', warmUp: '1s' },
-  'caching/cold-restart.yaml': { duration: '17s' },
-  'caching/expire-together.yaml': { duration: '9s' },
-  'clocks/size.yaml': rate('app', 100),
-  'consensus/raft-membership-change.yaml': { ...rate('app', 60), ...rate('anybody', 30) },
-  'examples/distributions.yaml': { duration: '8s' },
-  'partitioning/celebrity-reads.yaml': { duration: '2s', warmUp: '1s' },
-  'partitioning/celebrity-writes.yaml': { duration: '2s', warmUp: '1s' },
-  'queueing/tail-at-scale.yaml': { duration: '3s', 'clients.users.until': '1s' },
-  'replication/quorum-price.yaml': { duration: '8s', 'clients.app.until': '6s' },
-  'replication/quorum-visibility.yaml': { duration: '8s', 'clients.app.until': '6s' },
-  'services/frontend.yaml': rate('visitors', 80),
-  'services/lost-leader.yaml': rate('shoppers', 80),
-};
-/** Models that share a message or a record of a disk throw, and the queue must make no difference. */
-const STRICT = { queue: 'heap', freeze: true } as const;
-
-const schema = JSON.parse(readFileSync(new URL('foretell.schema.json', FOLDER), 'utf8'));
+import { FOLDER, files, models, pointOf, scenarioOf, textOf } from './support/small-scenario.js';
 
 test('there are scenarios, and some are meant to fail', () => {
   expect(files.length).toBeGreaterThan(20);
@@ -68,55 +13,34 @@ test('there are scenarios, and some are meant to fail', () => {
 });
 
 test('the JSON Schema beside them is the one that the command prints', () => {
-  expect(schema).toEqual(
+  expect(JSON.parse(readFileSync(new URL('foretell.schema.json', FOLDER), 'utf8'))).toEqual(
     JSON.parse(JSON.stringify(scenarioJsonSchema(builtinFamilies, { charts: chartNames }))),
   );
 });
 
-describe.each(files)('%s', (file) => {
+test.each(files)('%s parses, opens with its question and names the schema', (file) => {
   const text = textOf(file);
-  const few = MORE[file] ?? RUNS;
-  const full = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
-  const fewer = effort(FEWER[file], {});
-  const parsed = load(file, fewer);
+  const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: chartNames });
+  expect(parsed).toMatchObject({ ok: true, scenario: { question: expect.stringMatching(/\?$/) } });
+  expect(text).toMatch(/^# yaml-language-server: \$schema=\.\.\/foretell\.schema\.json\n#/);
+});
 
-  test('opens with its question and names the schema', () => {
-    expect(full).toMatchObject({ ok: true });
-    if (full.ok) expect(full.scenario.question).toMatch(/\?$/);
-    expect(text).toMatch(/^# yaml-language-server: \$schema=\.\.\/foretell\.schema\.json\n#/);
-  });
+/** A short scenario for each family. One that is not listed runs the first scenario in the folder of its name. */
+const SHORT: Readonly<Record<string, string>> = {
+  consensus: 'consensus/raft-hunt.yaml',
+  replication: 'replication/chain-hunt.yaml',
+  partitioning: 'partitioning/sharded-hunt.yaml',
+  services: 'services/orders.yaml',
+  transactions: 'transactions/saga-hunt.yaml',
+  messaging: 'messaging/outbox-hunt.yaml',
+  queueing: 'queueing/call-centre.yaml',
+  examples: 'examples/frontend.yaml',
+};
 
-  const asWritten = once(() => {
-    if (!parsed.ok) throw new Error(`${file} has problems`);
-    const { scenario } = parsed;
-    const runs = Math.min(few, scenario.runs);
-    const seeds = seedsOf(scenario.seed, runs);
-    const experiment = createExperiment(scenario, models, { seeds, version: 'test', file });
-    for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
-    // Runs the one to show again with the other queue, and throws if that is another run.
-    return experiment.conclude().result;
-  });
-
-  test('comes out as it says, and the same when run again', () => {
-    const expected = /EXPECTED: invalid/.test(text) ? 'invalid' : 'valid';
-    const result = asWritten();
-    expect({ verdict: result.verdict, reasons: expected === 'valid' ? result.reasons : [] }).toEqual({
-      verdict: expected,
-      reasons: [],
-    });
-    // What `--json` would print is as the schema says.
-    expect(validate(schema, JSON.parse(JSON.stringify(result)), schema.$defs.result)).toEqual([]);
-  });
-
-  const swept = full.ok ? full.sweep : [];
-  const ends: Settings[] = [0, -1].map((at) =>
-    Object.fromEntries(swept.map(({ path, values }) => [path, values.at(at)!])),
-  );
-  test.each(swept.length === 0 ? [] : ends)('is as it expects at an end of its sweep: %j', (settings) => {
-    const at = { ...fewer, ...settings };
-    const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
-    const { verdict, reasons } =
-      isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
-    expect({ verdict, reasons }).toEqual({ verdict: 'valid', reasons: [] });
-  });
+test.each(builtinFamilies)('a scenario of the family $name passes', ({ name, models: own }) => {
+  const file =
+    SHORT[name] ??
+    files.find((each) => each.startsWith(`${name}/`) && !/EXPECTED: invalid/.test(textOf(each)))!;
+  expect(scenarioOf(file, {}).nodes.some(({ model }) => own.some((each) => each.name === model))).toBe(true);
+  expect(pointOf(file, {}, { runs: 1 })).toMatchObject({ verdict: 'valid', reasons: [] });
 });

@@ -1,9 +1,8 @@
 /** Habits that hold the house, checked on its text: determinism, size, openings, no machine in the repository. */
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { filesIn, ROOT } from './support/repository.js';
 
-const ROOT = new URL('..', import.meta.url).pathname;
 const MAX_LINES = 400;
 
 interface Source {
@@ -102,20 +101,9 @@ const HABITS: readonly Habit[] = [
   },
 ];
 
-const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-  cwd: ROOT,
-  encoding: 'utf8',
-})
-  .split('\n')
-  .filter((path) => path !== '' && !/\.(png|ttf|svg)$/.test(path));
-
-const sources = files.flatMap((path): Source[] => {
-  try {
-    return [{ path, text: readFileSync(`${ROOT}/${path}`, 'utf8') }];
-  } catch {
-    return []; // deleted, but not yet from the index
-  }
-});
+const sources = filesIn()
+  .filter((path) => !/\.(png|ttf|svg)$/.test(path))
+  .map((path): Source => ({ path, text: readFileSync(`${ROOT}/${path}`, 'utf8') }));
 
 test('there are files to look at', () => {
   expect(sources.filter(({ path }) => isPure(path)).length).toBeGreaterThan(50);

@@ -17,3 +17,4 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends chromium-browser || sudo snap install chromium
       - run: npm install && npm test
+      - run: npm run test:all

@@ -12,8 +12,8 @@
  */
 
 import type { Model } from '../../src/model/index.js';
-import { quorumSystem } from './api.js';
 import { startSync } from '../kit/group-commit.js';
+import { quorumSystem } from './api.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents } from './leaderless/contents.js';
 import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';

@@ -9,15 +9,15 @@ export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, NANOSECOND, SECOND } from '../kernel/time.js';
-export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
-export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
-export { defineChannel, defineFaultEffect, defineMeta, defineTrait, enqueues } from './extensions.js';
-export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 export { leastConnections, peakEwma } from './balancing/least.js';
 export { type Candidate, isBusier, type Picker } from './balancing/picker.js';
 export { powerOfChoices } from './balancing/random.js';
 export { NO_SERVER, Ranking } from './balancing/ranking.js';
 export { roundRobin, smoothWeighted } from './balancing/round-robin.js';
+export type { Context, Disk, ParamsOf, SettingsOf, StepsByOperation } from './context.js';
+export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
+export { defineChannel, defineFaultEffect, defineMeta, defineTrait, enqueues } from './extensions.js';
+export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
   Ask,
   CallResult,

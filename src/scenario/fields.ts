@@ -29,8 +29,7 @@ import { MOST_NODES } from '../language/selectors/selector.js';
 import { oneOf } from '../language/suggest.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { policyFields } from '../sim/calls/policy.js';
-import type { AnyFault } from '../sim/faults/index.js';
-import { FAULTS } from '../sim/faults/index.js';
+import { faultsWith } from '../sim/faults/index.js';
 import { parseTransaction, TRANSACTIONS } from '../sim/workload/transaction-kinds/index.js';
 import { parseScript } from '../sim/workload/transaction-kinds/script.js';
 import { parseFaultCount } from './expression/fault-count.js';
@@ -182,10 +181,8 @@ export const transactionField = expression(
 export const weightField = quantity('ratio', 'Share of the operations; all of them sum to 100%.');
 
 /** Faults that hunts draw only if the file lists them. */
-const namedOnly = ({ fault = [] }: Outside['words']): readonly string[] =>
-  [...FAULTS, ...(fault as readonly AnyFault[])].flatMap(({ name, isDrawnByDefault }) =>
-    isDrawnByDefault === false ? name : [],
-  );
+const namedOnly = ({ fault }: Outside['words']): readonly string[] =>
+  faultsWith(fault).flatMap(({ name, isDrawnByDefault }) => (isDrawnByDefault === false ? name : []));
 
 const huntFields = ({ words }: Outside) => ({
   faults: expression(
@@ -196,7 +193,7 @@ const huntFields = ({ words }: Outside) => ({
   ).optional(),
   kinds: list(
     choice(
-      [...FAULTS, ...(words.fault ?? [])].map(({ name }) => name),
+      faultsWith(words.fault).map(({ name }) => name),
       'A kind of fault.',
     ),
     `Kinds of faults that are drawn; if left out, all but ${oneOf(namedOnly(words))}.`,

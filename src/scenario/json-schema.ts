@@ -22,7 +22,7 @@ import { NOTHING_OUTSIDE, type OwnWords, type WordKind } from '../language/outsi
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
-import { type AnyFault, FAULTS } from '../sim/faults/index.js';
+import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { datasetsOf, wordsOf } from './family.js';
@@ -47,7 +47,7 @@ export function scenarioJsonSchema(
   const outside = { ...NOTHING_OUTSIDE, words: wordsOf(families) };
   const fields = allFields(outside);
   const all = families.flatMap(({ models }) => models);
-  const faults = [...FAULTS, ...(outside.words.fault as readonly AnyFault[])];
+  const faults = faultsWith(outside.words.fault);
   const charts: Schema = options.charts === undefined ? {} : { enum: options.charts };
   const sections: Schema = {
     plugins: {

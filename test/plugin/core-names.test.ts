@@ -1,9 +1,9 @@
 /** The code of the core names no model, step, fault, expectation or chart of a family. */
-import { readdirSync, readFileSync } from 'node:fs';
+
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
-
-const ROOT = new URL('../../', import.meta.url);
+import { filesIn, ROOT } from '../support/repository.js';
 
 const NAMES = builtinFamilies.flatMap(({ models, words, charts, sweepCharts }) =>
   [...models.filter(({ name }) => name.includes('/')), ...words, ...charts, ...sweepCharts].map(
@@ -29,12 +29,10 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
 const namesIn = (code: string) => NAMES.filter((name) => code.includes(`'${name}'`));
 
 test('no string in src or reports is the name of a part of a family', () => {
-  const files = ['src', 'reports'].flatMap((folder) =>
-    readdirSync(new URL(folder, ROOT), { recursive: true }).map((path) => `${folder}/${path}`),
-  );
+  const files = ['src', 'reports'].flatMap((folder) => filesIn(folder));
   const found = files
     .filter((path) => path.endsWith('.ts') && !(path in OTHER_MEANINGS))
-    .flatMap((path) => namesIn(readFileSync(new URL(path, ROOT), 'utf8')).map((name) => `${path}: ${name}`));
+    .flatMap((path) => namesIn(readFileSync(`${ROOT}/${path}`, 'utf8')).map((name) => `${path}: ${name}`));
   expect(found).toEqual([]);
   expect(namesIn("if (kind === 'every-saga-ends' || model === 'messaging/queue')")).toHaveLength(2);
 });

@@ -83,7 +83,13 @@ export async function runHunt(
   const first = asked.seed ?? scenario.seed;
   const count = asked.seeds ?? (asked.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
   const seeds = shardOf(first, count, shard?.index, shard?.of);
-  const parts = [asked.settings, cases.hunting, required, runner.options.shuffleTies ?? false];
+  // The definitions of faults are code, which the version and the sources identify.
+  const parts = [
+    asked.settings,
+    { ...cases.hunting, ownFaults: [] },
+    required,
+    runner.options.shuffleTies ?? false,
+  ];
   const { kept, save } = checkpointsOf([source.sources(), ...parts, first, all, shard]);
   if (kept)
     search.restore(kept, (seed) => runCase(drawScenario(cases, models, seed), models, runner.options));

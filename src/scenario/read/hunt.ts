@@ -16,7 +16,7 @@ import { isNull, join, readFields, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
 import type { AnyFault, Fault } from '../../sim/faults/index.js';
-import { FAULTS } from '../../sim/faults/index.js';
+import { faultsWith } from '../../sim/faults/index.js';
 import { wordsOf } from '../family.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Hunting, Scenario } from '../scenario.js';
@@ -28,7 +28,7 @@ const nameOf = ({ name }: AnyFault): string => name;
 /** The default settings of a hunt. */
 export const huntingOf = ({ nodes, families }: Pick<Scenario, 'nodes' | 'families'>): Hunting => ({
   faults: { min: 0, max: 12 },
-  kinds: [...FAULTS, ...faultsOf(families)]
+  kinds: faultsWith(faultsOf(families))
     .filter(({ isDrawnByDefault = true }) => isDrawnByDefault)
     .map(nameOf),
   ownFaults: faultsOf(families),
@@ -69,7 +69,7 @@ export function readHunt(
   const { faults, kinds, network, workload, progress } = section.values;
   const read: Reading = { ...around, context, at: (key) => section.node(key as 'faults') };
   const vary = readVary(context, section.node('vary'), check, around.textAt);
-  const allKinds = [...FAULTS, ...byDefault.ownFaults].map(nameOf);
+  const allKinds = faultsWith(byDefault.ownFaults).map(nameOf);
   checkVariants(read, vary);
   if (progress !== undefined) checkProgress(read, progress);
   return {
@@ -164,7 +164,7 @@ function readSometimes(read: Reading, texts: readonly string[]): readonly string
 /** Checks that the group's model declares the condition, optionally followed by `during KIND`. */
 function checkCondition(read: Reading, name: string, text: string, item: number): void {
   const declared = declaredBy(read, name);
-  const kinds = [...FAULTS, ...faultsOf(read.scenario.families)].map(nameOf);
+  const kinds = faultsWith(faultsOf(read.scenario.families)).map(nameOf);
   // It may be declared with other parameter values.
   if (declared.includes(text) || read.check === undefined) return;
   const [, condition = text, kind] = /^(.*) during (\S+)$/.exec(text) ?? [];

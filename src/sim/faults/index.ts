@@ -6,7 +6,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
-import { type Own, wordOf } from '../../language/word.js';
+import { type Own, type Word, wordOf } from '../../language/word.js';
 import type { World } from '../world/world.js';
 import type { Active, When } from './action.js';
 import type { Administrator } from './administrator.js';
@@ -63,6 +63,20 @@ export const FAULTS: readonly AnyFault[] = BUILT_IN;
 /** A cluster with the kinds of faults to draw for it. */
 export interface HuntedCluster extends Cluster {
   readonly kinds: readonly AnyFault[];
+}
+
+/**
+ * The faults of the core and of families, in the order in which hunts choose from them. Those that are generated only on
+ * request follow `fail`, which is one of them.
+ */
+export function faultsWith(words: readonly Word[] = []): readonly AnyFault[] {
+  const others = words as readonly AnyFault[];
+  if (others.length === 0) return FAULTS;
+  const onRequest = others.filter(({ isDrawnByDefault }) => isDrawnByDefault === false);
+  return [
+    ...FAULTS.toSpliced(FAULTS.indexOf(fail) + 1, 0, ...onRequest),
+    ...others.filter((each) => !onRequest.includes(each)),
+  ];
 }
 
 export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;

@@ -1,4 +1,5 @@
 /** Reads the section `faults`: a key names the kind of each entry, and repeated faults are expanded. */
+
 import type { Node } from '../../language/document.js';
 import { quantity } from '../../language/field.js';
 import type { ParseContext } from '../../language/section.js';
@@ -9,7 +10,7 @@ import { withWord } from '../../language/word.js';
 import { checkSelector, type Groups } from '../declared-groups.js';
 import { printNodes } from './fault.js';
 import type { Fault, FaultAction } from './index.js';
-import { type AnyFault, FAULTS, faultText } from './index.js';
+import { type AnyFault, FAULTS, faultsWith, faultText } from './index.js';
 
 /** Maximum number of faults in a plan, repetitions included. */
 const MOST_FAULTS = 10_000;
@@ -22,7 +23,7 @@ export function readFaults(
   groups: Groups,
   duration: number | undefined,
 ): readonly Fault[] {
-  const words = [...FAULTS, ...((context.words.fault ?? []) as readonly AnyFault[])];
+  const words = faultsWith(context.words.fault);
   const faults: Fault[] = [];
   for (const [index, item] of itemsOf(context, node, 'faults', EXAMPLE).entries()) {
     const path = join('faults', index);

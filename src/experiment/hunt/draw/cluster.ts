@@ -7,7 +7,8 @@ import { claimOf } from '../../../scenario/expectations/index.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import type { Target } from '../../../sim/faults/drawing/cluster.js';
 import { overBy } from '../../../sim/faults/drawing/times.js';
-import { FAULTS, type HuntedCluster } from '../../../sim/faults/index.js';
+import type { HuntedCluster } from '../../../sim/faults/index.js';
+import { faultsWith } from '../../../sim/faults/index.js';
 import type { Models } from '../../simulate.js';
 import { isSystem } from '../asks.js';
 import type { Habit } from '../habits.js';
@@ -65,7 +66,7 @@ export function clusterOf(
     clients: clients.length,
     never: new Set(nevers.flatMap((never) => [...never])),
     inOrder: [network, ...network.links].every(({ order }) => order === 'fifo'),
-    kinds: [...FAULTS, ...hunting.ownFaults].filter(({ name }) => hunting.kinds.includes(name)),
+    kinds: faultsWith(hunting.ownFaults).filter(({ name }) => hunting.kinds.includes(name)),
   };
 }
 
