@@ -62,7 +62,7 @@ const PICTURES = [
   ],
   ['sweep', 'caching/policies', [], { 'hit-ratio': 'eviction-policies' }],
   ['sweep', 'capacity/scalability', [], { scalability: 'scalability' }],
-  ['run', 'capacity/ad-serving', [], { 'latency-budget': 'ad-serving' }],
+  ['run', 'capacity/ad-serving', [], { 'critical-path': 'ad-serving' }],
   ['run', 'capacity/above-the-limit', [], { 'stations-over-time': 'above-the-limit' }],
   ['limit', 'services/orders', [], { limit: 'order-service-limit' }],
   ['run', 'services/slow-dependency', [], { 'system-graph': 'slow-dependency' }],

@@ -14,7 +14,6 @@ import { heatMap } from './heat-map.js';
 import { hitRatio } from './hit-ratio.js';
 import { huntCoverage } from './hunt-coverage.js';
 import { latencyAgainstLoad } from './latency-against-load.js';
-import { latencyBudget } from './latency-budget.js';
 import { latencyByVariant } from './latency-by-variant.js';
 import { latencyDistribution } from './latency-distribution.js';
 import { latencyOverTime } from './latency-over-time.js';
@@ -48,7 +47,6 @@ export const charts: readonly Chart[] = [
   latencyPercentiles,
   latencyDistribution,
   stationsOverTime,
-  latencyBudget,
   leadership,
   measures,
 ];

@@ -10,8 +10,8 @@
 #     auction     the second slowest of ten bidders with a median of 8 ms: 17.5 ms
 #     network     five times 0.3 ms
 #
-# The means add up to 32 ms. Percentiles do not add up, so they need a simulation. Waiting for all ten bidders would
-# exceed the budget:
+# The means add up to 32 ms. Percentiles do not add up, so they need a simulation. The critical path in the report
+# shows each hop's share of the latency. Waiting for all ten bidders would exceed the budget:
 #
 #     foretell run scenarios/capacity/ad-serving.yaml
 #     foretell run scenarios/capacity/ad-serving.yaml --set nodes.auction.params.need=0
@@ -33,4 +33,4 @@ clients:
 expect:
   - p99(users) < 60ms
   - availability(users) > 99.5%
-report: [ latency-budget, latency-percentiles, latency-distribution, stations-over-time ]
+report: [ latency-percentiles, latency-distribution, stations-over-time ]

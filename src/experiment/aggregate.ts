@@ -14,7 +14,6 @@ import { invariant } from '../kernel/invariant.js';
 import type { Expectation } from '../scenario/expectations/index.js';
 import { isFigure } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { budgetOf, limitsOf } from './aggregate/budget.js';
 import { type CacheRun, cacheOverTime, cacheRun } from './aggregate/caches.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
@@ -163,8 +162,6 @@ export function createAggregate(
         cacheOverTime: cache(),
         measures: measured(),
         theories: theory.theories,
-        latencyBudget: budgetOf(scenario, merged),
-        budgetLimits: limitsOf(scenario),
       };
     },
     runToShow() {

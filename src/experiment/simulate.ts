@@ -74,9 +74,6 @@ export interface Watcher {
   ended(of: string, latency: Duration, endedAt: Instant): void;
 }
 
-/** Times of the steps of services, by node group and by step. */
-type StepTimes = ReadonlyMap<string, StationMetrics['steps']>;
-
 export interface Simulated {
   readonly record: RunRecord;
   readonly trace: Trace | undefined;
@@ -90,9 +87,8 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const stations = createStationRecorders(scenario.duration);
   const watch =
     scenario.clients.length === 0 ? watched(stations.watch, options.watcher, () => world) : stations.watch;
-  const steps: StepTimes = new Map(scenario.nodes.map(({ name }) => [name, new Map()]));
   const needs = needsOf(scenario);
-  const world: World = buildWorld(scenario, models, options, { trace, watch, steps, needs });
+  const world: World = buildWorld(scenario, models, options, { trace, watch, needs });
   const positions = { next: 0 };
   let sessions = 0;
   const keyspaces = keyspacesOf(scenario.clients);
@@ -150,10 +146,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       orders: [...world.orders.values()],
       contents,
       flows: deliveries?.record(faults.records(kernel.now)),
-      stations:
-        metrics.length === 0
-          ? []
-          : withMoments(withSteps(withBusiest(metrics, audits), steps), scenario, models),
+      stations: metrics.length === 0 ? [] : withMoments(withBusiest(metrics, audits), scenario, models),
       audits,
     },
     trace,
@@ -213,14 +206,6 @@ function withBusiest(
     };
   });
 }
-
-/** Adds the times of each group's steps to its first station. */
-const withSteps = (stations: readonly StationMetrics[], steps: StepTimes): readonly StationMetrics[] =>
-  stations.map((station, i) =>
-    stations.findIndex(({ group }) => group === station.group) === i
-      ? { ...station, steps: steps.get(station.group)! }
-      : station,
-  );
 
 /** Inconsistent counters of a station are a bug in Foretell, and fail the run. */
 function audited(world: World, audits: readonly StationAudit[]): readonly ViolationRecord[] {
@@ -300,11 +285,10 @@ function buildWorld(
   observers: {
     readonly trace: Trace | undefined;
     readonly watch: WatchFor;
-    readonly steps: StepTimes;
     readonly needs: Needs;
   },
 ): World {
-  const { trace, watch, steps, needs } = observers;
+  const { trace, watch, needs } = observers;
   const queue: EventQueue = options.queue === 'heap' ? createReferenceQueue() : createFastQueue();
   const world: World = new World({
     seed: options.seed,
@@ -329,11 +313,7 @@ function buildWorld(
       name: group.name,
       count: group.count,
       model,
-      params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers, {
-        times: steps.get(group.name)!,
-        from: scenario.warmUp,
-        until: scenario.duration,
-      }),
+      params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
       conditions: conditionsOf(model, group.params, group.count),
       calls: group.calls,
       clock: group.clock,

@@ -66,8 +66,6 @@ export interface StationMetrics {
   readonly all: Visits;
   /** By class, if jobs have one. */
   readonly classes: Map<string, Visits>;
-  /** Times of the steps of a service, by name. Only for its first resource, which a request holds meanwhile. */
-  readonly steps: Map<string, Histogram>;
   readonly areas: Areas;
   /** Customers times ns at the busiest node of each run, which is the one with the most customers. */
   busiest: number;
@@ -134,7 +132,6 @@ export function emptyStation(
     noRoom: 0,
     all: createVisits(),
     classes: new Map(),
-    steps: new Map(),
     areas: { waiting: 0, busy: 0, present: 0 },
     busiest: 0,
     busiestBusy: 0,
@@ -173,7 +170,6 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
     target.classes.set(name, known);
     mergeVisits(known, visits);
   }
-  for (const [name, times] of source.steps) mergeHistogram(stepOf(target.steps, name), times);
   addAreas(target.areas, source.areas);
   source.windows.forEach((from, i) => {
     const to = windowAt(target, i);
@@ -182,13 +178,6 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
     to.waitSum += from.waitSum;
     to.sojournSum += from.sojournSum;
   });
-}
-
-/** The times of the step with that name. */
-export function stepOf(steps: StationMetrics['steps'], name: string): Histogram {
-  const times = steps.get(name) ?? createHistogram();
-  steps.set(name, times);
-  return times;
 }
 
 /** Times without customers. */

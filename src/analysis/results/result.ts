@@ -194,19 +194,6 @@ export interface ReportData {
     readonly limit?: string;
     readonly source: string;
   }[];
-  /** Latency budget: time at each hop, in order; empty if unknown. */
-  readonly latencyBudget: readonly {
-    readonly client: string;
-    /** Node group, a step of its service such as `front: call shards`, or `network and the rest`. */
-    readonly hop: string;
-    readonly part: 'wait' | 'service' | 'calls' | 'rest';
-    /** Mean per operation; the hops of a client add up to its mean latency. */
-    readonly mean_ms: number;
-    /** 99th percentile of the hop alone; percentiles do not add up. `null` if there are too few operations. */
-    readonly p99_ms: number | null;
-  }[];
-  /** The strictest bound such as `p99(app) < 60ms` for each client group, drawn with its latency budget. */
-  readonly budgetLimits?: readonly { readonly client: string; readonly limit_ms: number }[];
   /** Latency by quantile of all runs, with confidence intervals. */
   readonly latencyPercentiles: readonly {
     readonly client: string;

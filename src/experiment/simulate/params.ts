@@ -4,12 +4,9 @@
  * The parser has checked the settings, so any mismatch here is a bug in Foretell.
  */
 
-import { recordValue } from '../../analysis/metrics/histogram.js';
-import { type StationMetrics, stepOf } from '../../analysis/metrics/station.js';
 import { copyOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Instant } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { NodeId } from '../../model/message.js';
 import type { Draw, DrawByOperation, ParamSpec, Route } from '../../model/params.js';
@@ -22,20 +19,12 @@ import type { World } from '../../sim/world/world.js';
 /** Creates a parameter for one node; `purpose` names its random streams. */
 type Bind = (purpose: string) => unknown;
 
-/** Where the times of a service's steps are recorded, if they begin in this window. */
-export interface StepRecorder {
-  readonly times: StationMetrics['steps'];
-  readonly from: Instant;
-  readonly until: Instant;
-}
-
 /** The parameters for each node of the group. `numbers` contains the nodes of each group. */
 export function compileParams(
   world: World,
   group: NodeGroup,
   specs: Readonly<Record<string, ParamSpec>>,
   numbers: ReadonlyMap<string, readonly NodeId[]>,
-  steps: StepRecorder = { times: new Map(), from: 0, until: 0 },
 ): (id: NodeId, name: string) => unknown {
   const shared: Record<string, unknown> = copyOf(group.params);
   const drawn: { readonly name: string; readonly bind: Bind }[] = [];
@@ -44,7 +33,7 @@ export function compileParams(
     const kind = specs[name]?.kind;
     if (kind === 'delay') drawn.push({ name, bind: bindDelay(world, setting) });
     else if (kind === 'delays') drawn.push({ name, bind: bindDelays(world, setting) });
-    else if (kind === 'steps') drawn.push({ name, bind: bindOperations(world, setting, numbers, steps) });
+    else if (kind === 'steps') drawn.push({ name, bind: bindOperations(world, setting, numbers) });
     else if (typeof setting === 'object') shared[name] = sharedValue(kind, setting, numbers);
   }
   if (drawn.length === 0) return () => shared;
@@ -99,7 +88,6 @@ function bindOperations(
   world: World,
   setting: ParamSetting,
   numbers: ReadonlyMap<string, readonly NodeId[]>,
-  steps: StepRecorder,
 ): Bind {
   invariant(typeof setting === 'object' && 'steps' in setting, 'steps are set by operation');
   const compiled = new Map<Distribution, DrawFactory>();
@@ -120,13 +108,6 @@ function bindOperations(
       },
       members: (group) => numbers.get(group)!,
       exit,
-      now: () => world.kernel.now,
-      timeOf(step) {
-        const times = stepOf(steps.times, step);
-        return (began) => {
-          if (began >= steps.from && began < steps.until) recordValue(times, world.kernel.now - began);
-        };
-      },
     });
 }
 

@@ -1,7 +1,8 @@
 /** Runs the points of a sweep concurrently, and aggregates each of them. */
 import { formatCount } from '../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../analysis/results/sweep.js';
-import { limitsOf } from '../aggregate/budget.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { ROW_QUANTILES } from '../aggregate/figures.js';
 import { warmedUp } from '../pilots.js';
 import type { Point } from '../run-one.js';
@@ -97,5 +98,22 @@ async function resultOf(
   return sweepResult({
     ...{ scenario: title, question, version, file, rerun, seeds, closed, parameters, points },
     ...(limits.length > 0 && { limits }),
+  });
+}
+
+/** The strictest bound on each client group's p99 latency. */
+export function limitsOf({ clients, expect }: Scenario): NonNullable<SweepResult['limits']> {
+  return clients.flatMap(({ name }) => {
+    const limits = expect.flatMap((each) =>
+      each.kind === 'bound' &&
+      each.of === name &&
+      each.operation === undefined &&
+      each.metric.kind === 'quantile' &&
+      each.metric.quantile === 0.99 &&
+      each.comparison.startsWith('<')
+        ? [each.bound / MILLISECOND]
+        : [],
+    );
+    return limits.length === 0 ? [] : [{ client: name, limit_ms: Math.min(...limits) }];
   });
 }

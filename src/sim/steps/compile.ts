@@ -1,14 +1,12 @@
 /** Compiles steps into what one node runs for each operation. */
 
-import type { Instant } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { CallResult, NodeId, Request } from '../../model/message.js';
 import type { Caller, Draw, StepsByOperation } from '../../model/params.js';
 import type { Process } from '../../model/process.js';
 import { answerOf, newExecution } from './execution.js';
-import { groupsAsked } from './parts.js';
 import type { Execution, OnNode, RunStep, Step } from './step.js';
-import { insideOf, wordOf } from './words.js';
+import { wordOf } from './words.js';
 
 /** What steps need from their node. */
 export interface StepsPort {
@@ -17,9 +15,6 @@ export interface StepsPort {
   readonly uniform: (purpose: string) => () => number;
   readonly members: (group: string) => readonly NodeId[];
   readonly exit: OnNode['exit'];
-  readonly now: () => Instant;
-  /** Returns what records how long a step took, given when it began. */
-  readonly timeOf: (step: string) => (began: Instant) => void;
 }
 
 export interface OperationSteps {
@@ -67,51 +62,31 @@ function inOrder(
   const all = steps.map((step) => {
     const { compile, testsResult = false } = wordOf(step);
     const go = compile(step, onNode(step, operation, port, seen));
-    return { testsResult, go, record: isTimed(step) ? port.timeOf(titleOf(step)) : undefined };
+    return { testsResult, go };
   });
-  return (execution) => runInOrder(all, port.now, execution);
+  return (execution) => runInOrder(all, execution);
 }
 
 interface CompiledStep {
   readonly testsResult: boolean;
   readonly go: RunStep;
-  readonly record: ((began: Instant) => void) | undefined;
 }
 
-function* runInOrder(steps: readonly CompiledStep[], now: () => Instant, execution: Execution): Process {
+function* runInOrder(steps: readonly CompiledStep[], execution: Execution): Process {
   for (let i = 0; i < steps.length; i++) {
-    const { testsResult, go, record } = steps[i]!;
+    const { testsResult, go } = steps[i]!;
     if (execution.open && !testsResult) execution.answer = execution.last;
     else if (execution.answer === undefined && execution.ctx.timeLeft(execution.request) === 0)
       execution.answer = LATE;
     if (execution.answer !== undefined) return;
-    const began = now();
     yield* go(execution);
-    record?.(began);
   }
-}
-
-/** Whether the step takes time as a whole: not if its nested steps do, one after the other. */
-function isTimed(step: Step): boolean {
-  const { how, ways } = insideOf(step);
-  return ways.length === 0 || how === 'at once';
-}
-
-/** The titles of steps that call others begin with it. */
-export const CALL = 'call ';
-
-/** `compute`, `call payments`; `call stock, prices` for concurrent calls. */
-function titleOf(step: Step): string {
-  const groups = groupsAsked([step]);
-  return groups.length === 0 ? step.kind : `${CALL}${groups.join(', ')}`;
 }
 
 function onNode({ kind }: Step, operation: string, port: StepsPort, seen: Map<string, number>): OnNode {
   const nth = (seen.get(kind) ?? 0) + 1;
   seen.set(kind, nth);
   const name = `${operation}/${kind}/${nth}`;
-  // Times of concurrent branches overlap, so only the step that contains them is timed.
-  const inBranch: StepsPort = { ...port, timeOf: () => () => {} };
   return {
     name,
     draw: (distribution) => port.draw(distribution, name),
@@ -123,9 +98,7 @@ function onNode({ kind }: Step, operation: string, port: StepsPort, seen: Map<st
       inner.flatMap((step) => {
         const { branches } = wordOf(step);
         return (
-          branches?.(step, onNode(step, operation, inBranch, seen)) ?? [
-            inOrder([step], operation, inBranch, seen),
-          ]
+          branches?.(step, onNode(step, operation, port, seen)) ?? [inOrder([step], operation, port, seen)]
         );
       }),
   };

@@ -4,7 +4,7 @@ import type { Step } from './step.js';
 import { isInOrder, wordOf } from './words.js';
 
 export { checkSteps } from './check.js';
-export { CALL, compileSteps, type OperationSteps, OTHER } from './compile.js';
+export { compileSteps, type OperationSteps, OTHER } from './compile.js';
 export { readSteps } from './read.js';
 export type { Step } from './step.js';
 export { STEPS } from './words.js';

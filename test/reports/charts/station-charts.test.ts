@@ -1,19 +1,18 @@
-/** Charts of runs with stations: queues over time, distribution with theory, latency budget. */
+/** Charts of runs with stations: queues over time, distribution with theory. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { latencyBudget } from '../../../reports/charts/latency-budget.js';
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
 import { stationsOverTime } from '../../../reports/charts/stations-over-time.js';
 import { createRenderer, type Renderer } from '../../../reports/pages/render.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
-import { budgetRun, idleStations, manyStations, stationRun } from '../pages/fixture-stations.js';
+import { fastRun, idleStations, manyStations, stationRun } from '../pages/fixture-stations.js';
 import { healthyRun } from '../pages/fixtures.js';
 import { subtitleOf, texts, titleOf, vegaLite } from './contract.js';
 
-const drawn = [latencyDistribution, latencyPercentiles, stationsOverTime, latencyBudget];
+const drawn = [latencyDistribution, latencyPercentiles, stationsOverTime];
 const fixtures: readonly (readonly [string, ReportData])[] = [
   ['one station', stationRun()],
-  ['a budget', budgetRun()],
+  ['a fast station without theory', fastRun()],
   ['sixty stations with long names', manyStations()],
   ['a station at rest', idleStations()],
 ];
@@ -133,37 +132,5 @@ describe('stations over time', () => {
       '"time_s":12.5,"value":null',
     );
     expect(JSON.stringify(stationsOverTime.spec(run))).not.toContain('"value":null');
-  });
-});
-
-describe('latency budget', () => {
-  test('says where most of the time goes, and whether the whole is within its limit', () => {
-    const title = (data: ReportData) => titleOf(latencyBudget.spec(data));
-    expect(title(budgetRun())).toMatch(
-      /^An operation of app takes 22\.5 ms on average, 44 % of it in ranking; its p99 is 4\d\.?\d? ms, within the limit of 60 ms$/,
-    );
-    expect(title(stationRun())).toContain('beyond the limit of 60 ms');
-    const { budgetLimits: _, ...unlimited } = budgetRun();
-    expect(title(unlimited)).not.toContain('limit');
-  });
-
-  test('the parts of the waterfall follow each other and end at the mean', () => {
-    const spec = latencyBudget.spec(budgetRun()) as {
-      hconcat: { layer: { data: { values: { from: number; to: number }[] } }[] }[];
-    };
-    const [, bars, whole] = spec.hconcat[0]!.layer.map(({ data }) => data.values);
-    for (let i = 1; i < bars!.length; i++) expect(bars![i]!.from).toBe(bars![i - 1]!.to);
-    expect(whole).toEqual([expect.objectContaining({ from: 0, to: bars!.at(-1)!.to })]);
-    expect(bars!.at(-1)!.to).toBeCloseTo(22.5, 9);
-  });
-
-  test('a percentile that cannot be told is too few; of the rest none is expected', () => {
-    const few = budgetRun().latencyBudget.map((row) =>
-      row.hop === 'auction' ? { ...row, p99_ms: null } : row,
-    );
-    const count = (data: ReportData) =>
-      texts(latencyBudget.spec(data)).filter((text) => text === 'too few').length;
-    expect(count(budgetRun())).toBe(0);
-    expect(count({ ...budgetRun(), latencyBudget: few })).toBeGreaterThan(0);
   });
 });

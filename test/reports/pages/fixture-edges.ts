@@ -3,7 +3,7 @@
 import type { OperationRow, ReportData } from '../../../src/analysis/results/result.js';
 import { coldCache } from './fixture-cache.js';
 import { FAULTS, NODES, round } from './fixture-parts.js';
-import { BUDGET, stationWindows } from './fixture-station-parts.js';
+import { stationWindows } from './fixture-station-parts.js';
 import { healthyRun, staleRead } from './fixtures.js';
 
 /** Four seconds, one failing read, one crash: small enough to read its charts' specifications. */
@@ -65,8 +65,6 @@ export function smallRun(): ReportData {
     cacheOverTime: coldCache(),
     stationsOverTime: stationWindows(4, ['db disk', 'db network']),
     theories: [],
-    latencyBudget: BUDGET.slice(0, 3),
-    budgetLimits: [{ client: 'app', limit_ms: 60 }],
     measures: failing.measures.filter(
       (row) => row.quantile === null || row.quantile * 10 === Math.round(row.quantile * 10),
     ),
@@ -83,7 +81,6 @@ export function severalClients(): ReportData {
   return {
     ...data,
     latencyOverTime: copy(data.latencyOverTime),
-    latencyBudget: copy(data.latencyBudget),
     stationsOverTime: stationWindows(60, nodes),
     throughputOverTime: copy(data.throughputOverTime),
     latencyPercentiles: copy(data.latencyPercentiles),

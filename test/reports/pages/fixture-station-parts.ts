@@ -1,4 +1,4 @@
-/** Queues over time and a budget by hops, as runs with stations have them. */
+/** Queues over time, as runs with stations have them. */
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { round } from './fixture-parts.js';
 import { noise } from './fixture-sweeps.js';
@@ -30,21 +30,3 @@ export function stationWindows(duration_s: number, names: readonly string[]): Re
     }),
   );
 }
-
-export const BUDGET: ReportData['latencyBudget'] = [
-  ['gateway', 'service', 0.9, 3.1],
-  ['user profile', 'wait', 0.4, 9.8],
-  ['user profile', 'service', 2.6, 9.8],
-  ['candidates', 'wait', 1.2, 14.2],
-  ['candidates', 'service', 4.1, 14.2],
-  ['ranking', 'wait', 3.7, 28.9],
-  ['ranking', 'service', 6.2, 28.9],
-  ['auction', 'service', 1.1, 2.4],
-  ['network and the rest', 'rest', 2.3, null],
-].map(([hop, part, mean_ms, p99_ms]) => ({
-  client: 'app',
-  hop,
-  part,
-  mean_ms,
-  p99_ms,
-})) as ReportData['latencyBudget'];

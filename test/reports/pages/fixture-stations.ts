@@ -1,7 +1,7 @@
-/** What runs with stations have: queues over time, latencies with theory beside them, a budget by hops. */
+/** What runs with stations have: queues over time, latencies with theory beside them. */
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { round } from './fixture-parts.js';
-import { BUDGET, stationWindows } from './fixture-station-parts.js';
+import { stationWindows } from './fixture-station-parts.js';
 import { noise, sojournMs, stationRows } from './fixture-sweeps.js';
 import { emptyRun } from './fixtures.js';
 
@@ -56,14 +56,12 @@ export function stationRun(): ReportData {
     theories: [
       { of: 'server', name: 'M/M/1', exact: true, source: 'Kleinrock, Queueing Systems I (1975), §3.2' },
     ],
-    latencyBudget: BUDGET,
-    budgetLimits: [{ client: 'app', limit_ms: 60 }],
     latencyPercentiles: latencyPercentiles.map((row) => ({ ...row })),
   };
 }
 
 /** An ad server whose p99 has to stay below 60 ms. */
-export function budgetRun(): ReportData {
+export function fastRun(): ReportData {
   const run = stationRun();
   const faster = (ms: number): number => round(ms * 0.21, 4);
   const latencyPercentiles = run.latencyPercentiles.map(({ theory_ms: _, ...row }) => ({
@@ -75,24 +73,14 @@ export function budgetRun(): ReportData {
   return { ...run, result: { ...run.result, scenario: 'An ad within 60 ms' }, latencyPercentiles };
 }
 
-/** Sixty stations with long names, one of them without a limit of servers; three budgets; nothing waits but once. */
+/** Sixty stations with long names, one of them without a limit of servers; nothing waits but once. */
 export function manyStations(): ReportData {
   const run = stationRun();
   const names = Array.from({ length: 60 }, (_, i) => `a-station-with-quite-a-long-name-${i + 1} threads`);
   const windows = stationWindows(40, names).map((row) =>
     row.station === names[2] ? { ...row, utilisation: null } : row,
   );
-  const clients = ['app', 'a-client-group-with-quite-a-long-name', 'third', 'fourth'];
-  const budget = clients.flatMap((client, n) =>
-    Array.from({ length: 20 }, (_, i) => ({
-      client,
-      hop: `a-hop-with-quite-a-long-name-of-its-own-${i + 1}`,
-      part: (['wait', 'service', 'rest'] as const)[i % 3]!,
-      mean_ms: n === 2 ? 0 : round(0.01 * 1.5 ** i, 4),
-      p99_ms: i % 4 === 0 ? null : round(0.05 * 1.5 ** i, 4),
-    })),
-  );
-  return { ...run, stationsOverTime: windows, latencyBudget: budget, budgetLimits: [] };
+  return { ...run, stationsOverTime: windows };
 }
 
 /** Nothing waits, nothing takes any time, one window. */
@@ -101,7 +89,6 @@ export function idleStations(): ReportData {
   return {
     ...run,
     stationsOverTime: [{ station: 'server', time_s: 0, busy: 0, utilisation: 0, waiting: 0, inSystem: 0 }],
-    latencyBudget: [{ client: 'app', hop: 'server', part: 'service', mean_ms: 0, p99_ms: null }],
     latencyPercentiles: [0.5, 0.99].map((quantile) => ({
       client: 'app',
       operation: 'all',

@@ -13,7 +13,7 @@ import {
   series,
   summaries,
 } from './fixture-parts.js';
-import { BUDGET, stationWindows } from './fixture-station-parts.js';
+import { stationWindows } from './fixture-station-parts.js';
 
 export interface RunOptions {
   readonly seed?: number;
@@ -105,8 +105,6 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     cacheOverTime: coldCache(),
     stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],
-    latencyBudget: BUDGET,
-    budgetLimits: [{ client: 'app', limit_ms: 60 }],
   };
 }
 
@@ -255,6 +253,5 @@ export function emptyRun(): ReportData {
     cacheOverTime: undefined,
     stationsOverTime: [],
     theories: [],
-    latencyBudget: [],
   };
 }
