@@ -16,9 +16,9 @@ import type { AnyFault } from './sim/faults/index.js';
 export { judgedNothing, judgement } from './analysis/check/judgement.js';
 export { numberOf, quantityOf, wholeOf } from './language/arguments.js';
 export type { ArrivalProcess } from './language/arrivals/process.js';
+export type { DistributionWord } from './language/distributions/types.js';
 export {
   amount,
-  type DistributionWord,
   plainWord,
   positiveAmount,
   shape,

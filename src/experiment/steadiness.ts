@@ -12,6 +12,7 @@ import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { watchClients } from './steadiness/clients.js';
 import { changeOf } from './steadiness/constant-load.js';
+import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
 import {
   addStation,
@@ -21,7 +22,6 @@ import {
   isFilled,
   isOverrun,
   isSpared,
-  type Memory,
   memoryOf,
   type StatedQueue,
   type StationSums,

@@ -13,8 +13,7 @@ import type { Profile } from '../language/arrivals/profile.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { isPermanent } from '../sim/faults/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
-import type { RunOptions } from './run-one.js';
-import { type Models, simulate } from './simulate.js';
+import { type Models, type SimulateOptions, simulate } from './simulate.js';
 import { lastOfLoad } from './steadiness/constant-load.js';
 
 type Last = Pick<Trouble, 'what' | 'over'>;
@@ -24,7 +23,7 @@ export function troubleOf(
   scenario: Scenario,
   { seed, faults }: Pick<RunRecord, 'seed' | 'faults'>,
   models: Models,
-  options: RunOptions,
+  options: Omit<SimulateOptions, 'seed'>,
 ): Trouble | undefined {
   const { clients, duration } = scenario;
   const all = [

@@ -5,9 +5,9 @@
 import { byStart } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Operation } from '../history/history.js';
+import type { LinearizabilityFailure } from './explain.js';
 import { explainContradiction } from './explain.js';
 import { tellFailedEffect } from './failed-effects.js';
-import type { LinearizabilityFailure } from './linearizability.js';
 import type { Decision, Illegal, Specification, State } from './objects/specification.js';
 import type { Partition } from './partition.js';
 import { cutAt } from './search/earliest.js';

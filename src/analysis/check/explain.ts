@@ -1,6 +1,7 @@
 /** Turns a failed linearizability search into an explanation with the relevant operations. */
 import { byStart } from '../../kernel/collect.js';
 import type { Json, Operation } from '../history/history.js';
+import type { ModelAnswer } from '../results/check-result.js';
 import { tellFailedEffect } from './failed-effects.js';
 import type { Explanation } from './judgement.js';
 import {
@@ -13,6 +14,22 @@ import {
 import { showJson } from './objects/value.js';
 import type { Partition } from './partition.js';
 import type { Prefix, Stuck } from './search/prefix.js';
+
+export type LegalPrefix = NonNullable<NonNullable<ModelAnswer['failure']>['longestPrefixes']>[number];
+
+export interface LinearizabilityFailure {
+  readonly key: Json | undefined;
+  /** The operation with the earliest completion that has no explanation. */
+  readonly stuckAt: Operation;
+  /** The operations that show the contradiction, sorted by invocation. */
+  readonly window: readonly Operation[];
+  /** Position in the history at which the prefixes begin. */
+  readonly since: number;
+  /** The longest orders that explain everything before, one for each state that they lead to, longest first. */
+  readonly longestPrefixes: readonly LegalPrefix[];
+  /** One paragraph. */
+  readonly explanation: string;
+}
 
 /** Maximum number of state changes shown per order. */
 const CHANGES_SHOWN = 3;

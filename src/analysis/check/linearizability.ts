@@ -12,18 +12,14 @@ import type { Json, Operation } from '../history/history.js';
 import type { ModelAnswer } from '../results/check-result.js';
 import type { Verdict } from '../verdict.js';
 import { decidedFailure } from './decided.js';
+import type { LinearizabilityFailure } from './explain.js';
 import { explainStuck } from './explain.js';
 import { ILLEGAL, type Specification, type State } from './objects/specification.js';
 import { showJson } from './objects/value.js';
 import { type Partition, type PartitionOptions, partition } from './partition.js';
 import { earliestStuck } from './search/earliest.js';
-import {
-  createSearch,
-  type Progress,
-  SEARCH_DEFAULTS,
-  type Search,
-  type SearchOptions,
-} from './search/search.js';
+import { createSearch, type Progress, SEARCH_DEFAULTS, type Search } from './search/search.js';
+import type { SearchOptions } from './search/walk.js';
 import { fitsInZones } from './zones.js';
 
 export interface LinearizabilityBudget {
@@ -44,21 +40,6 @@ export interface LinearizabilityOptions extends PartitionOptions {
 }
 
 export type PartitionResult = NonNullable<ModelAnswer['partitions']>[number];
-export type LegalPrefix = NonNullable<NonNullable<ModelAnswer['failure']>['longestPrefixes']>[number];
-
-export interface LinearizabilityFailure {
-  readonly key: Json | undefined;
-  /** The operation with the earliest completion that has no explanation. */
-  readonly stuckAt: Operation;
-  /** The operations that show the contradiction, sorted by invocation. */
-  readonly window: readonly Operation[];
-  /** Position in the history at which the prefixes begin. */
-  readonly since: number;
-  /** The longest orders that explain everything before, one for each state that they lead to, longest first. */
-  readonly longestPrefixes: readonly LegalPrefix[];
-  /** One paragraph. */
-  readonly explanation: string;
-}
 
 export interface LinearizabilityResult {
   readonly verdict: Verdict;

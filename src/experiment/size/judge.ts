@@ -15,7 +15,6 @@
 import { countAbove, countOf } from '../../analysis/metrics/histogram.js';
 import { type Measure, measure } from '../../analysis/metrics/measure.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
-import type { SizingStep } from '../../analysis/results/sweep.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { boundVerdict } from '../../analysis/stats/bound.js';
 import type { Interval } from '../../analysis/stats/interval.js';
@@ -30,6 +29,7 @@ import { createTails, timesOf } from '../aggregate/tails.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { watchSteadiness } from '../steadiness.js';
+import type { BoundFigure } from './figure.js';
 import type { Told } from './search.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
@@ -40,20 +40,6 @@ export interface JudgeOptions {
   readonly confidence: number;
   /** Loads of stations, as stated in the scenario; see `steadiness.ts`. */
   readonly loads?: ReadonlyMap<string, StatedQueue>;
-}
-
-/** The current estimate for one bound, in the figure's unit (ns, ratio, per second). */
-export interface BoundFigure {
-  readonly bound: Bound;
-  readonly verdict: Told;
-  readonly value: number | null;
-  readonly low: number | null;
-  readonly high: number | null;
-  /** Confidence in the verdict, 0.5..1, corrected for repeated checks and several bounds; `null` if unknown. */
-  readonly sureness: number | null;
-  readonly observed: string;
-  /** Why there is no value, or what share of operations it covers. */
-  readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'answered'>;
 }
 
 export interface Judged {

@@ -3,7 +3,8 @@
 import { formatDuration } from '../../analysis/format.js';
 import type { Measurable } from '../../analysis/metrics/measure.js';
 import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
-import type { BoundFigure, Judged } from './judge.js';
+import type { BoundFigure } from './figure.js';
+import type { Judged } from './judge.js';
 import { contradiction, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<

@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isOfQueues } from '../aggregate/trust.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
 import { roundUp, type Steadiness, type SteadinessWatch } from '../steadiness.js';
-import type { BoundFigure } from './judge.js';
+import type { BoundFigure } from './figure.js';
 
 /** Confidence with which a growing queue is detected; see `stats/growth.ts`. */
 const SURE_OF_GROWTH = 0.995;

@@ -3,7 +3,6 @@
 import { observationsFor } from '../../analysis/stats/correlation.js';
 import { exp } from '../../kernel/math.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Memory } from './station.js';
 
 /** Runs must be long enough for quantiles up to this one. */
 const QUANTILE = 0.99;
@@ -14,6 +13,13 @@ const QUANTILE = 0.99;
 const START = 0.75;
 /** Beyond this many correlation times, the bias is below one percent and does not matter. */
 const START_MAX = 100;
+
+export interface Memory {
+  /** Correlation time of the queue length. */
+  readonly correlation: Duration;
+  /** Number of independent queues. */
+  readonly queues: number;
+}
 
 /** Several runs with independent queues. */
 export interface Runs extends Memory {

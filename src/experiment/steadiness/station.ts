@@ -9,6 +9,7 @@ import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { correlationTime, type LoadedQueue } from '../../analysis/stats/correlation.js';
 import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { Memory } from './length.js';
 import { missingShare } from './length.js';
 
 /** What a scenario states about a group's queues. */
@@ -39,13 +40,6 @@ export interface StationSums extends Pick<StationMetrics, 'group' | 'resource' |
   readonly changes: Changes;
   lateBusy: number;
   lateTime: Duration;
-}
-
-export interface Memory {
-  /** Correlation time of the queue length. */
-  readonly correlation: Duration;
-  /** Number of independent queues. */
-  readonly queues: number;
 }
 
 const NS_PER_S = 1e9;

@@ -10,7 +10,7 @@
 import { ALL_MOMENTS, type Moments } from '../../analysis/metrics/station.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Models } from '../simulate.js';
+import type { Models } from '../../scenario/source.js';
 import { stationsOf, type TheoryStation } from './stations.js';
 
 /** Disciplines where a request may wait for a whole service that began before it arrived. */

@@ -3,7 +3,7 @@ import type { Distribution } from '../../language/distributions/index.js';
 import { inSeconds } from '../../language/distributions/index.js';
 import type { Discipline, Queue } from '../../model/model.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
-import type { Models } from '../simulate.js';
+import type { Models } from '../../scenario/source.js';
 
 export interface TheoryStation {
   /** The node group. */

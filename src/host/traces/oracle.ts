@@ -3,7 +3,8 @@
  * (uint32), and the position of the next request (int64). That position only serves to notice a damaged file.
  */
 import type { KeyNumbers } from './key-numbers.js';
-import { BrokenTrace, type Parser, type Requests } from './requests.js';
+import type { Parser } from './parser.js';
+import { BrokenTrace, type Requests } from './requests.js';
 
 export const RECORD_BYTES = 24;
 

@@ -1,5 +1,4 @@
 /** The requests of a cache trace, in batches of typed arrays, and what is known about their file. */
-import type { Columns } from './columns.js';
 
 export const BATCH = 2 ** 16;
 
@@ -23,16 +22,6 @@ export class Requests {
 
 export const FORMATS = ['csv', 'twitter', 'oracleGeneral', 'keys'] as const;
 export type Format = (typeof FORMATS)[number];
-
-/** The parser of one format. */
-export interface Parser {
-  readonly format: Format;
-  readonly columns: Columns;
-  /** Lines or records that were parsed. */
-  readonly done: number;
-  /** Parses the line or record at `at` into the batch. Returns where it ends, or -1 if it is incomplete. */
-  parse(bytes: Uint8Array, at: number, into: Requests): number;
-}
 
 /** The next line or record of a trace cannot be read. The message says what was expected. */
 export class BrokenTrace extends Error {}

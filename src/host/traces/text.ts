@@ -1,16 +1,8 @@
 /** Parses text traces from their bytes. It makes no strings, because a trace has hundreds of millions of lines. */
 import type { Columns, Layout } from './columns.js';
 import { digitsOf, type KeyNumbers } from './key-numbers.js';
-import {
-  asciiOf,
-  BrokenTrace,
-  DELETE,
-  type Format,
-  type Parser,
-  READ,
-  type Requests,
-  WRITE,
-} from './requests.js';
+import type { Parser } from './parser.js';
+import { asciiOf, BrokenTrace, DELETE, type Format, READ, type Requests, WRITE } from './requests.js';
 
 const [TAB, NEWLINE, RETURN, SPACE, QUOTE, HASH, DOT] = [9, 10, 13, 32, 34, 35, 46];
 

@@ -2,7 +2,8 @@
 import { type Columns, layoutOf, type Stated } from './columns.js';
 import { KeyNumbers } from './key-numbers.js';
 import { hasRecords, OracleParser, RECORD_BYTES } from './oracle.js';
-import { asciiOf, BATCH, BrokenTrace, type Format, type Parser, Requests } from './requests.js';
+import type { Parser } from './parser.js';
+import { asciiOf, BATCH, BrokenTrace, type Format, Requests } from './requests.js';
 import { TextParser } from './text.js';
 
 /** The longest line, and how much is read to detect the format. */

@@ -1,11 +1,7 @@
 /** A constant. */
 import type { Law } from './law.js';
+import type { Constant } from './types.js';
 import { amount, plainWord } from './word.js';
-
-export interface Constant {
-  readonly kind: 'constant';
-  readonly value: number;
-}
 
 const word = plainWord<Constant>({
   name: 'constant',

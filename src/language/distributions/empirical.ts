@@ -8,12 +8,7 @@ import { valuesOf } from '../data-file.js';
 import { ok } from '../expression.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
-import type { DistributionWord } from './word.js';
-
-export interface Empirical {
-  readonly kind: 'empirical';
-  readonly values: readonly number[];
-}
+import type { DistributionWord, Empirical } from './types.js';
 
 export const empirical: DistributionWord<Empirical> = {
   name: 'empirical',

@@ -7,15 +7,8 @@ import { exp, gammaP, gammaQ } from '../../kernel/math.js';
 import { exponentialLaw } from './exponential.js';
 import { invertNumerically } from './inversion.js';
 import type { Law } from './law.js';
+import type { Erlang } from './types.js';
 import { plainWord, positiveAmount, whole } from './word.js';
-
-export interface Erlang {
-  readonly kind: 'erlang';
-  /** Number of exponentials. */
-  readonly shape: number;
-  /** Mean of their sum. */
-  readonly mean: number;
-}
 
 /** With more phases the distribution is practically a constant. */
 const PHASES_MAX = 1000;

@@ -1,12 +1,8 @@
 /** Exponential: the gaps of Poisson arrivals, and service times without memory. */
 import { exp, expm1, log } from '../../kernel/math.js';
 import type { Law } from './law.js';
+import type { Exponential } from './types.js';
 import { plainWord, positiveAmount } from './word.js';
-
-export interface Exponential {
-  readonly kind: 'exponential';
-  readonly mean: number;
-}
 
 export const exponential = plainWord<Exponential>({
   name: 'exponential',

@@ -3,13 +3,9 @@ import { andThen } from '../arguments.js';
 import { ok } from '../expression.js';
 import { exponentialLaw } from './exponential.js';
 import { mixtureLaw } from './mixture-law.js';
+import type { DistributionWord, Hyperexponential } from './types.js';
 import { printWeighted, readWeighted } from './weighted.js';
-import { type DistributionWord, positiveAmount } from './word.js';
-
-export interface Hyperexponential {
-  readonly kind: 'hyperexponential';
-  readonly branches: readonly { readonly weight: number; readonly mean: number }[];
-}
+import { positiveAmount } from './word.js';
 
 const EXAMPLE = 'hyperexponential(90% 1ms, 10% 20ms)';
 

@@ -11,44 +11,27 @@ import { type Expression, fail, ok, parseExpression } from '../expression.js';
 import type { Read } from '../problem.js';
 import { notation } from '../quantity-format.js';
 import { didYouMean, oneOf } from '../suggest.js';
-import { type Own, withWord, wordOf } from '../word.js';
-import { type Constant, constant } from './constant.js';
-import { type Empirical, empirical } from './empirical.js';
-import { type Erlang, erlang } from './erlang.js';
-import { type Exponential, exponential } from './exponential.js';
-import { type Hyperexponential, hyperexponential } from './hyperexponential.js';
+import { withWord, wordOf } from '../word.js';
+import { constant } from './constant.js';
+import { empirical } from './empirical.js';
+import { erlang } from './erlang.js';
+import { exponential } from './exponential.js';
+import { hyperexponential } from './hyperexponential.js';
 import type { Law } from './law.js';
-import { type Lognormal, lognormal } from './lognormal.js';
-import { type Mixture, mixture } from './mixture.js';
-import { type Normal, normal } from './normal.js';
-import { type Pareto, pareto } from './pareto.js';
-import { type Shifted, shifted } from './shifted.js';
-import { type Uniform, uniform } from './uniform.js';
-import { type Weibull, weibull } from './weibull.js';
-import type { Context, DistributionWord } from './word.js';
+import { lognormal } from './lognormal.js';
+import { mixture } from './mixture.js';
+import { normal } from './normal.js';
+import { pareto } from './pareto.js';
+import { shifted } from './shifted.js';
+import type { AnyWord, Context, Distribution } from './types.js';
+import { uniform } from './uniform.js';
+import { weibull } from './weibull.js';
 
 export { lognormalFromMoments, lognormalFromPercentiles } from './lognormal.js';
+export type { AnyWord, Distribution } from './types.js';
 
 /** Converts a distribution in nanoseconds (as in files) to seconds (as in `theory/`). */
 export const inSeconds = (d: Distribution): Distribution => dividedBy(d, 1e9);
-
-// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
-export type AnyWord = DistributionWord<any>;
-
-export type Distribution =
-  | Constant
-  | Uniform
-  | Exponential
-  | Erlang
-  | Lognormal
-  | Normal
-  | Pareto
-  | Weibull
-  | Hyperexponential
-  | Mixture
-  | Empirical
-  | Shifted
-  | Own<AnyWord>;
 
 /** In the order of the documentation. A sum has no name of its own. */
 export const DISTRIBUTIONS: readonly AnyWord[] = [

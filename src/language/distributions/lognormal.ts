@@ -5,13 +5,8 @@ import { andThen, numberOf } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
-import { type Amount, type DistributionWord, type Parameter, positiveAmount, readNumbers } from './word.js';
-
-export interface Lognormal {
-  readonly kind: 'lognormal';
-  readonly mu: number;
-  readonly sigma: number;
-}
+import type { Amount, DistributionWord, Lognormal } from './types.js';
+import { type Parameter, positiveAmount, readNumbers } from './word.js';
 
 const EXAMPLE = 'lognormal(p50=1ms, p99=5ms)';
 const OTHER_EXAMPLE = 'lognormal(mean=2ms, sd=1ms)';

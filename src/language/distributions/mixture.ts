@@ -1,15 +1,9 @@
 /** Mixture: one of several distributions, with given shares. */
 import { andThen } from '../arguments.js';
 import { ok } from '../expression.js';
-import type { Distribution } from './index.js';
 import { mixtureLaw } from './mixture-law.js';
+import type { DistributionWord, Mixture } from './types.js';
 import { printWeighted, readWeighted } from './weighted.js';
-import type { DistributionWord } from './word.js';
-
-export interface Mixture {
-  readonly kind: 'mixture';
-  readonly branches: readonly { readonly weight: number; readonly of: Distribution }[];
-}
 
 const EXAMPLE = 'mixture(90% exponential(1ms), 10% uniform(5ms, 9ms))';
 

@@ -3,13 +3,8 @@ import { exp, normalCdf, normalQuantile } from '../../kernel/math.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
 import { to44Bits } from './lognormal.js';
+import type { Normal } from './types.js';
 import { plainWord, positiveAmount } from './word.js';
-
-export interface Normal {
-  readonly kind: 'normal';
-  readonly mean: number;
-  readonly sd: number;
-}
 
 export const normal = plainWord<Normal>({
   name: 'normal',

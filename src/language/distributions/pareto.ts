@@ -2,14 +2,8 @@
 import { expm1, log, pow } from '../../kernel/math.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
+import type { Pareto } from './types.js';
 import { plainWord, positiveAmount, shape } from './word.js';
-
-export interface Pareto {
-  readonly kind: 'pareto';
-  readonly min: number;
-  readonly shape: number;
-  readonly max?: number;
-}
 
 export const pareto = plainWord<Pareto>({
   name: 'pareto',

@@ -1,15 +1,8 @@
 /** A constant plus a distribution, such as a propagation delay and its jitter. Written as a sum. */
 import { andThen, quantityOf } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
-import type { Distribution } from './index.js';
 import type { Law } from './law.js';
-import type { DistributionWord } from './word.js';
-
-export interface Shifted {
-  readonly kind: 'shifted';
-  readonly by: number;
-  readonly of: Distribution;
-}
+import type { DistributionWord, Shifted } from './types.js';
 
 export const shifted: DistributionWord<Shifted> = {
   name: 'shifted',

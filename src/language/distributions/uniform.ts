@@ -1,13 +1,8 @@
 /** Uniform between two values. */
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
+import type { Uniform } from './types.js';
 import { amount, plainWord } from './word.js';
-
-export interface Uniform {
-  readonly kind: 'uniform';
-  readonly low: number;
-  readonly high: number;
-}
 
 export const uniform = plainWord<Uniform>({
   name: 'uniform',

@@ -2,13 +2,8 @@
 import { exp, expm1, gamma, log, pow } from '../../kernel/math.js';
 import { exponentialLaw } from './exponential.js';
 import type { Law } from './law.js';
+import type { Weibull } from './types.js';
 import { plainWord, positiveAmount, shape } from './word.js';
-
-export interface Weibull {
-  readonly kind: 'weibull';
-  readonly scale: number;
-  readonly shape: number;
-}
 
 export const weibull = plainWord<Weibull>({
   name: 'weibull',

@@ -1,38 +1,10 @@
-/**
- * Definition of a distribution: its syntax, its printed form, its parameters and how to compile it.
- *
- * Values are numbers >= 0 without a unit: durations in ns, ratios, or seconds in `theory/`.
- */
+/** Defines distributions whose arguments are all numbers. */
 import { invariant } from '../../kernel/invariant.js';
 import { all, andThen, bind, type Call, numberOf, quantityOf, wholeOf } from '../arguments.js';
 import { type Expression, fail, ok, show } from '../expression.js';
-import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
-import type { Word } from '../word.js';
-import type { Distribution } from './index.js';
 import type { Law } from './law.js';
-
-export interface DistributionWord<D extends { readonly kind: string }> extends Word {
-  /** Its name in files, which is also the `kind` of its data. */
-  readonly name: D['kind'];
-  read(call: Call, context: Context): Read<D>;
-  /**
-   * Prints it so that it reads back as the same. `amount` prints a value with its unit, `inner` a nested distribution.
-   */
-  print(distribution: D, amount: Amount, inner: (of: Distribution) => string): string;
-  law(distribution: D, inner: (of: Distribution) => Law): Law;
-  /** The distribution with each value divided by a number, to convert units. */
-  divided(distribution: D, by: number, inner: (of: Distribution) => Distribution): D;
-}
-
-export type Amount = (value: number) => string;
-
-export interface Context extends Outside {
-  /** Kind of the values. */
-  readonly of: 'duration' | 'time' | 'ratio';
-  /** Reads a nested distribution. */
-  readonly inner: (expression: Expression) => Read<Distribution>;
-}
+import type { Context, DistributionWord } from './types.js';
 
 /** A numeric argument. */
 export interface Parameter {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { LegalPrefix } from '../../../src/analysis/check/linearizability.js';
+import type { LegalPrefix } from '../../../src/analysis/check/explain.js';
 import { checkLinearizable } from '../../../src/analysis/check/linearizability.js';
 import { counter } from '../../../src/analysis/check/objects/counter.js';
 import { kv } from '../../../src/analysis/check/objects/kv.js';

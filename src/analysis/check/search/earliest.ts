@@ -7,7 +7,8 @@
 import type { Operation } from '../../history/history.js';
 import type { Specification, State } from '../objects/specification.js';
 import type { Stuck } from './prefix.js';
-import { createSearch, openAt, type Search, type SearchOptions } from './search.js';
+import { createSearch, openAt, type Search } from './search.js';
+import type { SearchOptions } from './walk.js';
 
 /** Uses at most about `stepsMax` steps; after that, the best result so far is returned. */
 export function earliestStuck(

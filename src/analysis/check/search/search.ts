@@ -12,14 +12,8 @@ import { createDive, type DeadEnds, type Dive } from './dive.js';
 import { type Prefix, prefixesOf, type Stuck } from './prefix.js';
 import { scheduleOf } from './schedule.js';
 import { type Space, suspectsIn } from './space.js';
+import type { SearchOptions } from './walk.js';
 import { CHECKPOINT_EVERY, type Checkpoint, createWalk } from './walk.js';
-
-export interface SearchOptions {
-  /** Maximum number of configurations per event before switching to depth-first search. */
-  readonly frontMax: number;
-  /** More than this, and a quick attempt to find an order is worth it. */
-  readonly attemptFrom: number;
-}
 
 export const SEARCH_DEFAULTS: SearchOptions = { frontMax: 1024, attemptFrom: 32 };
 

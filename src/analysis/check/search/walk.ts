@@ -4,9 +4,15 @@ import { type Foresight, ILLEGAL, type Specification, type State } from '../obje
 import { type Configuration, createFront, isDone, isOptional } from './configuration.js';
 import { moveOver } from './open.js';
 import { INVOKE, RETIRE, RETURN, type Schedule } from './schedule.js';
-import type { SearchOptions } from './search.js';
 import { createSpace, invoked, released } from './space.js';
 import { successorsOf } from './successors.js';
+
+export interface SearchOptions {
+  /** Maximum number of configurations per event before switching to depth-first search. */
+  readonly frontMax: number;
+  /** More than this, and a quick attempt to find an order is worth it. */
+  readonly attemptFrom: number;
+}
 
 /** All configurations just before an event, to resume a search there. */
 export interface Checkpoint {

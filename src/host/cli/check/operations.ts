@@ -5,10 +5,8 @@ import {
   checkHistoryGuarantee,
   type GuaranteeResult,
 } from '../../../analysis/check/check-history.js';
-import type {
-  LinearizabilityFailure,
-  LinearizabilityResult,
-} from '../../../analysis/check/linearizability.js';
+import type { LinearizabilityFailure } from '../../../analysis/check/explain.js';
+import type { LinearizabilityResult } from '../../../analysis/check/linearizability.js';
 import { GUARANTEE_OBJECTS } from '../../../analysis/history/guarantee-names.js';
 import type { ObjectName } from '../../../analysis/history/object-names.js';
 import type { ReadHistory } from '../../../analysis/history/read-history.js';

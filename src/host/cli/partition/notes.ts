@@ -3,7 +3,7 @@
 import { type Change, type Member, membersAfter } from '../../../../models/kit/partitioners/index.js';
 import { formatCount, formatNumber } from '../../../analysis/format.js';
 import type { Spread } from '../../../analysis/results/command-results.js';
-import type { Question } from './result.js';
+import type { Question } from './question.js';
 
 /** Maximum imbalance of a ring that counts as normal. */
 const UNEVEN = 1.5;

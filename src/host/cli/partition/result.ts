@@ -1,7 +1,6 @@
 /** Computes the result of `foretell partition`: owners, balance, and keys that moved. */
 
 import {
-  type Algorithm,
   balanceOf,
   bitsOf,
   type Change,
@@ -23,6 +22,7 @@ import {
 } from '../../../../models/kit/partitioners/index.js';
 import type { ChangeRow, Moved, PartitionResult, Spread } from '../../../analysis/results/command-results.js';
 import { notesOn } from './notes.js';
+import type { Question } from './question.js';
 
 /** Maximum lengths of lists: owners, nodes, hashes, points of a ring, movements between nodes. */
 const OWNERS_MAX = 1_000_000;
@@ -33,16 +33,6 @@ const FLOWS_MAX = 10_000;
 type Id = string | number;
 /** The points of the ring with their owners, as decimal numbers. */
 type Points = NonNullable<PartitionResult['points']> | null;
-
-export interface Question {
-  readonly algorithm: Algorithm;
-  readonly layout: Layout;
-  readonly keys: Keys;
-  readonly changes: readonly Change[];
-  readonly replicas: number | undefined;
-  /** Whether ids are numbers. */
-  readonly numbered: boolean;
-}
 
 export function answer(question: Question): PartitionResult {
   const { algorithm, layout, keys, changes } = question;

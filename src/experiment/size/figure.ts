@@ -1,0 +1,18 @@
+/** The estimate of a figure that a sizing search compares with its bound. */
+import type { SizingStep } from '../../analysis/results/sweep.js';
+import type { Bound } from '../../scenario/expectations/bound.js';
+import type { Told } from './search.js';
+
+/** The current estimate for one bound, in the figure's unit (ns, ratio, per second). */
+export interface BoundFigure {
+  readonly bound: Bound;
+  readonly verdict: Told;
+  readonly value: number | null;
+  readonly low: number | null;
+  readonly high: number | null;
+  /** Confidence in the verdict, 0.5..1, corrected for repeated checks and several bounds; `null` if unknown. */
+  readonly sureness: number | null;
+  readonly observed: string;
+  /** Why there is no value, or what share of operations it covers. */
+  readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'answered'>;
+}

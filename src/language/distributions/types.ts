@@ -1,0 +1,122 @@
+/**
+ * The data of distributions, and the interface that defines one. They refer to each other because distributions nest.
+ *
+ * Values are numbers >= 0 without a unit: durations in ns, ratios, or seconds in `theory/`.
+ */
+import type { Call } from '../arguments.js';
+import type { Expression } from '../expression.js';
+import type { Outside } from '../outside.js';
+import type { Read } from '../problem.js';
+import type { Own, Word } from '../word.js';
+import type { Law } from './law.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyWord = DistributionWord<any>;
+
+export type Distribution =
+  | Constant
+  | Uniform
+  | Exponential
+  | Erlang
+  | Lognormal
+  | Normal
+  | Pareto
+  | Weibull
+  | Hyperexponential
+  | Mixture
+  | Empirical
+  | Shifted
+  | Own<AnyWord>;
+
+export interface Constant {
+  readonly kind: 'constant';
+  readonly value: number;
+}
+
+export interface Uniform {
+  readonly kind: 'uniform';
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface Exponential {
+  readonly kind: 'exponential';
+  readonly mean: number;
+}
+
+export interface Erlang {
+  readonly kind: 'erlang';
+  /** Number of exponentials. */
+  readonly shape: number;
+  /** Mean of their sum. */
+  readonly mean: number;
+}
+
+export interface Lognormal {
+  readonly kind: 'lognormal';
+  readonly mu: number;
+  readonly sigma: number;
+}
+
+export interface Normal {
+  readonly kind: 'normal';
+  readonly mean: number;
+  readonly sd: number;
+}
+
+export interface Pareto {
+  readonly kind: 'pareto';
+  readonly min: number;
+  readonly shape: number;
+  readonly max?: number;
+}
+
+export interface Weibull {
+  readonly kind: 'weibull';
+  readonly scale: number;
+  readonly shape: number;
+}
+
+export interface Hyperexponential {
+  readonly kind: 'hyperexponential';
+  readonly branches: readonly { readonly weight: number; readonly mean: number }[];
+}
+
+export interface Mixture {
+  readonly kind: 'mixture';
+  readonly branches: readonly { readonly weight: number; readonly of: Distribution }[];
+}
+
+export interface Empirical {
+  readonly kind: 'empirical';
+  readonly values: readonly number[];
+}
+
+export interface Shifted {
+  readonly kind: 'shifted';
+  readonly by: number;
+  readonly of: Distribution;
+}
+
+/** Definition of a distribution: its syntax, its printed form and how to compile it. */
+export interface DistributionWord<D extends { readonly kind: string }> extends Word {
+  /** Its name in files, which is also the `kind` of its data. */
+  readonly name: D['kind'];
+  read(call: Call, context: Context): Read<D>;
+  /**
+   * Prints it so that it reads back as the same. `amount` prints a value with its unit, `inner` a nested distribution.
+   */
+  print(distribution: D, amount: Amount, inner: (of: Distribution) => string): string;
+  law(distribution: D, inner: (of: Distribution) => Law): Law;
+  /** The distribution with each value divided by a number, to convert units. */
+  divided(distribution: D, by: number, inner: (of: Distribution) => Distribution): D;
+}
+
+export type Amount = (value: number) => string;
+
+export interface Context extends Outside {
+  /** Kind of the values. */
+  readonly of: 'duration' | 'time' | 'ratio';
+  /** Reads a nested distribution. */
+  readonly inner: (expression: Expression) => Read<Distribution>;
+}
