@@ -8,6 +8,7 @@ import type { Json } from '../../src/kernel/json.js';
 
 /** `20 runs`; `p99.9`. */
 export { formatCount as counted, formatQuantile as quantileName } from '../../src/analysis/format.js';
+export { listed } from '../../src/kernel/text.js';
 
 /** Three significant digits with thousands separators: `0.0123`, `41.2`, `1,230`. */
 export function number(value: number): string {
@@ -135,13 +136,6 @@ export function operationText(row: OperationRow): string {
 /** The client process of an operation: `app#7`, whereas `app/7` is a node. */
 export function processName(row: { readonly client: string; readonly process: number }): string {
   return `${row.client}#${row.process}`;
-}
-
-/** `role`, `role and term`, `role, term and commit`; `a, 1 s; b and c` if names have commas themselves. */
-export function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? '';
-  const separator = names.some((name) => name.includes(', ')) ? '; ' : ', ';
-  return names.length < 2 ? last : `${names.slice(0, -1).join(separator)} and ${last}`;
 }
 
 export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;

@@ -1,4 +1,6 @@
 /** Formats figures for readers: three significant digits and a unit, as in `31.2 ms`, `97.3 %`, `1,640`. */
+
+import { inPercent, inThousands } from '../kernel/text.js';
 import type { Duration, Instant } from '../kernel/time.js';
 
 const DIGITS = 3;
@@ -24,8 +26,6 @@ export function formatNumber(value: number, digits: number = DIGITS): string {
   const grouped = inThousands(head!);
   return tail === undefined ? grouped : `${grouped}.${tail}`;
 }
-
-const inThousands = (digits: string): string => digits.replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Formats a duration in ns, which may be fractional: `850 ns`, `2.10 ms`, `31.2 s`, `15.8 h`. */
 export function formatDuration(ns: Duration, digits: number = DIGITS): string {
@@ -78,7 +78,7 @@ export const formatPlural = (count: number, many: string): string =>
 
 /** Formats a quantile: `p99.9` for 0.999. */
 export function formatQuantile(q: number): string {
-  return `p${Number((q * 100).toPrecision(12))}`;
+  return `p${inPercent(q)}`;
 }
 
 /** Describes the accuracy of a theory: `exact`, `the limit of infinitely many servers`, `an approximation`. */

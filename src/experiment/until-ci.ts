@@ -1,5 +1,6 @@
 /** The option `--until-ci`: the maximum number of runs, and the note about the precision reached. */
 import { formatCount, formatRatio } from '../analysis/format.js';
+import { percentNotation } from '../language/quantity-format.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { PrecisionWatch } from './precision.js';
 import { quoted } from './seeds.js';
@@ -45,6 +46,4 @@ export function precisionNote(
 
 /** The options as text, to repeat the command. */
 export const seedsText = (seeds: readonly string[], untilCi?: number): string =>
-  ` --seed ${quoted(seeds[0]!)} --runs ${seeds.length}${untilCi === undefined ? '' : ` --until-ci ${percent(untilCi)}`}`;
-
-export const percent = (share: number): string => `${Number((share * 100).toPrecision(12))}%`;
+  ` --seed ${quoted(seeds[0]!)} --runs ${seeds.length}${untilCi === undefined ? '' : ` --until-ci ${percentNotation(untilCi)}`}`;

@@ -1,4 +1,6 @@
 /** Formats quantities: rounded for reading, or exactly in scenario notation, which `quantity.ts` parses. */
+
+import { inPercent } from '../kernel/text.js';
 import type { Duration } from '../kernel/time.js';
 import type { QuantityKind } from './quantity.js';
 
@@ -24,12 +26,6 @@ export function formatDuration(ns: Duration): string {
   ) ?? ['ns', 1];
   return `${roundedForPeople(ns / scale)} ${unit}`;
 }
-
-/** Formats a ratio: `12.5 %`. */
-export const formatRatio = (ratio: number): string => `${roundedForPeople(ratio * 100)} %`;
-
-/** Formats a rate: `150/s`. */
-export const formatRate = (perSecond: number): string => `${roundedForPeople(perSecond)}/s`;
 
 /** Three significant digits, all digits of whole numbers, and an exponent only where necessary. */
 function roundedForPeople(value: number): string {
@@ -83,9 +79,11 @@ export function notation(kind: QuantityKind, value: number): string {
 /** Formats a duration exactly in scenario notation: `150ms`. */
 export const durationNotation = (ns: number): string => notation('duration', ns);
 
+/** Formats a ratio as an argument of a command: `99.9%`. */
+export const percentNotation = (ratio: number): string => `${inPercent(ratio)}%`;
+
 function ratioNotation(value: number): string {
-  const percent = Number((value * 100).toPrecision(12));
-  if (Math.abs(value) >= 1e-4 && Number(`${percent}e-2`) === value) return `${percent}%`;
+  if (Math.abs(value) >= 1e-4 && Number(`${inPercent(value)}e-2`) === value) return percentNotation(value);
   const ppm = Number((value * 1e6).toPrecision(12));
   return value !== 0 && Math.abs(value) >= 1e-9 && Number(`${ppm}e-6`) === value
     ? `${ppm}ppm`

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseQuantity, type QuantityKind } from '../../src/language/quantity.js';
-import { formatDuration, formatRate, formatRatio, notation } from '../../src/language/quantity-format.js';
+import { formatDuration, notation } from '../../src/language/quantity-format.js';
 
 const value = (kind: QuantityKind, text: string, signed = false): number | string | undefined => {
   const read = parseQuantity(kind, text, { signed });
@@ -84,12 +84,6 @@ test.each([
   [340_123_456, '340 ms'],
 ] as const)('%d ns for people: %s', (ns, text) => {
   expect(formatDuration(ns)).toBe(text);
-});
-
-test('ratios and rates for people', () => {
-  expect(formatRatio(0.99983)).toBe('100 %');
-  expect(formatRatio(0.125)).toBe('12.5 %');
-  expect(formatRate(151.6)).toBe('152/s');
 });
 
 test('notation is the largest unit that is exact', () => {

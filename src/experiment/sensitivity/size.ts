@@ -1,10 +1,10 @@
 /** Sensitivity of a sizing: the search is repeated for each guess, starting from the answer. */
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
+import { percentNotation } from '../../language/quantity-format.js';
 import { ifMistake } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
 import { near } from '../size/axis.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
-import { percent } from '../until-ci.js';
 import { distance, guessesIn, rankGuesses } from './run.js';
 
 /** Guesses move by 20 %, so a finer search would only cost runs. */
@@ -29,7 +29,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
     {
       ...about,
       guesses: guesses.filter(({ path }) => path !== parameter.path),
-      notes: precision === 0 ? [] : [`These searches have a precision of ${percent(precision)}`],
+      notes: precision === 0 ? [] : [`These searches have a precision of ${percentNotation(precision)}`],
       async answer(settings) {
         const sized = await runSizing({ ...search, fixed: [...fixed, ...settings] }, runner).catch(
           ifMistake(undefined),

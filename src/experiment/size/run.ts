@@ -7,6 +7,7 @@
 import { formatCount } from '../../analysis/format.js';
 import type { SizingResult } from '../../analysis/results/sweep.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
+import { percentNotation } from '../../language/quantity-format.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
@@ -17,7 +18,7 @@ import { seedsOf } from '../simulate.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { theoryOf } from '../theory.js';
-import { percent, seedsText } from '../until-ci.js';
+import { seedsText } from '../until-ci.js';
 import { withWarmUp } from '../warm-up.js';
 import type { Axis } from './axis.js';
 import { createSizeJudge, type Judged, type JudgeOptions } from './judge.js';
@@ -213,8 +214,8 @@ function rerunOf(
     ...slo.map((text) => `--slo ${quoted(text)}`),
     ...surviving.map((text) => `--surviving ${quoted(text)}`),
     ...(goal === undefined ? [] : [`--goal ${goal}`]),
-    `--confidence ${percent(confidence)}`,
-    ...(precision === undefined ? [] : [`--precision ${percent(precision)}`]),
+    `--confidence ${percentNotation(confidence)}`,
+    ...(precision === undefined ? [] : [`--precision ${percentNotation(precision)}`]),
   ];
   return `${words.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
 }

@@ -1,0 +1,19 @@
+/** Formatting that error messages, results and reports share. */
+
+/** Adds thousands separators to the digits of a whole number. */
+export const inThousands = (digits: string): string => digits.replace(/\B(?=(\d{3})+$)/g, ',');
+
+/** A ratio in percent, without the rounding error of the multiplication: 7 for 0.07. */
+export const inPercent = (ratio: number): number => Number((ratio * 100).toPrecision(12));
+
+/**
+ * Joins items for a sentence: `a, b and c`; beyond `max` items `a, b and 3 more`. Uses semicolons if the items contain
+ * commas: `a, 1 s; b and c`.
+ */
+export function listed(items: readonly string[], max = Infinity, conjunction = 'and'): string {
+  const more = items.length - max;
+  const shown = more > 0 ? [...items.slice(0, max), `${inThousands(String(more))} more`] : items;
+  const last = shown.at(-1) ?? '';
+  const separator = shown.some((item) => item.includes(', ')) ? '; ' : ', ';
+  return shown.length < 2 ? last : `${shown.slice(0, -1).join(separator)} ${conjunction} ${last}`;
+}
