@@ -1,6 +1,7 @@
 /** Tables for hunts: conditions, kinds of faults, past failures, runs without a verdict. For pages and CI. */
 import { conditionName, formatCount, formatRatio } from '../../src/analysis/format.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
+import { firstFew } from '../../src/kernel/text.js';
 import { hitText, lengthsText, lengthText, seedList, unjudged } from './hunt-words.js';
 import { type Block, type Cell, capped, left, only, paragraph, right, table, verdictCell } from './page.js';
 
@@ -48,8 +49,7 @@ function duringText({ during }: ConditionCoverage, max: number): string {
   const kinds = during
     .toSorted((a, b) => b.seeds - a.seeds || (a.kind < b.kind ? -1 : 1))
     .map(({ kind, seeds }) => `${kind} (${formatCount(seeds)})`);
-  const more = kinds.length - max;
-  return [...kinds.slice(0, max), ...(more > 0 ? [`${more} more`] : [])].join(', ') || '–';
+  return firstFew(kinds, max) || '–';
 }
 
 /** Required conditions with a kind of fault, which are not in the table of conditions. */

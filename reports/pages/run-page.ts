@@ -7,6 +7,7 @@
 import { formatCount, formatPlural } from '../../src/analysis/format.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
+import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';
 import {
@@ -113,7 +114,7 @@ function outages({ result }: ReportData): Block[] {
       .map(({ operation, value }) => `${operation} ${quantity(value, 'ms')}`);
     const who = clients.length > 1 ? ` of ${client}` : '';
     const mean = several ? ` on average over the runs, ${quantity(worst.value, 'ms')} at worst` : '';
-    const each = parts.length < 2 ? '' : ` By operation${several ? ', on average' : ''}: ${listed(parts)}.`;
+    const each = parts.length < 2 ? '' : ` By operation${several ? ', on average' : ''}: ${few(parts)}.`;
     return [
       paragraph(`Longest outage${who} (no operation answered): ${quantity(all.value, 'ms')}${mean}.${each}`),
     ];
@@ -228,10 +229,10 @@ function faults({ result, detail }: ReportData): Block[] {
   const rows = result.faults.slice(0, FAULTS_MAX).map((fault, i) => {
     const occurrences = here[i]?.occurrences ?? [];
     return [
-      listed(occurrences.map((each) => `${each.number}`)),
+      few(occurrences.map((each) => `${each.number}`)),
       fault.text,
-      listed(occurrences.map(period)),
-      listed([...new Set(occurrences.flatMap((each) => each.nodes))]),
+      few(occurrences.map(period)),
+      few([...new Set(occurrences.flatMap((each) => each.nodes))]),
       touchedCell(fault),
     ];
   });
@@ -253,7 +254,4 @@ function touchedCell({ touched, unit, idleSeeds }: ReportData['result']['faults'
 }
 
 /** The first few items, and the number of others. */
-function listed(items: readonly string[]): string {
-  const shown = items.slice(0, LISTED_MAX);
-  return [...shown, ...(items.length > shown.length ? ['…'] : [])].join(', ') || '–';
-}
+const few = (items: readonly string[]): string => firstFew(items, LISTED_MAX) || '–';

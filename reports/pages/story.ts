@@ -2,6 +2,7 @@
 
 import type { OutageRow, ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { IN_CHARGE } from '../../src/analysis/results/roles.js';
+import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { capital, number, operationText, processName, seconds } from '../charts/words.js';
 import type { StoryLine } from './page.js';
@@ -48,7 +49,7 @@ function faults(detail: RunDetail, which: 'start' | 'end'): StoryLine[] {
     }));
   }
   return within.map((fault) => {
-    const hit = fault.nodes.length === 0 ? '' : ` It hit ${named(fault.nodes)}.`;
+    const hit = fault.nodes.length === 0 ? '' : ` It hit ${firstFew(fault.nodes, NAMED_MAX)}.`;
     const touched =
       fault.touched === 0 ? 'It touched nothing.' : `${capital(fault.unit)}: ${number(fault.touched)}.`;
     const left = fault.to_s > fault.from_s ? '' : leaves(fault);
@@ -61,13 +62,7 @@ function faults(detail: RunDetail, which: 'start' | 'end'): StoryLine[] {
 }
 
 const leaves = ({ left = [] }: RunDetail['faults'][number]): string =>
-  left.length === 0 ? '' : ` It leaves ${named(left)}.`;
-
-/** The first few items, and the number of others. */
-function named(items: readonly string[]): string {
-  const more = items.length - NAMED_MAX;
-  return more > 0 ? `${items.slice(0, NAMED_MAX).join(', ')} and ${number(more)} more` : items.join(', ');
-}
+  left.length === 0 ? '' : ` It leaves ${firstFew(left, NAMED_MAX)}.`;
 
 function leaders(detail: RunDetail): StoryLine[] {
   return detail.series
@@ -82,10 +77,11 @@ function leaders(detail: RunDetail): StoryLine[] {
           other.from_s < row.from_s &&
           other.to_s > row.from_s,
       );
-      const also = named(
+      const also = firstFew(
         others.map(
           (other) => `${other.node} still believes that it is ${other.value} until ${seconds(other.to_s)}`,
         ),
+        NAMED_MAX,
       );
       return {
         time_s: row.from_s,

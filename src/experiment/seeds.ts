@@ -1,4 +1,6 @@
 /** Lists of seeds, and commands that repeat runs. */
+
+import { firstFew } from '../kernel/text.js';
 import type { Setting } from '../scenario/settings.js';
 
 /** An ordered list of unique seeds, computed on demand. Arrays qualify. */
@@ -34,9 +36,7 @@ const NAMED_MAX = 5;
 
 /** `seed 4`, `seeds 1, 4, 7`, `seeds 1, 2, 3, 4, 5 and 15 more`. */
 export function seedList(seeds: readonly string[]): string {
-  const named = seeds.slice(0, NAMED_MAX).join(', ');
-  const rest = seeds.length - NAMED_MAX;
-  return `${seeds.length === 1 ? 'seed' : 'seeds'} ${named}${rest > 0 ? ` and ${rest} more` : ''}`;
+  return `${seeds.length === 1 ? 'seed' : 'seeds'} ${firstFew(seeds, NAMED_MAX)}`;
 }
 
 /** A setting as on the command line: `nodes.db.count=3`. */

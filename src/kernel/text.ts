@@ -17,3 +17,7 @@ export function listed(items: readonly string[], max = Infinity, conjunction = '
   const separator = shown.some((item) => item.includes(', ')) ? '; ' : ', ';
   return shown.length < 2 ? last : `${shown.slice(0, -1).join(separator)} ${conjunction} ${last}`;
 }
+
+/** Joins names or numbers with commas only: `a, b, c`; beyond `max` items `a, b and 3 more`. */
+export const firstFew = (items: readonly string[], max: number): string =>
+  items.length > max ? listed(items, max) : items.join(', ');

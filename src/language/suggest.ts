@@ -1,4 +1,5 @@
 /** "Did you mean": finds the most similar known word by edit distance. */
+import { listed } from '../kernel/text.js';
 
 /** Maximum length of a word to compare, because the cost grows with the product of the lengths. */
 const LONGEST = 64;
@@ -53,7 +54,5 @@ export function editDistance(a: string, b: string): number {
 /** Joins words as `a, b or c`: the first `most`, and the number of others. */
 export function oneOf(words: Iterable<string>, most = 18): string {
   const all = [...words];
-  if (all.length === 0) return 'nothing';
-  if (all.length > most) return `${all.slice(0, most).join(', ')} or ${all.length - most} more`;
-  return all.length === 1 ? (all[0] ?? '') : `${all.slice(0, -1).join(', ')} or ${all[all.length - 1] ?? ''}`;
+  return all.length === 0 ? 'nothing' : listed(all, most, 'or');
 }

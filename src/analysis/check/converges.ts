@@ -5,6 +5,8 @@
  * a copy. A late request can take effect long after its client gave up, so the time counts both from the client's
  * answer or timeout and from the arrival of the last write.
  */
+
+import { firstFew } from '../../kernel/text.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../format.js';
 import type { Json } from '../history/history.js';
@@ -124,8 +126,7 @@ function explain(
   const others = members.filter((each) => !odd.includes(each));
   const [one, other] = [odd[0]!, others[0]!];
   const names = odd.map(({ node }) => node);
-  const who =
-    names.length <= 3 ? names.join(', ') : `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
+  const who = firstFew(names, 3);
   const since = one.series.findLast((each) => each.at <= apart)!;
   const now =
     isStill(one, apart) && isStill(other, apart) ? ` ${difference(one, other)}` : ' They changed after that.';

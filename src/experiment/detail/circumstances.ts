@@ -1,9 +1,10 @@
 /** Describes the state of a run at one instant: the node concerned, its leader, and active faults. */
 
-import { formatCount, formatInstant } from '../../analysis/format.js';
+import { formatInstant } from '../../analysis/format.js';
 import { IN_CHARGE } from '../../analysis/results/roles.js';
 import type { FaultRecord, RunRecord, SeriesPoint } from '../../analysis/run-record.js';
 import { groupedBy } from '../../kernel/collect.js';
+import { firstFew, listed } from '../../kernel/text.js';
 import type { Instant } from '../../kernel/time.js';
 import { aftermath } from './lasting-effects.js';
 
@@ -24,7 +25,7 @@ export function circumstances(
   const roles = held.filter((point) => groups.get(groupOf(point.node))!.length > 1);
   const charged = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
   const sentences = [
-    node === undefined || states.length === 0 ? '' : `At ${formatInstant(at)} ${node} had ${list(states)}.`,
+    node === undefined || states.length === 0 ? '' : `At ${formatInstant(at)} ${node} had ${listed(states)}.`,
     charged.length === 0
       ? roles.some(({ value }) => typeof value === 'string')
         ? 'Nobody took itself to be in charge then.'
@@ -72,11 +73,5 @@ function hit({ nodes }: FaultRecord, node: string | undefined): string {
   if (nodes.length === 0) return '';
   const ordered =
     node !== undefined && nodes.includes(node) ? [node, ...nodes.filter((it) => it !== node)] : nodes;
-  const more = ordered.length - NODES_TOLD_MAX;
-  return ` (hit ${ordered.slice(0, NODES_TOLD_MAX).join(', ')}${more > 0 ? ` and ${formatCount(more)} more` : ''})`;
-}
-
-/** Joins series: `role follower and term 2`. */
-function list(parts: readonly string[]): string {
-  return parts.length < 2 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+  return ` (hit ${firstFew(ordered, NODES_TOLD_MAX)})`;
 }

@@ -11,6 +11,7 @@ import type { FaultRecord, RunRecord } from '../../analysis/run-record.js';
 import { failureOf } from '../../experiment/detail/failure.js';
 import { operationRows } from '../../experiment/detail/operations.js';
 import { runCommand } from '../../experiment/seeds.js';
+import { firstFew } from '../../kernel/text.js';
 import { isFigure } from '../../scenario/expectations/index.js';
 import { pasteable } from '../files/pasteable.js';
 import type { Judged } from './judge.js';
@@ -129,8 +130,7 @@ function operationLine(row: OperationRow): string {
 }
 
 function faultLine({ text, nodes, touched, unit }: FaultRecord): string {
-  const more = nodes.length - NODES_MAX;
-  const named = `${nodes.slice(0, NODES_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const named = firstFew(nodes, NODES_MAX);
   const counted = `${formatCount(touched)} ${unit}`;
   // The number of nodes is omitted if they are named.
   if (nodes.length === 0) return `fault: ${text} (${counted})`;

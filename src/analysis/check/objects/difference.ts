@@ -1,6 +1,6 @@
 /** Describes how an answer differs from the expected state, for objects with many values. */
 import type { Json } from '../../history/history.js';
-import { jsonKey, listed, showJson } from './value.js';
+import { jsonKey, showJson, showList } from './value.js';
 
 export interface Difference {
   /** Number of values that differ. */
@@ -15,8 +15,8 @@ export function differenceOf(state: readonly Json[], answer: readonly Json[], or
   const lacking = state.filter((value) => !shown.has(jsonKey(value)));
   const strange = answer.filter((value) => !held.has(jsonKey(value)));
   const parts = [
-    ...(lacking.length > 0 ? [`lacks ${listed(lacking)}`] : []),
-    ...(strange.length > 0 ? [`shows ${listed(strange)} beyond that`] : []),
+    ...(lacking.length > 0 ? [`lacks ${showList(lacking)}`] : []),
+    ...(strange.length > 0 ? [`shows ${showList(strange)} beyond that`] : []),
   ];
   const size = lacking.length + strange.length;
   if (size > 0 || !ordered) return { size, text: parts.join(' and ') };

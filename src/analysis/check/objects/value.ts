@@ -1,4 +1,6 @@
 /** Equality, keys and text of JSON values. */
+
+import { listed } from '../../../kernel/text.js';
 import type { Json } from '../../history/history.js';
 
 /** Equal exactly for equal values. Numbers are their own keys, for speed. */
@@ -41,6 +43,7 @@ export function compareJson(a: Json, b: Json): number {
 export const listOf = (value: Json): readonly Json[] => (value ?? []) as readonly Json[];
 
 const SHOWN_MAX = 60;
+const LISTED_MAX = 5;
 /** Number of items shown at each end of a long list. */
 const ENDS_SHOWN = 3;
 
@@ -61,12 +64,7 @@ export function bothEnds(items: readonly Json[], separator: string): string {
 }
 
 /** `1, 2 and 3`; `1, 2, 3 and 40 more`. */
-export function listed(items: readonly Json[], max = 5): string {
-  const shown = items.slice(0, max).map(showJson);
-  const more = items.length - shown.length;
-  if (more > 0) return `${shown.join(', ')} and ${more} more`;
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
-}
+export const showList = (items: readonly Json[]): string => listed(items.map(showJson), LISTED_MAX);
 
 /**
  * Assigns a code of two characters to every distinct value, so that a list is a string, which is fast to compare, cut

@@ -3,7 +3,7 @@ import { byStart } from '../../../../kernel/collect.js';
 import { formatCount } from '../../../format.js';
 import type { Operation } from '../../../history/history.js';
 import type { Explanation } from '../../judgement.js';
-import { isList, listed, showJson } from '../../objects/value.js';
+import { isList, showJson, showList } from '../../objects/value.js';
 import type { TallyMap } from '../tally.js';
 import { type Expected, totalOf } from './expected.js';
 
@@ -41,7 +41,7 @@ export function tellError(
 function wrong({ type, op, what }: BankError, { total }: Expected): string {
   switch (type) {
     case 'unexpected-key':
-      return `accounts that do not exist: ${listed(isList(what.unexpected) ? what.unexpected : [])}`;
+      return `accounts that do not exist: ${showList(isList(what.unexpected) ? what.unexpected : [])}`;
     case 'nil-balance':
       return `no balance of ${Object.keys(what.nils ?? {}).join(', ')}`;
     case 'wrong-total': {
@@ -50,7 +50,7 @@ function wrong({ type, op, what }: BankError, { total }: Expected): string {
       return `a total of ${sum}, and all accounts together hold ${total}: ${off}`;
     }
     case 'negative-value':
-      return `balances below zero: ${listed(isList(what.negative) ? what.negative : [])}`;
+      return `balances below zero: ${showList(isList(what.negative) ? what.negative : [])}`;
   }
 }
 
