@@ -5,7 +5,7 @@ import { type CellRow, cells, lightToDark } from './cells.js';
 import type { Chart, Spec } from './chart.js';
 import { frame, sentences } from './frame.js';
 import { textWidth, WIDTH } from './theme.js';
-import { counted, short, shortNames } from './words.js';
+import { counted, percent, short, shortNames } from './words.js';
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';
@@ -56,12 +56,6 @@ function rowsOf(
       return { condition, fault, share, text: percent(share), ...(share >= DARK && { ink: 'white' }) };
     }),
   );
-}
-
-/** A percentage; rounds to `100 %` and `0 %` only if exact. */
-function percent(share: number): string {
-  if (share > 0.99 && share < 1) return '>99 %';
-  return share < 0.01 ? '<1 %' : `${Math.round(share * 100)} %`;
 }
 
 function spec(result: HuntResult): Spec {

@@ -14,8 +14,8 @@ import { curves, figuresIn, group, has } from './marks.js';
 import { levelName } from './sweep-times.js';
 import { INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
 import { ARROWS_TOLD, raised } from './unanswered.js';
-import { percent, quantileOf, type Setting, settingsOf, soonest, toldOf } from './visibility.js';
-import { quantity } from './words.js';
+import { quantileOf, type Setting, settingsOf, soonest, toldOf } from './visibility.js';
+import { percent, quantity } from './words.js';
 
 const CURVES_MAX = 6;
 const ROWS_MAX = 24;

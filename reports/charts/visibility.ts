@@ -4,7 +4,7 @@ import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.j
 import type { Row as Drawn } from './marks.js';
 import { valueText } from './sweep-variants.js';
 import { type Latency, latencyOf } from './unanswered.js';
-import { quantity } from './words.js';
+import { percent, quantity } from './words.js';
 
 /** One setting of the sweep. */
 export interface Setting {
@@ -84,7 +84,3 @@ export function toldOf(setting: Setting): string {
     ? `${soon}, ${percent(last.share)} after ${quantity(last.after_ms, 'ms')}`
     : `${soon}, 99 % by ${quantity(enough.after_ms, 'ms')}`;
 }
-
-/** A percentage that is 100 only if exact. */
-export const percent = (share: number): string =>
-  `${share > 0.99 ? Math.floor(share * 1000) / 10 : Math.round(share * 100)} %`;

@@ -1,13 +1,17 @@
 /** Formats numbers, seeds and operations for charts and pages. */
 
-import { formatDuration } from '../../src/analysis/format.js';
+import { formatDuration, formatNumber, formatRatio, trimZeros } from '../../src/analysis/format.js';
 import { isSteps } from '../../src/analysis/history/transaction.js';
 import type { OperationRow } from '../../src/analysis/results/result.js';
 import type { Provenance } from '../../src/analysis/results/sweep.js';
 import type { Json } from '../../src/kernel/json.js';
 
-/** `20 runs`; `p99.9`. */
-export { formatCount as counted, formatQuantile as quantileName } from '../../src/analysis/format.js';
+/** `20 runs`; `p99.9`; `4.2 %`. */
+export {
+  formatCount as counted,
+  formatQuantile as quantileName,
+  formatShare as percent,
+} from '../../src/analysis/format.js';
 export { listed } from '../../src/kernel/text.js';
 
 /** Three significant digits with thousands separators: `0.0123`, `41.2`, `1,230`. */
@@ -15,22 +19,16 @@ export function number(value: number): string {
   if (!Number.isFinite(value)) return String(value);
   const size = Math.abs(value);
   if (size >= 1e15 || (size > 0 && size < 1e-6)) return value.toExponential(2);
-  if (size >= 100) {
-    const [whole = ''] = value.toFixed(0).split('.');
-    return whole.replace(/\B(?=(\d{3})+$)/g, ',');
-  }
-  if (size < 0.01) return String(Number(value.toPrecision(3)));
-  const text = value.toFixed(size < 1 ? 3 : size < 10 ? 2 : 1);
-  return text.includes('.') ? text.replace(/\.?0+$/, '') : text;
+  return trimZeros(formatNumber(value));
 }
 
 /** From here on, milliseconds are converted to larger units. */
 const LONG_MS = 60_000;
 
-/** A value with its unit: `41.2 ms`, `15.8 h`, `99.4 %`, `197 per s`. Ratios become percent. */
+/** A value with its unit: `41.2 ms`, `15.8 h`, `99.4 %`, `197 per s`. Ratios become percent with two decimals. */
 export function quantity(value: number | null, unit: string): string {
   if (value === null) return '–';
-  if (unit === 'ratio') return `${percent(value)} %`;
+  if (unit === 'ratio') return trimZeros(formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4));
   if (unit === 'ms' && Math.abs(value) >= LONG_MS) return formatDuration(value * 1e6);
   if (unit === '1/s') return `${number(value)} per s`;
   return unit === 'count' ? number(value) : `${number(value)} ${unit}`;
@@ -44,13 +42,6 @@ export const range = (low: number, high: number, unit: string): string =>
 export function joinedRange(low: string, high: string): string {
   const unit = high.includes(' ') ? high.slice(high.indexOf(' ')) : '';
   return `${unit !== '' && low.endsWith(unit) ? low.slice(0, -unit.length) : low} to ${high}`;
-}
-
-/** A percentage with enough digits to distinguish 99.4 from 99.99; 100 only if exact. */
-function percent(ratio: number): string {
-  const value = ratio * 100;
-  const digits = [2, 3, 4, 6].find((d) => ratio >= 1 || Number(value.toFixed(d)) < 100) ?? 8;
-  return value.toFixed(digits).replace(/\.?0+$/, '');
 }
 
 /** Seconds with only the necessary digits, at most `digits`: `10 s`, `10.35 s`, `10.4131 s`. */

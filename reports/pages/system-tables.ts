@@ -7,8 +7,8 @@ import type {
   NodeFigures,
   ResourceFigures,
 } from '../../src/analysis/results/system.js';
-import { ms, percent, percentileText } from '../charts/system/words.js';
-import { number, seconds } from '../charts/words.js';
+import { ms, percentileText } from '../charts/system/words.js';
+import { number, percent, seconds } from '../charts/words.js';
 import { type Block, type Column, capped, left, right, table } from './page.js';
 
 const NONE = '–';

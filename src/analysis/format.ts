@@ -6,6 +6,8 @@ import type { Duration, Instant } from '../kernel/time.js';
 const DIGITS = 3;
 /** Maximum number of digits to distinguish two different figures. */
 const DIGITS_MAX = 15;
+/** A sum of shares that is this close to 1 is the whole. */
+const ROUNDING_ERROR = 1e-9;
 const UNITS = [
   { name: 'ns', size: 1, from: 1 },
   { name: 'µs', size: 1e3, from: 1e3 },
@@ -26,6 +28,9 @@ export function formatNumber(value: number, digits: number = DIGITS): string {
   const grouped = inThousands(head!);
   return tail === undefined ? grouped : `${grouped}.${tail}`;
 }
+
+/** Drops the zeros at the end of a formatted figure's decimals, for labels and names: `1.5 s` for `1.50 s`. */
+export const trimZeros = (figure: string): string => figure.replace(/\.0+(?!\d)|(?<=\.\d*[1-9])0+(?!\d)/, '');
 
 /** Formats a duration in ns, which may be fractional: `850 ns`, `2.10 ms`, `31.2 s`, `15.8 h`. */
 export function formatDuration(ns: Duration, digits: number = DIGITS): string {
@@ -49,6 +54,14 @@ export function formatRatio(ratio: number, digits: number = DIGITS): string {
   return `${text} %`;
 }
 
+/** Formats a share for a label, with two digits: `4.2 %`, `50 %`, `99.4 %`. Never rounds to `0 %` or `100 %`. */
+export function formatShare(share: number): string {
+  if (share > 0 && share < 0.001) return '< 0.1 %';
+  if (share > 0.999 && share < 1 - ROUNDING_ERROR) return '> 99.9 %';
+  const digits = share > 0.99 && share < 1 ? 3 : 2;
+  return trimZeros(formatRatio(Number(share.toPrecision(digits))));
+}
+
 /** Formats a rate per second: `198/s`. */
 export function formatRate(perS: number, digits: number = DIGITS): string {
   return `${formatNumber(perS, digits)}/s`;
@@ -61,7 +74,7 @@ export function formatBytes(bytes: number): string {
   let [value, power] = [bytes, 0];
   for (; value >= base && power < 5; power++) value /= base;
   const prefix = power === 0 ? '' : base === 1000 ? 'kMGTP'[power - 1] : `${'KMGTP'[power - 1]}i`;
-  return `${formatNumber(value).replace(/\.0+$|(?<=\.\d)0$/, '')} ${prefix}B`;
+  return `${trimZeros(formatNumber(value))} ${prefix}B`;
 }
 
 /** Formats a count, optionally with a noun: `4,820`, `1 run`, `20 runs`. */

@@ -1,36 +1,9 @@
-/** Formats quantities: rounded for reading, or exactly in scenario notation, which `quantity.ts` parses. */
+/** Formats quantities exactly in scenario notation, which `quantity.ts` parses. */
 
 import { inPercent } from '../kernel/text.js';
-import type { Duration } from '../kernel/time.js';
 import type { QuantityKind } from './quantity.js';
 
 type Scale = readonly (readonly [unit: string, size: number])[];
-
-const PEOPLE: Scale = [
-  ['h', 3600e9],
-  ['min', 60e9],
-  ['s', 1e9],
-  ['ms', 1e6],
-  ['µs', 1e3],
-];
-
-/** Shortest duration shown in minutes: 90 s reads better than 1.5 min. */
-const MINUTES_FROM = 120e9;
-
-/** Formats a duration with three significant digits: `150 ms`, `1.5 s`, `-2 s`. */
-export function formatDuration(ns: Duration): string {
-  if (!Number.isFinite(ns)) return ns > 0 ? 'unlimited' : String(ns);
-  const size = Math.abs(ns);
-  const [unit, scale] = PEOPLE.find(
-    ([name, at]) => size >= at && (name !== 'min' || size >= MINUTES_FROM),
-  ) ?? ['ns', 1];
-  return `${roundedForPeople(ns / scale)} ${unit}`;
-}
-
-/** Three significant digits, all digits of whole numbers, and an exponent only where necessary. */
-function roundedForPeople(value: number): string {
-  return Math.abs(value) >= 100 ? String(Math.round(value)) : String(Number(value.toPrecision(3)));
-}
 
 const EXACT_UNITS: Readonly<Record<QuantityKind, Scale>> = {
   duration: [

@@ -9,6 +9,8 @@ import {
   formatQuantile,
   formatRate,
   formatRatio,
+  formatShare,
+  trimZeros,
 } from '../../src/analysis/format.js';
 
 describe('figures for people', () => {
@@ -83,4 +85,34 @@ test('one of what comes in the plural is one', () => {
   expect(formatPlural(1, 'nodes crashed')).toBe('1 node crashed');
   expect(formatPlural(1, 'messages and timers delayed')).toBe('1 message and timer delayed');
   expect(formatPlural(0, 'clocks changed')).toBe('0 clocks changed');
+});
+
+test.each([
+  [150e6, '150 ms'],
+  [1.5e9, '1.5 s'],
+  [90e9, '90 s'],
+  [600e9, '10 min'],
+  [7200e9, '2 h'],
+  [1234, '1.23 µs'],
+  [0, '0 s'],
+  [-2e9, '-2 s'],
+  [340_123_456, '340 ms'],
+] as const)('%d ns without trailing zeros: %s', (ns, text) => {
+  expect(trimZeros(formatDuration(ns))).toBe(text);
+});
+
+test('only zeros after the decimal point are trimmed', () => {
+  expect(['100', '1,000', '10.0 ms', '0.0500', '1.05 s'].map(trimZeros)).toEqual([
+    '100',
+    '1,000',
+    '10 ms',
+    '0.05',
+    '1.05 s',
+  ]);
+});
+
+test('a share has two digits, and is 0 % or 100 % only if exact', () => {
+  expect([0, 0.0004, 0.042, 0.5, 0.994, 0.9996, 1, 1.26].map(formatShare)).toEqual([
+    ...['0 %', '< 0.1 %', '4.2 %', '50 %', '99.4 %', '> 99.9 %', '100 %', '130 %'],
+  ]);
 });

@@ -1,8 +1,9 @@
 /** Quantities: units, rounding, refusals with hints, and that notation reads back exactly. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { formatDuration } from '../../src/analysis/format.js';
 import { parseQuantity, type QuantityKind } from '../../src/language/quantity.js';
-import { formatDuration, notation } from '../../src/language/quantity-format.js';
+import { notation } from '../../src/language/quantity-format.js';
 
 const value = (kind: QuantityKind, text: string, signed = false): number | string | undefined => {
   const read = parseQuantity(kind, text, { signed });
@@ -70,20 +71,6 @@ test('signed quantities may be negative, and drift may exceed 1', () => {
   expect(value('ratio', '-200ppm', true)).toBe(-0.0002);
   expect(value('ratio', '150%', true)).toBe(1.5);
   expect(value('ratio', '-100%', true)).toBe('a drift lies above -1');
-});
-
-test.each([
-  [150e6, '150 ms'],
-  [1.5e9, '1.5 s'],
-  [90e9, '90 s'],
-  [600e9, '10 min'],
-  [7200e9, '2 h'],
-  [1234, '1.23 µs'],
-  [0, '0 ns'],
-  [-2e9, '-2 s'],
-  [340_123_456, '340 ms'],
-] as const)('%d ns for people: %s', (ns, text) => {
-  expect(formatDuration(ns)).toBe(text);
 });
 
 test('notation is the largest unit that is exact', () => {

@@ -6,8 +6,8 @@ import { figuresUpTo, highest, nameAxis } from '../axes.js';
 import type { Spec } from '../chart.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
-import { number, type Source } from '../words.js';
-import { longestHop, ms, PARTS, partColors, percent, type Variant, whose } from './words.js';
+import { number, percent, type Source } from '../words.js';
+import { longestHop, ms, PARTS, partColors, type Variant, whose } from './words.js';
 
 const PANELS_MAX = 12;
 /** Maximum number of kinds of operations that get a panel each. */

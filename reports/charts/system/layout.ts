@@ -4,8 +4,8 @@ import { edgeName } from '../../../src/analysis/format.js';
 import { firstToGive, OF_CLIENTS } from '../../../src/analysis/results/first-to-give.js';
 import type { EdgeFigures, NodeFigures, System } from '../../../src/analysis/results/system.js';
 import { LABEL_SIZE, textWidth, WIDTH } from '../theme.js';
-import { number, seconds, short } from '../words.js';
-import { ms, percent, percentileText } from './words.js';
+import { number, percent, seconds, short } from '../words.js';
+import { ms, percentileText } from './words.js';
 
 export const LINE_HEIGHT = 16;
 const NAME_MAX = 32;

@@ -3,7 +3,7 @@ import type { CriticalPath, Figures, Part, System } from '../../../src/analysis/
 import type { Spec } from '../chart.js';
 import { byName } from '../frame.js';
 import { INK, OKABE_ITO } from '../theme.js';
-import { quantity } from '../words.js';
+import { percent, quantity } from '../words.js';
 
 /** One design of a sweep or a comparison. A single run is one variant without a name. */
 export interface Variant {
@@ -33,14 +33,6 @@ export function partColors(rows: readonly { readonly part: string }[]): Spec {
 
 /** A mean below a nanosecond comes from the least pause before a retry. */
 export const ms = (value: number): string => quantity(value < 1e-6 ? 0 : value, 'ms');
-
-/** Two digits, but never 0 % or 100 % by rounding. */
-export const percent = (share: number): string =>
-  share > 0 && share < 0.001
-    ? '< 0.1 %'
-    : share > 0.99 && share < 1 - 1e-9
-      ? '> 99 %'
-      : quantity(Number(share.toPrecision(2)), 'ratio');
 
 export const percentileText = ({ value_ms, missing }: Figures['p99']): string =>
   value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no answer';

@@ -1,7 +1,7 @@
 /** Keys of result rows, to match predictions with figures. */
 
+import { formatDuration, trimZeros } from '../../analysis/format.js';
 import type { Prediction } from '../../analysis/stats/theory.js';
-import { formatDuration } from '../../language/quantity-format.js';
 
 export interface RowName {
   readonly metric: string;
@@ -15,7 +15,7 @@ export const rowKey = ({ metric, of, operation, quantile }: RowName): string =>
 
 /** Name of a point on a curve over time: `reads that see a write after 5 ms`. */
 export const afterName = (metric: string, after: number): string =>
-  `${metric} after ${after === 0 ? '0 ms' : formatDuration(after)}`;
+  `${metric} after ${after === 0 ? '0 ms' : trimZeros(formatDuration(after))}`;
 
 /** Names in results that differ from those in theory. */
 const NAMES: Readonly<Record<string, string>> = { 'loss probability': 'dropped', abandonment: 'dropped' };

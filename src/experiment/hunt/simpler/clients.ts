@@ -3,7 +3,7 @@
  * those proposals that are simpler.
  */
 
-import { formatCount } from '../../../analysis/format.js';
+import { formatCount, formatDuration, trimZeros } from '../../../analysis/format.js';
 import {
   roundedDown,
   rounderAbove,
@@ -14,7 +14,6 @@ import {
 import { type Duration, MILLISECOND } from '../../../kernel/time.js';
 import { type Arrivals, printArrivals } from '../../../language/arrivals/index.js';
 import type { Keys } from '../../../language/keys/index.js';
-import { formatDuration } from '../../../language/quantity-format.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { policyOf } from '../../../sim/calls/defaults.js';
 import { plainClients } from '../../../sim/calls/longest.js';
@@ -58,7 +57,7 @@ export function* laterClients(scenario: Scenario): Iterable<Simpler> {
       if (later > from)
         yield {
           scenario: withClients(scenario, { ...group, from: later }),
-          what: `${name} from ${formatDuration(later)} on`,
+          what: `${name} from ${trimZeros(formatDuration(later))} on`,
         };
     }
   }

@@ -2,9 +2,10 @@
  * Shortens runs: ends them after the failure, moves everything earlier, removes the warm-up. The measure selects those
  * proposals that are simpler.
  */
+
+import { formatDuration, trimZeros } from '../../../analysis/format.js';
 import { roundedUp, smallerFigures } from '../../../kernel/figures.js';
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
-import { formatDuration } from '../../../language/quantity-format.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { endingAt } from './parts.js';
 import { inOrder } from './plans.js';
@@ -31,7 +32,7 @@ export function* shorterRuns(scenario: Scenario, failedAt: Instant | undefined):
   for (const instant of instants) {
     if (instant >= duration) continue;
     const cut = endingAt(scenario, instant);
-    if (cut !== undefined) yield { scenario: cut, what: `ends at ${formatDuration(instant)}` };
+    if (cut !== undefined) yield { scenario: cut, what: `ends at ${trimZeros(formatDuration(instant))}` };
   }
 }
 
@@ -50,7 +51,7 @@ export function* earlier(scenario: Scenario): Iterable<Simpler> {
       if (by < scenario.duration * WORTHWHILE) continue;
       const moved = movedFrom({ ...scenario, faults }, i, by);
       if (moved !== undefined)
-        yield { scenario: moved, what: `${formatDuration(by)} earlier, from ${fault.text} on` };
+        yield { scenario: moved, what: `${trimZeros(formatDuration(by))} earlier, from ${fault.text} on` };
     }
   }
 }
