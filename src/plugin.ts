@@ -2,7 +2,7 @@
  * The API for user-defined words: distributions, arrival processes, ways to choose keys, expectations and faults that a
  * scenario lists under `words:`.
  *
- *     import { defineWord, amount, plainWord } from 'foretell/plugin';
+ *     import { defineWord, plainWord } from 'foretell/plugin';
  *
  *     export default defineWord('distribution', plainWord({ name: 'rising', …, law: ({ high }) => … }));
  */
@@ -17,15 +17,9 @@ export { judgedNothing, judgement } from './analysis/check/judgement.js';
 export { numberOf, quantityOf, wholeOf } from './language/arguments.js';
 export type { ArrivalProcess } from './language/arrivals/process.js';
 export type { DistributionWord } from './language/distributions/types.js';
-export {
-  amount,
-  plainWord,
-  positiveAmount,
-  shape,
-  whole,
-} from './language/distributions/word.js';
+export { plainWord } from './language/distributions/word.js';
 export { fail, ok } from './language/expression.js';
-export { choice, factor, flag, quantity } from './language/field.js';
+export { field } from './language/field.js';
 export type { KeyChoice } from './language/keys/key-choice.js';
 export { type ClaimData, type ClaimWord, type Evidence, wholeGroup } from './scenario/expectations/claim.js';
 export { readWithin } from './scenario/expectations/within.js';

@@ -1,8 +1,11 @@
-/** Arguments of expressions: matched to names, and parsed as quantities and numbers. */
+/** Arguments of expressions: matched to names, and read as they are declared. */
 
-import { type Expression, fail, ok, show } from './expression.js';
-import type { Read } from './problem.js';
-import { parseQuantity, type ReadKind } from './quantity.js';
+import type { Json } from '../kernel/json.js';
+import { type ArgumentSpec, type ArgumentSpecs, isRequired, type ValuesOf } from './argument-spec.js';
+import { type Expression, fail, ok, parseExpression, show } from './expression.js';
+import { andThen, type Read } from './problem.js';
+import type { ReadKind } from './quantity.js';
+import { readValue } from './read-value.js';
 import { didYouMean, oneOf } from './suggest.js';
 
 export type Call = Extract<Expression, { kind: 'call' }>;
@@ -41,50 +44,43 @@ export function bind(call: Call, names: readonly string[], required: number, exa
   return fail(call, example, show(call), `missing: ${missing.join(', ')}`);
 }
 
-/** Parses a quantity with its unit. */
-export function quantityOf(
-  expression: Expression,
-  kind: ReadKind,
-  options: { readonly signed?: boolean; readonly positive?: boolean } = {},
-): Read<number> {
-  const read = parseQuantity(kind, expression.kind === 'word' ? expression.text : show(expression), options);
-  if (!read.ok) return { ok: false, problem: { ...read.problem, offset: expression.offset } };
-  if (options.positive === true && read.value <= 0)
-    return fail(expression, 'more than zero', show(expression));
-  return ok(read.value);
+/** Reads the declared arguments of a call. `amount` is the kind of the arguments that are amounts. */
+export function readArguments<const S extends ArgumentSpecs>(
+  call: Call,
+  specs: S,
+  example: string,
+  amount?: ReadKind,
+): Read<ValuesOf<S>> {
+  const bound = bind(call, Object.keys(specs), Object.values(specs).filter(isRequired).length, example);
+  if (!bound.ok) return bound;
+  const values: Record<string, unknown> = {};
+  for (const [name, spec] of Object.entries(specs)) {
+    const given = bound.value.get(name);
+    if (given === undefined && spec.optional) continue;
+    const read = given === undefined ? readDefault(spec) : readValue(given, spec, { name, amount });
+    if (!read.ok) return read;
+    values[name] = read.value;
+  }
+  return ok(values as ValuesOf<S>);
 }
+
+/** The default of an argument that has one. */
+export const readDefault = (spec: ArgumentSpec): Read<Json> =>
+  andThen(parseExpression(spec.byDefault!), (given) => readValue(given, spec) as Read<Json>);
+
+/** Parses a quantity with its unit. */
+export const quantityOf = (
+  expression: Expression,
+  is: ReadKind,
+  options: Pick<ArgumentSpec, 'signed' | 'positive'> = {},
+): Read<number> => readValue(expression, { is, ...options });
 
 /** Parses a number greater than `above`. */
-export function numberOf(expression: Expression, what: string, above: number): Read<number> {
-  const text = show(expression);
-  const value = NUMBER.test(text) ? Number(text) : Number.NaN;
-  return Number.isFinite(value) && value > above
-    ? ok(value)
-    : fail(expression, `${what}, a number above ${above}`, text);
-}
-
-const NUMBER = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/;
+export const numberOf = (expression: Expression, name: string, above: number): Read<number> =>
+  readValue(expression, { is: 'number', above }, { name });
 
 /** Parses a whole number from `min` to `max`. */
-export function wholeOf(expression: Expression, what: string, min: number, max: number): Read<number> {
-  const text = show(expression);
-  const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
-  return value >= min && value <= max
-    ? ok(value)
-    : fail(expression, `${what}, a whole number from ${min} to ${max}`, text);
-}
+export const wholeOf = (expression: Expression, name: string, min: number, max: number): Read<number> =>
+  readValue(expression, { is: 'count', min, max }, { name });
 
-/** Parses several items; stops at the first problem. */
-export function all<T, U>(items: readonly T[], read: (item: T) => Read<U>): Read<readonly U[]> {
-  const values: U[] = [];
-  for (const item of items) {
-    const one = read(item);
-    if (!one.ok) return one;
-    values.push(one.value);
-  }
-  return ok(values);
-}
-
-/** Applies `then` to a parsed value. */
-export const andThen = <T, U>(read: Read<T>, then: (value: T) => Read<U>): Read<U> =>
-  read.ok ? then(read.value) : read;
+export { all, andThen } from './problem.js';

@@ -26,6 +26,21 @@ export type Read<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
+/** Parses several items; stops at the first problem. */
+export function all<T, U>(items: readonly T[], read: (item: T) => Read<U>): Read<readonly U[]> {
+  const values: U[] = [];
+  for (const item of items) {
+    const one = read(item);
+    if (!one.ok) return one;
+    values.push(one.value);
+  }
+  return { ok: true, value: values };
+}
+
+/** Applies `then` to a parsed value. */
+export const andThen = <T, U>(read: Read<T>, then: (value: T) => Read<U>): Read<U> =>
+  read.ok ? then(read.value) : read;
+
 /** Compares by position, then text. */
 export function byPosition(a: Problem, b: Problem): number {
   return (

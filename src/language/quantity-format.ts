@@ -30,6 +30,9 @@ const EXACT_UNITS: Readonly<Record<QuantityKind, Scale>> = {
   ],
 };
 
+export const isQuantityKind = (kind: unknown): kind is QuantityKind =>
+  typeof kind === 'string' && Object.hasOwn(EXACT_UNITS, kind);
+
 /** Durations up to this are written in seconds even if they are whole minutes: `60s`, `90s`. */
 const SECONDS_UNTIL = 600e9;
 

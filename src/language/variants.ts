@@ -4,34 +4,17 @@
  * The words are defined in a table. The parsed value is `{ kind, ...arguments }`.
  */
 import type { Json } from '../kernel/json.js';
-import { all, andThen, bind, type Call, numberOf, quantityOf, wholeOf } from './arguments.js';
+import type { ArgumentSpec, ArgumentSpecs } from './argument-spec.js';
+import { andThen, type Call, readArguments, readDefault } from './arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from './expression.js';
 import type { Read } from './problem.js';
-import type { QuantityKind } from './quantity.js';
-import { notation } from './quantity-format.js';
-import { didYouMean, oneOf } from './suggest.js';
+import { isQuantityKind, notation } from './quantity-format.js';
+import { readValue } from './read-value.js';
 import { readCall, type Word } from './word.js';
 
-/** Definition of an argument; mandatory unless it has a default. */
-interface ArgumentSpec {
-  readonly is: QuantityKind | 'count' | 'number' | 'flag' | 'name' | 'names' | 'json' | 'counts';
-  /** The allowed names; any if absent. */
-  readonly options?: readonly string[];
-  /** A word that is allowed in place of a value, such as `auto`. */
-  readonly or?: string;
-  /** In the notation of the file. */
-  readonly byDefault?: string;
-  /** Whether `unlimited` is allowed, for `Infinity`. */
-  readonly unlimited?: true;
-  /** Whether it must be greater than zero. */
-  readonly positive?: true;
-}
-
 export interface Variant extends Word {
-  readonly arguments: Readonly<Record<string, ArgumentSpec>>;
+  readonly arguments: ArgumentSpecs;
 }
-
-const MOST = 1_000_000_000;
 
 /** Parses one of the variants. `what` names them in messages: `a backoff`. */
 export function readVariant<T extends { readonly kind: string }>(
@@ -45,78 +28,20 @@ export function readVariant<T extends { readonly kind: string }>(
       expression.kind === 'word'
         ? { kind: 'call', name: expression.text, args: [], offset: expression.offset }
         : expression;
-    return andThen(readCall(call, variants, what), ({ word, call: found }) => readArguments<T>(found, word));
+    return andThen(
+      readCall(call, variants, what),
+      ({ word, call: found }) => readData(found, word) as Read<T>,
+    );
   });
 }
 
-function readArguments<T extends { readonly kind: string }>(call: Call, word: Variant): Read<T> {
-  const { name, arguments: spec, example } = word;
-  const names = Object.keys(spec);
-  const [only] = names;
-  const values: Record<string, unknown> = { kind: name };
-  if (only !== undefined && spec[only]!.is === 'counts') {
-    const counts: number[] = [];
-    for (const { value } of call.args) {
-      const read = wholeOf(value, only, 1, MOST);
-      if (!read.ok) return read;
-      counts.push(read.value);
-    }
-    return counts.length === 0
-      ? fail(call, example, show(call))
-      : ok({ kind: name, [only]: counts } as never);
-  }
-  const required = names.filter((each) => spec[each]!.byDefault === undefined).length;
-  const bound = bind(call, names, required, example);
-  if (!bound.ok) return bound;
-  for (const [key, argument] of Object.entries(spec)) {
-    const given = bound.value.get(key);
-    const read = given === undefined ? readDefault(key, argument) : readArgument(given, key, argument);
-    if (!read.ok) return read;
-    values[key] = read.value;
-  }
-  return ok(values as unknown as T);
-}
-
-const readDefault = (key: string, spec: ArgumentSpec): Read<Json> =>
-  andThen(parseExpression(spec.byDefault!), (given) => readArgument(given, key, spec));
-
-function readArgument(given: Expression, key: string, spec: ArgumentSpec): Read<Json> {
-  const { is, unlimited, positive, options, or } = spec;
-  const text = show(given);
-  if (text === or) return ok(text);
-  if (unlimited && text === 'unlimited') return ok(Infinity);
-  switch (is) {
-    case 'count':
-      return wholeOf(given, key, positive ? 1 : 0, MOST);
-    case 'flag':
-      return text === 'true' || text === 'false' ? ok(text === 'true') : fail(given, 'true or false', text);
-    case 'name':
-      return nameOf(given, options);
-    case 'names':
-      if (text === 'none') return ok([]);
-      return all(given.kind === 'list' ? given.items : [given], (item) => nameOf(item, options));
-    case 'number':
-      return numberOf(given, key, 0);
-    case 'json':
-      return ok(given.kind === 'quoted' ? given.text : jsonOf(text));
-    case 'counts':
-      return fail(given, 'whole numbers', text);
-    default:
-      return quantityOf(given, is, { positive: positive === true });
-  }
-}
-
-function nameOf(given: Expression, options: readonly string[] | undefined): Read<string> {
-  const text = show(given);
-  if (options === undefined) return given.kind === 'word' ? ok(text) : fail(given, 'a name', text);
-  return options.includes(text) ? ok(text) : fail(given, oneOf(options), text, didYouMean(text, options));
-}
-
-function jsonOf(text: string): Json {
-  if (text === 'null') return null;
-  if (text === 'true' || text === 'false') return text === 'true';
-  const value = Number(text);
-  return Number.isFinite(value) ? value : text;
+function readData(call: Call, { name: kind, arguments: specs, example }: Variant): Read<object> {
+  const [name, spec] = Object.entries(specs)[0] ?? [];
+  if (name === undefined || spec?.is !== 'counts')
+    return andThen(readArguments(call, specs, example), (values) => ok({ kind, ...values }));
+  if (call.args.length === 0) return fail(call, example, show(call));
+  const list: Expression = { kind: 'list', items: call.args.map(({ value }) => value), offset: call.offset };
+  return andThen(readValue(list, spec, { name }), (counts) => ok({ kind, [name]: counts }));
 }
 
 /** Prints a variant without its default arguments. Those after the second or after an omitted one have their names. */
@@ -135,7 +60,7 @@ export function printVariant(data: { readonly kind: string }, variants: readonly
 /** An absent argument has its default. */
 function isDefault(value: Json | undefined, spec: ArgumentSpec): boolean {
   if (value === undefined) return true;
-  const read = readDefault('', spec);
+  const read = readDefault(spec);
   return read.ok && String(read.value) === String(value);
 }
 
@@ -145,9 +70,7 @@ function printArgument(value: Json, { is, or }: ArgumentSpec): string {
   if (is === 'names') return String(value) === '' ? 'none' : `[${(value as string[]).join(', ')}]`;
   if (Array.isArray(value)) return value.join(', ');
   if (is === 'json') return typeof value === 'string' ? `"${value}"` : String(value);
-  if (is === 'count' || is === 'number' || is === 'flag' || is === 'name' || is === 'counts')
-    return String(value);
-  return notation(is, value as number);
+  return isQuantityKind(is) ? notation(is, value as number) : String(value);
 }
 
 /** Its arguments that are durations, without 0 and 1 ns, which turn a feature off. */
@@ -171,7 +94,7 @@ export const plainerVariants = <T extends { readonly kind: string }>(
     const { byDefault: text } = spec;
     if (text === undefined || isDefault((data as unknown as Readonly<Record<string, Json>>)[key]!, spec))
       return [];
-    const read = readDefault(key, spec);
+    const read = readDefault(spec);
     return read.ok ? [{ ...data, [key]: read.value }] : [];
   });
 

@@ -9,17 +9,7 @@ import * as z from 'zod';
 import { OBJECT_NAMES } from '../analysis/history/object-names.js';
 import { ARRIVALS, parseArrivals } from '../language/arrivals/index.js';
 import { distribution } from '../language/distributions/field.js';
-import {
-  byDefault,
-  choice,
-  expression,
-  flag,
-  list,
-  quantity,
-  text,
-  whole,
-  wholeOrUnlimited,
-} from '../language/field.js';
+import { byDefault, field, list } from '../language/field.js';
 import { KEY_CHOICES, parseKeys } from '../language/keys/index.js';
 import { LINK_DEFAULTS, linkFields, optionalLinkFields } from '../language/links/link.js';
 import type { Outside } from '../language/outside.js';
@@ -38,25 +28,43 @@ import { parseWarmUp } from './expression/warm-up.js';
 const MANY = Number.MAX_SAFE_INTEGER;
 
 const topFields = {
-  name: text('a title in words', 'What the scenario is called; the file’s name if left out.').optional(),
-  question: byDefault(text('a question in words', 'The question that this scenario answers.'), ''),
-  duration: byDefault(quantity('duration', 'Length of a run, in virtual time.', { positive: true }), '60s'),
+  name: field({
+    is: 'text',
+    expected: 'a title in words',
+    about: 'What the scenario is called; the file’s name if left out.',
+  }).optional(),
+  question: byDefault(
+    field({ is: 'text', expected: 'a question in words', about: 'The question that this scenario answers.' }),
+    '',
+  ),
+  duration: byDefault(
+    field({ is: 'duration', positive: true, about: 'Length of a run, in virtual time.' }),
+    '60s',
+  ),
   warmUp: byDefault(
-    expression(
-      'a duration such as 5s, a number of operations such as 1000 operations, or mser-5',
-      ['5s', '1000 operations', 'mser-5'],
-      'The warm-up, which is left out of the metrics; mser-5 determines its end in each run.',
-      parseWarmUp,
-    ),
+    field({
+      is: parseWarmUp,
+      expected: 'a duration such as 5s, a number of operations such as 1000 operations, or mser-5',
+      examples: ['5s', '1000 operations', 'mser-5'],
+      about: 'The warm-up, which is left out of the metrics; mser-5 determines its end in each run.',
+    }),
     '0s',
   ),
   seed: z
     .union([z.string(), z.number()], { error: 'a string or an integer' })
     .default('1')
     .meta({ description: 'Seed of all random numbers; a string or an integer.' }),
-  runs: byDefault(whole('Number of runs, each with a seed of its own.', 1, 1_000_000), 1),
+  runs: byDefault(
+    field({ is: 'count', min: 1, max: 1_000_000, about: 'Number of runs, each with a seed of its own.' }),
+    1,
+  ),
   maxEvents: byDefault(
-    whole('Limit on the events of a run; beyond it the run ends with the verdict unknown.', 1, MANY),
+    field({
+      is: 'count',
+      min: 1,
+      max: MANY,
+      about: 'Limit on the events of a run; beyond it the run ends with the verdict unknown.',
+    }),
     100_000_000,
   ),
 };
@@ -79,16 +87,20 @@ const networkFields = (outside: Outside) => {
 const linkRuleFields = (outside: Outside) => ({
   from: selector('Nodes at one end.'),
   to: selector('Nodes at the other end.'),
-  both: byDefault(flag('Also applies in the opposite direction.'), true),
+  both: byDefault(field({ is: 'flag', about: 'Also applies in the opposite direction.' }), true),
   ...optionalLinkFields(outside),
 });
 
 const nodeFields = {
-  model: text(
-    'the name of a model, such as consensus/raft',
-    'Model that the nodes run: a name, or a file such as ./register.mjs.',
+  model: field({
+    is: 'text',
+    expected: 'the name of a model, such as consensus/raft',
+    about: 'Model that the nodes run: a name, or a file such as ./register.mjs.',
+  }),
+  count: byDefault(
+    field({ is: 'count', min: 1, max: MOST_NODES, about: 'Number of nodes in the group.' }),
+    1,
   ),
-  count: byDefault(whole('Number of nodes in the group.', 1, MOST_NODES), 1),
   params: z.unknown().optional(),
   calls: z.unknown().optional(),
   clock: z.unknown().optional(),
@@ -106,63 +118,99 @@ const clockFields = (outside: Outside) => ({
 const diskFields = (outside: Outside) => ({
   sync: byDefault(distribution('duration', 'How long one sync takes.', outside), '1ms'),
   onCrash: byDefault(
-    choice(
-      ['lose', 'tear'],
-      'What a crash does to unsynced writes: lose all, or tear: some of them survive.',
-    ),
+    field({
+      is: 'name',
+      options: ['lose', 'tear'],
+      about: 'What a crash does to unsynced writes: lose all, or tear: some of them survive.',
+    }),
     'tear',
   ),
 });
 
 const clientFields = (outside: Outside) => ({
-  count: byDefault(whole('Number of client nodes.', 1, MOST_NODES), 1),
-  target: text('the name of a node group', 'Node group that gets the requests.'),
-  arrivals: expression(
-    'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',
-    ARRIVALS.map(({ example }) => example),
-    'When operations arrive, for the whole group together.',
-    (value) => parseArrivals(value, outside),
-  ),
+  count: byDefault(field({ is: 'count', min: 1, max: MOST_NODES, about: 'Number of client nodes.' }), 1),
+  target: field({
+    is: 'text',
+    expected: 'the name of a node group',
+    about: 'Node group that gets the requests.',
+  }),
+  arrivals: field({
+    is: (value) => parseArrivals(value, outside),
+    expected: 'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',
+    examples: ARRIVALS.map(({ example }) => example),
+    about: 'When operations arrive, for the whole group together.',
+  }),
   operations: z.unknown().optional(),
   transactions: z.unknown().optional(),
-  script: expression(
-    'lines of SQL after script: |',
-    [],
-    'SQL statements of several connections that run once, in this order, in place of arrivals and operations. One on each line, as in: begin; -- T1',
-    parseScript,
-  ).optional(),
+  script: field({
+    is: parseScript,
+    expected: 'lines of SQL after script: |',
+    examples: [],
+    about:
+      'SQL statements of several connections that run once, in this order, in place of arrivals and operations. One on each line, as in: begin; -- T1',
+  }).optional(),
   restarts: byDefault(
-    wholeOrUnlimited(
-      'How often an aborted transaction is started again, after the backoff and within the deadline.',
-      0,
-    ),
+    field({
+      is: 'count',
+      min: 0,
+      max: Infinity,
+      unlimited: true,
+      about: 'How often an aborted transaction is started again, after the backoff and within the deadline.',
+    }),
     0,
   ),
   keys: byDefault(
-    expression(
-      'keys such as uniform(100), zipf(20, 0.99)',
-      KEY_CHOICES.map(({ example }) => example),
-      'Which keys they use.',
-      (value) => parseKeys(value, outside),
-    ),
+    field({
+      is: (value) => parseKeys(value, outside),
+      expected: 'keys such as uniform(100), zipf(20, 0.99)',
+      examples: KEY_CHOICES.map(({ example }) => example),
+      about: 'Which keys they use.',
+    }),
     'uniform(10)',
   ),
-  object: choice(
-    OBJECT_NAMES,
-    'The data type of each key, for the checkers; follows from the operations if these are read, write, cas and append.',
-  ).optional(),
+  object: field({
+    is: 'name',
+    options: OBJECT_NAMES,
+    about:
+      'The data type of each key, for the checkers; follows from the operations if these are read, write, cas and append.',
+  }).optional(),
   ...policyFields(CLIENT_DEFAULTS),
-  priority: whole(
-    'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by stations and services that serve or shed by priority.',
-    0,
-    1000,
-  ).optional(),
-  from: byDefault(quantity('duration', 'When the first operation may start.'), '0s'),
-  until: quantity('duration', 'When the last operation may start; the run’s end if left out.').optional(),
-  maxInFlight: byDefault(whole('Concurrent operations of the group; more are shed.', 1, 10_000_000), 10_000),
-  maxOperations: byDefault(wholeOrUnlimited('Operations after which the group stops.'), 'unlimited'),
+  priority: field({
+    is: 'count',
+    min: 0,
+    max: 1000,
+    about:
+      'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by stations and services that serve or shed by priority.',
+  }).optional(),
+  from: byDefault(field({ is: 'duration', about: 'When the first operation may start.' }), '0s'),
+  until: field({
+    is: 'duration',
+    about: 'When the last operation may start; the run’s end if left out.',
+  }).optional(),
+  maxInFlight: byDefault(
+    field({
+      is: 'count',
+      min: 1,
+      max: 10_000_000,
+      about: 'Concurrent operations of the group; more are shed.',
+    }),
+    10_000,
+  ),
+  maxOperations: byDefault(
+    field({
+      is: 'count',
+      min: 1,
+      max: Infinity,
+      unlimited: true,
+      about: 'Operations after which the group stops.',
+    }),
+    'unlimited',
+  ),
   history: byDefault(
-    flag('Whether to record every operation for checkers and reports; false allows for any number.'),
+    field({
+      is: 'flag',
+      about: 'Whether to record every operation for checkers and reports; false allows for any number.',
+    }),
     true,
   ),
 });
@@ -170,15 +218,15 @@ const clientFields = (outside: Outside) => ({
 export const OPERATIONS_DEFAULT = { read: '50%', write: '50%' } as const;
 
 /** The values in `transactions`. */
-export const transactionField = expression(
-  'a transaction such as list-append, transfer or reserve(100)',
-  TRANSACTIONS.map(({ example }) => example),
-  'What the transaction does.',
-  parseTransaction,
-);
+export const transactionField = field({
+  is: parseTransaction,
+  expected: 'a transaction such as list-append, transfer or reserve(100)',
+  examples: TRANSACTIONS.map(({ example }) => example),
+  about: 'What the transaction does.',
+});
 
 /** The shares in `operations`. */
-export const weightField = quantity('ratio', 'Share of the operations; all of them sum to 100%.');
+export const weightField = field({ is: 'ratio', about: 'Share of the operations; all of them sum to 100%.' });
 
 /** Faults that hunts draw only if the file lists them. */
 const NAMED_ONLY = FAULTS.filter(({ isDrawnByDefault }) => isDrawnByDefault === false).map(
@@ -186,33 +234,47 @@ const NAMED_ONLY = FAULTS.filter(({ isDrawnByDefault }) => isDrawnByDefault === 
 );
 
 const huntFields = ({ words }: Outside) => ({
-  faults: expression(
-    'a number of faults such as 3, or a range such as 0..4',
-    ['0..4', '2'],
-    'Number of faults drawn, in addition to those of the file; 0..12 if left out.',
-    parseFaultCount,
-  ).optional(),
+  faults: field({
+    is: parseFaultCount,
+    expected: 'a number of faults such as 3, or a range such as 0..4',
+    examples: ['0..4', '2'],
+    about: 'Number of faults drawn, in addition to those of the file; 0..12 if left out.',
+  }).optional(),
   kinds: list(
-    choice(
-      [...FAULTS, ...(words.fault ?? [])].map(({ name }) => name),
-      'A kind of fault.',
-    ),
+    field({
+      is: 'name',
+      options: [...FAULTS, ...(words.fault ?? [])].map(({ name }) => name),
+      about: 'A kind of fault.',
+    }),
     `Kinds of faults that are drawn; if left out, all but ${oneOf(NAMED_ONLY)}.`,
   ),
   targets: list(
-    text('the name of a node group', 'A node group.'),
+    field({ is: 'text', expected: 'the name of a node group', about: 'A node group.' }),
     'Node groups that they hit; all if left out.',
   ),
-  network: choice(['vary', 'as-is'], 'Whether the network is drawn for each seed, too.').optional(),
-  workload: choice(['vary', 'as-is'], 'Whether clients and operations are drawn, too.').optional(),
+  network: field({
+    is: 'name',
+    options: ['vary', 'as-is'],
+    about: 'Whether the network is drawn for each seed, too.',
+  }).optional(),
+  workload: field({
+    is: 'name',
+    options: ['vary', 'as-is'],
+    about: 'Whether clients and operations are drawn, too.',
+  }).optional(),
   vary: z.unknown().optional(),
-  progress: quantity(
-    'duration',
-    'After a phase with faults a majority is healed, and from then on some operation must succeed at least once in every such interval.',
-    { positive: true },
-  ).optional(),
+  progress: field({
+    is: 'duration',
+    positive: true,
+    about:
+      'After a phase with faults a majority is healed, and from then on some operation must succeed at least once in every such interval.',
+  }).optional(),
   sometimes: list(
-    text('a condition in quotes, such as "db: a leader is elected during partition"', 'A condition.'),
+    field({
+      is: 'text',
+      expected: 'a condition in quotes, such as "db: a leader is elected during partition"',
+      about: 'A condition.',
+    }),
     'Conditions that some seed must reach, as models declare them: GROUP: CONDITION [during KIND].',
   ),
 });

@@ -1,5 +1,5 @@
 /** A distribution: the longer, the likelier. */
-import { amount, defineWord, plainWord } from '../../src/plugin.js';
+import { defineWord, plainWord } from '../../src/plugin.js';
 
 export default defineWord(
   'distribution',
@@ -7,7 +7,7 @@ export default defineWord(
     name: 'rising',
     about: 'The longer, the likelier.',
     example: 'rising(5ms)',
-    parameters: { high: amount },
+    arguments: { high: { is: 'amount' } },
     law: ({ high }) => ({
       quantile: (u) => high * Math.sqrt(u),
       below: (x) => (x / high) ** 2,

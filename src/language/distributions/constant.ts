@@ -1,13 +1,13 @@
 /** A constant. */
 import type { Law } from './law.js';
 import type { Constant } from './types.js';
-import { amount, plainWord } from './word.js';
+import { plainWord } from './word.js';
 
 const word = plainWord<Constant>({
   name: 'constant',
   about: 'Always this value; 5ms alone is the same.',
   example: 'constant(5ms)',
-  parameters: { value: amount },
+  arguments: { value: { is: 'amount' } },
   law: ({ value }) => constantLaw(value),
 });
 

@@ -8,7 +8,7 @@ import { exponentialLaw } from './exponential.js';
 import { invertNumerically } from './inversion.js';
 import type { Law } from './law.js';
 import type { Erlang } from './types.js';
-import { plainWord, positiveAmount, whole } from './word.js';
+import { plainWord } from './word.js';
 
 /** With more phases the distribution is practically a constant. */
 const PHASES_MAX = 1000;
@@ -18,7 +18,7 @@ export const erlang = plainWord<Erlang>({
   about:
     'The sum of this many exponential parts; the mean is that of the sum. Varies less than a single exponential.',
   example: 'erlang(3, 20ms)',
-  parameters: { shape: whole('a shape', 1, PHASES_MAX), mean: positiveAmount },
+  arguments: { shape: { is: 'count', min: 1, max: PHASES_MAX }, mean: { is: 'amount', positive: true } },
   law: ({ shape, mean }) => (shape === 1 ? exponentialLaw(mean) : erlangLaw(shape, mean)),
 });
 

@@ -2,13 +2,13 @@
 import { exp, expm1, log } from '../../kernel/math.js';
 import type { Law } from './law.js';
 import type { Exponential } from './types.js';
-import { plainWord, positiveAmount } from './word.js';
+import { plainWord } from './word.js';
 
 export const exponential = plainWord<Exponential>({
   name: 'exponential',
   about: 'Exponential with this mean; short values are the likeliest.',
   example: 'exponential(20ms)',
-  parameters: { mean: positiveAmount },
+  arguments: { mean: { is: 'amount', positive: true } },
   law: ({ mean }) => exponentialLaw(mean),
 });
 

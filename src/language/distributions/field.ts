@@ -1,6 +1,6 @@
 /** A field of a scenario file whose value is a distribution. */
 import type { z } from 'zod';
-import { expression } from '../field.js';
+import { field } from '../field.js';
 import type { Outside } from '../outside.js';
 import { expectedQuantity } from '../quantity.js';
 import { DISTRIBUTIONS, type Distribution, parseDistribution } from './index.js';
@@ -10,9 +10,9 @@ export const distribution = (
   doc: string,
   outside: Outside,
 ): z.ZodType<Distribution> =>
-  expression(
-    `${expectedQuantity(of)}, or a distribution`,
-    DISTRIBUTIONS.map(({ example }) => example),
-    doc,
-    (text) => parseDistribution(text, { ...outside, of }),
-  );
+  field({
+    is: (text: string) => parseDistribution(text, { ...outside, of }),
+    expected: `${expectedQuantity(of)}, or a distribution`,
+    examples: DISTRIBUTIONS.map(({ example }) => example),
+    about: doc,
+  });

@@ -1,11 +1,10 @@
 /** Hyperexponential: a mixture of exponentials, for service times where a few are much longer. */
-import { andThen } from '../arguments.js';
+import { andThen, quantityOf } from '../arguments.js';
 import { ok } from '../expression.js';
 import { exponentialLaw } from './exponential.js';
 import { mixtureLaw } from './mixture-law.js';
 import type { DistributionWord, Hyperexponential } from './types.js';
 import { printWeighted, readWeighted } from './weighted.js';
-import { positiveAmount } from './word.js';
 
 const EXAMPLE = 'hyperexponential(90% 1ms, 10% 20ms)';
 
@@ -15,7 +14,7 @@ export const hyperexponential: DistributionWord<Hyperexponential> = {
   example: EXAMPLE,
   read: (call, context) =>
     andThen(
-      readWeighted(call, EXAMPLE, (value) => positiveAmount.read(value, context)),
+      readWeighted(call, EXAMPLE, (value) => quantityOf(value, context.of, { positive: true })),
       (branches) =>
         ok({
           kind: 'hyperexponential',

@@ -1,23 +1,18 @@
 /** Lognormal: exp of a normal variate with mean `mu` and standard deviation `sigma`. Fits most latencies. */
 import { invariant } from '../../kernel/invariant.js';
 import { exp, expm1, log, log1p, normalCdf, normalQuantile } from '../../kernel/math.js';
-import { andThen, numberOf } from '../arguments.js';
+import { andThen, readArguments } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
 import type { Amount, DistributionWord, Lognormal } from './types.js';
-import { type Parameter, positiveAmount, readNumbers } from './word.js';
 
 const EXAMPLE = 'lognormal(p50=1ms, p99=5ms)';
 const OTHER_EXAMPLE = 'lognormal(mean=2ms, sd=1ms)';
-const finite = (what: string, above: number): Parameter => ({
-  read: (expression) => numberOf(expression, what, above),
-  isSound: Number.isFinite,
-  isAmount: false,
-});
-const byPercentiles = { p50: positiveAmount, p99: positiveAmount };
-const byMoments = { mean: positiveAmount, sd: positiveAmount };
-const byLogarithm = { mu: finite('a number', -Infinity), sigma: finite('sigma', 0) };
+const positive = { is: 'amount', positive: true } as const;
+const byPercentiles = { p50: positive, p99: positive };
+const byMoments = { mean: positive, sd: positive };
+const byLogarithm = { mu: { is: 'number', above: -Infinity }, sigma: { is: 'number' } } as const;
 
 export const lognormal: DistributionWord<Lognormal> = {
   name: 'lognormal',
@@ -27,16 +22,16 @@ export const lognormal: DistributionWord<Lognormal> = {
   read(call, context) {
     const names = call.args.map(({ name }) => name);
     if (names.some((name) => name === 'mean' || name === 'sd'))
-      return andThen(readNumbers(call, context, byMoments, OTHER_EXAMPLE), (of) =>
+      return andThen(readArguments(call, byMoments, OTHER_EXAMPLE, context.of), (of) =>
         ok(lognormalFromMoments(of)),
       );
     if (names.some((name) => name === 'mu' || name === 'sigma'))
-      return andThen(readNumbers(call, context, byLogarithm, EXAMPLE), (of) =>
+      return andThen(readArguments(call, byLogarithm, EXAMPLE, context.of), (of) =>
         ok({ kind: 'lognormal', ...of }),
       );
     if (names.length > 0 && names.every((name) => name === undefined))
       return fail(call, 'names for the arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
-    return andThen(readNumbers(call, context, byPercentiles, EXAMPLE), (of) =>
+    return andThen(readArguments(call, byPercentiles, EXAMPLE, context.of), (of) =>
       of.p99 >= of.p50 ? ok(lognormalFromPercentiles(of)) : fail(call, 'p99 no less than p50', show(call)),
     );
   },

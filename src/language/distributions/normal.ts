@@ -4,13 +4,13 @@ import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
 import { to44Bits } from './lognormal.js';
 import type { Normal } from './types.js';
-import { plainWord, positiveAmount } from './word.js';
+import { plainWord } from './word.js';
 
 export const normal = plainWord<Normal>({
   name: 'normal',
   about: 'Normal with this mean and standard deviation; negative values become zero.',
   example: 'normal(10ms, 2ms)',
-  parameters: { mean: positiveAmount, sd: positiveAmount },
+  arguments: { mean: { is: 'amount', positive: true }, sd: { is: 'amount', positive: true } },
   law: ({ mean, sd }) => normalLaw(mean, sd),
 });
 

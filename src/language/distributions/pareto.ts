@@ -3,13 +3,17 @@ import { expm1, log, pow } from '../../kernel/math.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
 import type { Pareto } from './types.js';
-import { plainWord, positiveAmount, shape } from './word.js';
+import { plainWord } from './word.js';
 
 export const pareto = plainWord<Pareto>({
   name: 'pareto',
   about: 'At least min, with a heavy tail: the smaller the shape, the heavier. max= truncates it.',
   example: 'pareto(min=1ms, shape=2)',
-  parameters: { min: positiveAmount, shape, max: { ...positiveAmount, optional: true } },
+  arguments: {
+    min: { is: 'amount', positive: true },
+    shape: { is: 'number' },
+    max: { is: 'amount', positive: true, optional: true },
+  },
   named: true,
   expected: ({ min, max = Infinity }) => (max > min ? undefined : 'max above min'),
   law: ({ min, shape: alpha, max = Infinity }) => paretoLaw(min, alpha, max),

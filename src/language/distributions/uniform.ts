@@ -2,13 +2,13 @@
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
 import type { Uniform } from './types.js';
-import { amount, plainWord } from './word.js';
+import { plainWord } from './word.js';
 
 export const uniform = plainWord<Uniform>({
   name: 'uniform',
   about: 'Any value between the two, all equally likely.',
   example: 'uniform(150ms, 300ms)',
-  parameters: { low: amount, high: amount },
+  arguments: { low: { is: 'amount' }, high: { is: 'amount' } },
   expected: ({ low, high }) => (low <= high ? undefined : 'the lower end first'),
   law: ({ low, high }) => uniformLaw(low, high),
 });

@@ -3,13 +3,13 @@ import { exp, expm1, gamma, log, pow } from '../../kernel/math.js';
 import { exponentialLaw } from './exponential.js';
 import type { Law } from './law.js';
 import type { Weibull } from './types.js';
-import { plainWord, positiveAmount, shape } from './word.js';
+import { plainWord } from './word.js';
 
 export const weibull = plainWord<Weibull>({
   name: 'weibull',
   about: 'A shape below 1 has a longer tail than an exponential, one above 1 a shorter.',
   example: 'weibull(scale=10ms, shape=1.5)',
-  parameters: { scale: positiveAmount, shape },
+  arguments: { scale: { is: 'amount', positive: true }, shape: { is: 'number' } },
   named: true,
   law: ({ scale, shape: k }) => weibullLaw(scale, k),
 });

@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import { distribution } from '../distributions/field.js';
 import { type Distribution, printDistribution } from '../distributions/index.js';
-import { choice, flag, quantity } from '../field.js';
+import { field } from '../field.js';
 import type { Outside } from '../outside.js';
 import { notation } from '../quantity-format.js';
 
@@ -23,16 +23,22 @@ export interface Link {
 
 export const linkFields = (outside: Outside) => ({
   latency: distribution('duration', 'One-way latency of each message.', outside),
-  loss: quantity('ratio', 'Share of messages that are lost.'),
-  duplicate: quantity('ratio', 'Share of messages that arrive twice.'),
-  corrupt: quantity('ratio', 'Share of messages that are altered on the way.'),
-  checksum: flag('Altered messages are dropped on arrival; without, they are delivered altered.'),
-  order: choice(
-    ['any', 'fifo'],
-    'fifo: messages from one node to another arrive in the order they were sent.',
-  ),
-  bandwidth: quantity('bandwidth', 'How much each link carries; messages wait for their turn.', {
+  loss: field({ is: 'ratio', about: 'Share of messages that are lost.' }),
+  duplicate: field({ is: 'ratio', about: 'Share of messages that arrive twice.' }),
+  corrupt: field({ is: 'ratio', about: 'Share of messages that are altered on the way.' }),
+  checksum: field({
+    is: 'flag',
+    about: 'Altered messages are dropped on arrival; without, they are delivered altered.',
+  }),
+  order: field({
+    is: 'name',
+    options: ['any', 'fifo'],
+    about: 'fifo: messages from one node to another arrive in the order they were sent.',
+  }),
+  bandwidth: field({
+    is: 'bandwidth',
     positive: true,
+    about: 'How much each link carries; messages wait for their turn.',
   }),
 });
 

@@ -9,7 +9,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
 import { ok } from '../../language/expression.js';
-import { choice, durationOrUnlimited, expression, flag, wholeOrUnlimited } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import {
   defaultingTo,
@@ -50,12 +50,12 @@ const oneOfMany = <T extends { readonly kind: string }>(
   what: string,
   doc: string,
 ): PolicyWord<T> => ({
-  field: expression(
-    `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
-    variants.map(({ example }) => example),
-    doc,
-    (text) => readVariant<T>(text, variants, what),
-  ),
+  field: field({
+    is: (text: string) => readVariant<T>(text, variants, what),
+    expected: `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
+    examples: variants.map(({ example }) => example),
+    about: doc,
+  }),
   print: (value) => printVariant(value, variants),
   times: (value) => durationsIn(value, variants),
   simpler: (value) => plainerVariants(value, variants),
@@ -64,16 +64,16 @@ const oneOfMany = <T extends { readonly kind: string }>(
 
 /** Rules without arguments are plain strings. */
 const retryRule = (variants: readonly Variant[]): PolicyWord<RetryRule> => ({
-  field: expression(
-    'any, safe, failed or on(…)',
-    variants.map(({ example }) => example),
-    'Which failures are retried.',
-    (text) =>
+  field: field({
+    is: (text: string) =>
       andThen(
         readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'),
         (rule) => ok(rule.kind === 'on' ? rule : rule.kind),
       ),
-  ),
+    expected: 'any, safe, failed or on(…)',
+    examples: variants.map(({ example }) => example),
+    about: 'Which failures are retried.',
+  }),
   print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
   simpler: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
   adapted: (adapt) => retryRule(variants.map(adapt)),
@@ -88,34 +88,53 @@ const amount = (value: number): Json => (value === Infinity ? 'unlimited' : valu
 
 export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
   like: {
-    field: expression(
-      'a library such as got@16',
-      LIKES.map(({ example }) => example),
-      'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.',
-      readLike,
-    ),
+    field: field({
+      is: readLike,
+      expected: 'a library such as got@16',
+      examples: LIKES.map(({ example }) => example),
+      about:
+        'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.',
+    }),
     print: same,
   },
   timeout: {
-    field: durationOrUnlimited('Timeout of one attempt, including redirects.'),
+    field: field({
+      is: 'duration',
+      positive: true,
+      unlimited: true,
+      about: 'Timeout of one attempt, including redirects.',
+    }),
     print: time,
     times: itself,
     simpler: rounder,
   },
   deadline: {
-    field: durationOrUnlimited('Limit on the whole operation, including all attempts and pauses.'),
+    field: field({
+      is: 'duration',
+      positive: true,
+      unlimited: true,
+      about: 'Limit on the whole operation, including all attempts and pauses.',
+    }),
     print: time,
     times: itself,
     simpler: rounder,
   },
   passDeadline: {
-    field: flag(
-      'The time left goes along with each request, so that services and stations further down begin nothing after it. Time on the way does not count: no clock sees it. Only a deadline goes along, a timeout does not.',
-    ),
+    field: field({
+      is: 'flag',
+      about:
+        'The time left goes along with each request, so that services and stations further down begin nothing after it. Time on the way does not count: no clock sees it. Only a deadline goes along, a timeout does not.',
+    }),
     print: same,
   },
   attempts: {
-    field: wholeOrUnlimited('Limit on the number of attempts, including the first.'),
+    field: field({
+      is: 'count',
+      min: 1,
+      max: Infinity,
+      unlimited: true,
+      about: 'Limit on the number of attempts, including the first.',
+    }),
     print: amount,
     simpler: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
   },
@@ -130,10 +149,12 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     'When to send a second request to another member before the first has answered.',
   ),
   cancel: {
-    field: choice(
-      ['never', 'on-answer', 'on-start'],
-      'When attempts that are no longer needed are cancelled: never, when another one is answered, or when the service of another one begins, after which no more are sent.',
-    ),
+    field: field({
+      is: 'name',
+      options: ['never', 'on-answer', 'on-start'],
+      about:
+        'When attempts that are no longer needed are cancelled: never, when another one is answered, or when the service of another one begins, after which no more are sent.',
+    }),
     print: same,
   },
   breaker: oneOfMany(BREAKERS, 'a breaker', 'When to stop sending requests for a while.'),
@@ -151,9 +172,11 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     'The substitute when no member answers. It counts as answered, and as degraded.',
   ),
   idempotencyKeys: {
-    field: flag(
-      'All attempts carry the id of their operation, so that a store applies it once. Without it each attempt is an operation of its own.',
-    ),
+    field: field({
+      is: 'flag',
+      about:
+        'All attempts carry the id of their operation, so that a store applies it once. Without it each attempt is an operation of its own.',
+    }),
     print: same,
   },
 };

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { type Choose, chance, oneOf, weighted } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
-import { text } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { selector } from '../../language/selectors/field.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { Target } from './drawing/cluster.js';
@@ -25,7 +25,11 @@ export const ask: FaultWord<Ask> = {
   example: 'ask: leader(db), f: transfer',
   fields: () => ({
     ask: selector('The node that gets the request.'),
-    f: text('the name of a request', 'The name of the request, such as transfer.'),
+    f: field({
+      is: 'text',
+      expected: 'the name of a request',
+      about: 'The name of the request, such as transfer.',
+    }),
     value: z.unknown().optional().meta({ description: 'The value in the request.' }),
     nodes: selector('Nodes whose ids are sent in the request.').optional(),
   }),

@@ -1,7 +1,7 @@
 /** Clock faults: a jump moves the wall clock for good, a drift lasts as long as the fault. */
 import { type Choose, chance, spread, weighted } from '../../kernel/choose.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
-import { quantity } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { durationNotation, notation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import { drawDrift } from './drawing/clocks.js';
@@ -24,14 +24,16 @@ export const clock = hitsNodes<ClockFault>({
   example: 'clock: db/1, jump: -2s',
   hits: 'Nodes whose clocks are affected.',
   fields: () => ({
-    jump: quantity('duration', 'Moves the wall clock by this much at once; backwards if negative.', {
+    jump: field({
+      is: 'duration',
       signed: true,
+      about: 'Moves the wall clock by this much at once; backwards if negative.',
     }).optional(),
-    drift: quantity(
-      'ratio',
-      'Changes the rate of the wall clock and the monotonic clock while the fault lasts.',
-      { signed: true },
-    ).optional(),
+    drift: field({
+      is: 'ratio',
+      signed: true,
+      about: 'Changes the rate of the wall clock and the monotonic clock while the fault lasts.',
+    }).optional(),
   }),
   oneOf: ['jump', 'drift'],
   read: ({ jump = 0, drift = 0 }, nodes) => ({

@@ -2,7 +2,7 @@
 
 import type { Leftovers } from '../../analysis/run-record.js';
 import { oneOf } from '../../kernel/choose.js';
-import { choice } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { crash as crashNode, start } from '../world/lifecycle.js';
 import { drawTargets } from './drawing/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
@@ -18,10 +18,11 @@ export const crash = hitsNodes<Crash>({
   example: 'crash: random(db)',
   hits: 'Nodes that crash, and start again when it ends.',
   fields: () => ({
-    disk: choice(
-      ['lose', 'tear'],
-      'Fate of unsynced writes; that of the group’s disk if left out.',
-    ).optional(),
+    disk: field({
+      is: 'name',
+      options: ['lose', 'tear'],
+      about: 'Fate of unsynced writes; that of the group’s disk if left out.',
+    }).optional(),
   }),
   read: ({ disk }, nodes) => ({ kind: 'crash', nodes, disk: disk as Crash['disk'] }),
   print: ({ disk }) => ({ disk }),

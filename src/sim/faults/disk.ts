@@ -3,7 +3,7 @@
 import { weighted } from '../../kernel/choose.js';
 import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
-import { flag, quantity } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
 import type { DiskTrouble } from '../world/disk.js';
 import { compileDraw } from '../world/draw.js';
@@ -30,8 +30,8 @@ export const disk = hitsNodes<DiskFault>({
   hits: 'Nodes whose disks are affected.',
   fields: (outside) => ({
     sync: distribution('duration', 'How long each sync takes.', outside).optional(),
-    full: flag('Syncs never complete.').optional(),
-    corrupt: quantity('ratio', 'Share of records that is lost at the next restart.').optional(),
+    full: field({ is: 'flag', about: 'Syncs never complete.' }).optional(),
+    corrupt: field({ is: 'ratio', about: 'Share of records that is lost at the next restart.' }).optional(),
   }),
   oneOf: ['sync', 'full', 'corrupt'],
   read: ({ sync, full = false, corrupt = 0 }, nodes) => ({

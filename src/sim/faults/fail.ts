@@ -1,6 +1,6 @@
 /** Failing requests: nodes answer a share of their requests with an error. */
 import type { Duration } from '../../kernel/time.js';
-import { byDefault, choice, quantity } from '../../language/field.js';
+import { byDefault, field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
 import { failRequests, stopFailing } from '../world/lifecycle.js';
 import { drawShare } from './drawing/links.js';
@@ -30,15 +30,23 @@ export const fail = hitsNodes<Fail>({
   example: 'fail: payments, share: 20%',
   hits: 'Nodes that reject requests without executing them, decided at random for each attempt. Hunts draw this fault only where kinds names it.',
   fields: () => ({
-    share: byDefault(quantity('ratio', 'Share of the requests that fail.', { positive: true }), '100%'),
+    share: byDefault(
+      field({ is: 'ratio', positive: true, about: 'Share of the requests that fail.' }),
+      '100%',
+    ),
     as: byDefault(
-      choice(
-        Object.keys(ERRORS),
-        'What callers see. error: as HTTP 503; throttled: as 429; permanent: as 400; reset: the connection breaks, but the node executes the request.',
-      ),
+      field({
+        is: 'name',
+        options: Object.keys(ERRORS),
+        about:
+          'What callers see. error: as HTTP 503; throttled: as 429; permanent: as 400; reset: the connection breaks, but the node executes the request.',
+      }),
       'error',
     ),
-    retryAfter: quantity('duration', 'The pause that the nodes ask for before a retry.').optional(),
+    retryAfter: field({
+      is: 'duration',
+      about: 'The pause that the nodes ask for before a retry.',
+    }).optional(),
   }),
   read: ({ share, as, retryAfter }, nodes) =>
     share === undefined

@@ -1,5 +1,5 @@
 /** Faults of a single message, to write down an order of events: it is late (`hold-next`) or lost (`drop-next`). */
-import { text } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { Message, Request } from '../../model/message.js';
 import type { Rule } from '../world/network.js';
@@ -28,10 +28,12 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
     example: `${name}: db/1, message: write`,
     hits: 'Nodes of which the first to be sent such a message is hit. Hunts draw this fault only where kinds names it.',
     fields: () => ({
-      message: text(
-        'the name of an operation or a message',
-        'An operation such as write, reply for the answer to a call, or a kind of message of the model; any if left out.',
-      ).optional(),
+      message: field({
+        is: 'text',
+        expected: 'the name of an operation or a message',
+        about:
+          'An operation such as write, reply for the answer to a call, or a kind of message of the model; any if left out.',
+      }).optional(),
     }),
     read: ({ message }, nodes) => ({ kind: name, nodes, ...(typeof message === 'string' && { message }) }),
     print: ({ message }) => ({ message }),

@@ -1,5 +1,5 @@
 /** Partitions: messages between nodes are lost (`partition`), or held back until it ends (`hold`). */
-import { expression } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import {
   PARTITIONS,
   parsePartition,
@@ -38,12 +38,12 @@ const cuts = <A extends Cut>(own: Own<A>): FaultWord<A> => ({
   ...own,
   hitsClients: true,
   fields: () => ({
-    [own.name]: expression(
-      `a shape of partition: ${PARTITIONS.map(({ name }) => name).join(', ')}`,
-      PARTITIONS.map(({ example }) => example),
-      own.cuts,
-      parsePartition,
-    ),
+    [own.name]: field({
+      is: parsePartition,
+      expected: `a shape of partition: ${PARTITIONS.map(({ name }) => name).join(', ')}`,
+      examples: PARTITIONS.map(({ example }) => example),
+      about: own.cuts,
+    }),
   }),
   read(values) {
     const shape = values[own.name] as Shape | undefined;

@@ -1,6 +1,6 @@
 /** Reads the section `faults`: a key names the kind of each entry, and repeated faults are expanded. */
 import type { Node } from '../../language/document.js';
-import { quantity } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import type { ParseContext } from '../../language/section.js';
 import { type Fields, itemsOf, join, readFields, received, type Section } from '../../language/section.js';
 import type { Selector } from '../../language/selectors/selector.js';
@@ -47,18 +47,19 @@ export function readFaults(
   return faults;
 }
 
-const at = quantity('duration', 'When it begins.');
-const duration = quantity('duration', 'How long it lasts; until the end of the run if left out.', {
+const at = field({ is: 'duration', about: 'When it begins.' });
+const duration = field({
+  is: 'duration',
   positive: true,
+  about: 'How long it lasts; until the end of the run if left out.',
 }).optional();
-const every = quantity(
-  'time',
-  'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, 2w or 1y, it happens once, and the report states the minutes that it costs per year.',
-  {
-    positive: true,
-  },
-).optional();
-const until = quantity('duration', 'When repeating stops.').optional();
+const every = field({
+  is: 'time',
+  positive: true,
+  about:
+    'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, 2w or 1y, it happens once, and the report states the minutes that it costs per year.',
+}).optional();
+const until = field({ is: 'duration', about: 'When repeating stops.' }).optional();
 
 const lasting = { at, for: duration, every, until };
 const instant = { at, every, until };

@@ -1,7 +1,7 @@
 /** Another response: an HTTP origin answers with another status and other headers, or closes connections. */
 import { oneOf } from '../../kernel/choose.js';
 import type { Duration } from '../../kernel/time.js';
-import { byDefault, flag, quantity, whole } from '../../language/field.js';
+import { byDefault, field } from '../../language/field.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { InjectedResponse } from '../../model/http.js';
 import { drawTargets } from './drawing/nodes.js';
@@ -27,12 +27,15 @@ export const respond = hitsNodes<Respond>({
   hits: `Nodes of ${ORIGIN} that give this response to the requests that arrive meanwhile. Of several such faults, the last to begin applies. Hunts draw it only where kinds names it.`,
   hitsModel: ORIGIN,
   fields: () => ({
-    status: byDefault(whole('The HTTP status.', 200, 599), 200),
+    status: byDefault(field({ is: 'count', min: 200, max: 599, about: 'The HTTP status.' }), 200),
     headers: headersField(
       'All cache headers, such as [max-age=60, set-cookie]; none if left out.',
     ).optional(),
-    close: byDefault(flag('Closes the connection after the service time, without an answer.'), false),
-    service: quantity('duration', 'How long a response takes; as usual if left out.').optional(),
+    close: byDefault(
+      field({ is: 'flag', about: 'Closes the connection after the service time, without an answer.' }),
+      false,
+    ),
+    service: field({ is: 'duration', about: 'How long a response takes; as usual if left out.' }).optional(),
   }),
   read: ({ status, headers = [], close, service }, nodes) => ({
     kind: 'respond',

@@ -1,7 +1,7 @@
 /** Slow nodes: their jobs and disk syncs take several times as long. Timers and clocks are not affected. */
 import { spread } from '../../kernel/choose.js';
 import { roundedDown } from '../../kernel/figures.js';
-import { factor } from '../../language/field.js';
+import { field } from '../../language/field.js';
 import { slowDown, speedUp } from '../world/lifecycle.js';
 import { drawTargets } from './drawing/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
@@ -21,7 +21,13 @@ export const slow = hitsNodes<Slow>({
   example: 'slow: db/1, by: 3',
   hits: 'Nodes that become slower.',
   fields: () => ({
-    by: factor('The factor by which jobs and disk syncs take longer; timers are not affected.'),
+    by: field({
+      is: 'number',
+      min: 1,
+      max: 1e6,
+      expected: 'a factor from 1 to 1000000, such as 3 or 1.5',
+      about: 'The factor by which jobs and disk syncs take longer; timers are not affected.',
+    }),
   }),
   read: ({ by }, nodes) => (by === undefined ? undefined : { kind: 'slow', nodes, by: by as number }),
   print: ({ by }) => ({ by }),

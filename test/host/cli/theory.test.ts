@@ -220,8 +220,8 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
     ["M/G/1 --arrivals 1/s --service 'empirical(nowhere.txt)'", /nowhere\.txt: there is no such file/],
     ['M/M/2/1 --arrivals 1/s --service 1s', /no room for 2/],
     ['M/M/c/K --arrivals 1/s --service 1s --servers 2', /either --capacity <n> or --queue-limit <n>/],
-    ['M/M/1 --arrivals 0/s --service 1s', /above zero/],
-    ['M/G/1 --arrivals 1/s --service 0s', /above zero/],
+    ['M/M/1 --arrivals 0/s --service 1s', /more than zero/],
+    ['M/G/1 --arrivals 1/s --service 0s', /more than zero/],
     [
       'M/M/c+M --arrivals 10000/s --service 1s --servers 50 --patience 1h',
       /some 35820000 customers would wait/,

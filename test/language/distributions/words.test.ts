@@ -10,7 +10,7 @@ import {
   printDistribution,
   quantile,
 } from '../../../src/language/distributions/index.js';
-import { amount, plainWord } from '../../../src/language/distributions/word.js';
+import { plainWord } from '../../../src/language/distributions/word.js';
 import { ALL } from './samples.js';
 
 const read = (text: string, distribution: readonly AnyWord[] = []): Distribution => {
@@ -58,7 +58,7 @@ test('one from outside is read, printed and drawn from like the others', () => {
     name: 'rising',
     about: 'The longer, the likelier.',
     example: 'rising(5ms)',
-    parameters: { high: amount },
+    arguments: { high: { is: 'amount' } },
     law: ({ high }) => ({
       quantile: (u) => high * Math.sqrt(u),
       below: (x) => (x / high) ** 2,

@@ -1,9 +1,6 @@
 /** Definition of a theory for the command line: names, documentation, arguments and computation. */
 import type { Steady } from '../../../analysis/stats/theory.js';
-import type { Argument } from './argument.js';
-
-/** The parsed value of each argument. */
-type ValuesOf<A> = { readonly [K in keyof A]: A[K] extends Argument<infer T> ? T : never };
+import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
 
 interface Described {
   /** `M/M/c`, or a word. */
@@ -19,17 +16,17 @@ interface Described {
   readonly example: string;
 }
 
-interface Spec<A> extends Described {
+interface Spec<A extends ArgumentSpecs> extends Described {
   readonly arguments: A;
   readonly compute: (values: ValuesOf<A>, quantiles: readonly number[]) => Steady;
 }
 
 export interface Definition extends Described {
-  readonly arguments: Readonly<Record<string, Argument<unknown>>>;
+  readonly arguments: ArgumentSpecs;
   readonly compute: (values: Readonly<Record<string, unknown>>, quantiles: readonly number[]) => Steady;
 }
 
 /** Checks that `compute` accepts the arguments' types, and then hides them. */
-export function define<A extends Readonly<Record<string, Argument<unknown>>>>(spec: Spec<A>): Definition {
+export function define<const A extends ArgumentSpecs>(spec: Spec<A>): Definition {
   return { ...spec, compute: (values, quantiles) => spec.compute(values as ValuesOf<A>, quantiles) };
 }

@@ -18,37 +18,43 @@ import {
   srpt,
   theoryOfQueue,
 } from '../../../analysis/stats/theory.js';
+import { andThen } from '../../../language/arguments.js';
 import type { Distribution } from '../../../language/distributions/index.js';
+import { ok } from '../../../language/expression.js';
+import type { Read } from '../../../language/problem.js';
 import { UsageError } from '../exit.js';
-import {
-  distribution,
-  many,
-  meanTime,
-  number,
-  optional,
-  positiveRate,
-  rate,
-  ratio,
-  readDistribution,
-  servers,
-} from './argument.js';
 import { type Definition, define } from './definition.js';
 import { ANY_SERVICE, GENERAL, MARKOVIAN, MMC } from './single-station.js';
+import { DISTRIBUTION, RATE, readMeanTime, readParts, SERVERS } from './syntax.js';
 
-const classes = () =>
-  many<Omit<PriorityClass, 'priority'>>(
-    'name:rate:service',
-    'a class of customers, most urgent first; the same service for all if there are several servers',
-    readClass,
-  );
+const classes = {
+  is: readClass,
+  placeholder: 'name:rate:service',
+  repeats: true,
+  about: 'a class of customers, most urgent first; the same service for all if there are several servers',
+} as const;
 
 const moments = {
-  arrivals: optional(rate('customers per second')),
-  interarrival: optional(distribution('time between arrivals, any distribution, instead of --arrivals')),
-  arrivalScv: optional(number('squared coefficient of variation of it (1 with --arrivals)')),
-  service: distribution(ANY_SERVICE),
-  serviceScv: optional(number('squared coefficient of variation of it, instead of its own')),
-};
+  arrivals: { ...RATE, optional: true, about: 'customers per second' },
+  interarrival: {
+    ...DISTRIBUTION,
+    optional: true,
+    about: 'time between arrivals, any distribution, instead of --arrivals',
+  },
+  arrivalScv: {
+    is: 'number',
+    min: 0,
+    optional: true,
+    about: 'squared coefficient of variation of it (1 with --arrivals)',
+  },
+  service: { ...DISTRIBUTION, about: ANY_SERVICE },
+  serviceScv: {
+    is: 'number',
+    min: 0,
+    optional: true,
+    about: 'squared coefficient of variation of it, instead of its own',
+  },
+} as const;
 
 /** Maximum offered load; Erlang C is tried for up to about twice as many servers. */
 const LOAD_MAX = 100_000;
@@ -59,7 +65,7 @@ export const DISCIPLINES: readonly Definition[] = [
     aliases: ['cobham', 'non-preemptive'],
     about: 'priority classes; a service that has begun is finished',
     example: "priority --class 'gold:2/s:exponential(100ms)' --class 'free:5/s:exponential(100ms)'",
-    arguments: { class: classes(), servers: optional(servers()) },
+    arguments: { class: classes, servers: { ...SERVERS, optional: true } },
     compute: (queue) => byPriority(queue, false),
   }),
   define({
@@ -67,7 +73,7 @@ export const DISCIPLINES: readonly Definition[] = [
     aliases: ['preemptive-resume'],
     about: 'priority classes; more urgent customers interrupt a service',
     example: 'preemptive --class gold:2/s:100ms --class free:5/s:100ms',
-    arguments: { class: classes(), servers: optional(servers()) },
+    arguments: { class: classes, servers: { ...SERVERS, optional: true } },
     compute: (queue) => byPriority(queue, true),
   }),
   define({
@@ -77,13 +83,14 @@ export const DISCIPLINES: readonly Definition[] = [
     example: "PS --arrivals 9/s --service 'lognormal(p50=50ms, p99=500ms)' --size 10ms",
     arguments: {
       ...GENERAL,
-      servers: optional(servers()),
-      size: optional(
-        many('time', 'also the mean sojourn of a customer with this service time (one server)', (text) => ({
-          name: `size ${text}`,
-          size: meanTime('').read([text]),
-        })),
-      ),
+      servers: { ...SERVERS, optional: true },
+      size: {
+        is: (text: string) => andThen(readMeanTime(text), (size) => ok({ name: `size ${text}`, size })),
+        placeholder: 'time',
+        repeats: true,
+        optional: true,
+        about: 'also the mean sojourn of a customer with this service time (one server)',
+      },
     },
     compute: ({ size, servers: c = 1, ...station }) => {
       if (size !== undefined && c > 1) throw new UsageError('--size is known for one server only');
@@ -134,7 +141,7 @@ export const DISCIPLINES: readonly Definition[] = [
     kendall: /^(?:M|GI?)\/G\/(?<servers>\d+|c)$/i,
     about: 'c servers, any distributions, approximately',
     example: "allen-cunneen --arrivals 18/s --service 'erlang(3, 100ms)' --servers 2",
-    arguments: { ...moments, servers: servers() },
+    arguments: { ...moments, servers: SERVERS },
     compute: ({ servers: c, ...given }) => allenCunneen({ ...twoMoments(given), servers: c }),
   }),
   define({
@@ -152,7 +159,7 @@ export const DISCIPLINES: readonly Definition[] = [
     example: 'staffing --arrivals 980/s --service 1s --wait-probability 20%',
     arguments: {
       ...MARKOVIAN,
-      waitProbability: ratio('the share of customers who may have to wait'),
+      waitProbability: { is: 'ratio', about: 'the share of customers who may have to wait' },
     },
     compute: (of) => {
       if (!(of.waitProbability > 0 && of.waitProbability < 1))
@@ -183,11 +190,9 @@ function byPriority(
   );
 }
 
-function readClass(text: string): Omit<PriorityClass, 'priority'> {
-  const [name = '', per, ...service] = text.split(':');
-  if (name === '' || per === undefined || service.length === 0)
-    throw new UsageError(`takes name:rate:service, as in gold:2/s:100ms, not "${text}"`);
-  return { name, rate: positiveRate(per), service: readDistribution(service.join(':')) };
+function readClass(text: string): Read<Omit<PriorityClass, 'priority'>> {
+  const parts = { name: { is: 'text' }, rate: RATE, service: DISTRIBUTION } as const;
+  return readParts(text, /^([^:]+):([^:]*):(.*)$/, 'name:rate:service, as in gold:2/s:100ms', parts);
 }
 
 interface Moments {

@@ -17,25 +17,14 @@ import {
   tailAtScale,
   usl,
 } from '../../../analysis/stats/theory.js';
+import { andThen } from '../../../language/arguments.js';
+import { ok } from '../../../language/expression.js';
+import type { Read } from '../../../language/problem.js';
 import { UsageError } from '../exit.js';
-import {
-  dataFile,
-  distribution,
-  many,
-  meanTime,
-  number,
-  optional,
-  positiveRate,
-  quantity,
-  rate,
-  readMeanTime,
-  readWhole,
-  servers,
-  whole,
-} from './argument.js';
 import { type Definition, define } from './definition.js';
 import { readMeasurements } from './measurements.js';
 import { ANY_SERVICE, MEAN_SERVICE } from './single-station.js';
+import { COUNT_MAX, DISTRIBUTION, MEAN_TIME, RATE, readParts, SERVERS } from './syntax.js';
 
 export const NETWORKS: readonly Definition[] = [
   define({
@@ -44,9 +33,20 @@ export const NETWORKS: readonly Definition[] = [
     about: 'stations with exponential service, customers from outside, random routes',
     example: "jackson --station web:10ms:2 --station db:20ms:1 --arrivals web:100/s --route 'web->db:0.4'",
     arguments: {
-      station: many('name:service:servers', 'a station', readStation),
-      arrivals: many('name:rate', 'customers from outside to a station (Poisson)', readArrivals),
-      route: optional(many('from->to:share', 'where customers go next; the rest leave', readRoute)),
+      station: { is: readStation, placeholder: 'name:service:servers', repeats: true, about: 'a station' },
+      arrivals: {
+        is: readArrivals,
+        placeholder: 'name:rate',
+        repeats: true,
+        about: 'customers from outside to a station (Poisson)',
+      },
+      route: {
+        is: readRoute,
+        placeholder: 'from->to:share',
+        repeats: true,
+        optional: true,
+        about: 'where customers go next; the rest leave',
+      },
     },
     compute: ({ station, arrivals, route }) => openNetwork(station, arrivals, route ?? []),
   }),
@@ -56,9 +56,14 @@ export const NETWORKS: readonly Definition[] = [
     about: 'a fixed number of customers that circulate among stations',
     example: 'mva --station cpu:5ms:4 --station disk:30ms:1:2 --customers 20 --think 1s',
     arguments: {
-      station: many('name:service:servers[:visits]', 'a station; inf servers make a delay', readStation),
-      customers: whole('number of customers', 1, CLOSED_CUSTOMERS_MAX),
-      think: optional(meanTime('mean time outside all stations between two rounds')),
+      station: {
+        is: readStation,
+        placeholder: 'name:service:servers[:visits]',
+        repeats: true,
+        about: 'a station; inf servers make a delay',
+      },
+      customers: { is: 'count', min: 1, max: CLOSED_CUSTOMERS_MAX, about: 'number of customers' },
+      think: { ...MEAN_TIME, optional: true, about: 'mean time outside all stations between two rounds' },
     },
     compute: ({ station, customers, think }) => {
       distinct(station);
@@ -71,9 +76,9 @@ export const NETWORKS: readonly Definition[] = [
     about: 'the shortest of d random queues, of infinitely many',
     example: 'power-of-d --arrivals 9/s --service 100ms --choices 2',
     arguments: {
-      arrivals: rate('customers per second and server (Poisson)'),
-      service: meanTime(MEAN_SERVICE),
-      choices: whole('queues looked at', 1, 1000),
+      arrivals: { ...RATE, about: 'customers per second and server (Poisson)' },
+      service: { ...MEAN_TIME, about: MEAN_SERVICE },
+      choices: { is: 'count', min: 1, max: 1000, about: 'queues looked at' },
     },
     compute: (system, quantiles) => powerOfChoices(system, quantiles),
   }),
@@ -83,10 +88,10 @@ export const NETWORKS: readonly Definition[] = [
     about: 'copies to d of k servers; the first to finish cancels the others',
     example: 'redundancy-d --arrivals 50/s --service 100ms --servers 10 --copies 2',
     arguments: {
-      arrivals: rate('customers per second of the whole system (Poisson)'),
-      service: meanTime('mean service time of a copy (exponential)'),
-      servers: servers(),
-      copies: whole('copies of each request'),
+      arrivals: { ...RATE, about: 'customers per second of the whole system (Poisson)' },
+      service: { ...MEAN_TIME, about: 'mean service time of a copy (exponential)' },
+      servers: SERVERS,
+      copies: { is: 'count', min: 1, max: COUNT_MAX, about: 'copies of each request' },
     },
     compute: (system) => {
       if (system.copies <= system.servers) return redundancy(system);
@@ -98,9 +103,9 @@ export const NETWORKS: readonly Definition[] = [
     about: 'requests in n parts, one to each of n queues; finished when all parts are',
     example: 'fork-join --arrivals 5/s --service 100ms --branches 2',
     arguments: {
-      arrivals: rate('requests per second (Poisson)'),
-      service: meanTime('mean service time of a part (exponential)'),
-      branches: whole('parts and queues'),
+      arrivals: { ...RATE, about: 'requests per second (Poisson)' },
+      service: { ...MEAN_TIME, about: 'mean service time of a part (exponential)' },
+      branches: { is: 'count', min: 1, max: COUNT_MAX, about: 'parts and queues' },
     },
     compute: (system) => forkJoin(system),
   }),
@@ -109,7 +114,10 @@ export const NETWORKS: readonly Definition[] = [
     aliases: ['tail-at-scale', 'fan-out'],
     about: 'the slowest of n independent answers',
     example: "tail --leaves 100 --service 'lognormal(p50=1ms, p99=10ms)'",
-    arguments: { leaves: whole('answers to wait for'), service: distribution(ANY_SERVICE) },
+    arguments: {
+      leaves: { is: 'count', min: 1, max: COUNT_MAX, about: 'answers to wait for' },
+      service: { ...DISTRIBUTION, about: ANY_SERVICE },
+    },
     compute: (system, quantiles) => tailAtScale(system, quantiles),
   }),
   define({
@@ -117,7 +125,13 @@ export const NETWORKS: readonly Definition[] = [
     aliases: ['universal-scalability-law'],
     about: 'throughput against concurrency, fitted to measured points',
     example: 'usl --measurements throughput.csv',
-    arguments: { measurements: dataFile('CSV file with columns concurrency,throughput (per second)') },
+    arguments: {
+      measurements: {
+        is: 'text',
+        placeholder: 'file',
+        about: 'CSV file with columns concurrency,throughput (per second)',
+      },
+    },
     compute: ({ measurements }) => usl(readMeasurements(measurements)),
   }),
   define({
@@ -126,9 +140,9 @@ export const NETWORKS: readonly Definition[] = [
     about: "Little's law: the third figure from any two",
     example: 'little --arrivals 50/s --sojourn 200ms',
     arguments: {
-      arrivals: optional(rate('customers per second')),
-      inSystem: optional(number('mean number of customers in the system')),
-      sojourn: optional(meanTime('mean time in the system')),
+      arrivals: { ...RATE, optional: true, about: 'customers per second' },
+      inSystem: { is: 'number', min: 0, optional: true, about: 'mean number of customers in the system' },
+      sojourn: { ...MEAN_TIME, optional: true, about: 'mean time in the system' },
     },
     compute: (known) => {
       const given = Object.values(known).filter((value) => value !== undefined);
@@ -138,16 +152,19 @@ export const NETWORKS: readonly Definition[] = [
   }),
 ];
 
-function readStation(text: string): ClosedStation {
-  const [name = '', service, count, visits, ...more] = text.split(':');
-  if (name === '' || service === undefined || count === undefined || more.length > 0)
-    throw new UsageError(`takes name:service:servers, as in db:20ms:1, not "${text}"`);
-  return {
-    name,
-    service: readMeanTime(service),
-    servers: count === 'inf' ? Infinity : readWhole(count, 1, 1_000_000),
-    visits: visits === undefined ? 1 : number('', Number.MIN_VALUE).read([visits]),
-  };
+function readStation(text: string): Read<ClosedStation> {
+  const read = readParts(
+    text,
+    /^([^:]+):([^:]*):([^:]*)(?::([^:]*))?$/,
+    'name:service:servers, as in db:20ms:1',
+    {
+      name: { is: 'text' },
+      service: MEAN_TIME,
+      servers: { is: 'count', min: 1, max: 1_000_000, or: 'inf' },
+      visits: { is: 'number', byDefault: '1' },
+    },
+  );
+  return andThen(read, (of) => ok({ ...of, servers: of.servers === 'inf' ? Infinity : of.servers }));
 }
 
 interface Arrivals {
@@ -155,18 +172,16 @@ interface Arrivals {
   readonly rate: number;
 }
 
-function readArrivals(text: string): Arrivals {
-  const [name = '', per, ...more] = text.split(':');
-  if (per === undefined || more.length > 0)
-    throw new UsageError(`takes name:rate, as in web:100/s, not "${text}"`);
-  return { name, rate: positiveRate(per) };
+function readArrivals(text: string): Read<Arrivals> {
+  return readParts(text, /^([^:]*):([^:]*)$/, 'name:rate, as in web:100/s', {
+    name: { is: 'text' },
+    rate: RATE,
+  });
 }
 
-function readRoute(text: string): Route {
-  const match = /^(.+)->(.+):([^:]+)$/.exec(text);
-  if (match === null) throw new UsageError(`takes from->to:share, as in web->db:0.4, not "${text}"`);
-  const [, from = '', to = '', share = ''] = match;
-  return { from, to, probability: quantity('ratio', share) };
+function readRoute(text: string): Read<Route> {
+  const parts = { from: { is: 'text' }, to: { is: 'text' }, probability: { is: 'ratio' } } as const;
+  return readParts(text, /^(.+)->(.+):([^:]+)$/, 'from->to:share, as in web->db:0.4', parts);
 }
 
 function distinct(stations: readonly { readonly name: string }[]): readonly string[] {

@@ -1,8 +1,9 @@
 /** Parses the options of a theory, and reports all errors together. */
 import { Command } from 'commander';
+import { type ArgumentSpec, isRequired } from '../../../language/argument-spec.js';
 import { parseQuantity } from '../../../language/quantity.js';
+import { readValue } from '../../../language/read-value.js';
 import { UsageError } from '../exit.js';
-import type { Argument } from './argument.js';
 import type { Found } from './catalogue.js';
 
 export interface TheoryInput {
@@ -34,11 +35,11 @@ export function readOptions(word: string, found: Found, args: readonly string[])
       if (named !== undefined && texts.some((text) => text !== named))
         problems.push(`${word} says ${named} where ${option} says ${texts.join(', ')}`);
       const all = named === undefined ? texts : [named];
-      if (argument.required && all.length === 0) {
-        problems.push(`${option} <${argument.placeholder}> is missing: ${argument.about}`);
+      if (isRequired(argument) && all.length === 0) {
+        problems.push(`${option} <${placeholderOf(argument)}> is missing: ${argument.about}`);
         return [name, undefined];
       }
-      return [name, attempt(option, () => argument.read(all))];
+      return [name, attempt(option, () => readOption(all, argument))];
     }),
   );
   const quantiles = attempt('--quantiles', () => readQuantiles(String(given.quantiles)));
@@ -48,6 +49,24 @@ export function readOptions(word: string, found: Found, args: readonly string[])
   }
   return { values, quantiles: quantiles ?? [], json: given.json === true };
 }
+
+/** The last value counts, unless the option repeats. Throws a UsageError without the option's name. */
+function readOption(texts: readonly string[], argument: ArgumentSpec): unknown {
+  if (texts.length === 0) return undefined;
+  const one = (text: string) => {
+    const read = readValue(text.trim(), argument);
+    if (read.ok) return read.value;
+    const { expected, received, hint } = read.problem;
+    throw new UsageError(`takes ${expected}, not "${received}"${hint === undefined ? '' : `; ${hint}`}`);
+  };
+  return argument.repeats ? texts.map(one) : one(texts.at(-1)!);
+}
+
+const PLACEHOLDERS: Readonly<Record<string, string>> = { count: 'n', number: 'x', ratio: 'share' };
+
+/** What stands for the value in the help: `rate`, `n`, `fixed|geometric`. */
+export const placeholderOf = ({ is, placeholder, options }: ArgumentSpec): string =>
+  placeholder ?? options?.join('|') ?? PLACEHOLDERS[String(is)] ?? String(is);
 
 /** The option for an argument: `--queue-limit` for `queueLimit`. */
 export const optionOf = (name: string): string =>
@@ -67,9 +86,9 @@ function parse(word: string, { definition }: Found, args: readonly string[]): Re
   return command.opts();
 }
 
-function declare(command: Command, name: string, argument: Argument<unknown>): void {
-  const flags = `${optionOf(name)} <${argument.placeholder}>`;
-  const about = `${argument.about}${argument.required ? '' : ' (may be left out)'}${argument.repeats ? ' (several)' : ''}`;
+function declare(command: Command, name: string, argument: ArgumentSpec): void {
+  const flags = `${optionOf(name)} <${placeholderOf(argument)}>`;
+  const about = `${argument.about}${isRequired(argument) ? '' : ' (may be left out)'}${argument.repeats ? ' (several)' : ''}`;
   command.option(flags, about, (text: string, before: string[] | undefined) => [...(before ?? []), text]);
 }
 

@@ -4,22 +4,23 @@
  * The formulas are in `src/analysis/stats`.
  */
 import { kStalenessTheory, quorumDelays } from '../../../analysis/stats/theory.js';
+import { andThen } from '../../../language/arguments.js';
+import { fail, ok } from '../../../language/expression.js';
+import type { Read } from '../../../language/problem.js';
+import { readValue } from '../../../language/read-value.js';
 import { UsageError } from '../exit.js';
-import { distribution, many, number, optional, quantity, single, whole } from './argument.js';
 import { type Definition, define } from './definition.js';
+import { DISTRIBUTION, readSeconds, WHOLE } from './syntax.js';
 
 const REPLICAS_MAX = 1000;
 const VERSIONS_MAX = 1000;
 const TRIALS_MAX = 10_000_000;
 
 const quorum = {
-  n: whole('N: replicas of each key', 1, REPLICAS_MAX),
-  r: whole('R: replicas that must answer a read', 1, REPLICAS_MAX),
-  w: whole('W: replicas that must have stored a write', 1, REPLICAS_MAX),
-};
-
-/** A time, possibly 0. */
-const time = (about: string) => single('time', about, (text) => quantity('time', text) / 1e9);
+  n: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'N: replicas of each key' },
+  r: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'R: replicas that must answer a read' },
+  w: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'W: replicas that must have stored a write' },
+} as const;
 
 export const QUORUMS: readonly Definition[] = [
   define({
@@ -29,19 +30,45 @@ export const QUORUMS: readonly Definition[] = [
     example: "wars --n 3 --r 1 --w 1 --write 'exponential(10ms)' --ack 'exponential(1ms)' --at 10ms",
     arguments: {
       ...quorum,
-      write: distribution('W: delay from a coordinator until a replica has stored a write'),
-      ack: distribution('A: delay back'),
-      read: optional(distribution('R: delay of a read on the way to a replica; that of --ack by default')),
-      response: optional(distribution('S: delay of its response; that of --ack by default')),
-      remote: optional(time('added to each delay except those of one random replica, the local one')),
-      at: optional(
-        many('time', 'share of reads that return the write this long after its acknowledgement', (text) => ({
-          name: text.trim(),
-          after: quantity('time', text) / 1e9,
-        })),
-      ),
-      visibility: optional(many('share', 'time until this share of reads return a write (99.9%)', readShare)),
-      trials: optional(whole('trials to draw: 1000000 by default', 1, TRIALS_MAX)),
+      write: { ...DISTRIBUTION, about: 'W: delay from a coordinator until a replica has stored a write' },
+      ack: { ...DISTRIBUTION, about: 'A: delay back' },
+      read: {
+        ...DISTRIBUTION,
+        optional: true,
+        about: 'R: delay of a read on the way to a replica; that of --ack by default',
+      },
+      response: {
+        ...DISTRIBUTION,
+        optional: true,
+        about: 'S: delay of its response; that of --ack by default',
+      },
+      remote: {
+        is: readSeconds,
+        placeholder: 'time',
+        optional: true,
+        about: 'added to each delay except those of one random replica, the local one',
+      },
+      at: {
+        is: (name: string) => andThen(readSeconds(name), (after) => ok({ name, after })),
+        placeholder: 'time',
+        repeats: true,
+        optional: true,
+        about: 'share of reads that return the write this long after its acknowledgement',
+      },
+      visibility: {
+        is: readShare,
+        placeholder: 'share',
+        repeats: true,
+        optional: true,
+        about: 'time until this share of reads return a write (99.9%)',
+      },
+      trials: {
+        is: 'count',
+        min: 1,
+        max: TRIALS_MAX,
+        optional: true,
+        about: 'trials to draw: 1000000 by default',
+      },
     },
     compute: ({ n, r, w, write, ack, read, response, remote, at, visibility, trials }, quantiles) =>
       quorumDelays(
@@ -65,8 +92,19 @@ export const QUORUMS: readonly Definition[] = [
     example: 'k-staleness --n 3 --r 1 --w 1 --k 5',
     arguments: {
       ...quorum,
-      k: optional(whole('largest number of versions to print: 5 by default', 1, VERSIONS_MAX)),
-      writes: optional(number('writes to a key between two reads of a client, for monotonic reads')),
+      k: {
+        is: 'count',
+        min: 1,
+        max: VERSIONS_MAX,
+        optional: true,
+        about: 'largest number of versions to print: 5 by default',
+      },
+      writes: {
+        is: 'number',
+        min: 0,
+        optional: true,
+        about: 'writes to a key between two reads of a client, for monotonic reads',
+      },
     },
     compute: ({ n, r, w, k, writes }) => kStalenessTheory({ ...replicated(n, r, w), k: k ?? 5, writes }),
   }),
@@ -81,8 +119,8 @@ function replicated(n: number, r: number, w: number) {
   return { replicas: n, r, w };
 }
 
-function readShare(text: string): number {
-  const value = quantity('ratio', text);
-  if (value > 0 && value < 1) return value;
-  throw new UsageError(`takes a share between 0% and 100%, not "${text}"`);
+function readShare(text: string): Read<number> {
+  return andThen(readValue(text, { is: 'ratio' }), (share) =>
+    share > 0 && share < 1 ? ok(share) : fail(WHOLE, 'a share between 0% and 100%', text),
+  );
 }

@@ -19,23 +19,35 @@ import {
   retrial,
 } from '../../../analysis/stats/theory.js';
 import { UsageError } from '../exit.js';
-import { choice, distribution, meanTime, optional, rate, servers, whole } from './argument.js';
 import { type Definition, define } from './definition.js';
+import { DISTRIBUTION, MEAN_TIME, RATE, SERVERS } from './syntax.js';
 
 const ARRIVALS = 'customers per second (Poisson)';
 export const MEAN_SERVICE = 'mean service time (exponential), or a rate: 3/s is 1/3 s';
 export const ANY_SERVICE = 'service time, any distribution; 20ms alone is constant';
 
 /** Arguments that most theories share. */
-export const MARKOVIAN = { arrivals: rate(ARRIVALS), service: meanTime(MEAN_SERVICE) };
-export const MMC = { ...MARKOVIAN, servers: servers() };
-export const GENERAL = { arrivals: rate(ARRIVALS), service: distribution(ANY_SERVICE) };
+export const MARKOVIAN = {
+  arrivals: { ...RATE, about: ARRIVALS },
+  service: { ...MEAN_TIME, about: MEAN_SERVICE },
+} as const;
+export const MMC = { ...MARKOVIAN, servers: SERVERS } as const;
+export const GENERAL = {
+  arrivals: { ...RATE, about: ARRIVALS },
+  service: { ...DISTRIBUTION, about: ANY_SERVICE },
+} as const;
 
 /** Maximum capacity; larger ones are practically unlimited. */
 const CAPACITY_MAX = 1_000_000;
 const CUSTOMERS_MAX = 1_000_000;
 const BATCH_MAX = 1000;
-const capacity = () => whole('capacity, including customers in service', 1, CAPACITY_MAX);
+const capacity = {
+  is: 'count',
+  min: 1,
+  max: CAPACITY_MAX,
+  optional: true,
+  about: 'capacity, including customers in service',
+} as const;
 
 export const SINGLE_STATION: readonly Definition[] = [
   define({
@@ -54,9 +66,9 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'c servers and no queue: customers that find none free are lost',
     example: 'erlang-b --arrivals 10/s --service 1s --servers 15',
     arguments: {
-      arrivals: rate(ARRIVALS),
-      service: meanTime('mean service time, any distribution'),
-      servers: servers(),
+      arrivals: { ...RATE, about: ARRIVALS },
+      service: { ...MEAN_TIME, about: 'mean service time, any distribution' },
+      servers: SERVERS,
     },
     compute: lossSystem,
   }),
@@ -67,8 +79,14 @@ export const SINGLE_STATION: readonly Definition[] = [
     example: 'M/M/2/10 --arrivals 1.6/s --service 1s',
     arguments: {
       ...MMC,
-      capacity: optional(capacity()),
-      queueLimit: optional(whole('places in the queue, instead of --capacity', 0, CAPACITY_MAX)),
+      capacity,
+      queueLimit: {
+        is: 'count',
+        min: 0,
+        max: CAPACITY_MAX,
+        optional: true,
+        about: 'places in the queue, instead of --capacity',
+      },
     },
     compute: ({ capacity: room, queueLimit, ...station }, quantiles) => {
       if ((room === undefined) === (queueLimit === undefined))
@@ -100,10 +118,10 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'closed loop: N customers that think, wait and are served, repeatedly',
     example: 'M/M/c//N --customers 20 --think 10s --service 1s --servers 2',
     arguments: {
-      customers: whole('number of customers', 1, CUSTOMERS_MAX),
-      think: meanTime('mean time from an answer to the next request (exponential)'),
-      service: meanTime(MEAN_SERVICE),
-      servers: servers(),
+      customers: { is: 'count', min: 1, max: CUSTOMERS_MAX, about: 'number of customers' },
+      think: { ...MEAN_TIME, about: 'mean time from an answer to the next request (exponential)' },
+      service: { ...MEAN_TIME, about: MEAN_SERVICE },
+      servers: SERVERS,
     },
     compute: finiteSource,
   }),
@@ -115,8 +133,8 @@ export const SINGLE_STATION: readonly Definition[] = [
     example: 'M/M/c+M --arrivals 100/min --service 3min --servers 300 --patience 2min',
     arguments: {
       ...MMC,
-      patience: meanTime('mean patience (exponential)'),
-      capacity: optional(capacity()),
+      patience: { ...MEAN_TIME, about: 'mean patience (exponential)' },
+      capacity,
     },
     compute: ({ capacity: room, ...station }, quantiles) =>
       erlangA(withRoom({ ...station, capacity: room ?? Infinity }), quantiles),
@@ -127,9 +145,9 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'constant service, c servers',
     example: 'M/D/1 --arrivals 9/s --service 100ms',
     arguments: {
-      arrivals: rate(ARRIVALS),
-      service: meanTime('service time, constant'),
-      servers: servers(),
+      arrivals: { ...RATE, about: ARRIVALS },
+      service: { ...MEAN_TIME, about: 'service time, constant' },
+      servers: SERVERS,
     },
     compute: mdc,
   }),
@@ -147,8 +165,11 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'any times between arrivals, exponential service',
     example: "GI/M/1 --interarrival 'erlang(3, 12ms)' --service 10ms",
     arguments: {
-      interarrival: distribution('time between arrivals, any distribution; 20ms alone is constant'),
-      service: meanTime(MEAN_SERVICE),
+      interarrival: {
+        ...DISTRIBUTION,
+        about: 'time between arrivals, any distribution; 20ms alone is constant',
+      },
+      service: { ...MEAN_TIME, about: MEAN_SERVICE },
     },
     compute: gim1,
   }),
@@ -158,10 +179,15 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'customers that arrive in batches',
     example: 'M^X/M/1 --arrivals 2/s --batch 3 --service 100ms',
     arguments: {
-      arrivals: rate('batches per second (Poisson)'),
-      batch: whole('size of a batch; its mean if geometric', 1, BATCH_MAX),
-      sizes: optional(choice('distribution of the size', ['fixed', 'geometric'])),
-      service: meanTime(MEAN_SERVICE),
+      arrivals: { ...RATE, about: 'batches per second (Poisson)' },
+      batch: { is: 'count', min: 1, max: BATCH_MAX, about: 'size of a batch; its mean if geometric' },
+      sizes: {
+        is: 'name',
+        options: ['fixed', 'geometric'],
+        optional: true,
+        about: 'distribution of the size',
+      },
+      service: { ...MEAN_TIME, about: MEAN_SERVICE },
     },
     compute: ({ arrivals, batch, sizes, service }, quantiles) =>
       batches(
@@ -180,8 +206,13 @@ export const SINGLE_STATION: readonly Definition[] = [
     example: 'retrial --arrivals 0.5/s --service 1s --retry 5s',
     arguments: {
       ...MARKOVIAN,
-      retry: meanTime('mean time between retries (exponential)'),
-      orbit: optional(choice('which customers retry: each, or only the first in line', ['each', 'first'])),
+      retry: { ...MEAN_TIME, about: 'mean time between retries (exponential)' },
+      orbit: {
+        is: 'name',
+        options: ['each', 'first'],
+        optional: true,
+        about: 'which customers retry: each, or only the first in line',
+      },
     },
     compute: ({ orbit, ...station }) => retrial({ ...station, orbit: orbit ?? 'each' }),
   }),

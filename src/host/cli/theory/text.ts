@@ -12,8 +12,9 @@ import {
 } from '../../../analysis/format.js';
 import type { Prediction, Theory } from '../../../analysis/stats/theory.js';
 import { groupedBy } from '../../../kernel/collect.js';
+import { isRequired } from '../../../language/argument-spec.js';
 import { CATALOGUE } from './catalogue.js';
-import { optionOf } from './options.js';
+import { optionOf, placeholderOf } from './options.js';
 
 /** Width for values, after the names of metrics. */
 const ROOM = 56;
@@ -90,9 +91,9 @@ export const listing = (): string =>
     blocks: [
       paragraph('All take --quantiles and --json; times are written 20ms, rates 500/s.'),
       ...CATALOGUE.flatMap(({ name, aliases = [], about, arguments: all, example }): Block[] => {
-        const options = Object.entries(all).map(([argument, { required, placeholder }]) => {
-          const option = `${optionOf(argument)} <${placeholder}>`;
-          return required ? option : `[${option}]`;
+        const options = Object.entries(all).map(([argument, spec]) => {
+          const option = `${optionOf(argument)} <${placeholderOf(spec)}>`;
+          return isRequired(spec) ? option : `[${option}]`;
         });
         const also = aliases.length === 0 ? '' : ` (also ${aliases.join(', ')})`;
         return [

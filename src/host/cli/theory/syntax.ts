@@ -1,0 +1,67 @@
+/** Kinds of values that only theories take: times and distributions in seconds, and values with several parts. */
+import { SERVERS_MAX } from '../../../analysis/stats/theory.js';
+import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
+import { all, andThen } from '../../../language/arguments.js';
+import {
+  type Distribution,
+  inSeconds,
+  mean,
+  parseDistribution,
+} from '../../../language/distributions/index.js';
+import { fail, ok } from '../../../language/expression.js';
+import type { Read } from '../../../language/problem.js';
+import { parseQuantity } from '../../../language/quantity.js';
+import { readValue } from '../../../language/read-value.js';
+import { readText } from '../../files/read-write.js';
+
+/** Maximum size of a file with measurements. */
+const MAX_DATA_BYTES = 50 * 2 ** 20;
+/** Maximum of counts that have no limit of their own. */
+export const COUNT_MAX = 10_000_000;
+
+/** The place of a problem that concerns the whole value. */
+export const WHOLE = { offset: 0 };
+
+export const RATE = { is: 'rate', positive: true } as const;
+export const SERVERS = { is: 'count', min: 1, max: SERVERS_MAX, about: 'how many serve at once' } as const;
+export const MEAN_TIME = { is: readMeanTime, placeholder: 'time' } as const;
+export const DISTRIBUTION = { is: readDistribution, placeholder: 'distribution' } as const;
+
+/** A time in seconds, possibly 0. */
+export const readSeconds = (text: string, positive = false): Read<number> =>
+  andThen(readValue(text, { is: 'time', positive }), (ns) => ok(ns / 1e9));
+
+/** A mean time in seconds. Accepts `3/s` for 1/3 s, which has no exact decimal form. */
+export function readMeanTime(text: string): Read<number> {
+  if (parseQuantity('rate', text).ok) return andThen(readValue(text, RATE), (rate) => ok(1 / rate));
+  if (!text.includes('(')) return readSeconds(text, true);
+  return andThen(readDistribution(text), (read) =>
+    read.kind === 'exponential'
+      ? ok(read.mean)
+      : fail(WHOLE, 'a mean time', text, `these times are exponential, not ${read.kind}`),
+  );
+}
+
+function readDistribution(text: string): Read<Distribution> {
+  const readFile = (path: string) => readText(path, MAX_DATA_BYTES);
+  return andThen(parseDistribution(text, { of: 'time', readFile, words: {} }), (read) =>
+    mean(read) > 0 ? ok(inSeconds(read)) : fail(WHOLE, 'times that are more than zero on average', text),
+  );
+}
+
+/** Reads a value such as `web:100/s`. `pattern` has a group for each part, in the order of `parts`. */
+export function readParts<const S extends ArgumentSpecs>(
+  text: string,
+  pattern: RegExp,
+  expected: string,
+  parts: S,
+): Read<ValuesOf<S>> {
+  const match = pattern.exec(text);
+  if (match === null) return fail(WHOLE, expected, text);
+  const entries = all([...Object.entries(parts).entries()], ([i, [name, spec]]) =>
+    andThen(readValue(match[i + 1] ?? spec.byDefault!, spec, { name }), (value) =>
+      ok([name, value] as const),
+    ),
+  );
+  return andThen(entries, (values) => ok(Object.fromEntries(values) as ValuesOf<S>));
+}
