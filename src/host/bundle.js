@@ -65,8 +65,14 @@ const bundle = await rolldown({
   },
   platform: 'node',
   external: APART.map((name) => new RegExp(`^${name}(/|$)`)),
-  // Charts need no canvas, and the build for Node awaits one at its top level.
-  resolve: { alias: { 'vega-canvas': resolve('node_modules/vega-canvas/build/vega-canvas.browser.js') } },
+  resolve: {
+    alias: {
+      // Charts need no canvas, and the build for Node awaits one at its top level.
+      'vega-canvas': resolve('node_modules/vega-canvas/build/vega-canvas.browser.js'),
+      // The default build is UMD, whose calls of `require` a bundler cannot follow.
+      'jsonc-parser': resolve('node_modules/jsonc-parser/lib/esm/main.js'),
+    },
+  },
   transform: { define: { 'import.meta.url': 'moduleUrl' } },
   preserveEntrySignatures: 'strict',
   plugins: [importsByLoader, licences],

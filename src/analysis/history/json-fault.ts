@@ -1,72 +1,61 @@
 /**
  * Finds the first syntax error in a JSON text. `JSON.parse` reports it in words that differ between Node versions, so
- * this checks the grammar (RFC 8259) again for texts that it rejects.
+ * texts that it rejects are parsed again.
  */
+import { type JSONVisitor, printParseErrorCode, visit } from 'jsonc-parser';
+
 export interface JsonFault {
   readonly offset: number;
   readonly expected: string;
 }
 
+/** The parser is recursive. */
 const DEPTH_MAX = 200;
+const [VALUE, NAME] = ['a JSON value', 'a name in double quotes'];
+const IN_A_STRING = ['UnexpectedEndOfString', 'InvalidUnicode', 'InvalidEscapeCharacter', 'InvalidCharacter'];
+
 /** The first syntax error in a text that should be one JSON value; `undefined` if it is valid. */
 export function findJsonFault(text: string): JsonFault | undefined {
-  const STRING = /"(?:[^"\\\p{Cc}]|\u007f|[\u0080-\u009f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/uy;
-  const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-  const LITERAL = /true|false|null/y;
-  const BLANK = /[ \t\r\n]*/y;
-  let at = 0;
-
-  const take = (pattern: RegExp): boolean => {
-    pattern.lastIndex = at;
-    const match = pattern.exec(text);
-    if (match === null) return false;
-    at += match[0].length;
-    return true;
+  const closers: string[] = [];
+  // The parser's codes do not say what is expected in place of an unknown word, so this follows the grammar.
+  let expected = VALUE;
+  let fault: JsonFault | undefined;
+  const stop = (offset: number, what: string): never => {
+    fault = { offset, expected: what };
+    throw new SyntaxError(what);
   };
-  const takeChar = (char: string): boolean => {
-    take(BLANK);
-    if (text[at] !== char) return false;
-    at++;
-    return true;
+  const afterValue = () => {
+    expected = closers.length === 0 ? 'nothing more' : `a comma or ${closers.at(-1)}`;
   };
-  const fault = (expected: string): JsonFault => ({ offset: at, expected });
-
-  function value(depth: number): JsonFault | undefined {
-    take(BLANK);
-    if (depth > DEPTH_MAX) return fault(`at most ${DEPTH_MAX} levels of nesting`);
-    if (text[at] === '{') return members(depth);
-    if (text[at] === '[') return items(depth);
-    if (text[at] === '"') return take(STRING) ? undefined : fault('a string that is closed on its line');
-    return take(LITERAL) || take(NUMBER) ? undefined : fault('a JSON value');
+  const open = (closer: string, first: string) => (offset: number) => {
+    if (closers.push(closer) > DEPTH_MAX) stop(offset, `at most ${DEPTH_MAX} levels of nesting`);
+    expected = first;
+  };
+  const close = (offset: number) => {
+    if (text[offset] !== closers.pop()) stop(offset, expected);
+    afterValue();
+  };
+  const visitor: JSONVisitor = {
+    onObjectBegin: open('}', NAME),
+    onArrayBegin: open(']', VALUE),
+    onObjectEnd: close,
+    onArrayEnd: close,
+    onLiteralValue: afterValue,
+    onObjectProperty() {
+      expected = 'a colon';
+    },
+    onSeparator(sign) {
+      expected = sign === ',' && closers.at(-1) === '}' ? NAME : VALUE;
+    },
+    onError(code, offset) {
+      const inString = expected === VALUE && IN_A_STRING.includes(printParseErrorCode(code));
+      stop(offset, inString ? 'a string that is closed on its line' : expected);
+    },
+  };
+  try {
+    visit(text, visitor, { disallowComments: true });
+  } catch (error) {
+    if (fault === undefined) throw error;
   }
-
-  function items(depth: number): JsonFault | undefined {
-    at++;
-    if (takeChar(']')) return undefined;
-    for (;;) {
-      const inner = value(depth + 1);
-      if (inner !== undefined) return inner;
-      if (takeChar(']')) return undefined;
-      if (!takeChar(',')) return fault('a comma or ]');
-    }
-  }
-
-  function members(depth: number): JsonFault | undefined {
-    at++;
-    if (takeChar('}')) return undefined;
-    for (;;) {
-      take(BLANK);
-      if (!take(STRING)) return fault('a name in double quotes');
-      if (!takeChar(':')) return fault('a colon');
-      const inner = value(depth + 1);
-      if (inner !== undefined) return inner;
-      if (takeChar('}')) return undefined;
-      if (!takeChar(',')) return fault('a comma or }');
-    }
-  }
-
-  const inside = value(0);
-  if (inside !== undefined) return inside;
-  take(BLANK);
-  return at < text.length ? fault('nothing more') : undefined;
+  return fault;
 }
