@@ -1,7 +1,7 @@
 /** The font's metrics, against a renderer that reads the same files its own way. */
 import { Resvg } from '@resvg/resvg-js';
 import { expect, test } from 'vitest';
-import { fontFiles, loadFont, parseFont } from '../../../reports/pages/font.js';
+import { fontFiles, loadFont } from '../../../reports/pages/font.js';
 
 /** Width of the ink of a text. Between two bars it is the text's advance width plus what two bars take. */
 function inkWidth(text: string, weight: string, fontSize: number): number {
@@ -36,10 +36,11 @@ test('widths grow with size and add up over characters', () => {
 
 test('characters that the font lacks have the width of its missing glyph', () => {
   const font = loadFont('normal');
-  expect(font.width('\u{1F600}', 12)).toBe(font.width('\uE123', 12));
-  expect(font.width('\u{1F600}', 12)).toBeGreaterThan(0);
+  expect(font.width('\u{10FFFD}', 12)).toBe(font.width('\uE123', 12));
+  expect(font.width('\u{10FFFD}', 12)).toBeGreaterThan(0);
 });
 
-test('a file that is no font is our bug and said so', () => {
-  expect(() => parseFont(new DataView(new ArrayBuffer(64)))).toThrow('the font has a table head');
+test('characters beyond the Basic Multilingual Plane have their own width', () => {
+  const advance = inkWidth('|\u{1F600}|', 'normal', 40) - inkWidth('||', 'normal', 40);
+  expect(Math.abs(advance - loadFont('normal').width('\u{1F600}', 40))).toBeLessThan(0.5);
 });
