@@ -31,6 +31,9 @@ export const quantityPattern = (kind: ReadKind): string => UNIT_PATTERN[kind];
 
 /** The schema of a key whose value is declared by `spec`. */
 export function field<const A extends ArgumentSpec>(spec: A): Schema<ValueOf<A>> {
+  // YAML has read these already, and each further layer of a schema slows parsing down.
+  if (spec.is === 'flag' || spec.is === 'text')
+    return scalarOf(spec).meta({ description: spec.about, ...keywordsOf(spec) }) as Schema<ValueOf<A>>;
   return scalarOf(spec)
     .transform((value, context) => {
       const read = readValue(String(value), spec);
@@ -50,18 +53,20 @@ function scalarOf(spec: ArgumentSpec): Schema<string | number | boolean> {
   if (is === 'flag') return z.boolean(error);
   if (is === 'name' || is === 'text') return z.string(error);
   if (is !== 'count' && is !== 'number') return z.union([z.string(), z.number()], error);
-  const { min, max } = spec;
-  const number = z.number(error).meta(is === 'count' ? countKeywords(spec) : { minimum: min, maximum: max });
-  return unlimited ? z.union([number, z.literal('unlimited')], error) : number;
+  const number = z.number(error);
+  return unlimited ? z.union([number.meta(rangeKeywords(spec)), z.literal('unlimited')], error) : number;
 }
 
-function countKeywords(spec: ArgumentSpec) {
+function rangeKeywords(spec: ArgumentSpec) {
+  if (spec.is === 'number') return { minimum: spec.min, maximum: spec.max };
   const { min, max } = countRange(spec);
   return { type: 'integer', minimum: min, maximum: Math.min(max, Number.MAX_SAFE_INTEGER) };
 }
 
-/** What editors check or suggest in a text. */
-function keywordsOf({ is, options, examples, unlimited }: ArgumentSpec): object {
+/** What editors check or suggest. */
+function keywordsOf(spec: ArgumentSpec): object {
+  const { is, options, examples, unlimited } = spec;
+  if (is === 'count' || is === 'number') return unlimited ? {} : rangeKeywords(spec);
   if (examples !== undefined) return { samples: [...examples] };
   if (options !== undefined) return { enum: [...options] };
   if (typeof is === 'function' || !Object.hasOwn(UNIT_PATTERN, is)) return {};
