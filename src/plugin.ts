@@ -20,17 +20,11 @@ export { oneOf as pickOne } from './kernel/choose.js';
 export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { andThen, numberOf, quantityOf, wholeOf } from './language/arguments.js';
 export type { ArrivalProcess } from './language/arrivals/process.js';
-export { type Distribution, mean } from './language/distributions/index.js';
-export {
-  amount,
-  type DistributionWord,
-  plainWord,
-  positiveAmount,
-  shape,
-  whole,
-} from './language/distributions/word.js';
+export { mean } from './language/distributions/index.js';
+export type { Distribution, DistributionWord } from './language/distributions/types.js';
+export { plainWord } from './language/distributions/word.js';
 export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
-export { byDefault, choice, factor, flag, quantity, whole as wholeField } from './language/field.js';
+export { byDefault, field } from './language/field.js';
 export type { KeyChoice } from './language/keys/key-choice.js';
 export type { Read } from './language/problem.js';
 export type { QuantityProblem } from './language/quantity.js';

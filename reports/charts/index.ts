@@ -11,7 +11,6 @@ import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
 import { latencyAgainstLoad } from './latency-against-load.js';
-import { latencyBudget } from './latency-budget.js';
 import { latencyByVariant } from './latency-by-variant.js';
 import { latencyDistribution } from './latency-distribution.js';
 import { latencyOverTime } from './latency-over-time.js';
@@ -45,7 +44,6 @@ export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   latencyPercentiles,
   latencyDistribution,
   stationsOverTime,
-  latencyBudget,
   leadership,
   measures,
 ];

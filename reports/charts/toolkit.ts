@@ -37,4 +37,4 @@ export { curvePanel } from './swept-panel.js';
 export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
 export { ARROWS_TOLD, type Latency, latencyOf, raised } from './unanswered.js';
 export { windowStep } from './windows.js';
-export { counted, listed, number, quantity, seconds, wrap } from './words.js';
+export { counted, listed, number, percent, quantity, seconds, wrap } from './words.js';

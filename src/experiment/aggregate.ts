@@ -15,7 +15,6 @@ import { invariant } from '../kernel/invariant.js';
 import type { Expectation } from '../scenario/expectations/index.js';
 import { isFigure } from '../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../scenario/scenario.js';
-import { budgetOf, limitsOf } from './aggregate/budget.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
@@ -168,8 +167,6 @@ export function createAggregate(
         tables: [],
         measures: measured(),
         theories: theory.theories,
-        latencyBudget: budgetOf(scenario, merged),
-        budgetLimits: limitsOf(scenario),
       };
     },
     runToShow() {

@@ -1,40 +1,9 @@
-/** Formats quantities: rounded for reading, or exactly in scenario notation, which `quantity.ts` parses. */
-import type { Duration } from '../kernel/time.js';
+/** Formats quantities exactly in scenario notation, which `quantity.ts` parses. */
+
+import { inPercent } from '../kernel/text.js';
 import type { QuantityKind } from './quantity.js';
 
 type Scale = readonly (readonly [unit: string, size: number])[];
-
-const PEOPLE: Scale = [
-  ['h', 3600e9],
-  ['min', 60e9],
-  ['s', 1e9],
-  ['ms', 1e6],
-  ['µs', 1e3],
-];
-
-/** Shortest duration shown in minutes: 90 s reads better than 1.5 min. */
-const MINUTES_FROM = 120e9;
-
-/** Formats a duration with three significant digits: `150 ms`, `1.5 s`, `-2 s`. */
-export function formatDuration(ns: Duration): string {
-  if (!Number.isFinite(ns)) return ns > 0 ? 'unlimited' : String(ns);
-  const size = Math.abs(ns);
-  const [unit, scale] = PEOPLE.find(
-    ([name, at]) => size >= at && (name !== 'min' || size >= MINUTES_FROM),
-  ) ?? ['ns', 1];
-  return `${roundedForPeople(ns / scale)} ${unit}`;
-}
-
-/** Formats a ratio: `12.5 %`. */
-export const formatRatio = (ratio: number): string => `${roundedForPeople(ratio * 100)} %`;
-
-/** Formats a rate: `150/s`. */
-export const formatRate = (perSecond: number): string => `${roundedForPeople(perSecond)}/s`;
-
-/** Three significant digits, all digits of whole numbers, and an exponent only where necessary. */
-function roundedForPeople(value: number): string {
-  return Math.abs(value) >= 100 ? String(Math.round(value)) : String(Number(value.toPrecision(3)));
-}
 
 const EXACT_UNITS: Readonly<Record<QuantityKind, Scale>> = {
   duration: [
@@ -61,6 +30,9 @@ const EXACT_UNITS: Readonly<Record<QuantityKind, Scale>> = {
   ],
 };
 
+export const isQuantityKind = (kind: unknown): kind is QuantityKind =>
+  typeof kind === 'string' && Object.hasOwn(EXACT_UNITS, kind);
+
 /** Durations up to this are written in seconds even if they are whole minutes: `60s`, `90s`. */
 const SECONDS_UNTIL = 600e9;
 
@@ -83,9 +55,11 @@ export function notation(kind: QuantityKind, value: number): string {
 /** Formats a duration exactly in scenario notation: `150ms`. */
 export const durationNotation = (ns: number): string => notation('duration', ns);
 
+/** Formats a ratio as an argument of a command: `99.9%`. */
+export const percentNotation = (ratio: number): string => `${inPercent(ratio)}%`;
+
 function ratioNotation(value: number): string {
-  const percent = Number((value * 100).toPrecision(12));
-  if (Math.abs(value) >= 1e-4 && Number(`${percent}e-2`) === value) return `${percent}%`;
+  if (Math.abs(value) >= 1e-4 && Number(`${inPercent(value)}e-2`) === value) return percentNotation(value);
   const ppm = Number((value * 1e6).toPrecision(12));
   return value !== 0 && Math.abs(value) >= 1e-9 && Number(`${ppm}e-6`) === value
     ? `${ppm}ppm`

@@ -7,11 +7,9 @@ import {
   byDefault,
   drawTargets,
   durationNotation,
-  flag,
+  field,
   hitsNodes,
   pickOne,
-  quantity,
-  wholeField,
 } from '../../../src/plugin.js';
 import type { InjectedResponse } from '../api.js';
 import { injectedResponse } from '../api.js';
@@ -36,12 +34,15 @@ export const respond = hitsNodes<Respond>({
   hits: `Nodes of ${ORIGIN} that give this response to the requests that arrive meanwhile. Of several such faults, the last to begin applies. Hunts draw it only where kinds names it.`,
   hitsModel: ORIGIN,
   fields: () => ({
-    status: byDefault(wholeField('The HTTP status.', 200, 599), 200),
+    status: byDefault(field({ is: 'count', min: 200, max: 599, about: 'The HTTP status.' }), 200),
     headers: headersField(
       'All cache headers, such as [max-age=60, set-cookie]; none if left out.',
     ).optional(),
-    close: byDefault(flag('Closes the connection after the service time, without an answer.'), false),
-    service: quantity('duration', 'How long a response takes; as usual if left out.').optional(),
+    close: byDefault(
+      field({ is: 'flag', about: 'Closes the connection after the service time, without an answer.' }),
+      false,
+    ),
+    service: field({ is: 'duration', about: 'How long a response takes; as usual if left out.' }).optional(),
   }),
   read: ({ status, headers = [], close, service }, nodes) => ({
     kind: 'respond',

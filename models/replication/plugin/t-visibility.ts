@@ -20,6 +20,7 @@ import {
   levelName,
   notDrawn,
   OKABE_ITO,
+  percent,
   quantity,
   raised,
   SERIES,
@@ -28,7 +29,7 @@ import {
   WIDTH,
 } from '../../../reports/charts/toolkit.js';
 import type { Chart, Spec, SweepResult } from '../../../src/plugin.js';
-import { percent, quantileOf, type Setting, settingsOf, soonest, toldOf } from './visibility.js';
+import { quantileOf, type Setting, settingsOf, soonest, toldOf } from './visibility.js';
 
 const CURVES_MAX = 6;
 const ROWS_MAX = 24;

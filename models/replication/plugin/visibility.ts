@@ -1,6 +1,6 @@
 /** Data of t-visibility: how soon writes are visible with each setting of a sweep, and its latency. */
 import type { Row as Drawn, Latency } from '../../../reports/charts/toolkit.js';
-import { latencyOf, quantity, valueText } from '../../../reports/charts/toolkit.js';
+import { latencyOf, percent, quantity, valueText } from '../../../reports/charts/toolkit.js';
 import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
 
 /** One setting of the sweep. */
@@ -81,7 +81,3 @@ export function toldOf(setting: Setting): string {
     ? `${soon}, ${percent(last.share)} after ${quantity(last.after_ms, 'ms')}`
     : `${soon}, 99 % by ${quantity(enough.after_ms, 'ms')}`;
 }
-
-/** A percentage that is 100 only if exact. */
-export const percent = (share: number): string =>
-  `${share > 0.99 ? Math.floor(share * 1000) / 10 : Math.round(share * 100)} %`;

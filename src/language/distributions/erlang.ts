@@ -7,15 +7,8 @@ import { exp, gammaP, gammaQ } from '../../kernel/math.js';
 import { exponentialLaw } from './exponential.js';
 import { invertNumerically } from './inversion.js';
 import type { Law } from './law.js';
-import { plainWord, positiveAmount, whole } from './word.js';
-
-export interface Erlang {
-  readonly kind: 'erlang';
-  /** Number of exponentials. */
-  readonly shape: number;
-  /** Mean of their sum. */
-  readonly mean: number;
-}
+import type { Erlang } from './types.js';
+import { plainWord } from './word.js';
 
 /** With more phases the distribution is practically a constant. */
 const PHASES_MAX = 1000;
@@ -25,7 +18,7 @@ export const erlang = plainWord<Erlang>({
   about:
     'The sum of this many exponential parts; the mean is that of the sum. Varies less than a single exponential.',
   example: 'erlang(3, 20ms)',
-  parameters: { shape: whole('a shape', 1, PHASES_MAX), mean: positiveAmount },
+  arguments: { shape: { is: 'count', min: 1, max: PHASES_MAX }, mean: { is: 'amount', positive: true } },
   law: ({ shape, mean }) => (shape === 1 ? exponentialLaw(mean) : erlangLaw(shape, mean)),
 });
 

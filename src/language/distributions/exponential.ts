@@ -1,18 +1,14 @@
 /** Exponential: the gaps of Poisson arrivals, and service times without memory. */
 import { exp, expm1, log } from '../../kernel/math.js';
 import type { Law } from './law.js';
-import { plainWord, positiveAmount } from './word.js';
-
-export interface Exponential {
-  readonly kind: 'exponential';
-  readonly mean: number;
-}
+import type { Exponential } from './types.js';
+import { plainWord } from './word.js';
 
 export const exponential = plainWord<Exponential>({
   name: 'exponential',
   about: 'Exponential with this mean; short values are the likeliest.',
   example: 'exponential(20ms)',
-  parameters: { mean: positiveAmount },
+  arguments: { mean: { is: 'amount', positive: true } },
   law: ({ mean }) => exponentialLaw(mean),
 });
 

@@ -13,7 +13,7 @@ import {
   series,
   summaries,
 } from './fixture-parts.js';
-import { BUDGET, stationWindows } from './fixture-station-parts.js';
+import { stationWindows } from './fixture-station-parts.js';
 
 export interface RunOptions {
   readonly seed?: number;
@@ -107,8 +107,6 @@ export function healthyRun(options: RunOptions = {}): ReportData {
     tables: [],
     stationsOverTime: stationWindows(duration_s, ['db disk', 'db network']),
     theories: [],
-    latencyBudget: BUDGET,
-    budgetLimits: [{ client: 'app', limit_ms: 60 }],
   };
 }
 
@@ -258,6 +256,5 @@ export function emptyRun(): ReportData {
     tables: [],
     stationsOverTime: [],
     theories: [],
-    latencyBudget: [],
   };
 }
