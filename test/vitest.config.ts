@@ -5,7 +5,7 @@ import { compiled } from './support/compiled.js';
 const HANGS_MS = 3_600_000;
 
 /** Replaces modules for everybody in its process, or needs them not loaded yet. */
-const ALONE = ['test/reports/pages/lazy.test.ts'];
+const ALONE = ['test/reports/pages/lazy.slow.test.ts'];
 
 export default defineConfig({
   test: {

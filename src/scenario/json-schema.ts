@@ -57,6 +57,12 @@ export function scenarioJsonSchema(
       items: { type: 'string', pattern: MODEL_FILE },
       examples: [['./my-family.js']],
     },
+    words: {
+      type: 'array',
+      description: 'The former name of plugins.',
+      deprecated: true,
+      items: { type: 'string', pattern: MODEL_FILE },
+    },
     nodes: named('Node groups by name.', '#/$defs/nodeGroup', 1),
     network: { $ref: '#/$defs/network', description: 'Properties of all links, and links that differ.' },
     clients: named('Client groups by name.', '#/$defs/clientGroup', 0),

@@ -1,4 +1,5 @@
 /** An experiment adds runs up in the order of seeds; runs are plain data. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
@@ -6,6 +7,8 @@ import { createExperiment } from '../../src/experiment/experiment.js';
 import { type RunOutcome, runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
+import { withoutWords, withWords } from '../../src/language/outside.js';
+import { wordsOf } from '../../src/scenario/family.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
@@ -81,6 +84,6 @@ test('every scenario of the gallery survives the way between threads', () => {
   expect(files.length).toBeGreaterThan(5);
   for (const file of files) {
     const scenario = parse(readFileSync(new URL(file, SCENARIOS), 'utf8'), file);
-    expect(structuredClone(scenario)).toEqual(scenario);
+    expect(withWords(structuredClone(withoutWords(scenario)), wordsOf(scenario.families))).toEqual(scenario);
   }
 });

@@ -26,6 +26,8 @@ beforeAll(() => {
     cpSync(join(ROOT, part), join(folder, part), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   rmSync(join(folder, 'models/messaging'), { recursive: true });
+  // Hunts read every file of this folder.
+  rmSync(join(folder, 'scenarios/regressions/queue-delayed-primary-wins.yaml'));
   const list = join(folder, 'models/index.ts');
   writeFileSync(list, readFileSync(list, 'utf8').replace(/^.*\bmessaging\b.*\n/gm, ''));
   expect(run('npm run -s build')).toEqual({ status: 0, output: '' });

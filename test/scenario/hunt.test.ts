@@ -42,7 +42,7 @@ function wrong(section: string): readonly string[] {
 const BY_DEFAULT = {
   faults: { min: 0, max: 12 },
   kinds: KINDS,
-  ownFaults: [],
+  ownFaults: [expect.objectContaining({ name: 'respond' })],
   targets: ['db', 'lb'],
   network: true,
   workload: true,

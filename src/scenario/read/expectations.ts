@@ -33,7 +33,7 @@ export function readExpectations(
   return itemsOf(context, node, section, '- linearizable(app)').flatMap((item, index) => {
     const path = join(section, index);
     if (item.kind !== 'scalar' || typeof item.value !== 'string') {
-      const examples = EXPECTATIONS.map(({ example }) => example);
+      const examples = [...EXPECTATIONS, ...(context.words.expectation ?? [])].map(({ example }) => example);
       const expected = `an expectation such as ${oneOf(examples, 4)}`;
       context.report(item, path, { expected, received: received(item), hint: undefined });
       return [];

@@ -40,8 +40,8 @@ describe('latency', () => {
       { at: 200, took: 5 },
       { at: 200, took: 7, outcome: 'fail', no: true },
       { at: 200, took: 50, outcome: 'fail' },
-      { at: 200, took: 500, outcome: 'info', error: 'timeout' },
-      { at: 200, took: 6, outcome: 'info', error: 'timeout', node: 'web/1' },
+      { at: 200, took: 500, outcome: 'info', error: 'timeout', code: 'timeout' },
+      { at: 200, took: 6, outcome: 'info', error: 'timeout', code: 'timeout', node: 'web/1' },
     ]);
     const tally = tallyOf(metrics, 'app', undefined, 'always');
     expect([countOf(tally.latency), finiteCountOf(tally.latency)]).toEqual([5, 2]);
@@ -55,7 +55,7 @@ describe('latency', () => {
       { at: 200, took: 7, outcome: 'fail', no: true },
       { at: 200, took: 9, outcome: 'info', degraded: true },
       { at: 200, took: 50, outcome: 'fail' },
-      { at: 200, took: 500, outcome: 'info', error: 'timeout', f: 'write' },
+      { at: 200, took: 500, outcome: 'info', error: 'timeout', code: 'timeout', f: 'write' },
       { at: 200, open: true },
     ];
     const merged = emptyMetrics(OPTIONS);

@@ -1,4 +1,5 @@
 /** What travels through the queue arrives as it was, and what Foretell did not write is refused. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { type RunOptions, runJob } from '../../../src/experiment/run-one.js';
 import { createModuleFolder, packModules, unpackModules } from '../../../src/host/fleet/modules.js';
 import { packChunk, packOutcomes, unpackChunk, unpackOutcomes } from '../../../src/host/fleet/packet.js';
+import { withoutWords } from '../../../src/language/outside.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 
 const options: RunOptions = { queue: 'fast', shuffleTies: false };
@@ -19,7 +21,11 @@ test('outcomes come back as they were, Maps, typed arrays and infinities include
 });
 
 test('scenarios arrive as they were', () => {
-  const chunk = { options, points: [{ name: 'x', scenario, modules }], runs: [{ point: 0, seed: '1' }] };
+  const chunk = {
+    options,
+    points: [{ name: 'x', scenario: withoutWords(scenario), modules }],
+    runs: [{ point: 0, seed: '1' }],
+  };
   expect(unpackChunk(packChunk(chunk))).toEqual(chunk);
 });
 

@@ -8,7 +8,7 @@ import type { Reply } from '../../../src/host/fleet/queue.js';
 import { createFleet } from '../../../src/host/fleet/sender.js';
 import { listOf, runnerOf } from '../../support/runner.js';
 
-const point = { name: 'x', scenario: {}, modelFiles: { own: [], words: [] } } as unknown as Point;
+const point = { name: 'x', scenario: {}, modelFiles: { own: [], plugins: [] } } as unknown as Point;
 
 /** Each run has taken 10 ms. */
 function done(seeds: readonly string[], bytes = 0): Reply {

@@ -5,6 +5,7 @@ import { respond } from '../../../models/caching/plugin/respond.js';
 import type { ConditionRecord } from '../../../src/analysis/run-record.js';
 import type { Request } from '../../../src/model/index.js';
 import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
+import { kindOf } from '../../../src/sim/faults/index.js';
 import { scheduleFaults } from '../../../src/sim/faults/schedule.js';
 import { Conditions } from '../../../src/sim/world/conditions.js';
 import type { World } from '../../../src/sim/world/world.js';
@@ -74,11 +75,11 @@ describe('a fault is active', () => {
 
   test.each(lasting)('$kind: from its beginning to its end', (action) => {
     const active = activeAt([fault(action, S, S)], [0.5, 1.5, 2.5]);
-    expect(active).toEqual([[], [action.kind], []]);
+    expect(active).toEqual([[], [kindOf(action)], []]);
   });
 
   test.each(lasting.filter(({ kind }) => kind !== 'ask'))('$kind: to the end of the run', (action) => {
-    expect(activeAt([fault(action, S)], [0.5, 1.5, 9.5])).toEqual([[], [action.kind], [action.kind]]);
+    expect(activeAt([fault(action, S)], [0.5, 1.5, 9.5])).toEqual([[], [kindOf(action)], [kindOf(action)]]);
   });
 
   test('not after the instant that is all it takes', () => {

@@ -3,14 +3,14 @@ mutants:
   - name: round robin ignores weights
     source: models/traffic/README.md
     file: src/model/balancing/round-robin.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "credit >= cost"
     replace: "credit > 0"
     foundBy: ["round robin, with weights"]
   - name: smooth round robin gives a tie to the last server
     source: nginx 1.22.1, measured
     file: src/model/balancing/round-robin.ts
-    test: test/models/traffic/nginx.test.ts
+    test: test/models/traffic/nginx.slow.test.ts
     find: "! > scores[best"
     replace: "! >= scores[best"
     foundBy: ["smooth round robin"]
@@ -24,112 +24,112 @@ mutants:
   - name: the table of static round robin compares exact scores
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/table.ts
-    test: test/models/traffic/haproxy.test.ts
+    test: test/models/traffic/haproxy.slow.test.ts
     find: "Math.trunc("
     replace: "("
     foundBy: ["static-round-robin with"]
   - name: first takes the last server
     source: models/traffic/README.md
     file: models/traffic/load-balancer/pick.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "servers.find("
     replace: "servers.findLast("
     foundBy: ["first fills"]
   - name: least connections ignores weights
     source: HAProxy 2.6.12, measured
     file: src/model/balancing/least.ts
-    test: test/models/traffic/haproxy.test.ts
+    test: test/models/traffic/haproxy.slow.test.ts
     find: "0 : (load + 1) / weight"
     replace: "0 : load + 1"
     foundBy: ["leastconn heeds"]
   - name: nginx's least connections gives every tie to the first
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/pick/nginx-least-connections.ts
-    test: test/models/traffic/nginx.test.ts
+    test: test/models/traffic/nginx.slow.test.ts
     find: "best && ties"
     replace: "best ?? ties"
     foundBy: ["least_conn breaks"]
   - name: peak EWMA has no peak
     source: Finagle, peak EWMA
     file: src/model/balancing/least.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "Math.max(latency, "
     replace: "Math.max(0, "
     foundBy: ["least time leaves"]
   - name: random ignores weights
     source: models/traffic/README.md
     file: src/model/balancing/random.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "total += weight"
     replace: "total += Math.sign(weight)"
     foundBy: ["random follows"]
   - name: two choices may be the same server
     source: Mitzenmacher 2001
     file: src/model/balancing/random.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: 'drawnIn[next.index] = picks;'
     replace: ''
     foundBy: ["two choices are"]
   - name: HAProxy's random draws once
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/ring.ts
-    test: test/models/traffic/haproxy.test.ts
+    test: test/models/traffic/haproxy.slow.test.ts
     find: "i < draws"
     replace: "i < 1"
     foundBy: ["random draws"]
   - name: a hash keeps its table when a server leaves
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/table.ts
-    test: test/models/traffic/haproxy.test.ts
+    test: test/models/traffic/haproxy.slow.test.ts
     find: "table = undefined;"
     replace: "table ??= undefined;"
     foundBy: ["when one of ten"]
   - name: nginx's hash does not hash anew
     source: the manual of nginx, ip_hash
     file: models/traffic/load-balancer/pick/table.ts
-    test: test/models/traffic/nginx.test.ts
+    test: test/models/traffic/nginx.slow.test.ts
     find: "low + i"
     replace: low
     foundBy: ["hash moves only"]
   - name: nginx's ip_hash reads the whole address
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/pick.ts
-    test: test/models/traffic/nginx.test.ts
+    test: test/models/traffic/nginx.slow.test.ts
     find: "return groupOf(from, ctx)"
     replace: "return ctx.name(from)"
     foundBy: ["ip_hash sends"]
   - name: bounded loads admit one request too many
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/ring.ts
-    test: test/models/traffic/haproxy.test.ts
+    test: test/models/traffic/haproxy.slow.test.ts
     find: "server.load < slots"
     replace: "server.load <= slots"
     foundBy: ["a hot key"]
   - name: a priority level never spills over
     source: the manual of Envoy, priority levels
     file: models/traffic/load-balancer/rotation.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "/ ctx.params.spillBelow"
     replace: "/ 0"
     foundBy: ["a level spills"]
   - name: a passed check does not reset the count
     source: models/traffic/README.md
     file: models/traffic/load-balancer/checks.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "? 0 : server.streak + 1"
     replace: "? server.streak : server.streak + 1"
     foundBy: ["rise and fall"]
   - name: any success makes nginx forget failures
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/nginx-failures.ts
-    test: test/models/traffic/nginx.test.ts
+    test: test/models/traffic/nginx.slow.test.ts
     find: "failedAt < server"
     replace: "failedAt <= server"
     foundBy: ["failures add up"]
   - name: a balancer reports the outcome of its last attempt
     source: Herlihy and Wing 1990
     file: models/traffic/load-balancer/proxy.ts
-    test: test/models/traffic/load-balancer.test.ts
+    test: test/models/traffic/load-balancer.slow.test.ts
     find: "failure === undefined || !mayHaveHappened"
     replace: "true"
     foundBy: ["stays unknown"]

@@ -62,21 +62,21 @@ mutants:
   - name: a breaker counts what began before it opened
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/breaker.ts
-    test: test/sim/calls/breaker.test.ts
+    test: test/sim/calls/breaker.slow.test.ts
     find: if (of !== period && late === 'ignored') return;
     replace: if (of > period) return;
     foundBy: [what began before it opened says nothing of the callee since]
   - name: a half-open breaker lets everybody through
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/breaker.ts
-    test: test/sim/calls/breaker.test.ts
+    test: test/sim/calls/breaker.slow.test.ts
     find: if (state === 'open' || hasAllProbes())
     replace: if (state === 'open')
     foundBy: ['half-open it lets so many through, and closes when all of them succeed']
   - name: failures refill the budget of retries
     source: the standard retry mode of the AWS SDKs
     file: src/sim/calls/calls.ts
-    test: test/sim/calls/retries.test.ts
+    test: test/sim/calls/retries.slow.test.ts
     find: |2-
           edge.balancer.avoid?.(to);
     replace: |2-
@@ -86,7 +86,7 @@ mutants:
   - name: jitter is the same for everybody
     source: 'Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015'
     file: src/sim/calls/backoff.ts
-    test: test/sim/calls/retries.test.ts
+    test: test/sim/calls/retries.slow.test.ts
     find: random.uniform() * grown(growth, before)
     replace: 0.5 * grown(growth, before)
     foundBy: ['full-jitter(10ms, 2s)']

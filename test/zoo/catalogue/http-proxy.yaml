@@ -10,14 +10,14 @@ mutants:
   - name: a proxy stores a response that was fetched before a purge
     source: models/caching/HTTP.md
     file: models/caching/http-proxy/fetch.ts
-    test: test/models/caching/http/proxy.test.ts
+    test: test/models/caching/http/proxy.slow.test.ts
     find: "isCurrent && substitute"
     replace: "substitute"
     foundBy: ["before a purge"]
   - name: a proxy shares a private response
     source: RFC 9111 §5.2.2.7
     file: models/caching/http-proxy/freshness.ts
-    test: test/models/caching/http/proxy.test.ts
+    test: test/models/caching/http/proxy.slow.test.ts
     find: "headers.private ?? "
     replace: ""
     foundBy: ["private is never shared"]

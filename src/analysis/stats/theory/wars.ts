@@ -11,7 +11,7 @@
  *
  * The values of t in the paper's table 4 are smaller by 3 to 15 %, because its authors drew 50,000 new trials for each
  * t in turn, and took the first t with 99.9 %; with random errors in each share, that is too early. Computed in the
- * same way, our trials reproduce their values (`test/analysis/stats/theory/wars-published.test.ts`).
+ * same way, our trials reproduce their values (`test/analysis/stats/theory/wars-published.slow.test.ts`).
  */
 
 import { countHolding } from '../../../kernel/collect.js';

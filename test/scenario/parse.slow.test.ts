@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { builtinFamilies } from '../../models/index.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { lognormalFromPercentiles } from '../../src/language/distributions/index.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
@@ -26,7 +27,8 @@ test('the example of the design', () => {
   const bound = { kind: 'bound', of: 'app', station: undefined };
   expect(parsed(example)).toEqual({
     name: 'Raft loses its leader to a partition',
-    words: [],
+    plugins: [],
+    families: builtinFamilies,
     question: 'Does a 5-node Raft store stay linearizable, and for how long can nobody write?',
     duration: 60 * s,
     warmUp: 0,

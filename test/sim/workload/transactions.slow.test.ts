@@ -51,7 +51,7 @@ expect: [${claims}]`;
 describe('restarts', () => {
   const thirdCommits: Parameters<typeof scripted>[1] = (request, ctx, nth) =>
     nth < 3
-      ? ctx.abort(request, nth === 1 ? 'deadlock' : 'conflict')
+      ? ctx.abort(request, 'conflict', nth === 1 ? 'deadlock' : 'aborted')
       : ctx.ok(request, runBuffered(request, () => null)!.answer);
 
   test.each([true, false])('count once, with all their time; history: %s', (history) => {

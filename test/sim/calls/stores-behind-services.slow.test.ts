@@ -1,7 +1,7 @@
 /**
  * A store that knows a repeated request keeps its promises behind any number of services, whatever their policies are.
  *
- * `CASES=2000 npx vitest run --config test/vitest.config.ts test/sim/calls/stores-behind-services.test.ts` is a long campaign.
+ * `CASES=2000 npx vitest run --config test/vitest.config.ts test/sim/calls/stores-behind-services.slow.test.ts` is a long campaign.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

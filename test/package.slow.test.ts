@@ -51,9 +51,10 @@ test('links of the documents in it lead to files in it', () => {
   expect(documents.flatMap((document) => deadLinks(document, read(document), files))).toEqual([]);
   const named = documents.flatMap((document) => read(document).match(/foretell-[\d.]+\.tgz/g) ?? []);
   expect([...new Set(named)]).toEqual([filename]);
-  const bad = '[a](test/docs.test.ts) [b](scenarios) [c](#there) [d](#not-there) [e](nowhere.md)\n# There\n';
+  const bad =
+    '[a](test/docs.slow.test.ts) [b](scenarios) [c](#there) [d](#not-there) [e](nowhere.md)\n# There\n';
   expect(deadLinks('README.md', bad, files)).toEqual([
-    'README.md: test/docs.test.ts',
+    'README.md: test/docs.slow.test.ts',
     'README.md: #not-there',
     'README.md: nowhere.md',
   ]);

@@ -32,7 +32,7 @@ faults:
   - { at: 2s, for: 100ms, partition: isolate(store) }
 `,
   'bad.js': MODEL(''),
-  'files.test.ts': `
+  'files.slow.test.ts': `
 import { testScenario } from 'foretell/testing';
 testScenario('good.yaml', { runs: 2 });
 testScenario(new URL('bad.yaml', import.meta.url), { runs: 2, seed: 5 });

@@ -43,7 +43,7 @@ test('a run loads no other command and no renderer, a thread no command at all; 
   expect(modulesOf('cli', /cli\/commands|vega|fleet|pages\/(index|render)|hunt\/shrink/)).toEqual([
     'dist/src/host/cli/commands/run.js',
   ]);
-  expect(modulesOf('worker', /executors|commander|\/cli\/|\/reports?\//)).toEqual([
+  expect(modulesOf('worker', /executors|commander|\/cli\/|reports\/(pages|charts\/index)|vega/)).toEqual([
     'dist/src/host/executors/worker.js',
   ]);
   const written = () => ['cli', 'worker'].flatMap(cacheOf).map((path) => statSync(path).mtimeMs);

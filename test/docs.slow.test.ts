@@ -42,7 +42,7 @@ interface Ran {
   readonly printed: string;
 }
 
-/** Every thread compiles the simulator again, and results do not depend on their number (`cli/jobs.test.ts`). */
+/** Every thread compiles the simulator again, and results do not depend on their number (`cli/jobs.slow.test.ts`). */
 const inOneThread = (command: string): string =>
   /^npx foretell (run|hunt|sweep|size) /.test(command) ? `${command} --jobs 1` : command;
 
