@@ -13,6 +13,7 @@ export interface Brief {
   readonly no?: true;
   readonly degraded?: true;
   readonly error?: string;
+  readonly code?: Operation['code'];
   /** Who answered. */
   readonly node?: string;
   /** Cut off by the end of the run. */
@@ -39,6 +40,7 @@ export function operation(brief: Brief, id = 0): Operation {
     ...(brief.no && { no: true }),
     ...(brief.degraded && { degraded: true }),
     ...(brief.error !== undefined && { error: brief.error }),
+    ...(brief.code !== undefined && { code: brief.code }),
     ...(brief.node !== undefined && { node: brief.node }),
   };
 }
