@@ -4,6 +4,9 @@ import { compiled } from './support/compiled.js';
 /** Only what hangs is stopped: on a busy machine everything takes ten times as long. */
 const HANGS_MS = 3_600_000;
 
+/** Left to `npm run test:all`: files that take more than about one CPU second, or need a program other than Node. */
+const SLOW = 'test/**/*.slow.test.ts';
+
 /** Replaces modules for everybody in its process, or needs them not loaded yet. */
 const ALONE = ['test/reports/pages/lazy.slow.test.ts'];
 
@@ -20,7 +23,12 @@ export default defineConfig({
       {
         extends: true,
         plugins: compiled(),
-        test: { name: 'all', include: ['test/**/*.test.ts'], exclude: ALONE, isolate: false },
+        test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [SLOW], isolate: false },
+      },
+      {
+        extends: true,
+        plugins: compiled(),
+        test: { name: 'slow', include: [SLOW], exclude: ALONE, isolate: false },
       },
       { extends: true, test: { name: 'alone', include: ALONE } },
     ],
