@@ -9,6 +9,7 @@ import type { Duration, Instant } from '../kernel/time.js';
 import type { Operation } from './history/history.js';
 import type { OrderRecord } from './history/version-order.js';
 import type { Metrics } from './metrics/metrics.js';
+import type { ResourceMetrics } from './metrics/resource.js';
 import type { Sample } from './metrics/sample.js';
 import type { StationAudit, StationMetrics } from './metrics/station.js';
 import type { Observed } from './observed.js';
@@ -43,6 +44,8 @@ export interface RunRecord extends Observed {
   readonly contents: readonly ContentsRecord[];
   /** Metrics of each group's resources. */
   readonly stations: readonly StationMetrics[];
+  /** Metrics of pools, and of the resources that models report with `ctx.meter`. */
+  readonly meters: readonly ResourceMetrics[];
   /** Counters of each node's resources, for {@link auditProblems}. */
   readonly audits: readonly StationAudit[];
 }

@@ -146,6 +146,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       contents,
       observed: world.observers?.finish(faults.records(kernel.now)) ?? NOTHING_OBSERVED,
       stations: metrics.length === 0 ? [] : withMoments(withBusiest(metrics, audits), scenario, models),
+      meters: world.meters.results(),
       audits,
     },
     trace,
@@ -313,6 +314,7 @@ function buildWorld(
   });
   const { duration, warmUp } = scenario;
   world.figures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
+  world.meters.timing = world.figures.timing;
   const numbers = numberNodes(scenario.nodes);
   for (const group of scenario.nodes) {
     const model = models.get(group.model);

@@ -48,6 +48,7 @@ export function summarise(
   for (const [client, operations] of record.unrecorded) metrics.clients.set(client, operations);
   for (const station of record.stations)
     metrics.stations.set(stationKey(station.group, station.resource), station);
+  for (const meter of record.meters) metrics.meters.set(stationKey(meter.group, meter.name), meter);
   for (const { name, target } of scenario.clients) {
     const { sojourn } = record.stations.find(({ group }) => group === target)?.moments ?? ALL_MOMENTS;
     if (sojourn < Infinity) metrics.moments.set(name, sojourn);

@@ -10,6 +10,7 @@ import type { Duration, Instant } from '../kernel/time.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
+import type { Meter, MeterSpec } from './meter.js';
 import type {
   ConditionsOf,
   IfAny,
@@ -157,6 +158,8 @@ export interface Context<T extends ModelTypes> {
   turnAway(resource: ResourcesOf<T>, why: string): void;
   /** How many jobs are waiting and in service at the resource now. */
   occupancy(resource: ResourcesOf<T>): Occupancy;
+  /** This node's meter for a resource that the model implements itself. It is created at the first call with that name. */
+  meter(spec: MeterSpec): Meter;
 
   /** The node's wall clock, which may have an offset, drift and jump. */
   wallClock(): Instant;

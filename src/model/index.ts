@@ -33,6 +33,7 @@ export type {
   Request,
 } from './message.js';
 export { CONNECT, doubt, READS } from './message.js';
+export type { Meter, MeterSpec } from './meter.js';
 export type {
   AdminRequest,
   AnyModel,

@@ -68,6 +68,7 @@ export const record = (
   parts: Partial<RunRecord> = {},
 ): RunRecord => ({
   observed: new Map(),
+  meters: [],
   seed,
   digest: /^\d+$/.test(seed) ? seed.padStart(16, '0') : 'f'.repeat(16),
   events: 100,

@@ -12,12 +12,13 @@
  * - An operation is "during faults" if the time from its intended start to its end overlaps a fault, ends included.
  * - An operation that is cut off by the end of the run counts as timed out.
  */
-import { countHolding, joined, type Span } from '../../kernel/collect.js';
+import { countHolding, joined, put, type Span } from '../../kernel/collect.js';
 import { isAbort } from '../../kernel/error-code.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
 import { createHistogram, type Histogram, mergeHistogram, recordBeyond, recordValue } from './histogram.js';
+import { emptyResource, mergeResource, type ResourceMetrics } from './resource.js';
 import { emptyStation, mergeStation, type StationMetrics } from './station.js';
 import { windowCount, windowOf, windowStep } from './windows.js';
 
@@ -97,6 +98,8 @@ export interface Metrics {
   readonly moments: Map<string, number>;
   /** Resources of nodes, by {@link stationKey}, in the order of the groups. */
   readonly stations: Map<string, StationMetrics>;
+  /** All other resources, by the same kind of key. See `resourcesIn`. */
+  readonly meters: Map<string, ResourceMetrics>;
 }
 
 /** Selects operations by when they ran. */
@@ -140,6 +143,7 @@ export function emptyMetrics(options: { readonly duration: Instant; readonly war
     clients: new Map(),
     moments: new Map(),
     stations: new Map(),
+    meters: new Map(),
   };
 }
 
@@ -239,6 +243,8 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
     target.stations.set(key, to);
     mergeStation(to, from);
   }
+  for (const [key, from] of source.meters)
+    mergeResource(target.meters.get(key) ?? put(target.meters, key, emptyResource(from)), from);
 }
 
 /** Outcomes of a client group's operations of one name, or of all if `undefined`, outside or during faults or both. */

@@ -22,6 +22,7 @@ import type {
   Reply,
   Request,
 } from '../../model/message.js';
+import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Call, Process } from '../../model/process.js';
 import { drawFrom } from '../calls/identity.js';
@@ -266,6 +267,10 @@ export class NodeContext implements ContextWithTimers {
 
   occupancy(resource: string): Occupancy {
     return this.station(resource).occupancy();
+  }
+
+  meter(spec: MeterSpec): Meter {
+    return this.world.meters.of(this.node, spec);
   }
 
   wallClock(): Instant {

@@ -3,6 +3,7 @@
  *
  * `World` implements it and creates the parts, so the parts do not import `World`. Each picks the members that it needs.
  */
+
 import type { OrderRecord } from '../../analysis/history/version-order.js';
 import type { SeriesPoint } from '../../analysis/run-record.js';
 import type { Stream } from '../../kernel/random.js';
@@ -12,6 +13,7 @@ import type { Conditions } from './conditions.js';
 import type { FamilyObservers } from './family-observers.js';
 import type { Figures } from './figures.js';
 import type { Inboxes } from './inbox.js';
+import type { Meters } from './meters.js';
 import type { Network } from './network.js';
 import type { Group, Node } from './node.js';
 import type { TimerPort } from './node-timers.js';
@@ -39,6 +41,7 @@ export interface WorldCore extends TimerPort {
   readonly series: SeriesPoint[];
   readonly conditions: Conditions;
   readonly figures: Figures;
+  readonly meters: Meters;
   /** The recorded order of versions by group, if an expectation needs it. */
   readonly orders: ReadonlyMap<string, OrderRecord>;
 

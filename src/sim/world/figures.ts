@@ -1,22 +1,16 @@
 /** Records the measures of nodes and monitors. */
 
 import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
-import { type Windowed, windowCount } from '../../analysis/metrics/windows.js';
+import { windowCount } from '../../analysis/metrics/windows.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
-import type { Instant } from '../../kernel/time.js';
 import type { FigureOptions } from '../../model/context.js';
 import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
+import type { Timing } from './meters.js';
 
 interface Measure extends MeasureRecord {
   readonly values: number[];
   bins?: readonly Bin[];
   theory?: number;
-}
-
-/** The times of a run, for measures `overTime`. */
-interface Timing extends Windowed {
-  readonly warmUp: Instant;
-  readonly clock: { readonly now: Instant };
 }
 
 export class Figures {

@@ -21,6 +21,7 @@ interface LifecyclePort
     | 'nodes'
     | 'inboxes'
     | 'stations'
+    | 'meters'
     | 'trace'
     | 'spans'
     | 'series'
@@ -65,6 +66,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number): number {
   world.connections?.crashed(node);
   world.callers.crash(node);
   world.stations.crash(node);
+  world.meters.crash(node.id);
   world.spans?.crashed(node);
   world.inboxes.clear(node.inbox);
   node.frozen.length = 0;

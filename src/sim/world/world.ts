@@ -30,6 +30,7 @@ import { addNodes, type GroupOptions } from './groups.js';
 import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
+import { Meters } from './meters.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
@@ -66,6 +67,7 @@ export class World implements WorldCore {
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
   readonly figures = new Figures();
+  readonly meters = new Meters();
   readonly orders = new Map<string, OrderRecord>();
   /** Why the run was stopped early, if it was. */
   stopped: string | undefined;

@@ -130,6 +130,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       degraded: absent,
       abort: absent,
       emit: absent,
+      meter: absent,
       groupName: absent,
       answer: absent,
       forward: absent,

@@ -1,0 +1,83 @@
+/**
+ * The common view of everything that makes work wait or rejects it: stations, pools of connections, and the meters of models.
+ *
+ * Plain data that can be merged over runs. Times in ns; areas are numbers times ns. Counts exclude the warm-up.
+ */
+import type { Duration } from '../../kernel/time.js';
+import type { StationMetrics } from './station.js';
+
+export interface ResourceWindow {
+  waiting: number;
+  busy: number;
+}
+
+export interface ResourceMetrics {
+  /** The node group or client group that has it. */
+  readonly group: string;
+  readonly name: string;
+  /** Units of one node or key, or completions per second for a rate limit; `Infinity` for a plain queue. */
+  readonly capacity: number;
+  readonly isRate: boolean;
+  /** Measured time, summed over runs but not over nodes. */
+  time: Duration;
+  offered: number;
+  completed: number;
+  rejected: number;
+  /** Area of the work that waited, at all nodes together. */
+  waiting: number;
+  /** Area of the busy share of the capacity: on average over the nodes, and at the busiest node or key of each run. */
+  busy: number;
+  busiest: number;
+  /** Areas by time window from the start of the run, the warm-up included. `busy` has no particular scale. */
+  readonly windows: ResourceWindow[];
+}
+
+const SUMS = ['time', 'offered', 'completed', 'rejected', 'waiting', 'busy', 'busiest'] as const;
+
+export function emptyResource(
+  of: Pick<ResourceMetrics, 'group' | 'name' | 'capacity' | 'isRate'>,
+): ResourceMetrics {
+  const { group, name, capacity, isRate } = of;
+  const sums = { time: 0, offered: 0, completed: 0, rejected: 0, waiting: 0, busy: 0, busiest: 0 };
+  return { group, name, capacity, isRate, ...sums, windows: [] };
+}
+
+/** Adds `source` to `target`. */
+export function mergeResource(target: ResourceMetrics, source: ResourceMetrics): void {
+  for (const name of SUMS) target[name] += source[name];
+  source.windows.forEach(({ waiting, busy }, i) => {
+    const window = target.windows[i] ?? { waiting: 0, busy: 0 };
+    target.windows[i] = { waiting: window.waiting + waiting, busy: window.busy + busy };
+  });
+}
+
+/** All resources: the stations, then the others. */
+export const resourcesIn = (metrics: {
+  readonly stations: ReadonlyMap<string, StationMetrics>;
+  readonly meters: ReadonlyMap<string, ResourceMetrics>;
+}): readonly ResourceMetrics[] => [
+  ...Array.from(metrics.stations.values(), ofStation),
+  ...metrics.meters.values(),
+];
+
+function ofStation(station: StationMetrics): ResourceMetrics {
+  const { group, resource, servers, nodes, time, arrivals, served, dropped, areas, windows } = station;
+  return {
+    ...{ group, name: resource, capacity: servers / nodes, isRate: false, time, windows },
+    offered: arrivals,
+    completed: served,
+    rejected: [...dropped.values()].reduce((sum, each) => sum + each, 0),
+    waiting: areas.waiting,
+    busy: areas.busy / servers,
+    busiest: (station.busiestBusy * nodes) / servers,
+  };
+}
+
+/** Some node is always a little busier by chance. From this factor on, it counts in place of the mean of its group. */
+const APART = 1.1;
+
+/** The busy share of the capacity, from 0 to 1; `undefined` for a plain queue. */
+export function utilisationOf({ capacity, time, busy, busiest }: ResourceMetrics): number | undefined {
+  if (capacity === Infinity || time === 0) return undefined;
+  return Math.min(1, (busiest > APART * busy ? busiest : busy) / time);
+}
