@@ -29,7 +29,7 @@ export type Synced = { readonly kind: 'synced'; readonly writes: number };
 /** The parts of `Context` that group commit uses. */
 export interface SyncContext {
   readonly self: NodeId;
-  readonly disk: { sync(done: Synced): void };
+  readonly disk: { sync(done: Synced, isGroupCommit: boolean): void };
   monotonicClock(): Duration;
 }
 
@@ -59,7 +59,7 @@ function syncIfDue(commit: GroupCommit, ctx: SyncContext): boolean {
   commit.syncingSince = now;
   // A message that names its sender is not copied.
   const done: Received<Synced> = { kind: 'synced', writes: commit.writes, from: ctx.self };
-  ctx.disk.sync(done);
+  ctx.disk.sync(done, true);
   return true;
 }
 

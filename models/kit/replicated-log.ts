@@ -50,7 +50,16 @@ export interface StateMachine<Command, Saved> {
 /** The part of a model's `ctx` that the log uses. */
 type Host = Pick<
   Context<ModelTypes & { messages: LogMessage }>,
-  'self' | 'disk' | 'send' | 'setTimer' | 'cancelTimer' | 'monotonicClock' | 'wallClock' | 'count' | 'track'
+  | 'self'
+  | 'disk'
+  | 'send'
+  | 'setTimer'
+  | 'cancelTimer'
+  | 'monotonicClock'
+  | 'wallClock'
+  | 'count'
+  | 'track'
+  | 'meter'
 > & { readonly params: ParamsOf<typeof logParams> & { readonly preVote?: boolean } };
 
 /** A snapshot holds the machine's state as the only key of Raft's own key-value store. */
@@ -182,6 +191,7 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
     wallClock: host.wallClock.bind(host),
     count: host.count.bind(host),
     track: host.track.bind(host),
+    meter: host.meter.bind(host),
     sometimes() {},
   };
   return ctx as Ctx;

@@ -3,7 +3,7 @@ import type { Model, ParamsOf } from '../../src/model/index.js';
 import { sync, synced } from '../kit/journal.js';
 import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';
 import { broker } from './api.js';
-import { capture, poll, savePosition, wakeCapture } from './database/relay.js';
+import { capture, poll, reportOutbox, savePosition, wakeCapture } from './database/relay.js';
 import { apply, commit, compact, recover } from './database/storage.js';
 import { type Database, params } from './database/types.js';
 
@@ -41,6 +41,7 @@ export const database: Model<Database> = {
     const { outbox, pollEvery, checkpointEvery } = ctx.params;
     if (outbox === 'poll') ctx.setTimer({ kind: 'poll' }, pollEvery);
     if (outbox === 'cdc') ctx.setTimer({ kind: 'checkpoint' }, checkpointEvery);
+    reportOutbox(state, 0, ctx);
     wakeCapture(state, ctx);
     return state;
   },
@@ -55,11 +56,13 @@ export const database: Model<Database> = {
       commit(state, ctx);
     },
     committed(state, { upTo }, ctx) {
+      const before = state.outbox.length;
       while (state.applied < upTo) {
         const { write, request } = state.pending.shift()!;
         const outcome = apply(state, write, ctx);
         answer(request, outcome, ctx, state.version);
       }
+      reportOutbox(state, state.outbox.length - before, ctx);
       compact(state, ctx);
       wakeCapture(state, ctx);
     },

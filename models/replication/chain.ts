@@ -7,14 +7,16 @@
  * shows only as silence, so nodes answer under leases, and the master removes a node only after its lease has expired
  * (Gray and Cheriton, SOSP 1989).
  */
+
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
+import { reportReplication } from '../kit/replication-meter.js';
 import { acknowledge, onForward, onHave, settle } from './chain/links.js';
 import { dropSilent, onRenew, startMaster } from './chain/master.js';
 import { monitor } from './chain/monitor.js';
 import { onAsk, onRenewed, onRequest, onVersion, renew } from './chain/node.js';
 import { params } from './chain/params.js';
-import { createState, isMember } from './chain/state.js';
+import { createState, isHead, isMember } from './chain/state.js';
 import { assumes, sometimes } from './chain/testing.js';
 import { type Chain, type Config, type Ctx, RULES, type State } from './chain/types.js';
 import { logSynced, syncLog } from './durable-log.js';
@@ -73,6 +75,9 @@ export const chain: Model<Chain> = {
 
 function onTick(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'tick' }, ctx.params.heartbeat);
+  // The head reports for the whole chain: the entries that the tail has not confirmed.
+  const position = { id: 0, end: state.log.length, confirmed: state.committed };
+  reportReplication(state.streams, isHead(state) ? [position] : [], ctx);
   if (state.isMaster) dropSilent(state, ctx);
   else {
     renew(state, ctx);

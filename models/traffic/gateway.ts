@@ -6,6 +6,7 @@
  */
 import {
   type Context,
+  type Meter,
   type Model,
   type NodeId,
   OWN_QUEUE,
@@ -22,6 +23,8 @@ import { type Rule, shareOf, timeFor } from './gateway/rule.js';
 interface State {
   readonly rule: Rule;
   readonly limiter: Limiter;
+  /** `undefined` without a limit. */
+  readonly meter: Meter | undefined;
   readonly toServer: Partial<Policy>;
   readonly toStore: Partial<Policy>;
 }
@@ -55,8 +58,10 @@ export const gateway: Model<Gateway> = {
     const { self, members } = ctx;
     const name = groupOf(self, ctx);
     const rule = { name, algorithm, limit, period, burst, delay: Math.min(delay, burst), countRefused };
+    const rate = (limit * SECOND) / period / (divide && ctx.params.store.length === 0 ? members.length : 1);
     return {
       rule,
+      meter: limit === Infinity ? undefined : ctx.meter({ name: 'rate limit', rate }),
       limiter: createLimiter(algorithm, divide ? shareOf(rule, members.indexOf(self), members.length) : rule),
       toServer: { timeout },
       toStore: { timeout: storeTimeout, balance: { kind: 'hash' } },
@@ -65,6 +70,7 @@ export const gateway: Model<Gateway> = {
   on: {
     request(state, request, ctx) {
       if (ctx.params.limit === Infinity) return forward(state, request, ctx);
+      state.meter!.offered();
       if (ctx.params.store.length > 0) return askStore(state, request, ctx);
       return obey(state, request, decide(state, request, ctx), ctx);
     },
@@ -90,6 +96,12 @@ function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
   }
 }
 
+/** A node that counts by itself has its own limit for each key. */
+function meterKeyOf(request: Request, ctx: Ctx): Key {
+  if (ctx.params.store.length > 0) return keyOf(request, ctx);
+  return ctx.params.per === 'all' ? ctx.self : `${ctx.self} ${keyOf(request, ctx)}`;
+}
+
 const decide = ({ limiter, rule }: State, request: Request, ctx: Ctx): Decision =>
   limiter(keyOf(request, ctx), timeFor(rule, ctx));
 
@@ -106,12 +118,19 @@ function* askStore(state: State, request: Request, ctx: Ctx): Process {
   ctx.measure('unchecked', told === undefined);
   if (told !== undefined || onStoreFailure === 'local')
     yield* obey(state, request, told ?? decide(state, request, ctx), ctx) ?? [];
-  else if (onStoreFailure === 'open') forward(state, request, ctx);
-  else ctx.fail(request, 'the store of the rate limit does not answer');
+  else if (onStoreFailure === 'open') {
+    state.meter!.completed(1, meterKeyOf(request, ctx));
+    forward(state, request, ctx);
+  } else {
+    state.meter!.rejected();
+    ctx.fail(request, 'the store of the rate limit does not answer');
+  }
 }
 
 /** Returns a process only if the request must wait. */
 function obey(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
+  if (decision.allowed) state.meter!.completed(1, meterKeyOf(request, ctx));
+  else state.meter!.rejected();
   if (decision.delay > 0) return hold(state, request, decision.delay, ctx);
   if (decision.allowed) forward(state, request, ctx);
   else {

@@ -69,5 +69,6 @@ const accept = (state: State, request: Request, ctx: Ctx): Process =>
 
 function* admit(state: State, request: Request, ctx: Ctx): Process {
   const ticket = yield* ctx.acquire('requests');
+  state.slots?.meter.offered();
   yield* proxy(state, createJob(request, ticket), ctx);
 }

@@ -42,8 +42,11 @@ export interface Disk<M extends Message> {
   discard(name: string, records: number): void;
   /** The records of the log `name`, oldest first. Do not change it. */
   log(name: string): readonly unknown[];
-  /** Makes all writes so far durable. Sends `done` to this node when that is complete. */
-  sync(done: M): void;
+  /**
+   * Makes all writes so far durable. Sends `done` to this node when that is complete. Syncs count as work of the resource
+   * `disk`, unless `isGroupCommit`: such a sync takes all writes that have waited, so a busy disk does not limit their rate.
+   */
+  sync(done: M, isGroupCommit?: boolean): void;
 }
 
 /** Optional data of a figure. */

@@ -45,6 +45,8 @@ export interface State {
   readonly holdOffs: Map<Json, Duration>;
   /** Only with `writes: behind`. */
   readonly unflushed: Map<Json, Unflushed> | undefined;
+  /** Keys whose flush is due and not confirmed yet. */
+  readonly overdue: Set<Json>;
 }
 
 /** A key was written: to this value if there is one, else its entry is to be dropped. */
@@ -74,6 +76,7 @@ export const createState = (ctx: Ctx, placement = unsharded(ctx)): State => ({
   locks: new Map(),
   holdOffs: new Map(),
   unflushed: ctx.params.writes === 'behind' ? new Map() : undefined,
+  overdue: new Set(),
 });
 
 /** Each node caches what it is asked for. */

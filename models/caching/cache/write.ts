@@ -25,6 +25,9 @@ const UNCONFIRMED: CallResult = {
   error: doubt('the invalidation was not confirmed'),
 };
 
+/** Its queue leaves out writes that only wait for `flushAfter`. */
+const BUFFER = { name: 'write-behind buffer' };
+
 const UNFLUSHED: CallResult = { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
 
 export function* write(state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> {
@@ -55,9 +58,18 @@ function* transact(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
 export function* flush(state: State, name: Json, ctx: Ctx): Process {
   const unflushed = state.unflushed!;
   const { ask, writes } = unflushed.get(name)!;
+  const { overdue } = state;
+  const meter = ctx.meter(BUFFER);
+  if (!overdue.has(name)) meter.offered();
+  meter.queued(overdue.add(name).size);
   const result = yield* writeToStore(state, ask, ctx);
   const latest = unflushed.get(name)!;
-  if (result.ok || result.status === 'no') latest.writes -= writes;
+  if (result.ok || result.status === 'no') {
+    latest.writes -= writes;
+    overdue.delete(name);
+    meter.completed();
+    meter.queued(overdue.size);
+  }
   if (latest.writes === 0) unflushed.delete(name);
   else ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
 }

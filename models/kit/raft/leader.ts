@@ -1,5 +1,6 @@
 /** The leader: starts its term, sends heartbeats, counts acknowledgements, commits (§5.3, §5.4.2). */
 import type { Received } from '../../../src/model/index.js';
+import { reportReplication } from '../replication-meter.js';
 import { applyCommitted } from './apply.js';
 import { lastIndex, termAt } from './log.js';
 import { advanceChange, onCommitted } from './membership.js';
@@ -45,6 +46,12 @@ export function onHeartbeatTimer(state: State, ctx: Ctx): void {
     becomeFollower(state, state.term, undefined, ctx); // dissertation §6.2
     return;
   }
+  const end = lastIndex(state.log);
+  reportReplication(
+    state.streams,
+    state.peers.all.map(({ id, match }) => ({ id, end, confirmed: match })),
+    ctx,
+  );
   expireTransfer(state, ctx);
   advanceChange(state, ctx);
   beginRound(state, ctx);

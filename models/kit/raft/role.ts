@@ -1,5 +1,6 @@
 /** Changes of term and role (§5.1, §5.2). */
 import type { NodeId } from '../../../src/model/index.js';
+import { reportReplication } from '../replication-meter.js';
 import type { RaftMessage } from './messages.js';
 import type { State } from './state.js';
 import { storeVote } from './storage.js';
@@ -73,4 +74,5 @@ function resign(state: State, later: boolean, ctx: Ctx): void {
     state.transfer = undefined;
   }
   state.peers.clear();
+  reportReplication(state.streams, [], ctx);
 }

@@ -67,6 +67,7 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   votes: new Map(),
   byTransfer: false,
   peers: new ByNode(),
+  streams: new Map(),
   noopIndex: 0,
   round: 0,
   confirmedRound: 0,

@@ -7,6 +7,7 @@
 import type { Duration, Fifo, NodeId, Request } from '../../../src/model/index.js';
 import type { GroupCommit } from '../group-commit.js';
 import type { Machine } from '../key-value.js';
+import type { Streams } from '../replication-meter.js';
 import type { ByNode } from './by-node.js';
 import type { Log } from './log.js';
 import type { Config, RaftMessage, Snapshot } from './messages.js';
@@ -108,6 +109,7 @@ export interface State extends GroupCommit {
 
   // Leaders.
   readonly peers: ByNode<Peer>;
+  readonly streams: Streams;
   /** Index of the first entry of this leader's term. */
   noopIndex: number;
   /** Heartbeat rounds: the latest one, the latest one that a quorum has answered, and when each began. */

@@ -6,6 +6,17 @@ import { delivering } from '../api.js';
 import { commit } from './storage.js';
 import type { Ctx, Row, State } from './types.js';
 
+/** The resource `outbox`. Its utilisation is the share of the time in which the relay would have full batches. */
+const OUTBOX = { name: 'outbox', capacity: 1 };
+
+/** `added`: the number of new messages. */
+export function reportOutbox({ outbox }: State, added: number, ctx: Ctx): void {
+  if (ctx.params.outbox === 'none') return;
+  const meter = ctx.meter(OUTBOX);
+  meter.offered(added);
+  meter.queued(outbox.length);
+}
+
 export function* poll(state: State, ctx: Ctx): Process {
   yield* publishBatch(state, ctx);
   savePosition(state, ctx);
@@ -31,7 +42,8 @@ export function savePosition(state: State, ctx: Ctx): void {
 }
 
 function* publishBatch(state: State, ctx: Ctx): Process {
-  const { to, batch, retryDelay } = ctx.params;
+  const { to, batch, retryDelay, outbox, pollEvery } = ctx.params;
+  const began = ctx.monotonicClock() - (outbox === 'poll' ? pollEvery : 0);
   let rows = state.outbox.slice(0, batch);
   const { length } = rows;
   while (rows.length > 0) {
@@ -47,6 +59,10 @@ function* publishBatch(state: State, ctx: Ctx): Process {
     if (unconfirmed.length > 0) yield* ctx.sleep(retryDelay);
   }
   state.outbox.splice(0, length);
+  const meter = ctx.meter(OUTBOX);
+  meter.completed(length);
+  meter.queued(state.outbox.length);
+  meter.held(((ctx.monotonicClock() - began) * length) / batch, 0);
 }
 
 /** The first rows, up to a repeated key: two messages of one key could overtake each other. */

@@ -5,6 +5,7 @@ import { delivering, dropped } from '../api.js';
 import type { Deliver, Effect, Letter } from './machine/commands.js';
 import { apply } from './machine.js';
 import { measureAge, measureLength } from './measures.js';
+import { countEffects } from './meters.js';
 import type { Ctx, Entry, Publish, State } from './types.js';
 
 export const FULL = 'the queue is full';
@@ -36,6 +37,7 @@ export function deliverAll(state: State, effects: readonly Effect[], ctx: Ctx): 
 export function perform(state: State, entry: Entry, effects: readonly Effect[], ctx: Ctx): void {
   if (entry.epoch !== state.epoch) return;
   if (entry === state.storing.first) state.storing.shift();
+  if (state.meters) countEffects(state.meters, state.queue.setup, effects);
   let isRefused = false;
   for (const effect of effects) {
     const { kind } = effect;

@@ -7,6 +7,7 @@ import { resendDeadLetters } from './dead-letters.js';
 import { flushJournal, recover } from './journal.js';
 import { emptyQueue } from './machine/state.js';
 import { dueAt } from './machine.js';
+import { openMeters, reportLengths } from './meters.js';
 import { watchPeers } from './peers.js';
 import { propose, submit } from './propose.js';
 import { flushLog, openLog } from './quorum.js';
@@ -24,6 +25,7 @@ export function start(ctx: Ctx): State {
     new Map(nodes.map((node) => [node, { incarnation, silent: 0, status: undefined }]));
   const state: State = {
     queue: emptyQueue(setup),
+    meters: openMeters(setup, (spec) => ctx.meter(spec)),
     epoch: 0,
     role: 'follower',
     term: 0,
@@ -80,11 +82,13 @@ export function proceed(state: State, ctx: Ctx): void {
   for (;;) {
     if (state.log === undefined) flushJournal(state, ctx);
     else flushLog(state, state.log, ctx);
-    if (state.role !== 'leader') return;
+    if (state.role !== 'leader') break;
     if (state.changed.size > 0) updateChannels(state, ctx);
     else if (canAdmit(state, ctx)) admit(state, ctx);
     else break;
   }
+  if (state.meters) reportLengths(state.meters, state.role === 'leader' ? state.queue : undefined);
+  if (state.role !== 'leader') return;
   const due = dueAt(state.queue);
   if (due >= state.tickAt) return;
   state.tickAt = due;

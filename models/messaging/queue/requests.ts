@@ -3,6 +3,7 @@ import { administer, COMMANDS } from './admin.js';
 import { FULL } from './effects.js';
 import type { Letter } from './machine/commands.js';
 import { fullOne } from './machine/publish.js';
+import { countEffects } from './meters.js';
 import { propose } from './propose.js';
 import type { Ctx, Publish, State } from './types.js';
 
@@ -30,6 +31,7 @@ export function admit(state: State, ctx: Ctx): void {
     state.queue.subscriptions.some(({ isOverLimit }) => isOverLimit)
   ) {
     ctx.count('refused');
+    if (state.meters) countEffects(state.meters, state.queue.setup, [{ kind: 'refused' }]);
     ctx.fail(request, FULL);
   } else propose(state, { kind: 'publish', letter: letterOf(request, ctx) }, ctx, request);
 }

@@ -15,6 +15,7 @@ import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
 import type { Command, Deliver, Effect, Letter } from './machine/commands.js';
 import type { Snapshot } from './machine/snapshot.js';
 import type { Queue } from './machine/state.js';
+import type { QueueMeters } from './meters.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 
@@ -75,6 +76,7 @@ export interface Journal extends GroupCommit {
 
 export interface State {
   queue: Queue;
+  readonly meters: QueueMeters | undefined;
   /** Unique in the run. A new epoch closes all channels and requests of this node. */
   epoch: number;
   role: 'leader' | 'follower';

@@ -19,6 +19,7 @@ export function createState(durable: Config | undefined, ctx: Ctx): State {
     matched: 0,
     sent: 0,
     had: 0,
+    streams: new Map(),
     complete: 0,
     joined: 0,
     tailQueries: new Map(),

@@ -3,6 +3,7 @@
 import type { Context, Duration, NodeId, ParamsOf, Request } from '../../../src/model/index.js';
 import type { Synced } from '../../kit/group-commit.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
+import type { Streams } from '../../kit/replication-meter.js';
 import type { DurableLog } from '../durable-log.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
@@ -116,6 +117,7 @@ export interface State extends DurableLog<Entry> {
    */
   sent: number;
   had: number;
+  readonly streams: Streams;
   /** Length of the log when this configuration began; for a joining node its predecessor's, or -1 if unknown. */
   complete: number;
   /** For a joining node: the epoch in which it has caught up. */

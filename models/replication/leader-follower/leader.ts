@@ -6,6 +6,7 @@
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
 import type { Operation } from '../../kit/key-value.js';
+import { reportReplication } from '../../kit/replication-meter.js';
 import { store } from '../durable-log.js';
 import { applyCommitted } from './apply.js';
 import { answerReads } from './reads.js';
@@ -48,6 +49,12 @@ export function append(state: State, command: Operation | { readonly kind: 'begi
 
 export function onBeat(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
+  const end = state.log.length;
+  reportReplication(
+    state.streams,
+    Array.from(state.peers.values(), ({ id, match }) => ({ id, end, confirmed: match })),
+    ctx,
+  );
   beginRound(state, true, ctx);
   ctx.setTimer({ kind: 'beat' }, ctx.params.heartbeat);
   countCopies(state, ctx); // a follower may have fallen silent
@@ -134,6 +141,7 @@ export function stepDown(state: State, leader: NodeId | undefined, ctx: Ctx): vo
   if (state.role === 'leader') {
     ctx.sometimes('a leader steps down');
     ctx.cancelTimer('beat');
+    reportReplication(state.streams, [], ctx);
     for (const { request } of state.reads) ctx.redirect(request, leader);
     state.reads = [];
     state.peers.clear();

@@ -30,6 +30,7 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
     pending: new Map(),
     grants: new Map(),
     peers: new Map(),
+    streams: new Map(),
     startIndex: 0,
     confirmedRound: 0,
     reads: [],

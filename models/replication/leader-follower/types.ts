@@ -11,6 +11,7 @@ import {
 } from '../../../src/model/index.js';
 import type { Synced } from '../../kit/group-commit.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
+import type { Streams } from '../../kit/replication-meter.js';
 import type { DurableLog } from '../durable-log.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
@@ -131,6 +132,7 @@ export interface State extends DurableLog<Entry> {
   readonly grants: Map<NodeId, Position>;
   // As leader
   readonly peers: Map<NodeId, Peer>;
+  readonly streams: Streams;
   startIndex: number;
   confirmedRound: number;
   reads: WaitingRead[];

@@ -6,6 +6,7 @@
  * durable operations are sent or acknowledged.
  */
 import type { NodeId } from '../../../src/model/index.js';
+import { reportReplication, type StreamPosition } from '../../kit/replication-meter.js';
 import { linksOf } from './topology.js';
 import type { Arrived, Ctx, Op, Peer, State } from './types.js';
 import { covers, join, seenOf, type VersionVector } from './version-vector.js';
@@ -38,7 +39,24 @@ export function sendAgain(state: State, ctx: Ctx): void {
     ctx.count('operations-resent', ops.length);
     ctx.send(ctx.members[index]!, { kind: 'ops', ops, again: true });
   }
+  reportReplication(
+    state.streams,
+    downstream.map((index) => positionOf(state, index, relays)),
+    ctx,
+  );
   ctx.setTimer({ kind: 'resend' }, ctx.params.resendAfter);
+}
+
+/** How many operations this member has for a downstream one, and how many of them that one has acknowledged. */
+function positionOf(state: State, id: number, relays: boolean): StreamPosition {
+  const { acked } = state.peers.get(id)!;
+  let [end, confirmed] = [0, 0];
+  for (const origin of relays ? all(state) : [state.self]) {
+    if (origin === id) continue;
+    end += seenOf(state.durableSeen, origin);
+    confirmed += Math.min(seenOf(acked, origin), seenOf(state.durableSeen, origin));
+  }
+  return { id, end, confirmed };
 }
 
 /** Notes that the sender of operations needs an acknowledgement. */

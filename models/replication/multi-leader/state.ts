@@ -27,6 +27,7 @@ export function start(resolution: Resolution<unknown, unknown>, ctx: Ctx): State
     met: [],
     waiting: [],
     peers: new Map(),
+    streams: new Map(),
     held: [],
     sessions: new Map(),
   };

@@ -11,6 +11,7 @@ import {
   share,
 } from '../../../src/model/index.js';
 import type { GroupCommit, Synced } from '../../kit/group-commit.js';
+import type { Streams } from '../../kit/replication-meter.js';
 import type { Stamp } from '../crdt/lww-register.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
@@ -84,6 +85,7 @@ export interface State extends GroupCommit {
   readonly waiting: Op[];
   /** By member index; only members that it communicates with. */
   readonly peers: Map<number, Peer>;
+  readonly streams: Streams;
   readonly held: Held[];
   /** The latest operation of each client session. */
   readonly sessions: Map<number, Op>;

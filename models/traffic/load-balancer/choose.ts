@@ -33,7 +33,7 @@ function drawLevel(levels: readonly Level[], ctx: Ctx): number {
 }
 
 /** Whether a request waits for the server that was picked, even if another one is free. */
-const waitsForOne = (params: Params): boolean =>
+export const waitsForOne = (params: Params): boolean =>
   params.queue === 'per-server' || (params.queue === 'common' && isHash(params));
 
 function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx): Choice {

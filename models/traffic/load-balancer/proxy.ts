@@ -17,7 +17,10 @@ export function* proxy(state: State, job: Job, ctx: Ctx): Process {
     for (;;) {
       if (job.server === undefined) isQueued = dispatch(state, job, ctx);
       const { server } = job;
-      if (server === undefined) return;
+      if (server === undefined) {
+        if (!isQueued) state.slots?.meter.rejected();
+        return;
+      }
       const failure = yield* attempt(state, job, server, ctx);
       // The end of the client's deadline says nothing about the server.
       if (ctx.timeLeft(request) === 0) break;
@@ -27,6 +30,7 @@ export function* proxy(state: State, job: Job, ctx: Ctx): Process {
       if (retry === undefined) break;
       ctx.count('retries');
       if (retry.moves) freeSlot(state, job, ctx);
+      if (retry.moves) state.slots?.meter.offered();
       if (retry.pause > 0) yield* ctx.sleep(retry.pause);
     }
     ctx.answer(request, job.result!);

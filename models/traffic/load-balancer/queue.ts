@@ -7,7 +7,7 @@
 import { Fifo } from '../../../src/model/index.js';
 import { isDisabled } from './nginx-failures.js';
 import { HAPROXY } from './params.js';
-import { addRequests, isFull, leave, reject, takeSlot } from './slots.js';
+import { addRequests, addWaiting, isFull, leave, reject, reportFreed, takeSlot } from './slots.js';
 import type { Ctx, Job, Place, Queue, Server, State } from './types.js';
 
 export const createQueue = (): Queue => ({ length: 0, lines: new Map() });
@@ -33,6 +33,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   if (!queue.lines.has(priority)) queue.lines.set(priority, new Fifo());
   queue.lines.get(priority)!.push(place);
   queue.length++;
+  addWaiting(state, 1);
   state.places.set(number, place);
   if (server !== undefined) addRequests(state, server, 1, ctx);
   const timeout = like === HAPROXY && queueTimeout === Infinity ? connectTimeout : queueTimeout;
@@ -47,6 +48,7 @@ export function freeSlot(state: State, job: Job, ctx: Ctx): void {
   if (server === undefined) return;
   job.server = undefined;
   server.active--;
+  reportFreed(state, job, server, ctx);
   addRequests(state, server, -1, ctx);
   if (state.places.size > 0) fillSlots(state, server, ctx);
 }
@@ -85,12 +87,14 @@ function vacate(state: State, place: Place, how: 'finished' | 'cancelled', ctx: 
   const { server, ticket } = place;
   place.waiting = false;
   (server ?? state).queue.length--;
+  addWaiting(state, -1);
   if (server !== undefined) addRequests(state, server, -1, ctx);
   return ctx.release('queue', ticket, how);
 }
 
 function drop(state: State, { number, job }: Place, ctx: Ctx): void {
   state.places.delete(number);
+  state.slots?.meter.rejected();
   leave(job, ctx);
 }
 

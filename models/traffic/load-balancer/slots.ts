@@ -21,6 +21,22 @@ export function takeSlot(state: State, job: Job, server: Server, ctx: Ctx): void
   job.server = server;
   server.active++;
   addRequests(state, server, 1, ctx);
+  const { slots } = state;
+  if (slots?.isByServer) job.since = ctx.monotonicClock();
+  else slots?.meter.inUse(++slots.taken);
+}
+
+export function reportFreed({ slots }: State, job: Job, server: Server, ctx: Ctx): void {
+  if (slots === undefined) return;
+  slots.meter.completed();
+  if (slots.isByServer) slots.meter.held(ctx.monotonicClock() - job.since, `${ctx.self} ${server.id}`);
+  else slots.meter.inUse(--slots.taken);
+}
+
+export function addWaiting({ slots }: State, by: number): void {
+  if (slots === undefined) return;
+  slots.waiting += by;
+  slots.meter.queued(slots.waiting);
 }
 
 /** Answers with an error of the balancer, unless an earlier attempt may have taken effect. */

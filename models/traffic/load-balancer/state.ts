@@ -1,9 +1,10 @@
 /** The state with which a balancer starts: all servers are healthy. */
 import type { Duration, NodeId, Policy, Request, Ticket } from '../../../src/model/index.js';
+import { waitsForOne } from './choose.js';
 import { createPicker, groupOf } from './pick.js';
 import { createQueue } from './queue.js';
 import { shareOut } from './rotation.js';
-import type { Ctx, Job, Level, Server, State } from './types.js';
+import type { Ctx, Job, Level, Server, Slots, State } from './types.js';
 
 export function createState(ctx: Ctx): State {
   const { connectTimeout, timeout, checkTimeout, checkInterval } = ctx.params;
@@ -13,6 +14,7 @@ export function createState(ctx: Ctx): State {
     return { servers, picker: createPicker(servers, ctx), usable: 0, share: 0 };
   });
   const state: State = {
+    slots: openSlots(ctx),
     servers: new Map(levels.flatMap(({ servers }) => servers.map((server) => [server.id, server]))),
     levels,
     queue: createQueue(),
@@ -32,10 +34,23 @@ export function createState(ctx: Ctx): State {
   return state;
 }
 
+function openSlots(ctx: Ctx): Slots | undefined {
+  const { maxConnections, servers, backup, per } = ctx.params;
+  if (maxConnections === Infinity) return undefined;
+  const isByServer = waitsForOne(ctx.params) || per !== 'request';
+  const regular = Math.max(1, servers.filter((id) => !backup.includes(id)).length);
+  const meter = ctx.meter({
+    name: 'connection slots',
+    capacity: maxConnections * (isByServer ? 1 : regular),
+  });
+  return { meter, isByServer, taken: 0, waiting: 0 };
+}
+
 export const createJob = (request: Request, ticket: Ticket | undefined): Job => ({
   request,
   ticket,
   server: undefined,
+  since: 0,
   tried: [],
   result: undefined,
 });

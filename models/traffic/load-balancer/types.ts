@@ -4,6 +4,7 @@ import type {
   Context,
   Duration,
   Fifo,
+  Meter,
   NodeId,
   Policy,
   Relayed,
@@ -63,6 +64,8 @@ export interface Job {
   readonly ticket: Ticket | undefined;
   /** The server at which it holds a slot. */
   server: Server | undefined;
+  /** When it took that slot, if slots are measured by server. */
+  since: Duration;
   /** The server of each failed attempt. */
   readonly tried: Server[];
   /** The least certain result of those attempts. */
@@ -96,7 +99,18 @@ export interface Binding {
   usedAt: Duration;
 }
 
+/** The resource `connection slots`. */
+export interface Slots {
+  readonly meter: Meter;
+  /** Whether requests wait for one server, so that the busiest server counts in place of the sum. */
+  readonly isByServer: boolean;
+  taken: number;
+  waiting: number;
+}
+
 export interface State {
+  /** Only with `maxConnections`. */
+  readonly slots: Slots | undefined;
   readonly servers: ReadonlyMap<NodeId, Server>;
   readonly levels: readonly Level[];
   readonly queue: Queue;

@@ -16,21 +16,30 @@ export function writerOf({ locks }: Leader, key: Json): Branch | undefined {
 }
 
 /** Takes the lock if that needs no wait. */
-export function tryLock({ locks }: Leader, branch: Branch, key: Json, isExclusive: boolean): boolean {
+export function tryLock(
+  { locks, lockUse }: Leader,
+  branch: Branch,
+  key: Json,
+  isExclusive: boolean,
+): boolean {
   const lock = locks.get(key);
   if (lock === undefined) {
-    const fresh: Lock = { key, holders: [branch], isExclusive, queue: [], readers: [] };
+    const exclusiveAt = isExclusive ? lockUse.now() : 0;
+    const fresh: Lock = { key, holders: [branch], isExclusive, exclusiveAt, queue: [], readers: [] };
     locks.set(key, fresh);
     branch.locks.push(fresh);
-    return true;
-  }
-  return (lock.queue.length === 0 || lock.holders.includes(branch)) && grant(lock, branch, isExclusive);
+  } else if (lock.holders.includes(branch)) return grant(lock, branch, isExclusive, lockUse);
+  else if (lock.queue.length > 0 || !grant(lock, branch, isExclusive, lockUse)) return false;
+  lockUse.meter.offered();
+  lockUse.meter.completed();
+  return true;
 }
 
-function grant(lock: Lock, branch: Branch, isExclusive: boolean): boolean {
+function grant(lock: Lock, branch: Branch, isExclusive: boolean, { now }: Leader['lockUse']): boolean {
   const holds = lock.holders.includes(branch);
   const others = lock.holders.length - (holds ? 1 : 0);
   if (others > 0 && (isExclusive || lock.isExclusive)) return false;
+  if (isExclusive && !lock.isExclusive) lock.exclusiveAt = now();
   lock.isExclusive ||= isExclusive;
   if (holds) return true;
   lock.holders.push(branch);
@@ -44,6 +53,8 @@ export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait
   const since = ctx.monotonicClock();
   branch.wait = { lock, wants, since, probes: new Set(), blockedSince: blame(lock) ? since : undefined };
   ctx.waiting(branch.statement!.requestId, 'a lock');
+  leader.lockUse.meter.offered();
+  leader.lockUse.meter.queued(++leader.lockUse.waiting);
   if (wants === 'outcome') lock.readers.push(branch);
   else if (lock.holders.includes(branch)) lock.queue.unshift(branch);
   else lock.queue.push(branch);
@@ -68,7 +79,8 @@ function unblock(wait: Wait, ctx: Ctx): void {
   wait.blockedSince = undefined;
 }
 
-function endWait(branch: Branch, ctx: Ctx): void {
+function endWait({ lockUse }: Leader, branch: Branch, ctx: Ctx): void {
+  lockUse.meter.queued(--lockUse.waiting);
   ctx.measure('waited', ctx.monotonicClock() - branch.wait!.since);
   unblock(branch.wait!, ctx);
   ctx.waiting(branch.statement!.requestId);
@@ -81,13 +93,15 @@ export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
     const { lock, wants } = branch.wait;
     const line = wants === 'outcome' ? lock.readers : lock.queue;
     line.splice(line.indexOf(branch), 1);
-    endWait(branch, ctx);
+    endWait(leader, branch, ctx);
+    leader.lockUse.meter.rejected();
     admit(leader, lock, ctx);
   }
   while (branch.locks.length > 0) {
     const lock = branch.locks.pop()!;
     if (lock.holders.length === 1) lock.holders.pop();
     else lock.holders.splice(lock.holders.indexOf(branch), 1);
+    if (lock.isExclusive) reportHeld(leader, lock);
     lock.isExclusive = false;
     if (isInDoubt(branch) && !lock.holders.some(isInDoubt))
       for (const { wait } of lock.queue) unblock(wait!, ctx);
@@ -96,14 +110,23 @@ export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
   }
 }
 
+/** A shared lock admits any number of readers, so only the exclusive time counts as use. */
+function reportHeld({ lockUse }: Leader, { key, exclusiveAt }: Lock): void {
+  lockUse.meter.held(
+    lockUse.now() - exclusiveAt,
+    typeof key === 'number' || typeof key === 'string' ? key : JSON.stringify(key),
+  );
+}
+
 function admit(leader: Leader, lock: Lock, ctx: Ctx): void {
   const { queue } = lock;
-  while (queue.length > 0 && grant(lock, queue[0]!, queue[0]!.wait!.wants === 'exclusive'))
+  while (queue.length > 0 && grant(lock, queue[0]!, queue[0]!.wait!.wants === 'exclusive', leader.lockUse))
     wake(leader, queue.shift()!, ctx);
   if (lock.holders.length === 0) leader.locks.delete(lock.key);
 }
 
-function wake({ ready }: Leader, branch: Branch, ctx: Ctx): void {
-  endWait(branch, ctx);
-  ready.push(branch);
+function wake(leader: Leader, branch: Branch, ctx: Ctx): void {
+  endWait(leader, branch, ctx);
+  leader.lockUse.meter.completed();
+  leader.ready.push(branch);
 }

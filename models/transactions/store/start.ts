@@ -31,6 +31,7 @@ export function start(restarts: number, ctx: Ctx): State {
     resign() {
       for (const { request } of state.leader!.bySession.values())
         ctx.unknown(request, 'the leader was deposed');
+      state.leader!.lockUse.meter.queued(0);
       state.leader = undefined;
     },
   };
@@ -72,6 +73,11 @@ const newLeader = ({ shard, shards, leaders, data, log }: State, ctx: Ctx): Lead
   bySession: new Map(),
   branches: new Map(),
   locks: new Map(),
+  lockUse: {
+    meter: ctx.meter({ name: 'row locks', capacity: 1 }),
+    now: () => ctx.monotonicClock(),
+    waiting: 0,
+  },
   ready: new Fifo(),
   marks: new Map(),
   finished: shards.map(() => []),

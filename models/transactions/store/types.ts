@@ -5,6 +5,7 @@ import type {
   Duration,
   Fifo,
   Json,
+  Meter,
   MicroOp,
   NodeId,
   Request,
@@ -122,6 +123,8 @@ export interface Lock {
   readonly key: Json;
   readonly holders: Branch[];
   isExclusive: boolean;
+  /** Monotonic time at which it became exclusive. */
+  exclusiveAt: Duration;
   readonly queue: Branch[];
   /** Branches that need no lock, but the holder's outcome. */
   readonly readers: Branch[];
@@ -154,6 +157,8 @@ export interface Leader {
   bySession: Map<number, Transaction>;
   branches: Map<number, Branch>;
   locks: Map<Json, Lock>;
+  /** For the resource `row locks`: its meter, the node's monotonic clock, and the number of branches that wait. */
+  readonly lockUse: { readonly meter: Meter; readonly now: () => Duration; waiting: number };
   /** Branches whose wait is over. */
   readonly ready: Fifo<Branch>;
   /** By key: the latest timestamp of a reader, and the number of readers in doubt. */

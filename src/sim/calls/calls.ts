@@ -302,8 +302,8 @@ export class Calls implements Engine {
     attempt.over = true;
     if (this.waiting.remove(attempt)) edge.balancer.ended?.(to, latency, this.kernel.now);
     remove(operation, attempt);
-    let next = edge.pool?.leave();
-    for (; next !== undefined && this.isLate(next.operation); next = edge.pool?.leave())
+    let next = edge.pool?.leave(true);
+    for (; next !== undefined && this.isLate(next.operation); next = edge.pool?.leave(false))
       this.lost(next, `no connection to ${edge.group} came free`);
     if (next !== undefined) this.send(next);
   }

@@ -10,6 +10,7 @@ import { cached } from '../../kernel/cached.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
+import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Router } from '../../model/model.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import type { Pauses } from './backoff.js';
@@ -45,6 +46,7 @@ export interface EdgePort {
   readonly stream: () => Stream;
   readonly router: () => Router;
   readonly now: () => number;
+  readonly meter: (spec: MeterSpec) => Meter;
 }
 
 export class Edge {
@@ -99,7 +101,7 @@ export class Edge {
     this.breaker = createBreaker(policy.breaker);
     this.budget = createBudget(policy.budget);
     this.hedge = createHedge(policy.hedge);
-    this.pool = createPool(policy.limit, balancing.uniform);
+    this.pool = createPool(policy.limit, balancing.uniform, port);
     this.merged = policy;
     this.given = given;
   }

@@ -1,6 +1,7 @@
 /** Limits concurrent calls from one caller to one callee: a connection pool, a bulkhead, or an adaptive limit. */
 import type { Duration } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
+import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { AdaptiveLimit, Cause, Limit } from '../../model/policy.js';
 import { ADAPTIVE_LIMITS, createAdapt } from './limit/adaptive.js';
 
@@ -28,51 +29,80 @@ export interface Pool<W> {
   adapt?(who: W, latency: Duration, cause?: Cause): void;
   /** `in`: may proceed; `waits`: queued; `refused`: the queue is full. */
   enter(who: W): 'in' | 'waits' | 'refused';
-  /** Releases a place; returns the waiting item that gets it, if any. */
-  leave(): W | undefined;
+  /** Releases a place; returns the waiting item that gets it, if any. `wasUsed`: false if it came too late for its item. */
+  leave(wasUsed: boolean): W | undefined;
   /** Removes a waiting item; false if it is not waiting. */
   giveUp(who: W): boolean;
 }
 
-export function createPool<W extends object>(data: Limit, uniform: () => number): Pool<W> | undefined {
+interface PoolPort {
+  /** The node group of the callee. */
+  readonly group: string;
+  readonly meter: (spec: MeterSpec) => Meter;
+}
+
+export function createPool<W extends object>(
+  data: Limit,
+  uniform: () => number,
+  port: PoolPort,
+): Pool<W> | undefined {
   if (data.kind === 'none') return undefined;
-  if (data.kind !== 'pool') return adaptivePool(data, uniform);
+  if (data.kind !== 'pool') return adaptivePool(data, uniform, port);
   const { size, queue } = data;
+  const meter = port.meter({ name: `connections to ${port.group}`, capacity: size });
   const waiting = new Set<W>();
   let taken = 0;
   return {
     size,
     enter(who) {
+      meter.offered();
       if (taken < size) {
-        taken++;
+        meter.inUse(++taken);
         return 'in';
       }
-      if (waiting.size >= queue) return 'refused';
-      waiting.add(who);
+      if (waiting.size >= queue) {
+        meter.rejected();
+        return 'refused';
+      }
+      meter.queued(waiting.add(who).size);
       return 'waits';
     },
-    leave() {
+    leave(wasUsed) {
+      if (wasUsed) meter.completed();
+      else meter.rejected();
       for (const next of waiting) {
         waiting.delete(next);
+        meter.queued(waiting.size);
         return next;
       }
-      taken--;
+      meter.inUse(--taken);
       return undefined;
     },
-    giveUp: (who) => waiting.delete(who),
+    giveUp(who) {
+      if (!waiting.delete(who)) return false;
+      meter.rejected();
+      meter.queued(waiting.size);
+      return true;
+    },
   };
 }
 
-/** Has no queue. If the limit falls, calls in progress go on. */
-function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => number): Pool<W> {
+/** Has no queue. If the limit falls, calls in progress go on. Its meter has the share of the present limit. */
+function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => number, port: PoolPort): Pool<W> {
+  const meter = port.meter({ name: `concurrency limit to ${port.group}`, capacity: 1 });
   const adapt = createAdapt(data, uniform);
   const inFlight = new WeakMap<W, number>();
   let taken = 0;
   return {
     size: Math.min(data.initial, data.max),
     enter(who) {
-      if (taken >= this.size) return 'refused';
+      meter.offered();
+      if (taken >= this.size) {
+        meter.rejected();
+        return 'refused';
+      }
       inFlight.set(who, ++taken);
+      meter.inUse(taken / this.size);
       return 'in';
     },
     adapt(who, latency, cause) {
@@ -80,7 +110,8 @@ function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => numb
       if (cause !== 'permanent') this.size = adapt(latency, inFlight.get(who)!, cause !== undefined);
     },
     leave() {
-      taken--;
+      meter.completed();
+      meter.inUse(Math.min(1, --taken / this.size));
       return undefined;
     },
     giveUp: () => false,

@@ -21,7 +21,7 @@ import { type Node, ownSession } from './node.js';
 /** What calls need from the world. */
 type CallersPort = Pick<
   WorldCore,
-  'kernel' | 'nodes' | 'groups' | 'spans' | 'observers' | 'stream' | 'send' | 'callback'
+  'kernel' | 'nodes' | 'groups' | 'spans' | 'meters' | 'observers' | 'stream' | 'send' | 'callback'
 >;
 
 const NOT_STATED: Partial<Policy> = {};
@@ -76,6 +76,9 @@ export class Callers {
           return router;
         },
         now: () => world.kernel.now,
+        // A proxy has one edge, and so one pool, for each member of the group.
+        meter: (spec) =>
+          world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),
       },
       node.group.calls[group] ?? NOT_STATED,
       given,

@@ -36,8 +36,8 @@ export class ContextDisk implements Disk<Message> {
     return this.disk().log(name);
   }
 
-  sync(done: Message): void {
-    this.world.sync(this.id, signed(done, this.id));
+  sync(done: Message, isGroupCommit = false): void {
+    this.world.sync(this.id, signed(done, this.id), isGroupCommit);
   }
 
   private disk(): NodeDisk {

@@ -63,5 +63,5 @@ export interface WorldCore extends TimerPort {
   /** Delivers a message to the node after a time on its clock, unless it has crashed. */
   tellSelfLater(id: NodeId, delay: Duration, message: Message): void;
   /** Starts a sync of the node's disk, and delivers `done` when it is complete. */
-  sync(id: NodeId, done: Message): void;
+  sync(id: NodeId, done: Message, isGroupCommit: boolean): void;
 }

@@ -1,7 +1,8 @@
 /** Implements `ctx.meter`: adds up what the nodes of a group report about one resource. */
 import { emptyResource, type ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { type Windowed, windowCount, windowOf } from '../../analysis/metrics/windows.js';
+import { type Windowed, windowCount } from '../../analysis/metrics/windows.js';
 import { put } from '../../kernel/collect.js';
+import { Fifo } from '../../kernel/fifo.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import type { Meter, MeterSpec } from '../../model/meter.js';
@@ -19,27 +20,32 @@ interface MeteredNode {
 /** Maximum number of keys per resource. Beyond it, the less busy half is forgotten. */
 const KEYS_MAX = 20_000;
 
+export const DISK: MeterSpec = { name: 'disk', capacity: 1 };
+
 export class Meters {
   /** Without it, nothing is measured. */
   timing: Timing | undefined = undefined;
   private readonly totals = new Map<string, Total>();
   private readonly byNode = new Map<NodeId, Map<string, NodeMeter>>();
 
-  /** The first `spec` with that name in the group applies. */
-  of({ id, group }: MeteredNode, spec: MeterSpec): Meter {
+  /**
+   * The first `spec` with that name in the group applies. `instance` tells apart several resources of one node that have
+   * the same name, such as its links to the members of a group.
+   */
+  of({ id, group }: MeteredNode, spec: MeterSpec, instance = 0): NodeMeter {
     const own = this.byNode.get(id) ?? put(this.byNode, id, new Map<string, NodeMeter>());
-    const known = own.get(spec.name);
+    const name = instance === 0 ? spec.name : `${spec.name}\n${instance}`;
+    const known = own.get(name);
     if (known !== undefined) return known;
     const key = `${group.name}.${spec.name}`;
     const total = this.totals.get(key) ?? put(this.totals, key, new Total(group, spec, this.timing ?? NEVER));
-    return put(own, spec.name, total.addNode());
+    const meter = new NodeMeter(total);
+    total.nodes.push(meter);
+    return put(own, name, meter);
   }
 
   crash(node: NodeId): void {
-    for (const meter of this.byNode.get(node)?.values() ?? []) {
-      meter.queued(0);
-      meter.inUse(0);
-    }
+    for (const meter of this.byNode.get(node)?.values() ?? []) meter.crash();
   }
 
   /** Called once, after the run. */
@@ -53,17 +59,15 @@ const NEVER: Timing = { duration: 0, warmUp: 0, step: 1, clock: { now: 0 } };
 /** One resource of all nodes of a group. */
 class Total {
   readonly metrics: ResourceMetrics;
-  private readonly nodes: NodeMeter[] = [];
-  /** Area of the units in use, by key. */
+  readonly nodes: NodeMeter[] = [];
+  /** Area of the units in use, by key, and the largest so far. */
   private keys = new Map<string | number, number>();
-  private waiting = 0;
-  private busy = 0;
-  private at: Instant = 0;
+  private busiestKey = 0;
 
   constructor(
     private readonly group: MeteredNode['group'],
     { name, capacity = Infinity, rate }: MeterSpec,
-    private readonly timing: Timing,
+    readonly timing: Timing,
   ) {
     this.metrics = emptyResource({
       group: group.name,
@@ -74,106 +78,134 @@ class Total {
     for (let i = 0; i < windowCount(timing); i++) this.metrics.windows.push({ waiting: 0, busy: 0 });
   }
 
-  addNode(): NodeMeter {
-    const meter = new NodeMeter(this);
-    this.nodes.push(meter);
-    return meter;
+  isMeasured(at = this.timing.clock.now): boolean {
+    return at >= this.timing.warmUp && at < this.timing.duration;
   }
 
-  get isMeasuring(): boolean {
-    const { clock, warmUp, duration } = this.timing;
-    return clock.now >= warmUp && clock.now < duration;
-  }
-
-  /** The measured time so far. */
-  get measured(): Duration {
-    const { clock, warmUp, duration } = this.timing;
-    return Math.max(0, Math.min(clock.now, duration) - warmUp);
-  }
-
-  /** Adds the areas up to now, and then changes the numbers. */
-  shift(waiting: number, busy: number): void {
-    const { clock, step, warmUp, duration } = this.timing;
-    const now = Math.min(clock.now, duration);
-    this.metrics.waiting += this.waiting * Math.max(0, now - Math.max(this.at, warmUp));
-    while (this.at < now) {
-      const index = Math.floor(this.at / step);
-      const until = Math.min(now, (index + 1) * step);
+  /** Adds the areas of an interval to the time windows. Returns how much of it is measured. */
+  add(from: Instant, to: Instant, waiting: number, busy: number): Duration {
+    const { step, warmUp, duration } = this.timing;
+    const end = Math.min(to, duration);
+    for (let at = Math.max(0, from); at < end; ) {
+      const index = Math.floor(at / step);
+      const until = Math.min(end, (index + 1) * step);
       const window = this.metrics.windows[index]!;
-      window.waiting += this.waiting * (until - this.at);
-      window.busy += this.busy * (until - this.at);
-      this.at = until;
+      window.waiting += waiting * (until - at);
+      window.busy += busy * (until - at);
+      at = until;
     }
-    this.waiting += waiting;
-    this.busy += busy;
+    const measured = Math.max(0, end - Math.max(from, warmUp));
+    this.metrics.waiting += waiting * measured;
+    return measured;
   }
 
-  /** Adds an area that has ended now to a key. */
+  /** Adds a measured area to a key. */
   credit(area: number, key: string | number): void {
-    const { timing } = this;
-    if (timing.clock.now < timing.duration)
-      this.metrics.windows[windowOf(timing, timing.clock.now)]!.busy += area;
-    if (!this.isMeasuring) return;
-    this.keys.set(key, (this.keys.get(key) ?? 0) + area);
-    if (this.keys.size > KEYS_MAX)
-      this.keys = new Map([...this.keys].sort((a, b) => b[1] - a[1]).slice(0, KEYS_MAX / 2));
+    const sum = (this.keys.get(key) ?? 0) + area;
+    this.keys.set(key, sum);
+    if (sum > this.busiestKey) this.busiestKey = sum;
+    if (this.keys.size <= KEYS_MAX) return;
+    const median = Float64Array.from(this.keys.values()).sort()[KEYS_MAX / 2]!;
+    const kept = new Map<string | number, number>();
+    for (const [each, busy] of this.keys) if (busy > median) kept.set(each, busy);
+    this.keys = kept;
   }
 
   result(): ResourceMetrics {
-    this.shift(0, 0);
-    const { metrics } = this;
-    const areas = this.nodes.map((node) => node.busyArea());
-    const most = (all: Iterable<number>) => [...all].reduce((max, each) => Math.max(max, each), 0);
-    const ofKeys = most(this.keys.values());
-    const mean = areas.reduce((sum, each) => sum + each, 0) / this.group.members.length;
-    const [busy, busiest] = [mean, most(areas)].map((area) => Math.max(area, ofKeys) / metrics.capacity);
-    return { ...metrics, time: this.measured, busy: busy!, busiest: busiest! };
+    const { metrics, nodes, busiestKey } = this;
+    const { clock, warmUp, duration } = this.timing;
+    const areas = nodes.map((node) => node.busyArea());
+    const mean =
+      areas.reduce((sum, each) => sum + each, 0) / Math.max(this.group.members.length, nodes.length);
+    return {
+      ...metrics,
+      time: Math.max(0, Math.min(clock.now, duration) - warmUp),
+      busy: Math.max(mean, busiestKey) / metrics.capacity,
+      busiest: areas.reduce((most, each) => Math.max(most, each), busiestKey) / metrics.capacity,
+    };
   }
 }
 
-class NodeMeter implements Meter {
+export class NodeMeter implements Meter {
   private length = 0;
   private units = 0;
-  /** Area of the units in use up to `since`, which is a measured time. */
+  /** Measured area of the units in use, up to `since`. */
   private area = 0;
-  private since: Duration = 0;
+  private since: Instant = 0;
+  /** When each piece of scheduled work ends. */
+  private ends: Fifo<Instant> | undefined = undefined;
 
   constructor(private readonly total: Total) {}
 
   offered(count = 1): void {
-    if (this.total.isMeasuring) this.total.metrics.offered += count;
+    if (this.total.isMeasured()) this.total.metrics.offered += count;
   }
 
   completed(count = 1, key: string | number = ''): void {
     const { total } = this;
-    if (total.isMeasuring) total.metrics.completed += count;
-    if (total.metrics.isRate) total.credit(count * SECOND, key);
+    const { metrics, timing } = total;
+    const isMeasured = total.isMeasured();
+    if (isMeasured) metrics.completed += count;
+    if (!metrics.isRate || timing.clock.now >= timing.duration) return;
+    metrics.windows[Math.floor(timing.clock.now / timing.step)]!.busy += count * SECOND;
+    if (isMeasured) total.credit(count * SECOND, key);
   }
 
   rejected(count = 1): void {
-    if (this.total.isMeasuring) this.total.metrics.rejected += count;
+    if (this.total.isMeasured()) this.total.metrics.rejected += count;
   }
 
   queued(length: number): void {
-    if (length === this.length) return;
-    this.total.shift(length - this.length, 0);
-    this.length = length;
+    if (length !== this.length) this.change(this.total.timing.clock.now, length, this.units);
   }
 
   inUse(units: number): void {
-    if (units === this.units) return;
-    this.total.shift(0, units - this.units);
-    this.area = this.busyArea();
-    this.since = this.total.measured;
-    this.units = units;
+    if (units !== this.units) this.change(this.total.timing.clock.now, this.length, units);
   }
 
   held(duration: Duration, key: string | number): void {
     const { total } = this;
-    total.credit(total.isMeasuring ? Math.min(duration, total.measured) : duration, key);
+    const { now } = total.timing.clock;
+    const measured = total.add(now - duration, now, 0, 1);
+    if (measured > 0) total.credit(measured, key);
+  }
+
+  /** For one server that works in order of arrival, in place of all other calls: work arrives now and is done at `end`. */
+  scheduled(end: Instant): void {
+    this.ends ??= new Fifo();
+    this.catchUp();
+    this.offered();
+    this.ends.push(end);
+    this.change(this.total.timing.clock.now, this.ends.length - 1, 1);
+  }
+
+  crash(): void {
+    this.catchUp();
+    this.ends?.clear();
+    this.change(this.total.timing.clock.now, 0, 0);
   }
 
   busyArea(): number {
-    return this.area + this.units * (this.total.measured - this.since);
+    this.catchUp();
+    this.change(this.total.timing.clock.now, this.length, this.units);
+    return this.area;
+  }
+
+  /** Completes the scheduled work that has ended by now. */
+  private catchUp(): void {
+    const { ends, total } = this;
+    while (ends?.first !== undefined && ends.first <= total.timing.clock.now) {
+      const end = ends.shift()!;
+      if (total.isMeasured(end)) total.metrics.completed++;
+      this.change(end, Math.max(0, ends.length - 1), Math.min(1, ends.length));
+    }
+  }
+
+  private change(at: Instant, length: number, units: number): void {
+    if (this.length > 0 || this.units > 0)
+      this.area += this.units * this.total.add(this.since, at, this.length, this.units);
+    this.since = at;
+    this.length = length;
+    this.units = units;
   }
 }

@@ -6,7 +6,7 @@ import { type CompiledLink, type LinkRule, Network } from './network.js';
 import type { Node } from './node.js';
 
 /** What the network needs from the world. */
-type NetworkHost = Pick<WorldCore, 'kernel' | 'nodes' | 'trace' | 'stream' | 'giveUp' | 'asNode'>;
+type NetworkHost = Pick<WorldCore, 'kernel' | 'nodes' | 'meters' | 'trace' | 'stream' | 'giveUp' | 'asNode'>;
 
 const DEFAULT_BYTES = 256;
 
@@ -22,6 +22,8 @@ export function networkOf(
     deliver,
     stream: (node: number, purpose: string) => world.stream(`net/${nodes[node]!.name}/${purpose}`),
     bytes: (from: number, message: Message) => bytesOf(world, nodes[from]!, message),
+    meter: (from: number, to: number) =>
+      world.meters.of(nodes[from]!, { name: `link to ${nodes[to]!.group.name}`, capacity: 1 }, to),
     giveUp: (reason: string) => world.giveUp(reason),
   };
   if (trace === undefined) return new Network(port, link, linkRules);

@@ -7,7 +7,7 @@
  */
 
 import { cached } from '../../kernel/cached.js';
-import { copyOf, objectList } from '../../kernel/collect.js';
+import { copyOf, objectList, put } from '../../kernel/collect.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
@@ -51,12 +51,18 @@ export type LinkRule = (from: NodeId, to: NodeId) => CompiledLink | undefined;
 
 export type Fate = 'delivered' | 'partition' | 'held' | 'loss' | 'corrupt' | 'down';
 
+interface LinkMeter {
+  scheduled(end: Instant): void;
+}
+
 export interface NetworkPort {
   readonly kernel: Kernel;
   /** Number of the event handler that delivers a message: `(to, from, message)`. */
   readonly deliver: number;
   readonly stream: (node: NodeId, purpose: string) => Stream;
   readonly bytes: (from: NodeId, message: Message) => number;
+  /** Opens the meter of a link with a limited bandwidth. */
+  readonly meter: (from: NodeId, to: NodeId) => LinkMeter;
   /** Ends the run because a maximum was exceeded. */
   readonly giveUp: (reason: string) => void;
   /** Called for every message while a trace is recorded. */
@@ -108,7 +114,7 @@ export class Network {
   /** Number of messages sent so far. */
   sent = 0;
   private readonly senders = objectList<Sender | undefined>();
-  private readonly linkFree = new Map<number, Instant>();
+  private readonly limited = new Map<number, { freeAt: Instant; readonly meter: LinkMeter }>();
   private readonly lastArrival = new Map<number, Instant>();
   /** The latency of all messages without faults; -1 if it is not constant. */
   private readonly always: Duration;
@@ -252,9 +258,11 @@ export class Network {
     let at = this.port.kernel.now;
     if (link.bandwidth !== Number.POSITIVE_INFINITY) {
       const pair = from * PAIR + to;
-      const start = Math.max(at, this.linkFree.get(pair) ?? 0);
-      at = start + Math.round((this.port.bytes(from, message) / link.bandwidth) * SECOND);
-      this.linkFree.set(pair, at);
+      const line =
+        this.limited.get(pair) ?? put(this.limited, pair, { freeAt: 0, meter: this.port.meter(from, to) });
+      at = Math.max(at, line.freeAt) + Math.round((this.port.bytes(from, message) / link.bandwidth) * SECOND);
+      line.freeAt = at;
+      line.meter.scheduled(at);
     }
     at += latency;
     if (link.order === 'fifo') {

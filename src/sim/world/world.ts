@@ -30,7 +30,7 @@ import { addNodes, type GroupOptions } from './groups.js';
 import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
-import { Meters } from './meters.js';
+import { DISK, Meters } from './meters.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
@@ -370,11 +370,12 @@ export class World implements WorldCore {
 
   // ---- disks
 
-  sync(id: NodeId, done: Message): void {
+  sync(id: NodeId, done: Message, isGroupCommit: boolean): void {
     const node = this.nodes[id]!;
     if (this.freeze === true) deepFreeze(done);
     const at = node.disk.startSync(this.kernel.now, node.slowness);
     if (at === Infinity) return;
+    if (!isGroupCommit && node.disk.busyUntil > this.kernel.now) this.meters.of(node, DISK).scheduled(at);
     if (node.slowness !== 1) noteSlowed(node);
     this.kernel.post(at, this.event.synced, id, node.incarnation, { upTo: node.disk.writes(), done });
   }

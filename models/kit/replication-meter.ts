@@ -1,0 +1,45 @@
+/** Reports as the resource `replication` how many entries the followers of a node have not confirmed yet. */
+import { type Context, type Duration, type ModelTypes, SECOND } from '../../src/model/index.js';
+
+/** The positions of one follower: the last entry that it should get, and the last one that it has confirmed. */
+export interface StreamPosition {
+  readonly id: number;
+  readonly end: number;
+  readonly confirmed: number;
+}
+
+/** By follower: its last position, and when it last advanced or was up to date, with its backlog at that time. */
+export type Streams = Map<number, StreamPosition & { readonly at: Duration; readonly backlog: number }>;
+
+const SPEC = { name: 'replication' };
+/** A follower that makes no progress for this long is down or cut off, like a queue without consumers. */
+const STALLED_AFTER = SECOND;
+
+/** Call it periodically, and without positions when the node stops leading. */
+export function reportReplication(
+  streams: Streams,
+  positions: readonly StreamPosition[],
+  ctx: Pick<Context<ModelTypes>, 'meter' | 'monotonicClock'>,
+): void {
+  if (positions.length === 0 && streams.size === 0) return;
+  if (positions.length === 0) streams.clear();
+  const meter = ctx.meter(SPEC);
+  const now = ctx.monotonicClock();
+  let waiting = 0;
+  for (const { id, end, confirmed } of positions) {
+    const last = streams.get(id);
+    if (last !== undefined) {
+      // A new leader knows nothing of a follower at first, and what it then learns was replicated earlier.
+      const from =
+        last.confirmed === 0 && last.backlog === 0 ? Math.min(confirmed, last.end) : last.confirmed;
+      meter.offered(Math.max(0, end - last.end));
+      meter.completed(Math.max(0, confirmed - from));
+    }
+    const isMoving = confirmed > (last?.confirmed ?? 0) || confirmed >= end;
+    const at = isMoving || last === undefined ? now : last.at;
+    const backlog = isMoving ? Math.max(0, end - confirmed) : (last?.backlog ?? 0);
+    streams.set(id, { id, end, confirmed, at, backlog });
+    if (now - at < STALLED_AFTER) waiting += backlog;
+  }
+  meter.queued(waiting);
+}
