@@ -1,0 +1,111 @@
+/**
+ * Composes random systems from the parts of all families, with one planted bottleneck and, on request, planted faults.
+ *
+ * Capacities come from the operational laws (Denning and Buzen, Computing Surveys 10, 1978), not from the simulator.
+ */
+import { existsSync } from 'node:fs';
+import { builtinFamilies } from '../../models/index.js';
+import { createStreams } from '../../src/kernel/random.js';
+import { ROOT } from '../support/repository.js';
+import { type Built, type Part, type Parts, serviceOf } from './part.js';
+
+export interface System {
+  /** The names of its parts, with a star at the bottleneck. */
+  readonly title: string;
+  /** A scenario file, as data. */
+  readonly scenario: Readonly<Record<string, unknown>>;
+  /** In requests per second. Every other resource saturates at twice this load or more. */
+  readonly capacity: number;
+  readonly bottleneck: NonNullable<Built['resource']>;
+  /** The first node group of each part. */
+  readonly groups: readonly string[];
+}
+
+/** By family; `undefined` for a family without the file `parts.ts`. */
+export const registered = new Map<string, Parts | undefined>();
+for (const { name } of builtinFamilies) {
+  const file = `${ROOT}test/models/${name}/parts.ts`;
+  registered.set(name, existsSync(file) ? ((await import(file)) as { parts: Parts }).parts : undefined);
+}
+
+const parts = [...registered.values()].flatMap((each): readonly Part[] => (Array.isArray(each) ? each : []));
+export const bottlenecks = parts.filter(({ isUnlimited }) => !isUnlimited);
+
+const ROUND_TRIP = 0.001;
+/** Several times the latency of the longest chain. */
+const BOUND = '2s';
+
+function drawsOf(seed: string) {
+  const uniform = createStreams(seed).named('generator');
+  const between = (least: number, most: number) => least + Math.floor(uniform() * (most - least + 1));
+  return { between, oneOf: <T>(list: readonly T[]) => list[between(0, list.length - 1)]! };
+}
+
+/** Consecutive numbers take the bottlenecks in turn. `load`: a share of the capacity; random if omitted. */
+export function systemOf(number: number, load?: number): System {
+  const { between, oneOf } = drawsOf(`system ${number}`);
+  const planted = bottlenecks[number % bottlenecks.length]!;
+  const anyOf = (place: Part['place']) => oneOf(parts.filter((part) => part.place === place));
+  const chain = [...Array.from({ length: between(1, 3) }, () => anyOf('middle')), anyOf('end')];
+  const at = planted.place === 'end' ? chain.length - 1 : between(0, chain.length - 2);
+  chain[at] = planted;
+  const capacity = between(40, 120);
+  const groups = chain.map((_, i) => `part${i + 1}`);
+  const built: Built[] = [];
+  for (let i = chain.length - 1; i >= 0; i--) {
+    const part = chain[i]!;
+    const factor = i === at ? 1 : between(20, 40) / 10;
+    const site = { name: groups[i]!, capacity: capacity * factor, roundTrip: ROUND_TRIP, between };
+    if (part.place === 'end') built.unshift(part.build(site));
+    else built.unshift(part.build(site, { group: groups[i + 1]!, latency: built[0]!.latency + ROUND_TRIP }));
+  }
+  const title = chain.map(({ name }, i) => (i === at ? `*${name}` : name)).join(' > ');
+  const scenario = scenarioOf(title, built, capacity * (load ?? between(30, 150) / 100));
+  return { title: `${number}: ${title}`, scenario, capacity, bottleneck: built[at]!.resource!, groups };
+}
+
+const scenarioOf = (name: string, built: readonly Built[], perSecond: number) => ({
+  name,
+  duration: '20s',
+  warmUp: '4s',
+  nodes: Object.assign({ spare: serviceOf(0.001) }, ...built.map(({ nodes }) => nodes)),
+  network: { latency: `${(1000 * ROUND_TRIP) / 2}ms`, links: built.flatMap(({ links = [] }) => links) },
+  clients: {
+    users: {
+      target: 'part1',
+      arrivals: `constant(${perSecond.toFixed(2)}/s)`,
+      operations: { write: '100%' },
+      keys: built.some(({ hasOneKey }) => hasOneKey) ? 'uniform(1)' : 'scan(1000)',
+      timeout: '10s',
+      attempts: 1,
+      history: false,
+    },
+  },
+  expect: [
+    'availability(users) > 99%',
+    ...['users', ...built.flatMap(({ delays = [] }) => delays)].map((of) => `p99(${of}) < ${BOUND}`),
+  ],
+});
+
+/** A system at 40 % of its capacity, with three faults in any order. `harmful` is the index of the one that matters. */
+export function faultySystemOf(number: number): System & { readonly harmful: number } {
+  const system = systemOf(number, 0.4);
+  const { between, oneOf } = drawsOf(`faults ${number}`);
+  const group = () => oneOf(system.groups);
+  const stops = oneOf([{ pause: group() }, { crash: group() }, { fail: group(), share: '100%' }]);
+  const harmless = [
+    { crash: 'spare' },
+    { pause: group(), for: '20ms' },
+    { degrade: 'all', latency: '0.6ms' },
+    { clock: 'spare', jump: '1s' },
+  ];
+  const faults: object[] = [0, 1].flatMap(() => harmless.splice(between(0, harmless.length - 1), 1));
+  const harmful = between(0, 2);
+  faults.splice(harmful, 0, { ...stops, for: '4s' });
+  const timed = faults.map((fault, i) => ({
+    at: `${6000 + 600 * i + between(0, 500)}ms`,
+    for: '2s',
+    ...fault,
+  }));
+  return { ...system, scenario: { ...system.scenario, faults: timed }, harmful };
+}

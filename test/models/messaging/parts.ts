@@ -1,0 +1,59 @@
+/** Parts of random systems; see `test/generator/`. */
+import { type Parts, serviceOf, sized, time } from '../../generator/part.js';
+
+const queueOf = (consumers: string, prefetch: number) => ({
+  model: 'messaging/queue',
+  params: { consumers, prefetch },
+  disk: { sync: '0ms' },
+});
+
+export const parts: Parts = [
+  {
+    name: 'workers',
+    place: 'middle',
+    build(site, next) {
+      const [workers, count] = [`${site.name}-worker`, site.between(1, 3)];
+      const { each, work } = sized(site, next.latency, count);
+      return {
+        nodes: {
+          [site.name]: queueOf(workers, 3 * each),
+          [workers]: { ...serviceOf(work, next, { threads: each }), count },
+        },
+        latency: 0,
+        resource: { group: workers, resource: 'threads' },
+        delays: [`${site.name}.done`],
+      };
+    },
+  },
+  {
+    name: 'prefetch',
+    place: 'middle',
+    build(site, next) {
+      const [workers, count] = [`${site.name}-worker`, site.between(1, 3)];
+      const { each, work } = sized(site, site.roundTrip + next.latency, count);
+      return {
+        nodes: { [site.name]: queueOf(workers, each), [workers]: { ...serviceOf(work, next), count } },
+        latency: 0,
+        resource: { group: site.name, resource: 'prefetch slots' },
+        delays: [`${site.name}.done`],
+      };
+    },
+  },
+  {
+    name: 'outbox',
+    place: 'end',
+    build({ name, capacity, roundTrip, between }) {
+      // A cycle of the relay is a pause and one call, which carries a batch.
+      const [to, batch, work] = [`${name}-consumer`, between(5, 20), 0.002];
+      const params = { outbox: 'poll', to, batch, pollEvery: time(batch / capacity - work - roundTrip) };
+      return {
+        nodes: {
+          [name]: { model: 'messaging/database', params, disk: { sync: '0ms' } },
+          [to]: serviceOf(work),
+        },
+        latency: 0,
+        resource: { group: name, resource: 'outbox' },
+      };
+    },
+  },
+];

@@ -1,0 +1,31 @@
+/** Parts of random systems; see `test/generator/`. */
+import type { Parts } from '../../generator/part.js';
+
+/** Bytes that the leader sends for a write, and for the ten heartbeats of a second. */
+const [WRITE_BYTES, HEARTBEAT_BYTES_PER_S] = [128, 10 * 64];
+
+export const parts: Parts = [
+  {
+    name: 'replica link',
+    place: 'end',
+    build: ({ name, capacity }) => ({
+      nodes: {
+        [name]: {
+          model: 'replication/leader-follower',
+          count: 2,
+          params: { replication: 'async', heartbeat: '100ms' },
+          disk: { sync: '0ms' },
+        },
+      },
+      links: [
+        {
+          from: `${name}/1`,
+          to: `${name}/2`,
+          bandwidth: `${Math.round(capacity * WRITE_BYTES + HEARTBEAT_BYTES_PER_S)}B/s`,
+        },
+      ],
+      latency: 0,
+      resource: { group: name, resource: `link to ${name}` },
+    }),
+  },
+];

@@ -1,0 +1,45 @@
+/** Parts of random systems; see `test/generator/`. */
+import { type Parts, patient, serviceOf, sized, time } from '../../generator/part.js';
+
+export const parts: Parts = [
+  {
+    name: 'threads',
+    place: 'middle',
+    build(site, next) {
+      const { each, work } = sized(site, next.latency);
+      return {
+        nodes: { [site.name]: serviceOf(work, next, { threads: each }) },
+        latency: work + next.latency,
+        resource: { group: site.name, resource: 'threads' },
+      };
+    },
+  },
+  {
+    name: 'cores',
+    place: 'middle',
+    build(site, next) {
+      const { each, work } = sized(site);
+      const params = { cores: each, operations: [`compute ${time(work)}`, `call ${next.group}.write`] };
+      return {
+        nodes: { [site.name]: { model: 'service', params, calls: patient(next.group) } },
+        latency: work + next.latency,
+        resource: { group: site.name, resource: 'cores' },
+      };
+    },
+  },
+  {
+    name: 'pool',
+    place: 'middle',
+    build(site, next) {
+      const { name, roundTrip } = site;
+      const callee = { group: `${name}-api`, latency: 0 };
+      const { each, work } = sized(site, roundTrip + next.latency);
+      const calls = patient(callee.group, { limit: `pool(${each})` });
+      return {
+        nodes: { [name]: { ...serviceOf(0.001, callee), calls }, [callee.group]: serviceOf(work, next) },
+        latency: 0.001 + roundTrip + work + next.latency,
+        resource: { group: name, resource: `connections to ${callee.group}` },
+      };
+    },
+  },
+];
