@@ -54,7 +54,7 @@ const BUSY_MIN = 0.5;
 
 function bottleneckText({ answer, nextCheaper, resources: [first, next] }: LimitResult): string | undefined {
   if (answer === null) return undefined;
-  if (first === undefined) return 'No threads, cores, servers or connections of limited number are in use';
+  if (first === undefined) return 'No resource with a limited capacity is in use';
   const busy = (of: Resource) => `${resourceName(of)} (${formatRatio(of.utilisation)} busy)`;
   const then = next === undefined ? 'No other resource in use is limited' : `Next: ${busy(next)}`;
   const isFull = first.utilisation >= BUSY_MIN && nextCheaper !== null;

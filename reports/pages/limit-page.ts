@@ -1,6 +1,6 @@
 /** The page of `foretell limit`: the answer, resources, overloads, and the search. */
 
-import { formatCount, formatRatio } from '../../src/analysis/format.js';
+import { formatCount, formatRate, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import {
   afterText,
@@ -54,7 +54,7 @@ function resources(result: LimitResult): Block[] {
   if (result.resources.length === 0) return [];
   const rows = result.resources.map((each) => [
     resourceName(each),
-    formatCount(each.size),
+    each.size === null ? '–' : each.isRate ? formatRate(each.size) : formatCount(each.size),
     formatRatio(each.utilisation),
     each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),
   ]);
@@ -63,7 +63,7 @@ function resources(result: LimitResult): Block[] {
       table(['Resource', right('Per node'), right('Busy at the limit'), right('Full at about')], rows),
     ),
     note(
-      'Busy: the busiest node if nodes differ; for connections, the mean over the callers in one run. Full at: if use grows in proportion to the load. Threads and connections fill sooner when they wait for something else that is full.',
+      'Busy: the busiest node or key if they differ; for a queue, its rate relative to the rate under overload. Full at: if use grows in proportion to the load. Threads and connections fill sooner when they wait for something else that is full.',
       'pages',
     ),
   ]);

@@ -28,6 +28,7 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
+import { resourceBlocks } from './resources.js';
 import { sensitivityBlocks } from './sensitivity.js';
 import { clientRates } from './stations.js';
 import { tellStory } from './story.js';
@@ -62,6 +63,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       { kind: 'heading', text: 'Summary', id: 'summary' },
       ...steadiness(data),
       ...summaryTables(data),
+      ...resourceBlocks(result.resources),
       ...chartBlocks(drawn),
       ...faults(data),
       ...reproduce(result, {

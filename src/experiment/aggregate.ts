@@ -24,11 +24,12 @@ import { outageRows } from './aggregate/outages.js';
 import { peakRows } from './aggregate/peaks.js';
 import { type Heard, poolExpectation } from './aggregate/pool.js';
 import { outcomeOf, type RunFacts } from './aggregate/reasons.js';
+import { resourceResults } from './aggregate/resources.js';
 import { countsOf, type RunFigures, rowsOf } from './aggregate/rows.js';
 import { createTails } from './aggregate/tails.js';
 import { neverAnswered } from './aggregate/unanswered.js';
 import type { LostRun } from './run-one.js';
-import { describeSteadiness } from './steadiness/words.js';
+import { backlogReasons, describeSteadiness } from './steadiness/words.js';
 import { type SteadinessWatch, watchSteadiness } from './steadiness.js';
 import type { RunSummary } from './summary.js';
 import { NO_THEORY, type ScenarioTheory } from './theory.js';
@@ -85,13 +86,10 @@ export function createAggregate(
       const perRun = runs.map(({ seed, judgements }): Heard => ({ seed, judgement: judgements[i]! }));
       return poolExpectation(expectation, perRun, all);
     });
-    const { verdict, reasons } = outcomeOf(
-      scenario,
-      pooled,
-      runs,
-      lost,
-      neverAnswered(scenario, pooled, merged),
-    );
+    const { verdict, reasons } = outcomeOf(scenario, pooled, runs, lost, [
+      ...backlogReasons(steadiness.steadiness, scenario),
+      ...neverAnswered(scenario, pooled, merged),
+    ]);
     return {
       scenario: scenario.name,
       question: scenario.question,
@@ -120,6 +118,7 @@ export function createAggregate(
         ),
         ...warmUpRow(scenario, runs.length),
       ].map((row) => beside(row, theory)),
+      resources: resourceResults(merged),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
       faults: faultsOf(runs),
       files: {},

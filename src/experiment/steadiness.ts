@@ -7,11 +7,14 @@
  */
 
 import type { Metrics } from '../analysis/metrics/metrics.js';
+import { resourcesIn } from '../analysis/metrics/resource.js';
 import { stationKey } from '../analysis/metrics/station.js';
+import { put } from '../kernel/collect.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { addBacklog, type BacklogSums, createBacklog, trendOf } from './steadiness/backlog.js';
 import { watchClients } from './steadiness/clients.js';
-import { changeOf } from './steadiness/constant-load.js';
+import { changeOf, examinedPeriod } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
 import {
@@ -34,6 +37,8 @@ export type Steadiness =
    * any.
    */
   | ({ readonly kind: 'growing'; readonly why: string | undefined } & Backlog)
+  /** A backlog has built up, and only runs of the duration `needs` may show whether it keeps growing. */
+  | ({ readonly kind: 'unclear'; readonly needs: Duration } & Backlog)
   /** Each run needs the duration `needs` for quantiles up to p99, because of the queue `slowest`. */
   | { readonly kind: 'too short'; readonly needs: Duration; readonly slowest: Queue }
   /** Load or system change by design, so the figures describe only these runs. */
@@ -50,6 +55,9 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly from: number;
   readonly to: number;
   readonly perSecond: number;
+  /** Work per second that arrived, and that was completed. */
+  readonly offered: number;
+  readonly completed: number;
   /** Whether this follows from the scenario itself, and not only from measurements. */
   readonly certain: boolean;
 }
@@ -92,10 +100,9 @@ const MARGIN = 1.25;
 const FARTHEST = 100;
 /** 100 days, because virtual time ends after 104. */
 const LONGEST: Duration = 100 * 86_400 * SECOND;
-/** Backlogs are compared from here on, because all of them grow at the start. */
-const BEGINNING = 1 / 3;
-/** If a change lasts until after this share of the run, the rest is too short to detect growth. */
-const LATEST = 3 / 4;
+
+/** By this factor runs are lengthened if a trend is unclear, which doubles its significance. */
+const UNCLEAR_FACTOR = 4;
 
 const NOTHING: Spans = { start: 0, steady: 0 };
 const STEADY: Worth = {
@@ -111,7 +118,8 @@ export function watchSteadiness(
   const { duration, warmUp, clients } = scenario;
   const change = changeOf(scenario);
   const span = duration - warmUp;
-  const late = Math.max(warmUp, duration * BEGINNING, change?.last ?? 0);
+  const period = examinedPeriod(scenario);
+  const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
   const asked = watchClients(clients, loads);
   let runs = 0;
@@ -125,12 +133,23 @@ export function watchSteadiness(
   const stationsOf = (client: string, operation?: string) =>
     all().filter((station) => asked.waitsFor(client, operation, station));
   const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), asking);
+  // A station's growth is judged with its utilisation, and the scenario may state that it is stable.
+  const withTrend = (trend: 'growing' | 'unclear') =>
+    [...backlogs].flatMap(([key, sums]) => {
+      const [station, stated] = [stations.get(key), loads.get(sums.group)];
+      if (station === undefined) return trendOf(sums) === trend ? sums : [];
+      if (isGrowing(station)) return trend === 'growing' && station.arrivals > 0 ? sums : [];
+      const isKnown = stated?.bounded === true || stated?.load !== undefined || closed || station.dropped > 0;
+      return trend === 'unclear' && !isKnown && trendOf(sums) !== 'none' ? sums : [];
+    });
   const closed = clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed');
   const memory = (each: StationSums): Memory => {
     const own = memoryOf(each, loads.get(each.group));
     return closed ? { ...own, correlation: Math.min(own.correlation, asked.round(runs * span)) } : own;
   };
   const spans = (many: number): Spans & { readonly slowest?: Queue } => {
+    if (withTrend('unclear').length > 0)
+      return { start: UNCLEAR_FACTOR * span, steady: UNCLEAR_FACTOR * span };
     if (change !== undefined) return NOTHING;
     const those = clients.length === 0 ? all() : clients.flatMap(({ name }) => stationsOf(name));
     const each = those.map((station) => {
@@ -161,19 +180,38 @@ export function watchSteadiness(
       rough: { independent: least, missing },
     };
   };
-  const backlogOf = (sums: StationSums): Backlog => {
-    const { group: of, resource, servers, changes } = sums;
+  const backlogOf = ({
+    group: of,
+    name: resource,
+    time,
+    offered,
+    completed,
+    ...sums
+  }: BacklogSums): Backlog => {
+    const station = stations.get(stationKey(of, resource));
+    const { changes } = station ?? sums;
     const [from, to] = [changes.first, changes.last].map((sum) => sum / Math.max(1, changes.runs));
-    const perSecond = (to! - from!) / ((duration - late) / 1e9);
-    const certain = loads.get(of)?.load !== undefined;
-    return { of, resource, servers, allBusy: isBusy(sums), from: from!, to: to!, perSecond, certain };
+    const perSecond = (to! - from!) / ((period!.to - period!.from) / SECOND);
+    const rates = { offered: (offered * SECOND) / time, completed: (completed * SECOND) / time };
+    const certain = station !== undefined && loads.get(of)?.load !== undefined;
+    const busy = { servers: station?.servers ?? Infinity, allBusy: station !== undefined && isBusy(station) };
+    return { of, resource, ...busy, from: from!, to: to!, perSecond, ...rates, certain };
   };
 
   return {
     add(metrics) {
       runs += 1;
-      if (change !== undefined && late > duration * LATEST) return;
-      const windows = [Math.ceil(late / metrics.step), Math.floor(duration / metrics.step)] as const;
+      if (period === undefined) return;
+      const windows = [Math.ceil(period.from / metrics.step), Math.floor(period.to / metrics.step)] as const;
+      for (const resource of resourcesIn(metrics)) {
+        const key = stationKey(resource.group, resource.name);
+        addBacklog(
+          backlogs.get(key) ?? put(backlogs, key, createBacklog(resource)),
+          resource,
+          metrics.step,
+          windows,
+        );
+      }
       for (const [key, station] of metrics.stations) {
         const sums = stations.get(key) ?? createSums(station);
         stations.set(key, sums);
@@ -182,11 +220,14 @@ export function watchSteadiness(
       asked.add(metrics);
     },
     get steadiness(): Steadiness {
-      const [first, ...others] = all().filter(isGrowing).map(backlogOf);
+      const [first, ...others] = withTrend('growing').map(backlogOf);
       if (first !== undefined) {
         const fastest = others.reduce((most, each) => (each.perSecond > most.perSecond ? each : most), first);
         return { kind: 'growing', why: change?.why, ...fastest };
       }
+      const [unclear] = withTrend('unclear').map(backlogOf);
+      if (unclear !== undefined)
+        return { kind: 'unclear', needs: roundUp(warmUp + UNCLEAR_FACTOR * span), ...unclear };
       if (change !== undefined) return { kind: 'changing', why: change.why };
       const { steady: needed, slowest } = spans(runs);
       if (needed <= span || slowest === undefined) return { kind: 'steady' };
@@ -194,7 +235,7 @@ export function watchSteadiness(
       return { kind: 'too short', needs: roundUp(Math.min(warmUp + MARGIN * needed, most)), slowest };
     },
     get isOverrun() {
-      return all().some((each) => isGrowing(each) && isOverrun(each));
+      return withTrend('growing').some(isOverrun);
     },
     spans,
     worth(of, resource, operation) {

@@ -1,8 +1,10 @@
 /** The result of `foretell limit`: a search, the resources at its answer, and what overloads do. */
+
 import * as z from 'zod';
 import {
   count,
   list,
+  mark,
   number,
   numberOrNull,
   oneOf,
@@ -14,10 +16,11 @@ import {
 import { circumstances } from './result.js';
 import { sizingResult } from './sweep.js';
 
-const resource = record('A resource of limited size.', {
+const resource = record('A resource that can saturate.', {
   group: text('The group that has it.'),
-  resource: text('Its name: threads, cores, connections to db, …'),
-  size: count('How many of it each node has.'),
+  resource: text('Its name: threads, cores, connections to db, rate limit, …'),
+  size: numberOrNull('How many of it each node or key has; null for a plain queue.'),
+  isRate: mark('The size is a rate per second.'),
   utilisation: number(
     'Busy share at the limit, 0 to 1: of the busiest node if nodes differ, and at the peak if the load changes.',
   ),
@@ -66,7 +69,7 @@ export const limitResult = record('What foretell limit prints. Loads are in the 
     stated: number('The load in the file.'),
     held: numberOrNull('The load at the answer; null without one.'),
   }).nullable(),
-  resources: list('At the answer, the busiest first.', resource),
+  resources: list('At the answer: the bottleneck, then the busiest.', resource),
   overloads: list('Empty if no limit was found.', overload),
   needs: needs.exactOptional(),
 });

@@ -10,6 +10,7 @@ import {
   count,
   digest,
   files,
+  flag,
   list,
   number,
   numberOrNull,
@@ -87,6 +88,22 @@ export const steadiness = record('Whether the figures describe a steady state.',
   needs_s: number('If too short: the length that each run would need.').exactOptional(),
 });
 
+const resource = record(
+  'Something that makes work wait or rejects it. Numbers are totals of the group, over all runs.',
+  {
+    group: text('The node group or client group that has it.'),
+    resource: text('Its name: threads, connections to db, rate limit, queue, …'),
+    isStation: flag('Whether rows has its waiting times too.'),
+    offered_per_s: number('Work that arrived.'),
+    completed_per_s: number('Work that passed.'),
+    rejected_per_s: number('Work that was refused or dropped, or expired.'),
+    queue: number('Mean amount of waiting work.'),
+    utilisation: numberOrNull(
+      'Busy share, 0 to 1, of the busiest node or key if they differ; null for a plain queue.',
+    ),
+  },
+);
+
 export const result = record('What foretell run and replay print.', {
   ...provenance,
   settings: texts(
@@ -107,6 +124,7 @@ export const result = record('What foretell run and replay print.', {
   ),
   judged: list('The conditions under judge, in the order of the scenario.', judged),
   rows: list('Measurements.', row),
+  resources: list('Those that were used, the busiest first.', resource).exactOptional(),
   steadiness,
   faults: list(
     'In the order of the plan.',
@@ -126,6 +144,7 @@ export const result = record('What foretell run and replay print.', {
 export type Result = TypeOf<typeof result>;
 export type Row = TypeOf<typeof row>;
 export type ExpectationResult = Result['expectations'][number];
+export type ResourceResult = TypeOf<typeof resource>;
 export type FaultResult = Result['faults'][number];
 /** Result of a claim that was judged but not demanded. */
 export type JudgedResult = TypeOf<typeof judged>;

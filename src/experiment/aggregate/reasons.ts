@@ -40,7 +40,7 @@ export function outcomeOf(
   pooled: readonly Pooled[],
   runs: readonly RunFacts[],
   lost: readonly LostRun[],
-  unanswered: readonly Reason[] = [],
+  others: readonly Reason[] = [],
 ): Outcome {
   const rules = brokenRules([...expect, ...judge], runs);
   const reasons = [
@@ -48,7 +48,7 @@ export function outcomeOf(
     ...rules.filter(({ rule }) => rule === 'no-exception'),
     ...pooled.flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
-    ...unanswered,
+    ...others,
     ...idleFaults(runs),
     ...coldStart(warmUpBy),
     ...causes('stopped before the end', runs),

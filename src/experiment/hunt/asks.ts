@@ -1,4 +1,5 @@
 /** Which groups call which in a system of services, as stated in the file. */
+import { cached } from '../../kernel/cached.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
 import { groupsAsked } from '../../sim/steps/parts.js';
 
@@ -29,3 +30,14 @@ export const isSystem = ({ nodes }: Pick<Scenario, 'nodes'>): boolean =>
         (setting) => typeof setting === 'object' && 'steps' in setting && groupsNamed(setting).length > 0,
       ),
   );
+
+/** A node group, and all groups that its requests may be forwarded to. */
+export const reachedFrom = cached((nodes: readonly NodeGroup[], target: string): ReadonlySet<string> => {
+  const reached = new Set([target]);
+  for (const name of reached) {
+    const { params = {}, calls = {} } = nodes.find((group) => group.name === name) ?? {};
+    const named = Object.values(params).flatMap(groupsNamed);
+    for (const next of [...named, ...Object.keys(calls)]) reached.add(next);
+  }
+  return reached;
+});

@@ -1,60 +1,100 @@
 /**
- * The resources of a system in the order in which they fill up.
+ * The resources of a system in the order in which they saturate.
  *
  * Source: the utilisation law and bottleneck analysis, Denning and Buzen, "The operational analysis of queueing network
  * models", Computing Surveys 10 (1978).
  */
-
 import type { Metrics } from '../../analysis/metrics/metrics.js';
-import type { StationMetrics } from '../../analysis/metrics/station.js';
+import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
-import type { EdgeFigures } from '../../analysis/results/system.js';
+import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { reachedFrom } from '../hunt/asks.js';
 import { changeOf } from '../steadiness/constant-load.js';
 
-/** A node counts as busier than its group from this factor on; some node is always a little busier by chance. */
-const APART = 1.1;
+/** A resource that is held during a call is at least as busy as the resource that serves the call, up to this factor. */
+const AS_BUSY = 0.95;
+/** A queue is overloaded if it completes less than this share of what is offered. */
+const KEEPS_UP = 0.97;
+
+interface Used {
+  readonly resource: ResourceMetrics;
+  readonly share: number;
+}
 
 /**
- * The resources of limited size that were used, the busiest first.
+ * The resources that were used, the bottleneck first and then the busiest.
  *
- * @param edges of one of the runs, for their connection pools
- * @param load that of these runs, if known
+ * @param metrics at the limit
+ * @param beyond metrics of the values that failed, which show the capacity of plain queues
+ * @param load that at the limit, if known
  */
 export function resourcesOf(
   scenario: Scenario,
   metrics: Metrics,
-  edges: readonly EdgeFigures[],
+  beyond: readonly Metrics[],
   load: number | undefined,
 ): readonly Resource[] {
   const hasPeak = changeOf({ ...scenario, faults: [] }) !== undefined;
-  const atPeak = (station: StationMetrics | undefined) =>
-    hasPeak && station ? peakFactor(station, metrics) : 1;
-  const used = [...metrics.stations.values()].filter(({ areas }) => areas.busy > 0);
-  const stations = used.map((station) => {
-    const { group, resource, servers, nodes, time, areas, busiestBusy } = station;
-    const busy = nodes * busiestBusy > APART * areas.busy ? nodes * busiestBusy : areas.busy;
-    return { group, resource, size: servers / nodes, share: (busy / (time * servers)) * atPeak(station) };
+  const all = resourcesIn(metrics)
+    .map((resource): Used => {
+      const share = utilisationOf(resource);
+      if (share === undefined) return { resource, share: shareOfQueue(resource, beyond) };
+      return { resource, share: share * (hasPeak ? peakFactor(resource, metrics) : 1) };
+    })
+    .filter(({ share }) => share > 0);
+  const sorted = all.toSorted((a, b) => b.share - a.share);
+  const first = sorted[0] && bottleneckBehind(sorted[0], all, scenario);
+  const ordered = first === undefined ? [] : [first, ...sorted.filter((each) => each !== first)];
+  return ordered.map(({ resource: { group, name, capacity, isRate }, share }) => {
+    const utilisation = Math.min(1, share);
+    const size = { size: capacity === Infinity ? null : capacity, ...(isRate && { isRate }) };
+    return {
+      group,
+      resource: name,
+      ...size,
+      utilisation,
+      fullAt: load === undefined ? null : load / utilisation,
+    };
   });
-  // A pool has its peak together with its callee.
-  const pools = edges.flatMap(({ from, to, pool }) => {
-    // An adaptive limit grows with the load.
-    if (pool?.name !== 'connections') return [];
-    const share = pool.utilisation * atPeak(used.find(({ group }) => group === to));
-    return [{ group: from, resource: `connections to ${to}`, size: pool.size, share }];
-  });
-  return [...stations, ...pools]
-    .filter(({ share }) => share > 0)
-    .sort((a, b) => b.share - a.share)
-    .map(({ share, ...name }) => {
-      const utilisation = Math.min(1, share);
-      return { ...name, utilisation, fullAt: load === undefined ? null : load / utilisation };
-    });
 }
 
-/** How many times as busy a station is in its busiest time window as on average. */
-function peakFactor({ windows, areas, time }: StationMetrics, metrics: Metrics): number {
-  const mean = (areas.busy / time) * metrics.step * metrics.runs;
-  return Math.max(1, ...wholeWindows(metrics, windows).map(({ busy }) => busy / mean));
+/** Threads, connections and queues fill while they wait for something further down. Follows them to that resource. */
+function bottleneckBehind(busiest: Used, all: readonly Used[], { nodes, clients }: Scenario): Used {
+  const isBehind = (other: Used, one: Used): boolean => {
+    const [from, to] = [one.resource.group, other.resource.group];
+    if (one.resource.isRate) return false;
+    // A node's first resource is the one that a request holds throughout, and a plain queue waits for any other.
+    if (from === to)
+      return (
+        one.resource.capacity === Infinity ||
+        (other.resource.capacity < Infinity && all.indexOf(other) > all.indexOf(one))
+      );
+    return reachedFrom(nodes, clients.find(({ name }) => name === from)?.target ?? from).has(to);
+  };
+  const path = [busiest];
+  for (const one of path) {
+    const next = all.find(
+      (other) => !path.includes(other) && other.share >= AS_BUSY * busiest.share && isBehind(other, one),
+    );
+    if (next !== undefined) path.push(next);
+  }
+  return path.at(-1)!;
+}
+
+/** A plain queue states no capacity, but the rate at which it completes work under overload is that capacity. */
+function shareOfQueue({ group, name, completed, time }: ResourceMetrics, beyond: readonly Metrics[]): number {
+  const capacities = beyond
+    .flatMap((metrics) => [...metrics.meters.values()])
+    .filter((each) => each.group === group && each.name === name && each.completed < KEEPS_UP * each.offered)
+    .map((each) => each.completed / each.time);
+  return capacities.length === 0 ? 0 : Math.min(1, completed / time / Math.max(...capacities));
+}
+
+/** How many times as busy a resource is in its busiest time window as on average. */
+function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
+  const whole = wholeWindows(metrics, windows);
+  const mean = sumOf(whole, ({ busy }) => busy) / whole.length;
+  return mean > 0 ? Math.max(1, ...whole.map(({ busy }) => busy / mean)) : 1;
 }

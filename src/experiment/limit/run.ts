@@ -6,14 +6,11 @@
  */
 
 import type { LimitResult } from '../../analysis/results/limit.js';
-import type { EdgeFigures } from '../../analysis/results/system.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { goodputOf, totalOf } from '../goodput.js';
-import { warmedUp } from '../pilots.js';
-import type { Point } from '../run-one.js';
-import { type Runner, runAll } from '../runs.js';
+import type { Runner } from '../runs.js';
 import type { Axis } from '../size/axis.js';
 import type { Judged } from '../size/judge.js';
 import type { Tried } from '../size/outcome.js';
@@ -70,8 +67,8 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
     const settings = [...fixed, ...axis.settingsAt(chosen.number)];
     const loaded = source.loadAgain(settings);
     const held = loadOf(loaded.scenario);
-    const edges = await edgesOf({ ...loaded, name: source.file }, found.seeds[0]!, runner);
-    const resources = resourcesOf(scenario, metrics, edges, held?.stated);
+    const beyond = sized.tried.flatMap(({ judged }) => (judged.verdict === 'fails' ? judged.metrics : []));
+    const resources = resourcesOf(scenario, metrics, beyond, held?.stated);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     if (load !== undefined && held !== undefined && (found.nextCheaper !== null || !ofLoad)) {
       const atLimit = { source, settings, load: held, metrics, seeds: found.seeds };
@@ -85,15 +82,6 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
   // A design that fails while it is nearly idle holds nothing, even if still lighter loads have too few operations.
   const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fails' && (step.load ?? 0) < IDLE);
   return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
-}
-
-/** Metrics do not cover connection pools, so one more run is followed call by call. */
-async function edgesOf(at: Point, seed: string, runner: Runner): Promise<readonly EdgeFigures[]> {
-  const [point] = await warmedUp([{ ...at, followed: seed }], [seed], runner);
-  const work = { label: at.name, jobs: [{ point: point!, seed }], runs: undefined };
-  for await (const { outcome } of runAll('finished', work, runner))
-    if (outcome.kind === 'finished') return outcome.system?.edges ?? [];
-  return [];
 }
 
 /** Clients keep no history, and their default limit on operations in flight must not pass for that of the design. */

@@ -9,7 +9,7 @@ import { datasetsOf } from '../../scenario/family.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Wanted } from '../../sim/world/family-observers.js';
-import { groupsNamed } from '../hunt/asks.js';
+import { reachedFrom } from '../hunt/asks.js';
 
 export interface Needs {
   /** Node groups whose order of versions is recorded, also to explain how stale a read is. */
@@ -79,14 +79,3 @@ function recordingsOf(
 
 const hasSeveralKinds = (clients: readonly ClientGroup[]): boolean =>
   clients.some(({ operations }) => operations.some(({ f }) => f !== clients[0]!.operations[0]!.f));
-
-/** A node group, and all groups that its requests may be forwarded to. */
-const reachedFrom = cached((nodes: readonly NodeGroup[], target: string): ReadonlySet<string> => {
-  const reached = new Set([target]);
-  for (const name of reached) {
-    const { params = {}, calls = {} } = nodes.find((group) => group.name === name) ?? {};
-    const named = Object.values(params).flatMap(groupsNamed);
-    for (const next of [...named, ...Object.keys(calls)]) reached.add(next);
-  }
-  return reached;
-});

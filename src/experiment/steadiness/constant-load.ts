@@ -23,6 +23,28 @@ export function changeOf(scenario: Scenario): Change | undefined {
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };
 }
 
+/** Backlogs are compared from here on, because all of them grow at the start. */
+const BEGINNING = 1 / 3;
+/** If a change lasts until after this share of the run, the rest is too short to detect growth. */
+const LATEST = 3 / 4;
+
+/**
+ * The part of a run in which the trend of a backlog is examined: after the last change, or else before the first fault.
+ * `undefined` if both are too short.
+ */
+export function examinedPeriod(
+  scenario: Scenario,
+): { readonly from: Instant; readonly to: Instant } | undefined {
+  const { duration, warmUp, faults } = scenario;
+  const change = changeOf(scenario);
+  const from = Math.max(warmUp, duration * BEGINNING, change?.last ?? 0);
+  if (change === undefined || from <= duration * LATEST) return { from, to: duration };
+  if (changeOf({ ...scenario, faults: [] }) !== undefined) return undefined;
+  const to = faults.reduce((first, { at }) => Math.min(first, at), duration);
+  const before = { from: Math.max(warmUp, to * BEGINNING), to };
+  return to - before.from >= duration * (1 - LATEST) ? before : undefined;
+}
+
 /** The end of a fault, or its start if it lasts to the end of the run. */
 function lastOfFault({ at, duration = Infinity }: Fault, end: Instant): Instant {
   return at + duration < end ? at + duration : at;

@@ -9,6 +9,7 @@ import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { correlationTime, type LoadedQueue } from '../../analysis/stats/correlation.js';
 import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { GROWTH_MIN } from './backlog.js';
 import type { Memory } from './length.js';
 import { missingShare } from './length.js';
 
@@ -43,8 +44,6 @@ export interface StationSums extends Pick<StationMetrics, 'group' | 'resource' |
 }
 
 const NS_PER_S = 1e9;
-/** Standard errors of growth that occur by chance in fewer than 1 of 200 queues. */
-const GROWTH_MIN = 3.3;
 /** Minimum utilisation of a queue that grows permanently. */
 const BUSY_MIN = 0.98;
 /** The same where no further run is needed. A queue that grows in one run of several comes to 6.2 at most. */
@@ -124,7 +123,7 @@ export function grows(sums: StationSums, stated: StatedQueue | undefined, asking
 }
 
 /** Of a queue that grows: so fast, and in more runs than one, that others would say the same. */
-export const isOverrun = ({ changes }: StationSums): boolean =>
+export const isOverrun = ({ changes }: Pick<StationSums, 'changes'>): boolean =>
   changes.runs > 1 && growthOf(changes) > OVERRUN_MIN;
 
 /**

@@ -1,8 +1,9 @@
 /** Notes in results about steadiness, with recommendations. */
-import { formatCount, formatDuration, formatNumber } from '../../analysis/format.js';
+
+import { formatCount, formatDuration, formatNumber, formatRate } from '../../analysis/format.js';
 import type { SteadinessResult } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Queue, Steadiness } from '../steadiness.js';
+import type { Backlog, Queue, Steadiness } from '../steadiness.js';
 
 const NS_PER_S = 1e9;
 const MANY = 10_000 * NS_PER_S;
@@ -12,10 +13,9 @@ export function describeSteadiness(
   { duration }: Pick<Scenario, 'duration'>,
   runs: number,
 ): SteadinessResult {
-  const { kind } = found;
   switch (found.kind) {
     case 'steady':
-      return { kind, text: '' };
+      return { kind: 'steady', text: '' };
     case 'too short': {
       const needs = found.needs / NS_PER_S;
       const [lasts, each] = runs === 1 ? ['The run lasts', 'It'] : ['Each run lasts', 'Each'];
@@ -23,25 +23,59 @@ export function describeSteadiness(
       const text =
         `${lasts} ${seconds(duration)}, too short to tell how long operations take in the long run: the busiest ` +
         `queue (${resource} of ${group}) changes too slowly. ${each} would have to last ${seconds(found.needs)}: --set duration=${needs}s`;
-      return { kind, text, needs_s: needs };
+      return { kind: 'too short', text, needs_s: needs };
     }
+    case 'unclear':
+      return {
+        kind: 'too short',
+        text: `${capitalised(unclearText(found, duration))}.`,
+        needs_s: found.needs / NS_PER_S,
+      };
     case 'growing': {
-      const { of, from, to, perSecond, why } = found;
+      const { from, to, perSecond, why } = found;
       const seen = perSecond > 0 ? `, from ${formatNumber(from)} to ${formatNumber(to)} in the runs` : '';
-      const grows = `The backlog of ${of} grows without end${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}more comes than it can serve.`;
+      const grows = `The backlog of ${nameOf(found)} grows without end${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}more comes than it can serve.`;
+      // Clients need not wait for a queue that is no station.
+      if (found.servers === Infinity) return { kind: 'growing', text: grows };
       const times =
         why === undefined
           ? 'Times depend on how long one looks, so there are none.'
           : `Times are about ${runs === 1 ? 'this run' : 'runs like these'} alone: ${why}.`;
-      return { kind, text: `${grows} ${times}` };
+      return { kind: 'growing', text: `${grows} ${times}` };
     }
     case 'changing':
       return {
-        kind,
+        kind: 'changing',
         text: `Figures are about ${runs === 1 ? 'this run' : 'runs like these'}, not about a steady state: ${found.why}.`,
       };
   }
 }
+
+/** A backlog that grows without end never passes, whatever the expectations say. */
+export function backlogReasons(
+  found: Steadiness,
+  { duration }: Pick<Scenario, 'duration'>,
+): readonly { readonly verdict: 'invalid' | 'unknown'; readonly text: string }[] {
+  if (found.kind === 'unclear') return [{ verdict: 'unknown', text: unclearText(found, duration) }];
+  if (found.kind !== 'growing') return [];
+  return [
+    { verdict: 'invalid', text: `the backlog of ${nameOf(found)} grows without end: ${ratesOf(found)}` },
+  ];
+}
+
+function unclearText(found: Extract<Steadiness, { kind: 'unclear' }>, duration: number): string {
+  const length = `stands at ${formatNumber(found.to)} after ${seconds(duration)}`;
+  const next = `--set duration=${found.needs / NS_PER_S}s`;
+  return `the backlog of ${nameOf(found)} ${length}, and may grow without end: ${ratesOf(found)}. Longer runs can decide: ${next}`;
+}
+
+const nameOf = ({ of, resource, servers }: Backlog): string =>
+  servers === Infinity ? `${of} (${resource})` : of;
+
+const ratesOf = ({ offered, completed }: Backlog): string =>
+  `${formatRate(offered)} are offered, and ${formatRate(completed)} are completed`;
+
+const capitalised = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
 
 /** `all of its 96 threads are busy`. */
 function busy({ resource, servers }: Pick<Queue, 'resource' | 'servers'>): string {

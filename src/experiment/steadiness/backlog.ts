@@ -1,0 +1,61 @@
+/** The trend of the backlog of any resource, from its queue length in the time windows of all runs. */
+import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
+import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
+import { sumOf } from '../../kernel/collect.js';
+import type { Duration } from '../../kernel/time.js';
+
+/** Sums over all runs. */
+export interface BacklogSums
+  extends Pick<ResourceMetrics, 'group' | 'name' | 'time' | 'offered' | 'completed'> {
+  readonly changes: Changes;
+  /** Mean queue lengths before the examined period, and within it. */
+  before: number;
+  within: number;
+  /** Number of runs in which the queue was never empty for a whole window of that period. */
+  neverEmpty: number;
+}
+
+/** Standard errors of a trend that occur by chance in fewer than 1 of 200 queues. */
+export const GROWTH_MIN = 3.3;
+/** A smaller rise per run is the phase of periodic arrivals, or rounding. */
+const RISE_MIN = 3;
+/** A window with a lower mean queue length counts as empty. */
+const EMPTY = 0.5;
+/** A queue that holds a steady amount, such as a pipeline, is about as long later as at first. */
+const LONGER = 1.5;
+
+export const createBacklog = ({ group, name }: ResourceMetrics): BacklogSums => ({
+  ...{ group, name, time: 0, offered: 0, completed: 0 },
+  ...{ changes: noChanges(), before: 0, within: 0, neverEmpty: 0 },
+});
+
+/** Adds one run. `from` and `to`: the windows between which the trend is examined. */
+export function addBacklog(
+  sums: BacklogSums,
+  resource: ResourceMetrics,
+  step: Duration,
+  [from, to]: readonly [number, number],
+): void {
+  for (const name of ['time', 'offered', 'completed'] as const) sums[name] += resource[name];
+  const levels = resource.windows.map(({ waiting }) => waiting / step);
+  const examined = levels.slice(from, to);
+  const mean = (all: readonly number[]) => sumOf(all, (level) => level) / Math.max(1, all.length);
+  addLevels(sums.changes, examined);
+  sums.before += mean(levels.slice(0, Math.min(from, to / 3)));
+  sums.within += mean(examined);
+  if (examined.every((level) => level >= EMPTY)) sums.neverEmpty++;
+}
+
+/** `unclear`: a backlog has built up, and the runs show neither that it grows nor that it drains. */
+export function trendOf({
+  changes,
+  before,
+  within,
+  neverEmpty,
+}: BacklogSums): 'growing' | 'unclear' | 'none' {
+  const { runs, first, last } = changes;
+  if (runs === 0 || 2 * neverEmpty < runs) return 'none';
+  if (growthOf(changes) > GROWTH_MIN && last - first >= RISE_MIN * runs) return 'growing';
+  const drains = growthOf({ ...changes, sum: -changes.sum }) > GROWTH_MIN || last < first / LONGER;
+  return !drains && within > LONGER * before + RISE_MIN * runs ? 'unclear' : 'none';
+}
