@@ -1,0 +1,98 @@
+/** Growing backlogs and bottlenecks are found at any resource, here at one that a user's model reports with a meter. */
+import { describe, expect, test } from 'vitest';
+import { builtinModels } from '../../models/index.js';
+import { createExperiment } from '../../src/experiment/experiment.js';
+import { runOne } from '../../src/experiment/run-one.js';
+import { seedsOf } from '../../src/experiment/simulate.js';
+import { parseScenario } from '../../src/host/builtin.js';
+import { type AnyModel, type Context, delay } from '../../src/model/index.js';
+
+type State = { waiting: number; isBusy: boolean };
+// biome-ignore lint/suspicious/noExplicitAny: a model written as in JavaScript
+type Ctx = Context<any>;
+
+const SPOOL = { name: 'spool' };
+
+function next(state: State, ctx: Ctx): void {
+  if (!state.isBusy && state.waiting > 0) {
+    state.waiting--;
+    state.isBusy = true;
+    ctx.after((ctx.params as { print: () => number }).print(), { kind: 'printed' });
+  }
+  ctx.meter(SPOOL).queued(state.waiting);
+}
+
+/** Confirms each job at once, and prints one after the other. */
+const printer: AnyModel = {
+  ...{ name: 'printer', about: '', source: '', leavesOut: '' },
+  params: { print: delay('100ms', 'time for a job') },
+  init: (): State => ({ waiting: 0, isBusy: false }),
+  on: {
+    request(state: State, request: never, ctx: Ctx) {
+      state.waiting++;
+      ctx.meter(SPOOL).offered();
+      ctx.ok(request, null);
+      next(state, ctx);
+    },
+    printed(state: State, _: never, ctx: Ctx) {
+      state.isBusy = false;
+      ctx.meter(SPOOL).completed();
+      next(state, ctx);
+    },
+  },
+};
+const models = new Map([...builtinModels, printer].map((model) => [model.name, model]));
+
+function resultOf(arrivals: string, more = '', runs = 1) {
+  const text = `
+duration: 60s
+nodes: { lp: { model: printer }, spare: { model: service } }
+clients: { app: { target: lp, arrivals: '${arrivals}', operations: { job: 100% } } }
+expect: [ p50(app) < 1s ]
+${more}`;
+  const parsed = parseScenario(text, { file: 'a.yaml', models, readFile: () => undefined });
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  const seeds = seedsOf('1', runs);
+  const experiment = createExperiment(parsed.scenario, models, { seeds, version: 'test', file: 'a.yaml' });
+  for (const seed of seeds) experiment.add(runOne(parsed.scenario, models, seed));
+  return experiment.conclude().result;
+}
+
+describe('a resource that completes 10 jobs a second', () => {
+  test('fails under 15 a second although every expectation holds, and both rates are given', () => {
+    const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
+    expect([verdict, expectations[0]!.verdict]).toEqual(['invalid', 'valid']);
+    expect(reasons).toEqual([
+      expect.stringMatching(/^the backlog of lp \(spool\) grows without end: 15\.0\/s .* (9\.9\d|10\.0)\/s/),
+    ]);
+    // The queue grows from 0 to 300.
+    expect(resources).toMatchObject([{ group: 'lp', resource: 'spool', utilisation: null }]);
+    expect(resources![0]!.queue).toBeCloseTo(150, -1);
+  });
+
+  test('fails under an overload of 2 %', () => {
+    expect(resultOf('constant(10.2/s)').verdict).toBe('invalid');
+  });
+
+  test('fails if an unrelated fault ends too late to examine the time after it', () => {
+    expect(resultOf('constant(15/s)', 'faults: [{ at: 50s, for: 8s, crash: spare }]').verdict).toBe(
+      'invalid',
+    );
+  });
+
+  test.each(['constant(9.9/s)', 'poisson(8/s)'])('passes under %s', (arrivals) => {
+    expect(resultOf(arrivals, '', 5)).toMatchObject({ verdict: 'valid', reasons: [] });
+  });
+
+  test('passes a peak that is still draining at the end', () => {
+    expect(resultOf('profile(0s: 30/s, 10s: 30/s, 11s: 8/s)').verdict).toBe('valid');
+  });
+
+  test('is inconclusive if a backlog neither grows nor drains clearly', () => {
+    const { verdict, reasons, steadiness } = resultOf(
+      'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',
+    );
+    expect([verdict, steadiness.needs_s]).toEqual(['unknown', 240]);
+    expect(reasons).toEqual([expect.stringContaining('may grow without end')]);
+  });
+});
