@@ -1,5 +1,5 @@
 /** What a run records for families: the events of channels, and the results of observers. */
-import { invariant } from '../kernel/invariant.js';
+import { UsageError } from '../kernel/thrown.js';
 import type { Instant } from '../kernel/time.js';
 
 /** A channel or an observer. A run records it only if an expectation, a chart or an explanation lists it in `needs`. */
@@ -40,6 +40,9 @@ export const resultOf = <Result>(
 ): Result => recorded(record, observer) as Result;
 
 function recorded(record: Observed, recording: Recording): unknown {
-  invariant(isRecorded(record, recording), `the ${keyOf(recording)} is listed in needs before it is read`);
+  if (!isRecorded(record, recording))
+    throw new UsageError(
+      `the ${keyOf(recording)} was not recorded; add it to the needs of the expectation or dataset that reads it${recording.kind === 'observer' ? ', and to the observers of its family' : ''}`,
+    );
   return record.observed.get(keyOf(recording));
 }

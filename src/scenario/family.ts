@@ -1,10 +1,12 @@
 /** Families of models: how one is defined, and what the core looks up in a list of them. */
+
 import { isRecorded, type Observed } from '../analysis/observed.js';
 import { cached } from '../kernel/cached.js';
 import type { AnyProcess } from '../language/arrivals/index.js';
 import type { AnyWord } from '../language/distributions/index.js';
 import type { AnyKeyChoice } from '../language/keys/index.js';
 import { type OwnWord, type OwnWords, WORD_KINDS } from '../language/outside.js';
+import { didYouMean } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import type { AnyFault } from '../sim/faults/index.js';
 import type { AnyStep } from '../sim/steps/words.js';
@@ -34,17 +36,27 @@ export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnWord>> {
   readonly faults?: readonly AnyFault[];
 }
 
+const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
+  ...{ models: [], steps: [], expectations: [], faults: [], words: [] },
+  ...{ observers: [], predictions: [], explanations: [], charts: [], sweepCharts: [] },
+};
+
 /**
  * Defines a family. A built-in one is listed in `models/index.ts`; any other is the export of a module that a scenario
- * lists under `plugins`.
+ * lists under `plugins`. Throws for an unknown key.
  */
 export function defineFamily(definition: FamilyDefinition): Family {
-  const { name, steps = [], expectations = [], faults = [], words = [] } = definition;
-  const { models = [], observers = [], predictions = [], explanations = [] } = definition;
-  const { charts = [], sweepCharts = [] } = definition;
+  const unknown = Object.keys(definition).find((key) => key !== 'name' && !(key in NO_PARTS));
+  if (unknown !== undefined) {
+    const keys = Object.keys(NO_PARTS);
+    throw new Error(
+      `defineFamily has no key ${unknown}; ${didYouMean(unknown, keys) ?? `it has ${keys.join(', ')}`}`,
+    );
+  }
+  const { name, steps, expectations, faults, words, ...parts } = { ...NO_PARTS, ...definition };
   return {
     ...{ word: 'family', name, about: '', example: name },
-    ...{ models, observers, predictions, explanations, charts, sweepCharts },
+    ...parts,
     words: [
       ...words,
       ...steps.map((each) => defineWord('step', each)),

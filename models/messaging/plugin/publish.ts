@@ -12,7 +12,7 @@ interface Publish {
 export const publish: StepWord<Publish> = {
   name: 'publish',
   about:
-    'Publishes a message with the key and value of the request to that broker, with the policy from calls. Waits for the broker’s confirmation, not for consumers. A repeated request publishes a message with the same id.',
+    'Publishes a message with the key and value of the request to that broker, with the policy from calls. Consumers receive it as the operation publish. Waits for the broker’s confirmation, not for consumers. A repeated request publishes a message with the same id.',
   example: 'publish orders',
   inside: false,
   read: ({ text, groups }) =>

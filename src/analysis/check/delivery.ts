@@ -1,4 +1,4 @@
-/** Checkers for the delivery of messages. They judge simulated runs (`delivery/run.ts`) and recorded histories alike. */
+/** Checkers for the delivery of messages. `foretell check` and the expectations of a family use the same ones. */
 import { formatCount } from '../format.js';
 import type { DeliveryName } from '../history/tally-names.js';
 import type { DeliveryChecker, Findings } from './delivery/checker.js';

@@ -1,7 +1,7 @@
 /**
  * Progress: after the last fault, an answer arrives at least once per interval while clients are active.
  *
- * This is the liveness that a majority without faults must provide. `observe/outages.ts` defines outages; here, the
+ * This is the liveness that a majority without faults must provide. `metrics/outages.ts` defines outages; here, the
  * wait for the first answer counts too. Operations that were invoked during faults are ignored, because their requests
  * may have been lost, unless the client retries.
  */

@@ -14,5 +14,5 @@ export function mistakeOf(error: unknown, file = 'FILE'): string | undefined {
     return `${file}: ${error.message} ${REPEATABLE}\nhint: foretell determinism ${quoted(file)} shows more of both runs`;
   // Errors of a model during a run are part of its outcome; this one was thrown before or after a run.
   const isOurs = error instanceof InvariantViolation || placeInModel(error)?.isUsers !== true;
-  return isOurs ? undefined : `${file}: a model threw ${describeThrown((error as Error).cause ?? error)}`;
+  return isOurs ? undefined : `${file}: your code threw ${describeThrown((error as Error).cause ?? error)}`;
 }

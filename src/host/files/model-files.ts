@@ -24,7 +24,7 @@ export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedMo
   let { builtinFamilies: families } = await import('../../../models/index.js');
   const problems: string[] = [];
   for (const { path, url } of plugins) {
-    const found = await import(url).then((module: object) => familyIn(module, families), notLoaded);
+    const found = await import(url).then(familyIn, notLoaded);
     if (typeof found === 'string') problems.push(`${path}: ${found}`);
     else families = [...families, found];
   }
@@ -38,7 +38,7 @@ export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedMo
 }
 
 /** The family that a module exports, or an error. A single word becomes a family of its own. */
-export function familyIn(module: object, others: readonly Family[]): Family | string {
+export function familyIn(module: object): Family | string {
   const all = [...new Set(Object.values(module))].filter((value): value is OwnWord =>
     WORD_KINDS.some((kind) => (value as Partial<OwnWord> | null)?.word === kind),
   );
@@ -46,21 +46,11 @@ export function familyIn(module: object, others: readonly Family[]): Family | st
   if ((families.length > 0 ? families : all).length !== 1)
     return `exports ${families.length} families and ${all.length - families.length} words; expected one family, made by defineFamily({ … }), or one word, made by defineWord('fault', { … })`;
   const family = families[0] ?? defineFamily({ name: `${all[0]!.word} ${all[0]!.name}`, words: all });
-  const names = [...others, family].flatMap(namesIn);
-  const twice = names.find((name, i) => names.indexOf(name) < i);
-  if (twice !== undefined) return `the ${twice} is defined twice; choose another name`;
   const wrong = family.models
     .map((model) => modelIn({ model }))
     .findIndex((each) => typeof each === 'string');
   return wrong < 0 ? family : `model ${wrong + 1} of the family: ${modelIn({ model: family.models[wrong] })}`;
 }
-
-const namesIn = ({ name, models, words, charts, sweepCharts }: Family): readonly string[] => [
-  ...models.map((each) => `model ${each.name}`),
-  ...words.map((each) => `${each.word} ${each.name}`),
-  ...new Set([...charts, ...sweepCharts].map((each) => `chart ${each.name}`)),
-  `family ${name}`,
-];
 
 /** The model that a module exports, or an error. */
 export function modelIn(module: object): AnyModel | string {

@@ -1,4 +1,5 @@
 /** Loads a scenario file together with the models it names: built-in ones, and files such as `./model.js`. */
+
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,9 +10,11 @@ import { readDocument } from '../../language/document.js';
 import { excerptOf } from '../../language/keys/trace.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, prepare } from '../../scenario/parse.js';
+import type { Family } from '../../scenario/scenario.js';
 import { type Setting, textAt, valuesIn } from '../../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
 import type { Decompressors } from './decompress.js';
+import { problemOfFamily } from './family-problems.js';
 import { type LoadedModels, loadModels } from './model-files.js';
 import { readText } from './read-write.js';
 import { readKeys } from './trace-file.js';
@@ -29,7 +32,7 @@ export function openScenario(file: string): ScenarioFile {
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
   const prepared = new WeakMap<LoadedModels['families'], ReturnType<typeof prepare>>();
-  const plugins = modulesIn(pluginPaths(text), dirname(file));
+  const plugins = pluginsOf(file, text);
   let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
     if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
@@ -50,7 +53,10 @@ export function openScenario(file: string): ScenarioFile {
     settings: readonly Setting[],
   ): LoadedScenario => {
     const options = { file, models, families, readFile, charts: chartNames(families), settings };
-    if (!prepared.has(families)) prepared.set(families, prepare(text, options));
+    if (!prepared.has(families)) {
+      checkPlugins(families, modelFiles.plugins);
+      prepared.set(families, prepare(text, options));
+    }
     const parsed = parseScenario(text, options, prepared.get(families));
     if (!parsed.ok) throw new UsageError(formatProblems(parsed.problems, text));
     const { scenario, sweep, hunt } = parsed;
@@ -106,6 +112,26 @@ const isFile = (path: string): boolean => existsSync(path) && statSync(path).isF
 /** Finds paths of models, as in `model: ./mine.js`. The parser reports misplaced and missing ones. */
 const modelPaths = (text: string): readonly string[] =>
   [...text.matchAll(/\bmodel:\s*["']?(\.{1,2}\/[^\s"',}]+)/g)].map((match) => match[1]!);
+
+/** Throws a {@link UsageError} if one does not exist. The parser reports entries that are no relative paths. */
+function pluginsOf(file: string, text: string): readonly ModuleFile[] {
+  const paths = pluginPaths(text);
+  const found = modulesIn(paths, dirname(file));
+  const missing = paths.find((path) => /^\.\.?\//.test(path) && !found.some((each) => each.path === path));
+  if (missing === undefined) return found;
+  throw new UsageError(
+    `${file}: plugins: there is no file ${missing}; paths are relative to the scenario file`,
+  );
+}
+
+/** The families of the plugins are the last ones of the list. */
+function checkPlugins(families: readonly Family[], plugins: readonly ModuleFile[]): void {
+  for (const [i, { path }] of plugins.entries()) {
+    const at = families.length - plugins.length + i;
+    const problem = problemOfFamily(families[at]!, families.slice(0, at));
+    if (problem !== undefined) throw new UsageError(`${path}: ${problem}`);
+  }
+}
 
 /** Finds paths in the section `plugins`, and in `words`, its former name. */
 function pluginPaths(text: string): readonly string[] {

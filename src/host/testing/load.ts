@@ -87,7 +87,7 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
 const required = (url: string) => createRequire(import.meta.url)(fileURLToPath(url)) as object;
 
 function withPlugin(families: readonly Family[], { path, url }: ModuleFile): readonly Family[] {
-  const found = attempt(() => familyIn(required(url), families));
+  const found = attempt(() => familyIn(required(url)));
   if (typeof found !== 'string') return [...families, found];
   throw new UsageError(`${path}: ${found}`);
 }

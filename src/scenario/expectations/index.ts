@@ -1,6 +1,7 @@
 /** Expectations: conditions that a run must satisfy. One file per claim; the metrics of bounds are in `metrics.ts`. */
 
 import type { Judgement } from '../../analysis/check/judgement.js';
+import { UsageError } from '../../kernel/thrown.js';
 import { andThen } from '../../language/arguments.js';
 import {
   type Cursor,
@@ -136,7 +137,10 @@ export function judge(expectation: Expectation, evidence: Evidence): Judgement {
   if (expectation.kind === 'measured')
     return judgeMeasured(expectation, figuresIn(expectation, evidence.record.measures));
   const [word, claim] = wordOf(CLAIMS, expectation);
-  return word.judge(claim, evidence);
+  const judged: Judgement | undefined = word.judge(claim, evidence);
+  if (judged?.verdict === undefined)
+    throw new UsageError(`judge of the expectation ${word.name} must return a judgement(…)`);
+  return judged;
 }
 
 /**

@@ -82,7 +82,7 @@ export function faultsWith(words: readonly Word[] = []): readonly AnyFault[] {
 export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;
 type DataOf<W> = W extends FaultWord<infer A> ? A : never;
 
-/** The key that names the kind in a file; also works for kinds defined by a scenario's `words`. */
+/** The key that names the kind in a file; also works for kinds of families. */
 export const kindOf = (action: FaultAction): string => wordOf(FAULTS, action)[0].name;
 
 /** The fault as in a file, without its times. */

@@ -97,7 +97,7 @@ test('a thread that dies of what an earlier seed left behind costs no run', () =
   // There is no thread to lose but the command's own, and it is the model's mistake.
   expect(run(file, '--jobs', '1')).toMatchObject({
     status: 64,
-    stderr: expect.stringContaining('a model threw Error: late'),
+    stderr: expect.stringContaining('your code threw Error: late'),
   });
 });
 

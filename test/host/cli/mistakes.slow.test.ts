@@ -69,7 +69,7 @@ test('what a model throws outside of a run is told as its own', () => {
   const file = design('vague', 'ctx.ok(request, null);', 'checkParams: () => missing,');
   const { status, stderr } = foretell('run', file);
   expect(status).toBe(64);
-  expect(stderr).toBe('vague.yaml: a model threw ReferenceError: missing is not defined at vague.js:2\n');
+  expect(stderr).toBe('vague.yaml: your code threw ReferenceError: missing is not defined at vague.js:2\n');
 });
 
 test('a folder for results that cannot be is told before anything runs', () => {

@@ -1,0 +1,52 @@
+/** Checks the family of a plugin when it is loaded, because JavaScript gives its author no type errors. */
+import { chartNames } from '../../../reports/charts/index.js';
+import { ARRIVALS } from '../../language/arrivals/index.js';
+import { DISTRIBUTIONS } from '../../language/distributions/index.js';
+import { KEY_CHOICES } from '../../language/keys/index.js';
+import { EXPECTATIONS } from '../../scenario/expectations/index.js';
+import type { Family } from '../../scenario/scenario.js';
+import { FAULTS } from '../../sim/faults/index.js';
+import { STEPS } from '../../sim/steps/index.js';
+
+const CORE_WORDS = {
+  distribution: DISTRIBUTIONS,
+  arrivals: ARRIVALS,
+  keys: KEY_CHOICES,
+  expectation: EXPECTATIONS,
+  fault: FAULTS,
+  step: STEPS,
+};
+
+const WORD = ['name', 'about', 'example'];
+const REQUIRED: Readonly<Record<string, readonly string[]>> = {
+  expectation: [...WORD, 'groups', 'read', 'groupOf', 'judge', 'tells', 'needs'],
+  step: [...WORD, 'inside', 'read', 'print', 'compile'],
+  fault: [...WORD, 'fields', 'read', 'print', 'inject', 'weight', 'canDraw', 'draw'],
+  chart: ['name', 'title', 'question', 'howToRead', 'needs', 'applies', 'spec'],
+};
+
+/** The first problem of the family; `others` are those that were loaded before it. */
+export function problemOfFamily(family: Family, others: readonly Family[]): string | undefined {
+  const parts = [
+    ...family.words.map((each) => [each.word, each] as const),
+    ...[...family.charts, ...family.sweepCharts].map((each) => ['chart', each] as const),
+  ];
+  for (const [kind, part] of parts) {
+    const missing = (REQUIRED[kind] ?? WORD).filter((key) => Reflect.get(part, key) === undefined);
+    if (missing.length > 0) return `the ${kind} ${part.name ?? 'without a name'} lacks ${missing.join(', ')}`;
+  }
+  const names = [
+    ...Object.entries(CORE_WORDS).flatMap(([kind, words]) => words.map(({ name }) => `${kind} ${name}`)),
+    ...chartNames([]).map((name) => `chart ${name}`),
+    ...[...others, family].flatMap(namesIn),
+  ];
+  const twice = namesIn(family).find((name) => names.indexOf(name) < names.lastIndexOf(name));
+  return twice && `the ${twice} is defined twice; choose another name`;
+}
+
+const namesIn = ({ name, models, words, charts, sweepCharts }: Family): readonly string[] => [
+  ...models.map((each) => `model ${each.name}`),
+  ...words.map((each) => `${each.word} ${each.name}`),
+  ...new Set([...charts, ...sweepCharts].map((each) => `chart ${each.name}`)),
+  `family ${name}`,
+];
