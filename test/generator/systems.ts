@@ -107,5 +107,7 @@ export function faultySystemOf(number: number): System & { readonly harmful: num
     for: '2s',
     ...fault,
   }));
-  return { ...system, scenario: { ...system.scenario, faults: timed }, harmful };
+  // Enough requests to decide a bound on the 99th percentile in one run.
+  const duration = `${Math.max(20, Math.ceil(4 + 800 / (0.4 * system.capacity)))}s`;
+  return { ...system, scenario: { ...system.scenario, duration, faults: timed }, harmful };
 }

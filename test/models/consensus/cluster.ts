@@ -14,6 +14,7 @@ import type { Json, NodeId, Reply, Request } from '../../../src/model/index.js';
 import type { NodeContext } from '../../../src/sim/world/context.js';
 import { createDisk, type NodeDisk } from '../../../src/sim/world/disk.js';
 import { compileHandlers } from '../../../src/sim/world/handlers.js';
+import { Meters } from '../../../src/sim/world/meters.js';
 import { deepFreeze } from '../../../src/sim/world/node.js';
 import { signed } from '../../../src/sim/world/signed.js';
 import { watchedBy } from '../../../src/sim/world/watched.js';
@@ -130,7 +131,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       degraded: absent,
       abort: absent,
       emit: absent,
-      meter: absent,
+      meter: () => new Meters().of({ id: 0, group: { name: 'raft', members: [] } }, { name: 'unread' }),
       groupName: absent,
       answer: absent,
       forward: absent,

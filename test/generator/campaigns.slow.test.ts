@@ -1,0 +1,77 @@
+/** `limit` finds the planted bottleneck of random systems, and `run` their harmful fault. `npm run generator` tries 100. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { runLimit } from '../../src/experiment/limit/run.js';
+import { sloOf } from '../../src/experiment/limit/slo.js';
+import { runScenario } from '../../src/experiment/run-scenario.js';
+import { fixedOf } from '../../src/host/cli/sizing.js';
+import { openScenario } from '../../src/host/files/scenario-file.js';
+import { effort } from '../support/effort.js';
+import { runnerOf } from '../support/runner.js';
+import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js';
+
+/** The small sample has each bottleneck once, and allows no miss. */
+const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
+const MISSES_MAX = effort(0, 2);
+const EXCESSES_MAX = effort(0, 1);
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-generator-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function sourceOf({ scenario }: System) {
+  const file = join(folder, 'system.yaml');
+  writeFileSync(file, JSON.stringify(scenario, null, 2));
+  return openScenario(file);
+}
+
+/** What `foretell limit` answers without options. */
+async function limitOf(system: System) {
+  const source = sourceOf(system);
+  const asked = { slo: sloOf((await source.load()).scenario, true).slo, confidence: 0.95 };
+  const fixed = await fixedOf(source, asked);
+  const { load, resources } = (await runLimit({ source, fixed, axis: undefined, asked }, runnerOf()))!.result;
+  return { held: load?.held ?? 0, named: `${resources[0]?.group} ${resources[0]?.resource}` };
+}
+
+test('limit is within 10 % of the capacity, names the bottleneck, and is not more than 2 % too high', async () => {
+  const misses: string[] = [];
+  const excesses: string[] = [];
+  for (const system of numbers.map((number) => systemOf(number))) {
+    const { title, capacity, bottleneck } = system;
+    const { held, named } = await limitOf(system);
+    const planted = `${bottleneck.group} ${bottleneck.resource}`;
+    const line = `${title}: ${held}/s by ${named}; planted: ${capacity}/s by ${planted}`;
+    if (Math.abs(held / capacity - 1) > 0.1 || named !== planted) misses.push(line);
+    if (held > 1.02 * capacity) excesses.push(line);
+  }
+  console.log(
+    `limit: ${numbers.length - misses.length} of ${numbers.length} right, ${excesses.length} too high`,
+  );
+  expect.soft(misses.length, misses.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
+  expect.soft(excesses.length, excesses.join('\n')).toBeLessThanOrEqual(EXCESSES_MAX);
+});
+
+async function runOf(system: System, faults: readonly unknown[]) {
+  const source = sourceOf({ ...system, scenario: { ...system.scenario, faults, runs: 1 } });
+  return (await runScenario(source, await source.load(), {}, runnerOf()))!;
+}
+
+test('run names the harmful fault, and neither of two harmless ones', async () => {
+  const misses: string[] = [];
+  for (const system of numbers.map(faultySystemOf)) {
+    const faults = system.scenario.faults as readonly unknown[];
+    const harmless = await runOf(system, faults.toSpliced(system.harmful, 1));
+    expect.soft(harmless.result.verdict, `${system.title}: ${JSON.stringify(faults)}`).toBe('valid');
+    const { result, scenario } = await runOf(system, faults);
+    const planted = scenario.faults[system.harmful]!.text;
+    const named = (result as { cause?: { faults: readonly string[] } }).cause?.faults ?? [];
+    if (named.length !== 1 || named[0] !== planted)
+      misses.push(
+        `${system.title}: ${result.verdict}, by ${named.join(' and ') || 'no fault'}; planted: ${planted}`,
+      );
+  }
+  console.log(`causes: ${numbers.length - misses.length} of ${numbers.length} right`);
+  expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(MISSES_MAX);
+});
