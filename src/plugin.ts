@@ -32,11 +32,13 @@ export { durationNotation } from './language/quantity-format.js';
 export { didYouMean, oneOf } from './language/suggest.js';
 export type { MeasuresSpec } from './model/params.js';
 export {
+  type BoundedMetric,
   type ClaimData,
   type ClaimWord,
   type Evidence,
   type Misuse,
   wholeGroup,
+  withoutBound,
 } from './scenario/expectations/claim.js';
 export { transactionsAt, unseenWrites } from './scenario/expectations/client-claims.js';
 export { readWithin } from './scenario/expectations/within.js';

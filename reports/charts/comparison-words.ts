@@ -1,15 +1,20 @@
 /** Texts of comparisons: names of figures, signs, the main finding. */
 import { formatMissing } from '../../src/analysis/format.js';
+import type { MetricResult } from '../../src/analysis/results/result.js';
+import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { latencyOf, raised } from './unanswered.js';
-import { joinedRange, quantileName, quantity, short } from './words.js';
+import { joinedRange, namesGroup, quantileName, quantity, short } from './words.js';
 
 const PAIRS_MAX = 400;
 
 /** A figure of both designs; a lower bound if it is a percentile that was not answered. */
 export type Known = ComparedRow & { readonly a: number; readonly b: number };
 
-export function drawable({ rows }: ComparisonResult): Known[] {
+/** The row of the expectation that the comparison is about comes first. */
+export function drawable(result: ComparisonResult): Known[] {
+  const first = boundedRow(result);
+  const rows = first === undefined ? result.rows : [first, ...result.rows.filter((row) => row !== first)];
   return rows.flatMap((row): Known[] => {
     const sides = (['a', 'b'] as const).flatMap((side) => latencyOf(sideOf(row, side)) ?? []);
     const [a, b] = raised(sides);
@@ -37,8 +42,27 @@ export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
 export const isUnanswered = (row: ComparedRow): boolean =>
   row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
 
-/** The main figure: preferably a p99, and one for which pairs are kept. */
-export function mainRow({ rows }: ComparisonResult): ComparedRow | undefined {
+const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): ComparedRow | undefined =>
+  metric && rows.find((row) => isRowOf(metric, row));
+
+const isShown = (row: ComparedRow | undefined): boolean =>
+  row?.verdict === 'lower' || row?.verdict === 'higher';
+
+/** The row of the bound that fails or differs, among those whose metric both designs have. */
+function boundedRow(result: ComparisonResult): ComparedRow | undefined {
+  const isOfBoth = (row: ComparedRow | undefined) =>
+    row !== undefined && (row.a ?? row.a_missing) !== undefined && (row.b ?? row.b_missing) !== undefined;
+  const sides = [result.a, result.b].map(({ expectations = [] }) =>
+    expectations.filter(({ metric }) => isOfBoth(rowOf(result, metric))),
+  );
+  return rowOf(result, boundedSubjectOf(sides, (metric) => isShown(rowOf(result, metric)))?.metric);
+}
+
+/** The main figure: that of a bound; without bounds preferably a p99, and one for which pairs are kept. */
+export function mainRow(result: ComparisonResult): ComparedRow | undefined {
+  const bounded = boundedRow(result);
+  if (bounded !== undefined) return bounded;
+  const { rows } = result;
   const paired = rows.filter((row) => row.pairs.length > 0 || isUnanswered(row));
   const told = paired.length > 0 ? paired : rows;
   return told.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? told[0];
@@ -50,16 +74,36 @@ export function mainPairs(result: ComparisonResult): ComparedRow['pairs'] {
 
 /** `p99 latency of users`, `throughput of users`. */
 export function comparedName({ metric, of, operation, quantile }: ComparedRow): string {
+  if (namesGroup({ metric, of })) return metric;
   const what = operation === 'all' ? metric : `${metric} (${operation})`;
   return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
 }
 
-/** `B, one queue, has a lower p99 latency of users: …`. */
+const FINDINGS = { valid: 'holds', invalid: 'fails', unknown: 'has no verdict' } as const;
+
+/** The expectation that fails, if any, and the difference in the main figure. */
 export function comparisonFinding(result: ComparisonResult): string {
+  const sides = [result.a.expectations ?? [], result.b.expectations ?? []];
+  const subject = subjectOf(sides);
+  const [a, b] = sides.map((own) => subject && counterpart(subject, own));
   const row = mainRow(result);
+  if (subject === undefined || (a?.verdict !== 'invalid' && b?.verdict !== 'invalid'))
+    return figureFinding(result, row);
+  const inA = a && `${a.text} ${FINDINGS[a.verdict]} in A`;
+  const inB = b && `${b.text === a?.text ? '' : `${b.text} `}${FINDINGS[b.verdict]} in B`;
+  const verdicts = [inA, inB].filter((text) => text !== undefined).join(' and ');
+  return row !== undefined && row === rowOf(result, subject.metric)
+    ? `${verdicts}. ${figureFinding(result, row)}`
+    : verdicts;
+}
+
+/** `B, one queue, has a lower p99 latency of users: …`. */
+function figureFinding(result: ComparisonResult, row: ComparedRow | undefined): string {
   if (row === undefined) return 'There is nothing to compare';
   const what = comparedName(row);
   if (isUnanswered(row)) return unansweredFinding(result, row, what);
+  if ([row.a_missing, row.b_missing].some((why) => why !== undefined && why !== 'too few'))
+    return `The ${what}: ${sideText(row, 'a')} in A, ${sideText(row, 'b')} in B`;
   if (row.a === null || row.b === null || row.difference === null)
     return `Too few operations to compare the ${what}`;
   const [a, b] = [quantity(row.a, row.unit), quantity(row.b, row.unit)];

@@ -7,6 +7,7 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
 import { aborts } from './aborts.js';
 import { comparison } from './comparison.js';
+import { expectation, expectationByValue, failedBound, sweptBound } from './expectation.js';
 import { guarantees } from './guarantees.js';
 import { heatMap } from './heat-map.js';
 import { huntCoverage } from './hunt-coverage.js';
@@ -24,6 +25,7 @@ import { scalability } from './scalability.js';
 import { sizing } from './sizing.js';
 import { spaceTime } from './space-time.js';
 import { stationsOverTime } from './stations-over-time.js';
+import { subjectsOf } from './sweep-times.js';
 import { throughput } from './throughput.js';
 import { throughputByVariant } from './throughput-by-variant.js';
 
@@ -60,6 +62,33 @@ export const sweepCharts = (families: FamilyCharts): readonly Chart<SweepResult>
   scalability,
 ];
 
+/**
+ * The charts of a sweep, starting with one about the bound that fails or differs, or else about the first bound. The
+ * grid of judged claims stays first if no expectation fails.
+ */
+export function sweepChartsFor(result: SweepResult, families: FamilyCharts): readonly Chart<SweepResult>[] {
+  const all = sweepCharts(families);
+  const { row } = sweptBound(result)?.metric ?? {};
+  if (row === undefined) return all;
+  const [times] = subjectsOf(result);
+  const isOfTimes =
+    row.metric === times?.metric && row.of === times.of && row.operation === 'all' && row.quantile === 0.99;
+  const own = [latencyAgainstLoad, latencyByVariant].find((chart) => isOfTimes && chart.applies(result));
+  const lead = own ?? (expectationByValue.applies(result) ? expectationByValue : undefined);
+  return [
+    ...new Set([...(result.verdict === 'invalid' ? [] : [guarantees]), ...(lead ? [lead] : []), ...all]),
+  ];
+}
+
+/** The chart of the bound is drawn even if `asked` does not name it. */
+export function chooseSweepCharts(
+  result: SweepResult,
+  asked: readonly string[] | undefined,
+  families: FamilyCharts,
+): Choice<SweepResult> {
+  return choose(sweepChartsFor(result, families), result, asked, families, [expectationByValue.name]);
+}
+
 export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison];
 
 export const sizingCharts: readonly Chart<SizingResult>[] = [sizing];
@@ -73,6 +102,7 @@ export const chartNames = (families: FamilyCharts): readonly string[] => [
   ...new Set(
     [
       ...runCharts(families),
+      expectation,
       ...sweepCharts(families),
       ...comparisonCharts,
       ...sizingCharts,
@@ -94,8 +124,8 @@ export interface Choice<Data = ReportData> {
 }
 
 /**
- * The charts to draw for `data`: the `asked` ones, or all. Charts of a failure come first if there is one, and
- * otherwise last.
+ * The charts to draw for `data`: the `asked` ones, or all. If a bound fails, a chart of its metric comes first.
+ * Charts of a failure come next if there is one, and otherwise last.
  */
 export function chooseCharts(
   data: ReportData,
@@ -105,7 +135,13 @@ export function chooseCharts(
   const failed = data.detail.failure !== undefined;
   const rank = ({ name }: Chart) => Number(!failed && OF_A_FAILURE.includes(name));
   const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
-  return choose(ordered, data, asked, families, failed ? OF_A_FAILURE : []);
+  const { metric } = failedBound(data) ?? {};
+  const own = ordered.filter(({ name }) => name === metric?.chart);
+  // Operations that show the failure are better evidence than its metric.
+  const hasWitness = (data.detail.failure?.operations.length ?? 0) > 0;
+  const lead = hasWitness ? [] : [...own, expectation].filter((chart) => chart.applies(data)).slice(0, 1);
+  const always = [...lead.map(({ name }) => name), ...(failed ? OF_A_FAILURE : [])];
+  return choose([...new Set([...lead, ...ordered])], data, asked, families, always);
 }
 
 /**

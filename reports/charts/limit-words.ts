@@ -1,7 +1,7 @@
 /** Texts about a limit: the load that holds, what gives first, what follows an overload. */
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
-import { lastSteps, nextCheaperText, sizingFinding, surenessText, survivingText } from './sizing.js';
+import { lastSteps, nextCheaperText, sizingFinding, sloText, surenessText } from './sizing.js';
 import { counted, number } from './words.js';
 
 /** `700/s`, `40 clients`. */
@@ -19,7 +19,7 @@ export function limitFinding(result: LimitResult): string {
   const { nextCheaper } = result;
   // An interrupted search has no answer, but may have found loads that hold.
   const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'meets') ?? null;
-  const slo = `${result.slo}${survivingText(result.surviving)}`;
+  const slo = sloText(result);
   if (answer === null) {
     const loads = lastSteps(result).map((step) => loadText(result, step.number));
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}`;

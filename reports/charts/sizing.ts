@@ -8,7 +8,7 @@ import { dots, figuresIn, group } from './marks.js';
 import { parameterTitle, setting } from './sweep-variants.js';
 import { alignAt, INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { ARROWS_TOLD, latencyOf, raised } from './unanswered.js';
-import { counted, listed, quantity, range, short } from './words.js';
+import { counted, listed, quantity, range, short, withUnit } from './words.js';
 
 const VERDICTS = {
   meets: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
@@ -41,9 +41,17 @@ export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'grow
 export const GROWING_TOLD = 'Arrows at the top: the backlog grows without end, and the figure with it.';
 
 /** `p99(users) < 90ms despite crash(api/1)`. */
-const sloText = ({ slo, surviving }: Search): string => `${slo}${survivingText(surviving)}`;
+export const sloText = ({ slo, expected = [], surviving }: Search): string =>
+  `${[slo, ...(expected.length > 2 ? ['the other expectations'] : expected)].join(' and ')}${survivingText(surviving)}`;
 
-export const survivingText = (faults: Search['surviving']): string =>
+export const unevaluatedTexts = ({ unevaluated = [] }: Search): readonly string[] =>
+  unevaluated.map((text) => `Not evaluated: ${text}`);
+
+/** The metric whose values are shown: `p99(users)`. */
+export const metricName = ({ slo, deciding = slo }: Search): string =>
+  short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
+
+const survivingText = (faults: Search['surviving']): string =>
   faults === undefined ? '' : ` despite ${listed(faults)}`;
 
 /** `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % sure`. */
@@ -51,26 +59,27 @@ export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
   if (answer !== null)
-    return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${figureOf(answer, unit)}, ${surenessText(answer.sureness)}`;
+    return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${figureOf(answer, result)}, ${surenessText(answer.sureness)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
+  const { violated } = steps.findLast((step) => step.violated !== undefined) ?? {};
   const [nearest] = steps.filter(({ value }) => value !== null).sort((a, b) => gap(a) - gap(b));
   const near =
     nearest === undefined
       ? ''
       : `; nearest to it is ${quantity(nearest.value, unit)} at ${setting(parameter, nearest.number)}`;
-  return `None of the ${counted(steps.length, 'value')} tried is sure to meet ${slo}${near}`;
+  return `None of the ${counted(steps.length, 'value')} tried is sure to meet ${slo}${violated === undefined ? near : `; ${violated}`}`;
 }
 
 /** Describes the next cheaper value: `3 fails: 95.3 ms, more than 99.9 % sure`; or says that there is none. */
 export function nextCheaperText(result: Search): string | undefined {
-  const { answer, nextCheaper, parameter, unit } = result;
+  const { answer, nextCheaper, parameter } = result;
   if (answer === null) return undefined;
   // When the largest value is sought, the next one beyond it is larger and not cheaper.
   const next = result.goal === 'smallest' ? 'cheaper' : 'larger';
   if (nextCheaper === null) return `No ${next} value lies in the range`;
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
-  const figure = figureOf(nextCheaper, unit);
+  const figure = figureOf(nextCheaper, result);
   const fails = nextCheaper.verdict === 'fails';
   const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is undecided'}: ${figure}`;
   if (nextCheaper.sureness === null) return told;
@@ -85,10 +94,11 @@ export function surenessText(sureness: number | null): string {
   return `${Number((Math.floor(sureness * 10_000) / 100).toFixed(2))} % sure`;
 }
 
-function figureOf({ value, ciLow, ciHigh, observed }: SizingStep, unit: string): string {
-  if (value === null) return observed;
-  if (ciLow === null || ciHigh === null) return quantity(value, unit);
-  return `${quantity(value, unit)} (${range(ciLow, ciHigh, unit)})`;
+function figureOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, result: Search): string {
+  if (value === null || violated !== undefined) return observed;
+  const { unit, deciding } = result;
+  const figure = `${deciding === undefined ? '' : `${metricName(result)} is `}${quantity(value, unit)}`;
+  return ciLow === null || ciHigh === null ? figure : `${figure} (${range(ciLow, ciHigh, unit)})`;
 }
 
 /** Sorted by value; if a value was tried repeatedly, its last result. */
@@ -187,10 +197,7 @@ export function searchPanel(result: Search, height: number): Spec {
 }
 
 /** The left side of the comparison with its unit: `p99(users) (ms)` for `p99(users) < 90ms`. */
-function axisTitle({ slo, deciding = slo, unit }: Search): string {
-  const name = short(deciding.split(/\s*[<>]=?\s*/)[0] ?? slo, 40);
-  return unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
-}
+const axisTitle = (result: Search): string => withUnit(metricName(result), result.unit);
 
 /** Of the chosen value and the next cheaper one, each on its own side of the bound, so that they do not collide. */
 function labels(

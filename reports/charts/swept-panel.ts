@@ -36,8 +36,8 @@ export interface SweptPanel {
   readonly xTitle: string | null;
   readonly xUnit: string | null;
   readonly knees?: readonly { readonly x: number; readonly y: number }[];
-  /** A limit, drawn as a line across unless it is far above all figures. */
-  readonly limit?: { readonly y: number; readonly label: string };
+  /** A limit, drawn as a line across unless it is far above all figures and not required. */
+  readonly limit?: { readonly y: number; readonly label: string; readonly isRequired?: true };
   /** Label of the knee; only if a single curve has one. */
   readonly kneeLabel?: string;
 }
@@ -59,7 +59,9 @@ export function curvePanel(panel: SweptPanel): Spec {
   const { rows, names, legend, xs, heading, height, knees = [] } = panel;
   const x = sweptAxis(xs, panel.xTitle, panel.xUnit);
   const values = figuresIn(rows);
-  const limits = [panel.limit ?? []].flat().filter((limit) => limit.y <= LIMIT_MAX * highest(values));
+  const limits = [panel.limit ?? []]
+    .flat()
+    .filter((limit) => limit.isRequired || limit.y <= LIMIT_MAX * highest(values));
   const figures = [...values, ...limits.map((limit) => limit.y)];
   const y = figureScale(figures, panel.title, panel.log ?? spreadsWidely(figures));
   const color = byName('series', names, legend, panel.colors);

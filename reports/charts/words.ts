@@ -34,6 +34,14 @@ export function quantity(value: number | null, unit: string): string {
   return unit === 'count' ? number(value) : `${number(value)} ${unit}`;
 }
 
+/** The title of an axis on which ratios are drawn in percent: `lag(worker) (ms)`. */
+export const withUnit = (name: string, unit: string): string =>
+  unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
+
+/** Whether the name of a row's metric contains its group, as `lag(worker)` does. */
+export const namesGroup = ({ metric, of }: { readonly metric: string; readonly of: string }): boolean =>
+  metric.includes(`(${of}`);
+
 /** `49 to 53.1 ms`. */
 export const range = (low: number, high: number, unit: string): string =>
   joinedRange(quantity(low, unit), quantity(high, unit));

@@ -9,8 +9,15 @@ import type {
   SizingResult,
   SizingStep,
 } from '../../src/analysis/results/sweep.js';
+import { firstFew } from '../../src/kernel/text.js';
 import { comparedName, comparisonFinding, sideOf, signed, signedRange } from '../charts/comparison-words.js';
-import { nextCheaperText, sizingFinding, surenessText } from '../charts/sizing.js';
+import {
+  metricName,
+  nextCheaperText,
+  sizingFinding,
+  surenessText,
+  unevaluatedTexts,
+} from '../charts/sizing.js';
 import { quantity } from '../charts/words.js';
 import { measuredCell, withKey } from './figure-cells.js';
 import {
@@ -33,6 +40,7 @@ import { systemVariants, variantsOfComparison } from './system-page.js';
 import { printed } from './terminal.js';
 
 const ROWS_MAX = 200;
+const REASONS_MAX = 2;
 
 export function composeComparison(result: ComparisonResult, drawn: Drawn): Page {
   const differing = result.rows.filter(({ verdict }) => verdict === 'lower' || verdict === 'higher').length;
@@ -45,6 +53,8 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
         texts: [
           ...(result.notes ?? []),
           comparisonFinding(result),
+          ...reasonsOf('A', result.a),
+          ...reasonsOf('B', result.b),
           `A difference is shown in ${differing} of ${result.rows.length} figures.`,
         ],
       },
@@ -67,6 +77,12 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
 
 /** Terminal output of `foretell compare`. */
 export const comparisonSummary = printed(composeComparison);
+
+/** Why a design is not valid. */
+function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): readonly string[] {
+  const lead = `${letter} ${verdict === 'invalid' ? 'is invalid' : 'has no verdict'}`;
+  return reasons.length === 0 ? [] : [`${lead}: ${firstFew(reasons, REASONS_MAX)}`];
+}
 
 function sides({ a, b }: ComparisonResult): Block {
   const line = (letter: string, { name, file, settings, verdict }: ComparedSide) => [
@@ -112,7 +128,12 @@ export function composeSizing(result: SizingResult, drawn: Drawn): Page {
       ...question(result),
       {
         kind: 'answer',
-        texts: [...(result.notes ?? []), sizingFinding(result), ...(next === undefined ? [] : [next])],
+        texts: [
+          ...(result.notes ?? []),
+          sizingFinding(result),
+          ...unevaluatedTexts(result),
+          ...(next === undefined ? [] : [next]),
+        ],
       },
       ...sensitivityBlocks(result.sensitivity),
       ...chartBlocks(drawn),
@@ -138,13 +159,17 @@ const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
   at_least_ms !== undefined || missing === 'growing' || missing === 'too short';
 
 /** The values that a search tried. */
-export function searchBlocks({ steps, unit, parameter, slo, confidence, answer }: Search): Block[] {
+export function searchBlocks(result: Search): Block[] {
+  const { steps, unit, parameter, slo, confidence, answer } = result;
+  const resources = [...new Set(steps.flatMap(({ resource }) => resource ?? []))];
+  const loadCell = ({ load, resource }: SizingStep) =>
+    load === null ? '–' : `${formatRatio(load)}${resources.length > 1 ? ` (${resource})` : ''}`;
   const chosen = steps.findLast((step) => step.number === answer?.number);
   const rows = steps.map((step, i) => [
     String(i + 1),
     step.text,
     step.value === null && !isBrief(step) ? step.observed : measuredCell({ ...step, unit }),
-    step.load === null ? '–' : formatRatio(step.load),
+    loadCell(step),
     String(step.runs),
     surenessCell(step),
     verdictCell(VERDICTS[step.verdict], {
@@ -155,8 +180,8 @@ export function searchBlocks({ steps, unit, parameter, slo, confidence, answer }
   const columns = [
     right('Try', 0),
     parameter.label,
-    right('Figure', 10, { interval: '95 % interval' }),
-    right('Load', 4),
+    right(result.deciding === undefined ? 'Figure' : metricName(result), 10, { interval: '95 % interval' }),
+    right(resources.length === 1 ? `Load of ${resources[0]}` : 'Load', 4),
     right('Runs', 3),
     left('Sureness', 7),
     left('Verdict', 9),

@@ -10,12 +10,12 @@ import {
   type Choice,
   choose,
   chooseCharts,
+  chooseSweepCharts,
   comparisonCharts,
   type FamilyCharts,
   huntCharts,
   limitCharts,
   sizingCharts,
-  sweepCharts,
 } from '../charts/index.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
 import type { Variant } from '../charts/system/words.js';
@@ -106,12 +106,10 @@ export const renderReport = reportOf(
   ({ result }) => rowsCsv(result.rows),
   (data) => [data.result, variantsOfRun(data)],
 );
-export const renderSweep = reportOf<SweepResult>(
-  (data, asked, families) => choose(sweepCharts(families), data, asked, families),
-  composeSweep,
-  sweepCsv,
-  (result) => [result, variantsOfSweep(result)],
-);
+export const renderSweep = reportOf<SweepResult>(chooseSweepCharts, composeSweep, sweepCsv, (result) => [
+  result,
+  variantsOfSweep(result),
+]);
 export const renderComparison = reportOf(
   outOf(comparisonCharts),
   composeComparison,

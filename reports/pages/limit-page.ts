@@ -10,6 +10,7 @@ import {
   resourceName,
   timeText,
 } from '../charts/limit-words.js';
+import { unevaluatedTexts } from '../charts/sizing.js';
 import { searchBlocks } from './decision-pages.js';
 import { measuredCell, withKey } from './figure-cells.js';
 import {
@@ -31,7 +32,7 @@ import { printed } from './terminal.js';
 
 export function composeLimit(result: LimitResult, drawn: Drawn): Page {
   const { notes = [] } = result;
-  const texts = [limitFinding(result), ...detailTexts(result)];
+  const texts = [limitFinding(result), ...unevaluatedTexts(result), ...detailTexts(result)];
   return {
     title: result.scenario,
     blocks: [

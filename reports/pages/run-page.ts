@@ -6,7 +6,7 @@
 
 import { formatCount, formatPlural } from '../../src/analysis/format.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
-import type { DataTable, ReportData } from '../../src/analysis/results/result.js';
+import type { DataTable, Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';
@@ -50,7 +50,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...question(result, result.settings),
       verdict(data),
       ...only('pages', outages(data)),
-      ...failure(data),
+      ...failures(data),
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
@@ -121,11 +121,23 @@ function outages({ result }: ReportData): Block[] {
   });
 }
 
-function failure({ result, detail }: ReportData): Block[] {
-  const story = detail.failure;
-  if (story === undefined) return [];
-  const wrong = result.verdict === 'invalid' ? 'What went wrong' : 'What was violated';
-  const rows = detail.operations.filter((row) => row.failing);
+/** One section for each failure, with its own evidence. Terminals show only the first. */
+function failures({ result, detail }: ReportData): Block[] {
+  const { failure: first, violated = [] } = detail;
+  const failing = detail.operations.filter((row) => row.failing);
+  const isDemanded = ({ expectation }: Failure) =>
+    result.expectations.some(({ text }) => text === expectation);
+  return [
+    ...(first === undefined ? [] : failure(first, failing, result.verdict === 'invalid', 'failure')),
+    ...only(
+      'pages',
+      violated.flatMap((each, i) => failure(each, each.rows, isDemanded(each), `failure-${i + 2}`)),
+    ),
+  ];
+}
+
+function failure(story: Failure, rows: readonly OperationRow[], isDemanded: boolean, id: string): Block[] {
+  const wrong = isDemanded ? 'What went wrong' : 'What was violated';
   const operations = table(
     ['Client process', 'Operation', right('Asked'), right('Answered'), 'Answered by', 'Outcome'],
     rows
@@ -140,12 +152,10 @@ function failure({ result, detail }: ReportData): Block[] {
       ]),
   );
   return [
-    { kind: 'heading', text: `${wrong}: ${story.title}`, id: 'failure' },
+    { kind: 'heading', text: `${wrong}: ${story.title}`, id },
     ...(story.context === '' ? [] : [paragraph(story.context)]),
     // On a terminal, the reasons of an invalid run contain it.
-    ...(result.verdict === 'invalid'
-      ? only('pages', [paragraph(story.explanation)])
-      : [paragraph(story.explanation)]),
+    ...(isDemanded ? only('pages', [paragraph(story.explanation)]) : [paragraph(story.explanation)]),
     ...only('pages', [
       ...(rows.length === 0
         ? []

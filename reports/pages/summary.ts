@@ -7,7 +7,7 @@ import { formatExactness } from '../../src/analysis/format.js';
 import { AT_PEAK, ENDINGS, FAILURE_LATENCY } from '../../src/analysis/metrics/metrics.js';
 import type { MeasureRow, ReportData, Row } from '../../src/analysis/results/result.js';
 import { groupedBy } from '../../src/kernel/collect.js';
-import { listed, number, quantileName } from '../charts/words.js';
+import { listed, namesGroup, number, quantileName } from '../charts/words.js';
 import { figureText, measuredCell, withKey } from './figure-cells.js';
 import {
   type Block,
@@ -283,6 +283,7 @@ function counted(rows: readonly Row[], measures: readonly MeasureRow[]): Block[]
       (row) =>
         !isStationRow(row, names) &&
         !isMeasure(row) &&
+        !namesGroup(row) &&
         !(clients.has(row.of) && outcomes.includes(row.metric)),
     )
     .map((row) => [row.metric, row.of, measuredCell(row)]);

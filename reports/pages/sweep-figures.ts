@@ -3,7 +3,9 @@
 import { formatDuration } from '../../src/analysis/format.js';
 import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
 import type { Row } from '../../src/analysis/results/result.js';
+import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { sweptBound } from '../charts/expectation.js';
 import { levelName, mainLevel, rowAt, subjectName, subjectsOf } from '../charts/sweep-times.js';
 
 export interface PointFigure {
@@ -21,6 +23,8 @@ export interface PointFigures {
   readonly figures: readonly PointFigure[];
   /** The main figure of the sweep. */
   readonly main: PointFigure | undefined;
+  /** Whether that is the metric of a bound, and not one of the latencies. */
+  readonly isBounded?: true;
 }
 
 /** Why points have no latencies, and what to do about it. */
@@ -45,6 +49,19 @@ const LEVELS = [0.5, 0.9, 0.99, 0.999];
 
 /** Figures that some point has, in display order. */
 export function pointFigures(result: SweepResult): PointFigures {
+  const standard = standardFigures(result);
+  const { metric } = sweptBound(result) ?? {};
+  if (metric === undefined) return standard;
+  const rowOf = ({ rows }: SweepPoint) => rows.find((row) => isRowOf(metric, row));
+  const isShown = standard.figures.some((figure) =>
+    result.points.every((point) => figure.rowOf(point) === rowOf(point)),
+  );
+  if (isShown) return standard;
+  const main = { title: metric.name, weight: 11, rowOf };
+  return { ...standard, figures: [main, ...standard.figures], main, isBounded: true };
+}
+
+function standardFigures(result: SweepResult): PointFigures {
   const { points } = result;
   const [subject] = subjectsOf(result);
   const client = subject?.metric === 'latency' ? subject.of : clientOf(points);

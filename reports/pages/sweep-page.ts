@@ -2,7 +2,7 @@
 
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
-import { findings, sweepCharts } from '../charts/index.js';
+import { findings, sweepChartsFor } from '../charts/index.js';
 import {
   parameterTitle,
   pointsDone,
@@ -48,7 +48,7 @@ const PLACES_MAX = 2;
 const ACROSS_MAX = 7;
 
 export function composeSweep(result: SweepResult, drawn: Drawn): Page {
-  const found = findings(sweepCharts(drawn.families ?? []), result);
+  const found = findings(sweepChartsFor(result, drawn.families ?? []), result);
   const judged = judgedTables(result);
   const points = pointTables(result);
   return {
@@ -144,7 +144,7 @@ function pointTables(result: SweepResult): Block[] {
  * One figure by two parameters, with a column for each value of the parameter that has fewer; empty if there are too
  * many.
  */
-function twoWays(result: SweepResult, { main, what }: PointFigures): Block[] {
+function twoWays(result: SweepResult, { main, what, isBounded }: PointFigures): Block[] {
   const varying = varyingParameters(result);
   if (varying.length !== 2 || main === undefined) return [];
   const valuesOf = (i: number) => [...new Set(result.points.map(({ at }) => at[i]!))].sort((a, b) => a - b);
@@ -167,7 +167,7 @@ function twoWays(result: SweepResult, { main, what }: PointFigures): Block[] {
     result.parameters[line]!.label,
     ...titles.map((text, i) => right(text, 5, { brief: briefs[i]! })),
   ];
-  const title = `${main.title}${what === undefined ? '' : ` ${what}`}, across: ${result.parameters[column]!.label}`;
+  const title = `${main.title}${what === undefined || isBounded ? '' : ` ${what}`}, across: ${result.parameters[column]!.label}`;
   return [paragraph(title), ...withKey(table(columns, rows))];
 }
 

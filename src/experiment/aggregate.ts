@@ -7,7 +7,14 @@
 
 import { emptyMetrics, mergeMetrics } from '../analysis/metrics/metrics.js';
 import { groupRepeated } from '../analysis/results/repeated.js';
-import type { FaultResult, ReportData, Result, Row, RunDetail } from '../analysis/results/result.js';
+import type {
+  ExpectationResult,
+  FaultResult,
+  ReportData,
+  Result,
+  Row,
+  RunDetail,
+} from '../analysis/results/result.js';
 import { isIdle } from '../analysis/run-record.js';
 import { pushTo } from '../kernel/collect.js';
 import { combineDigests } from '../kernel/digest.js';
@@ -15,6 +22,7 @@ import { invariant } from '../kernel/invariant.js';
 import type { Expectation } from '../scenario/expectations/index.js';
 import { isFigure } from '../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../scenario/scenario.js';
+import { boundedRows, metricResultOf } from './aggregate/bounded.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
@@ -92,6 +100,17 @@ export function createAggregate(
       lost,
       neverAnswered(scenario, pooled, merged),
     );
+    const rows = rowsOf(estimate(figures, runs, all), runs);
+    const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
+      const perRun = runs.map(({ judgements }) => judgements[i]!);
+      const metric = metricResultOf(scenario.expect[i]!, perRun, all, { figures, rows });
+      return {
+        ...own,
+        ...(own.verdict !== 'valid' && { reason }),
+        ...(metric && { metric: { ...metric, population: own.judged } }),
+      };
+    });
+    const metrics = expectations.flatMap(({ metric }) => metric ?? []);
     return {
       scenario: scenario.name,
       question: scenario.question,
@@ -100,13 +119,13 @@ export function createAggregate(
       verdict,
       reasons: reasons.map(({ text }) => text),
       digest: combineDigests(runs.map(({ digest }) => digest)),
-      expectations: pooled.map((each) => each.result),
+      expectations,
       judged: scenario.judge.map((expectation, i) => {
         const perRun = runs.map(({ seed, judged }): Heard => ({ seed, judgement: judged[i]! }));
         return poolJudged(expectation, perRun, all);
       }),
       rows: [
-        ...rowsOf(estimate(figures, runs, all), runs),
+        ...rows,
         ...peakRows(scenario, merged),
         ...failureRows(scenario, merged),
         ...outageRows(scenario, runs),
@@ -118,6 +137,7 @@ export function createAggregate(
           ),
           runs.length,
         ),
+        ...boundedRows(metrics, rows, runs.length),
         ...warmUpRow(scenario, runs.length),
       ].map((row) => beside(row, theory)),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),

@@ -6,6 +6,7 @@
  */
 
 import type { Result, Row } from '../analysis/results/result.js';
+import { isRowOf } from '../analysis/results/subject.js';
 import type { ComparedRow } from '../analysis/results/sweep.js';
 import { pairedComparison } from '../analysis/stats/paired.js';
 import { invariant } from '../kernel/invariant.js';
@@ -99,17 +100,20 @@ const keyOf = ({ metric, of, operation, quantile, unit }: Row): string =>
 
 /** Rows of both sides: those of the first in its order, then those that only the second has. */
 function comparedRows(
-  [{ rows: first }, { rows: second }]: Both<Result>,
+  results: Both<Result>,
   perRun: Both<PerRun>,
   seeds: readonly string[],
 ): readonly ComparedRow[] {
+  const [{ rows: first }, { rows: second }] = results;
+  const bounded = results.flatMap(({ expectations }) => expectations.flatMap(({ metric }) => metric ?? []));
+  const isKept = (row: Row) => isDrawn(row) || bounded.some((metric) => isRowOf(metric, row));
   const others = new Map(second.map((row) => [keyOf(row), row]));
   const known = new Set(first.map(keyOf));
   const pairs = [
     ...first.map((row) => [row, others.get(keyOf(row))] as const),
     ...second.filter((row) => !known.has(keyOf(row))).map((row) => [undefined, row] as const),
   ];
-  const compare = (a: Row | undefined, b: Row | undefined) => comparedRow(a, b, perRun, seeds);
+  const compare = (a: Row | undefined, b: Row | undefined) => comparedRow(a, b, perRun, seeds, isKept);
   return pairs.map(([a, b]): ComparedRow => {
     const compared = compare(a, b);
     if (a?.at_least_ms === undefined && b?.at_least_ms === undefined) return compared;
@@ -118,10 +122,17 @@ function comparedRows(
     // A percentile that falls on an unanswered operation counts as larger than any value.
     const isErrors = (row: Row) =>
       row.metric === 'errors' && row.of === a!.of && row.operation === a!.operation;
-    const { verdict } = compare(first.find(isErrors), second.find(isErrors));
+    const errors = first.find(isErrors);
+    const { verdict } = errors ? compare(errors, second.find(isErrors)) : byRuns(a!, perRun, seeds);
     const both = a!.value === null && b!.value === null;
     return { ...compared, verdict: both && verdict !== 'too few' ? 'no difference shown' : verdict };
   });
+}
+
+/** Compares an infinite value with a finite one, by which runs have a value. */
+function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<ComparedRow, 'verdict'> {
+  const [a, b] = perRun.map((side) => seeds.map((seed) => (side.get(keyOf(row))?.has(seed) ? 0 : 1)));
+  return { verdict: pairedComparison(a!, b!)?.verdict ?? 'too few' };
 }
 
 /** Additional columns of a row, with the name of its side. */
@@ -139,6 +150,7 @@ function comparedRow(
   b: Row | undefined,
   perRun: Both<PerRun>,
   seeds: readonly string[],
+  isKept: (row: Row) => boolean,
 ): ComparedRow {
   const row = a ?? b;
   invariant(row !== undefined, 'a row is of one side at least');
@@ -166,7 +178,7 @@ function comparedRow(
     { pooled: { base, other } },
   )!;
   const { interval, verdict } = comparison;
-  const kept = isDrawn(row) ? pairs : [];
+  const kept = isKept(row) ? pairs : [];
   return { ...values, difference, ciLow: interval.low, ciHigh: interval.high, verdict, pairs: kept };
 }
 

@@ -9,7 +9,7 @@ import { notableOutages, outagesOf } from '../analysis/metrics/outages.js';
 import type { OutageRow, Result, RunDetail } from '../analysis/results/result.js';
 import type { FaultRecord, RunRecord } from '../analysis/run-record.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { failureOf } from './detail/failure.js';
+import { evidenceOf } from './detail/failure.js';
 import { leftBy } from './detail/lasting-effects.js';
 import { operationRows } from './detail/operations.js';
 import { seriesRows } from './detail/series.js';
@@ -36,10 +36,10 @@ const NS_PER_S = 1e9;
 
 export function detailOf(scenario: Scenario, record: RunRecord, options: DetailOptions): RunDetail {
   const { file, judgements, judged, result, flags = {} } = options;
-  const failing = [...judgements, ...judged].find(({ window }) => window.length > 0)?.window ?? [];
+  const replay = runCommand(file, record.seed, 1, flags);
+  const { failure, failing, violated } = evidenceOf(scenario, record, { judgements, judged, result, replay });
   const { rows, sampled } = operationRows(record, failing, scenario.duration);
   const tracked = seriesRows(record);
-  const replay = runCommand(file, record.seed, 1, flags);
   return {
     seed: record.seed,
     why: options.why,
@@ -52,7 +52,8 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
     ...tracked,
     timeline: explainersOf(scenario).flatMap((each) => each.timeline?.(tracked.series) ?? []),
     window: options.window,
-    failure: failureOf(scenario, record, { judgements, judged, result, replay }),
+    failure,
+    ...(violated.length > 0 && { violated }),
   };
 }
 

@@ -15,6 +15,7 @@ import {
   readExpression,
   readWithin,
   wholeGroup,
+  withoutBound,
 } from '../../../src/plugin.js';
 import { brokerTrait } from '../api.js';
 import { type DeliveryQuestion, judgeDelivery } from './check-delivery.js';
@@ -87,6 +88,14 @@ export const lag: ClaimWord<Lag> = {
       ),
     ),
   judge: (asked, { record, scenario }) => judgeLag(asked, record, scenario.warmUp),
+  metric: ({ text, limit, inclusive }) => ({
+    name: withoutBound(text),
+    unit: 'duration',
+    comparison: inclusive ? '<=' : '<',
+    bound: limit,
+    isMaximum: true,
+    chart: 'backlog',
+  }),
   tells: 'the longest',
   isPerformance: true,
 };

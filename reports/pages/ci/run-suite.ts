@@ -11,14 +11,14 @@ import { type Check, lineOf, type Problem, type Suite, withVerdict } from './sui
 
 /** The parts of the report's data that are used. */
 export type ReportedRun = Pick<ReportData, 'result'> & {
-  readonly detail: Pick<RunDetail, 'rerun' | 'failure'>;
+  readonly detail: Pick<RunDetail, 'rerun' | 'failure' | 'violated'>;
 };
 
 /** @param source text of the scenario file, to find line numbers */
 export function suiteOfRun(file: string, { result, detail }: ReportedRun, source?: string): Suite {
   const { scenario, version, seeds, digest, expectations, faults, reasons, verdict } = result;
   const isExplained = (reason: string) =>
-    expectations.some(({ text }) => reason.startsWith(`${text}: `)) ||
+    expectations.some((each) => reason === reasonOf(each)) ||
     faults.some(({ text }) => reason.startsWith(`fault "${text}"`));
   const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'story'>): Problem => ({
     ...found,
@@ -27,11 +27,12 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
     file,
     line: lineOf(source, title),
   });
+  const failure = detail.failure?.expectation === undefined ? detail.failure : undefined;
   const others = reasons.filter((reason) => !isExplained(reason));
   const checks: Check[] = [
     ...expectations.map((each) => ({
       name: each.text,
-      problems: ofExpectation(each, reasons, detail).map((found) => problem(each.text, found)),
+      problems: ofExpectation(each, detail).map((found) => problem(each.text, found)),
     })),
     ...faults.map((each) => ({
       name: `fault: ${each.text}`,
@@ -43,7 +44,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
         problem('foretell', {
           verdict: verdict === 'invalid' ? 'invalid' : 'unknown',
           message: reason,
-          story: [reason, ...storyOf(detail, reason)],
+          story: [reason, ...storyOf(failure && reason.startsWith(failure.title) ? failure : undefined)],
         }),
       ),
     },
@@ -70,24 +71,20 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
 
 type Found = Pick<Problem, 'verdict' | 'message' | 'story'>;
 
-function ofExpectation(
-  { text, verdict, observed, seeds }: ExpectationResult,
-  reasons: readonly string[],
-  detail: ReportedRun['detail'],
-): readonly Found[] {
+/** An expectation's entry in the reasons of a result. */
+const reasonOf = ({ text, observed, reason = observed }: ExpectationResult): string => `${text}: ${reason}`;
+
+function ofExpectation(expectation: ExpectationResult, detail: ReportedRun['detail']): readonly Found[] {
+  const { text, verdict, observed, seeds, reason: message = observed } = expectation;
   if (verdict === 'valid') return [];
-  const reason = reasons.find((each) => each.startsWith(`${text}: `)) ?? `${text}: ${observed}`;
   const where =
     seeds.length === 0 ? [] : [`Not valid in ${formatCount(seeds.length, 'run')}: seed ${seedList(seeds)}`];
-  const message = reason.slice(text.length + 2);
-  return [{ verdict, message, story: [reason, ...where, ...storyOf(detail, text)] }];
+  const failure = [detail.failure, ...(detail.violated ?? [])].find((each) => each?.expectation === text);
+  return [{ verdict, message, story: [reasonOf(expectation), ...where, ...storyOf(failure)] }];
 }
 
-/** The explanation of the run shown, if it concerns this check. */
-function storyOf({ failure }: ReportedRun['detail'], about: string): readonly string[] {
-  if (failure === undefined || !(failure.title === about || about.startsWith(failure.title))) return [];
-  return [failure.explanation, failure.context].filter((text) => text !== '');
-}
+const storyOf = (failure: RunDetail['failure']): readonly string[] =>
+  failure === undefined ? [] : [failure.explanation, failure.context].filter((text) => text !== '');
 
 function ofFault({ text, idleSeeds, unit }: FaultResult): readonly Found[] {
   if (idleSeeds.length === 0) return [];

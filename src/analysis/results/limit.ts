@@ -33,11 +33,10 @@ const overload = record('A peak of load, and the time after it. Figures are of a
   runs: count('Number of runs.'),
   answered: numberOrNull('Share of the operations of the peak that were answered.'),
   p99: record('Their p99 latency.', { value: numberOrNull('In ms.'), ...circumstances }),
-  after: oneOf('By the expectation recovers. collapses: some run has not recovered after within_s.', [
-    'recovers',
-    'collapses',
-    'unknown',
-  ]),
+  after: oneOf(
+    'By the expectation recovers, and by the bounds on other metrics. collapses: some run has not recovered after within_s.',
+    ['recovers', 'collapses', 'unknown'],
+  ),
   within_s: number('The shortest time checked within which every run recovers; else the longest checked.'),
   why: textOrNull('What was seen if it does not recover.'),
   windows: list(

@@ -10,6 +10,7 @@ import {
   count,
   digest,
   files,
+  flag,
   list,
   number,
   numberOrNull,
@@ -66,6 +67,33 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
   measured: text('For a measure of a model: its name in the model.').exactOptional(),
 });
 
+const metric = record('The metric that an expectation bounds, over all runs.', {
+  name: text('The expectation without its bound: lag(worker).'),
+  unit: text('ms, 1/s, ratio or count.'),
+  better: oneOf('Which values are better.', ['lower', 'higher']),
+  bound: number('The bound, in that unit.'),
+  value: numberOrNull('null if there is none, or if it is infinite.'),
+  ciLow: numberOrNull('Lower end of the 95 % confidence interval; null if the runs give none.'),
+  ciHigh: numberOrNull('Upper end of it.'),
+  ...circumstances,
+  maximum: flag(
+    'Whether it is the worst case, which describes these runs only. The interval then covers the value and the mean worst case of a run.',
+  ),
+  population: count('Number of operations, messages or values that it is taken from.'),
+  row: record('Identifies its row in rows.', figure),
+  chart: text('Name of a chart of run that shows it.').exactOptional(),
+});
+
+export const expectation = record('One expectation, over all runs.', {
+  text: text('As the scenario states it.'),
+  verdict,
+  observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
+  reason: text('Why it is not valid.').exactOptional(),
+  judged: count('Number of operations or checks that the verdict rests on.'),
+  seeds: texts('Seeds of the runs that are not valid.'),
+  metric: metric.exactOptional(),
+});
+
 export const judged = record('A condition under judge, which does not affect the verdict, over all runs.', {
   text: text('As the scenario states it.'),
   finding: oneOf(
@@ -95,16 +123,7 @@ export const result = record('What foretell run and replay print.', {
   verdict,
   reasons,
   digest: digest('Digest of the events and histories of all runs.'),
-  expectations: list(
-    'In the order of the scenario.',
-    record('One expectation, over all runs.', {
-      text: text('As the scenario states it.'),
-      verdict,
-      observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
-      judged: count('Number of operations or checks that the verdict rests on.'),
-      seeds: texts('Seeds of the runs that are not valid.'),
-    }),
-  ),
+  expectations: list('In the order of the scenario.', expectation),
   judged: list('The conditions under judge, in the order of the scenario.', judged),
   rows: list('Measurements.', row),
   steadiness,
@@ -126,6 +145,7 @@ export const result = record('What foretell run and replay print.', {
 export type Result = TypeOf<typeof result>;
 export type Row = TypeOf<typeof row>;
 export type ExpectationResult = Result['expectations'][number];
+export type MetricResult = TypeOf<typeof metric>;
 export type FaultResult = Result['faults'][number];
 /** Result of a claim that was judged but not demanded. */
 export type JudgedResult = TypeOf<typeof judged>;
@@ -282,22 +302,26 @@ export interface RunDetail {
         }[];
       }
     | undefined;
-  /** Explanation of the failure, if there is one. */
-  readonly failure:
-    | {
-        readonly title: string;
-        /** The cause, in one paragraph. */
-        readonly explanation: string;
-        /** Context: which node answered, which one led, which faults were active. May be empty. */
-        readonly context: string;
-        /** Ids of the operations in the smallest failing window. */
-        readonly operations: readonly number[];
-        /** What happened to the messages that show it, in order of time. */
-        readonly steps?: readonly { readonly time_s: number; readonly text: string }[];
-        /** The command that reproduces it. */
-        readonly replay: string;
-      }
-    | undefined;
+  /** Explanation of the failure, if there is one. The operations that are marked as failing belong to it. */
+  readonly failure: Failure | undefined;
+  /** Further claims that this run violates, each with its own operations. */
+  readonly violated?: readonly (Failure & { readonly rows: readonly OperationRow[] })[];
+}
+
+export interface Failure {
+  readonly title: string;
+  /** The text of the expectation that it explains, if any. */
+  readonly expectation?: string;
+  /** The cause, in one paragraph. */
+  readonly explanation: string;
+  /** Context: which node answered, which one led, which faults were active. May be empty. */
+  readonly context: string;
+  /** Ids of the operations in the smallest failing window. */
+  readonly operations: readonly number[];
+  /** What happened to the messages that show it, in order of time. */
+  readonly steps?: readonly { readonly time_s: number; readonly text: string }[];
+  /** The command that reproduces it. */
+  readonly replay: string;
 }
 
 export interface OutageRow {

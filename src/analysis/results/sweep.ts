@@ -23,11 +23,13 @@ import {
   texts,
   verdict,
 } from './definition.js';
-import { circumstances, figure, judged, row, steadiness } from './result.js';
+import { circumstances, expectation, figure, judged, row, steadiness } from './result.js';
 import { sensitivity } from './sensitivity.js';
 import { system } from './system.js';
 
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
+
+const expectations = list('In the order of the scenario.', expectation).exactOptional();
 
 const parameter = {
   path: text('As given: nodes.server.params.servers.'),
@@ -53,6 +55,7 @@ const point = record('A point of the grid.', {
   digest: digest('Digest of all runs of the point.'),
   seeds: texts('Seeds of the runs that finished.'),
   lost: list('Crashed runs.', record('A run.', { seed: text('Its seed.'), why: text('The reason.') })),
+  expectations,
   judged: list('The conditions under judge, in the order of the scenario.', judged),
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
@@ -117,6 +120,8 @@ const side = record('One of the two designs.', {
   file: text('Its scenario file.'),
   settings: texts('Settings from the command line: path=value.'),
   verdict,
+  reasons: reasons.exactOptional(),
+  expectations,
   digest: digest('Digest of all its runs.'),
   system: system.exactOptional(),
 });
@@ -168,11 +173,15 @@ export const sizingStep = record('A value that was tried.', {
   ciHigh: numberOrNull('Upper end of it.'),
   sureness: numberOrNull('The highest one-sided confidence at which the verdict holds, 0.5 to 1.'),
   load: numberOrNull(
-    'Offered load of the busiest station relative to its capacity: above 1 if a backlog grows or customers are rejected; null if there is no station.',
+    'Offered load of the busiest resource relative to its capacity: above 1 if a backlog grows or work is rejected; null if no resource is limited.',
   ),
+  resource: text('That resource: api threads.').exactOptional(),
   runs: count('Number of runs.'),
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
+  violated: text(
+    'Why it fails, if it violates an invariant or an expectation without a metric.',
+  ).exactOptional(),
   ...circumstances,
 });
 
@@ -182,10 +191,14 @@ export const sizingResult = record('What foretell size prints.', {
   file: text('The scenario file.'),
   parameter: record('What was varied.', parameter),
   slo: text('What must hold.'),
+  expected: texts('The other expectations of the file, which must hold too.').exactOptional(),
+  unevaluated: texts(
+    'Expectations of the file that could not be evaluated, each with the reason.',
+  ).exactOptional(),
   surviving: texts('Faults that were in effect for the whole of every run.').exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
-  deciding: text('If the SLO has several bounds: the one whose figures are shown.').exactOptional(),
+  deciding: text('If there are several bounds: the one whose figures are shown.').exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),

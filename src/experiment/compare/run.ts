@@ -60,9 +60,14 @@ export async function compareScenarios(
     runner.tell(precisionNote(name, counted.length, untilCi, precision));
   const { results, rows } = comparison.result();
   const short = runner.stopped && done < all;
-  const resultOf = ({ loaded: _, ...side }: Side, { verdict, digest }: Result): ComparedSide => ({
+  const resultOf = (
+    { loaded: _, ...side }: Side,
+    { verdict, reasons, expectations, digest }: Result,
+  ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'unknown']) : verdict,
+    reasons,
+    expectations,
     digest,
   });
   return {

@@ -6,7 +6,7 @@
  */
 import type { Judgement } from '../../analysis/check/judgement.js';
 import { formatInstant } from '../../analysis/format.js';
-import type { Result, RunDetail } from '../../analysis/results/result.js';
+import type { Failure, Result, RunDetail } from '../../analysis/results/result.js';
 import { isIdle, type RunRecord } from '../../analysis/run-record.js';
 import { SECOND } from '../../kernel/time.js';
 import { isFigure } from '../../scenario/expectations/index.js';
@@ -14,6 +14,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { seedList } from '../seeds.js';
 import { circumstances } from './circumstances.js';
 import { contextOf } from './context.js';
+import { operationRows } from './operations.js';
 
 export interface FailureOptions {
   /** The run's judgement of each expectation. */
@@ -25,8 +26,6 @@ export interface FailureOptions {
   /** The command that reproduces the failure. */
   readonly replay: string;
 }
-
-type Failure = NonNullable<RunDetail['failure']>;
 
 export function failureOf(
   scenario: Scenario,
@@ -67,8 +66,35 @@ export function failureOf(
   // The other reasons are explained from runs that show them.
   if (bound === undefined) return story('clients never got an answer', result.reasons[0] ?? '');
   const alone = bound.seeds.length === 0 ? '' : ` Broken by these runs alone: ${seedList(bound.seeds)}.`;
-  return story(bound.text, `Observed ${bound.observed} over all runs.${alone}`);
+  return {
+    ...story(bound.text, `Observed ${bound.observed} over all runs.${alone}`),
+    expectation: bound.text,
+  };
 }
+
+/** The failure of a run with the operations that show it, and the other claims of which the run has a witness. */
+export function evidenceOf(scenario: Scenario, record: RunRecord, options: FailureOptions) {
+  const failure = failureOf(scenario, record, options);
+  const judgements = [...options.judgements, ...options.judged];
+  const witnessed = [...scenario.expect, ...scenario.judge]
+    .map(({ text }, i) => ({ text, judgement: judgements[i]! }))
+    .filter(({ judgement }) => hasWitness(judgement));
+  const own = witnessed.find(({ text }) => text === failure?.expectation);
+  const violated: NonNullable<RunDetail['violated']> = witnessed
+    .filter((each) => each !== own)
+    .slice(0, VIOLATED_MAX)
+    .map(({ text, judgement }) => ({
+      ...ofHistory(text, judgement, record, options.replay),
+      rows: operationRows(record, judgement.window, scenario.duration).rows.filter(({ failing }) => failing),
+    }));
+  return { failure, failing: own?.judgement.window ?? [], violated };
+}
+
+/** Maximum number of further claims that are explained. */
+const VIOLATED_MAX = 8;
+
+const hasWitness = ({ verdict, window, steps }: Judgement): boolean =>
+  verdict === 'invalid' && (window.length > 0 || steps !== undefined);
 
 /** Explains a violated claim that was judged but not demanded. */
 function ofJudged(
@@ -76,9 +102,7 @@ function ofJudged(
   record: RunRecord,
   { judged, replay }: FailureOptions,
 ): Failure | undefined {
-  const at = judged.findIndex(
-    ({ verdict, window, steps }) => verdict === 'invalid' && (window.length > 0 || steps !== undefined),
-  );
+  const at = judged.findIndex(hasWitness);
   return at < 0 ? undefined : ofHistory(judge[at]!.text, judged[at]!, record, replay);
 }
 
@@ -95,6 +119,7 @@ function ofHistory(text: string, judgement: Judgement, record: RunRecord, replay
   });
   return {
     title: isStale ? `${text}: a stale read` : text,
+    expectation: text,
     explanation: reason ?? observed,
     context,
     operations: window.map(({ id }) => id),

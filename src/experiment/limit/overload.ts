@@ -14,10 +14,11 @@ import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
+import { besideOf } from '../aggregate/bounded.js';
 import { goodputOf, totalOf } from '../goodput.js';
 import { type Runner, summariesOf } from '../runs.js';
-import { besideOf } from '../size/judge.js';
 import type { Load } from './load.js';
+import { type Recovery, withMetrics } from './metrics-after.js';
 import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
 
 const FACTORS = [1.2, 2];
@@ -69,11 +70,14 @@ export async function runOverloads(
       judged.push(...summary.judged);
     }
     if (metrics.runs < seeds.length) continue;
+    const ofClients = afterPeak(judged, step / SECOND);
+    const recovery = await withMetrics(ofClients, loaded.scenario.expect, { point, seeds, step }, runner);
+    if (recovery === undefined) continue;
     overloads.push({
       factor,
       load: high,
       usual,
-      ...afterPeak(judged, step / SECOND),
+      ...recovery,
       ...figuresOf(metrics, slo),
     });
   }
@@ -81,10 +85,7 @@ export async function runOverloads(
 }
 
 /** `judged`: one judgement for each of {@link WITHIN}, for each client group of each run. */
-function afterPeak(
-  judged: readonly Judgement[],
-  stepS: number,
-): Pick<Overload, 'after' | 'within_s' | 'why'> {
+function afterPeak(judged: readonly Judgement[], stepS: number): Recovery {
   const checks = WITHIN.map((_, i) => judged.filter((_, k) => k % WITHIN.length === i));
   const has = (all: readonly Judgement[] = [], wanted: string) =>
     all.find(({ verdict }) => verdict === wanted);

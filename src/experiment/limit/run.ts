@@ -8,6 +8,7 @@
 import type { LimitResult } from '../../analysis/results/limit.js';
 import type { EdgeFigures } from '../../analysis/results/system.js';
 import { UsageError } from '../../kernel/thrown.js';
+import { claimOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { goodputOf, totalOf } from '../goodput.js';
@@ -96,13 +97,20 @@ async function edgesOf(at: Point, seed: string, runner: Runner): Promise<readonl
   return [];
 }
 
-/** Clients keep no history, and their default limit on operations in flight must not pass for that of the design. */
-function underLoad({ source, fixed }: LimitAsked, { clients }: Scenario): readonly Setting[] {
+/**
+ * Clients keep a history only if an expectation needs it, and their default limit on operations in flight must not pass
+ * for that of the design.
+ */
+function underLoad({ source, fixed }: LimitAsked, { clients, expect, judge }: Scenario): readonly Setting[] {
   const stated = new Set(source.values(fixed).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
+  const words = expect.flatMap((each) => claimOf(each)?.[0] ?? []);
+  const needsHistory = words.some(({ groups, needs }) => groups === 'clients' || needs.includes('contents'));
+  // An invariant under `judge` may be violated; without that entry, it may not.
+  const tolerated = judge.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [
-    { path: 'judge', value: '[]' },
-    ...clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' })),
+    { path: 'judge', value: JSON.stringify(tolerated) },
+    ...(needsHistory ? [] : clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }))),
     ...unlimited.filter(({ path }) => !stated.has(path)),
   ];
 }

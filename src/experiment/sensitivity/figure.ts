@@ -1,34 +1,35 @@
 /** The one figure of a scenario by which guesses are ranked, and its value in runs. */
 
-import {
-  formatDuration,
-  formatMissing,
-  formatNumber,
-  formatRate,
-  formatRatio,
-} from '../../analysis/format.js';
+import { formatMissing } from '../../analysis/format.js';
 import { measure, p99Of, type What } from '../../analysis/metrics/measure.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
 import type { Answer } from '../../analysis/results/sensitivity.js';
-import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
+import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
+import type { BoundedMetric } from '../../scenario/expectations/claim.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { besideOf } from '../size/judge.js';
-import { unitOf } from '../size/outcome.js';
+import { besideOf, pooledValue } from '../aggregate/bounded.js';
 import type { RunSummary } from '../summary.js';
 
-export interface Figure {
-  readonly name: string;
-  readonly unit: string;
-  /** Of one run, or of several merged. */
-  read(runs: Pick<RunSummary, 'metrics' | 'measures'>): Pick<Answer, 'value' | 'text'>;
+/** One run or several, with the expectations that were judged in them. */
+export interface Runs {
+  readonly expect: readonly Expectation[];
+  readonly merged: Metrics;
+  readonly each: readonly Pick<RunSummary, 'measures' | 'judgements'>[];
 }
 
-/** The figure of the first bound that the scenario expects; else the p99 of its first client group. */
-export function figureOf({ expect, clients }: Pick<Scenario, 'expect' | 'clients'>): Figure {
-  const first = expect.find((each) => each.kind === 'bound' || each.kind === 'measured');
-  const name = first?.text.replace(/\s*[<>]=?\s*\S+/, '') ?? '';
-  if (first !== undefined) return first.kind === 'bound' ? ofMetrics(name, first) : ofModel(name, first);
-  const [client] = clients;
-  if (client !== undefined) return ofMetrics(`p99(${client.name})`, p99Of(client.name));
+export interface Figure extends Pick<BoundedMetric, 'name' | 'unit'> {
+  /** In the unit of results. */
+  read(runs: Runs): Pick<Answer, 'value' | 'text'>;
+}
+
+/** The metric of the expectation; without one, the p99 of the first client group. */
+export function figureOf(expectation: Expectation | undefined, [client]: Scenario['clients']): Figure {
+  const metric = expectation && boundedBy(expectation);
+  if (expectation !== undefined && metric !== undefined)
+    return expectation.kind === 'bound' ? ofMetrics(metric, expectation) : ofRuns(metric, expectation);
+  if (client !== undefined)
+    return ofMetrics({ name: `p99(${client.name})`, unit: 'duration' }, p99Of(client.name));
   return {
     name: 'the verdict (expect has no bound whose figure could rank them)',
     unit: 'count',
@@ -37,36 +38,35 @@ export function figureOf({ expect, clients }: Pick<Scenario, 'expect' | 'clients
 }
 
 const NONE = { value: null, text: 'no figure' };
-const NS_PER_MS = 1e6;
 
-export function textOf(value: number, unit: string): string {
-  if (unit === 'ms') return formatDuration(value * NS_PER_MS);
-  if (unit === '1/s') return formatRate(value);
-  return unit === 'ratio' ? formatRatio(value) : formatNumber(value);
-}
+/** Formats a value in the unit of results. */
+export const textOf = (value: number, unit: Figure['unit']): string =>
+  UNITS[unit].format(value * UNITS[unit].scale);
 
-function ofMetrics(name: string, what: What): Figure {
-  const { unit, scale } = unitOf(what.metric);
-  return {
-    name,
-    unit,
-    read({ metrics }) {
-      const found = measure(metrics, what);
-      if (found.kind !== 'measured')
-        return { value: null, text: formatMissing(besideOf(found)) ?? NONE.text };
-      return { value: found.value / scale, text: textOf(found.value / scale, unit) };
-    },
-  };
-}
+const answerOf = (value: number, unit: Figure['unit']) => ({
+  value: value / UNITS[unit].scale,
+  text: UNITS[unit].format(value),
+});
 
-function ofModel(name: string, measured: Measured): Figure {
-  const [unit, scale] = measured.unit === 'duration' ? ['ms', NS_PER_MS] : [measured.unit, 1];
-  return {
-    name,
-    unit,
-    read({ measures }) {
-      const { value } = judgeMeasured(measured, figuresIn(measured, measures));
-      return value === undefined ? NONE : { value: value / scale, text: textOf(value / scale, unit) };
-    },
-  };
-}
+const ofMetrics = ({ name, unit }: Pick<Figure, 'name' | 'unit'>, what: What): Figure => ({
+  name,
+  unit,
+  read({ merged }) {
+    const found = measure(merged, what);
+    if (found.kind === 'measured') return answerOf(found.value, unit);
+    return { value: null, text: formatMissing(besideOf(found)) ?? NONE.text };
+  },
+});
+
+const ofRuns = ({ name, unit }: BoundedMetric, expectation: Parameters<typeof pooledValue>[0]): Figure => ({
+  name,
+  unit,
+  read({ expect, each }) {
+    const at = expect.findIndex((own) => boundedBy(own)?.name === name);
+    const judgements = each.flatMap((run) => run.judgements[at] ?? []);
+    const measures = each.map((run) => run.measures);
+    const value = pooledValue(expectation, judgements, measures);
+    if (value === undefined) return NONE;
+    return Number.isFinite(value) ? answerOf(value, unit) : { value: null, text: 'not answered' };
+  },
+});

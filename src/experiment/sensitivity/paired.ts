@@ -1,8 +1,11 @@
 /** Sensitivity of a run and of a comparison: their main figure and their verdict, paired by seed. */
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
+import { boundedSubjectOf } from '../../analysis/results/subject.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { type PairedComparison, pairedComparison } from '../../analysis/stats/paired.js';
+import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
 import type { Setting } from '../../scenario/settings.js';
 import { createAggregate } from '../aggregate.js';
 import type { Both } from '../compare.js';
@@ -28,20 +31,18 @@ export async function sensitivityOfRun(
   seeds: readonly string[],
   runner: Runner,
 ): Promise<Sensitivity> {
-  const figure = figureOf(design.source.loadAgain(design.settings).scenario);
+  const figure = await figureFor([design], seeds, runner);
   const answer = (settings: readonly Setting[]) => run(design, settings, figure, seeds, runner);
   return rank(figure, await answer([]), await guessesIn(design), answer, runner);
 }
 
-/** A number that both designs share changes in both. The figure is the p99 of a client group that both have. */
+/** A number that both designs share changes in both. */
 export async function sensitivityOfComparison(
   designs: Both<Design>,
   seeds: readonly string[],
   runner: Runner,
 ): Promise<Sensitivity> {
-  const [a, b] = designs.map(({ source, settings }) => source.loadAgain(settings).scenario);
-  const clients = a!.clients.filter(({ name }) => b!.clients.some((other) => other.name === name));
-  const figure = figureOf({ clients, expect: clients.length > 0 ? [] : a!.expect });
+  const figure = await figureFor(designs, seeds, runner);
   const side = (i: 0 | 1, settings: readonly Setting[] = []) =>
     run(designs[i], settings, figure, seeds, runner);
   const bases = [await side(0), await side(1)] as const;
@@ -68,6 +69,32 @@ export async function sensitivityOfComparison(
   );
 }
 
+/** The metric of a bound that all designs expect. If there are several, runs show which of them fails or differs. */
+async function figureFor(
+  designs: readonly Design[],
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<Figure> {
+  const all = designs.map(({ source, settings }) => source.loadAgain(settings).scenario);
+  const namesOf = ({ expect }: (typeof all)[number]) => expect.map((each) => boundedBy(each)?.name);
+  const names = namesOf(all[0]!);
+  const shared = names.filter(
+    (name) => name !== undefined && all.every((each) => namesOf(each).includes(name)),
+  );
+  const clients = all[0]!.clients.filter(({ name }) =>
+    all.every((each) => each.clients.some((other) => other.name === name)),
+  );
+  const named = (name: string | undefined) =>
+    figureOf(name === undefined ? undefined : all[0]!.expect[names.indexOf(name)], clients);
+  if (shared.length < 2) return named(shared[0]);
+  const variants = [];
+  for (const design of designs) {
+    const { expectations = [] } = (await run(design, [], named(shared[0]), seeds, runner)) ?? {};
+    variants.push(expectations.filter(({ metric }) => shared.includes(metric?.name)));
+  }
+  return named(boundedSubjectOf(variants)?.metric?.name ?? shared[0]);
+}
+
 function rank<G extends Guess>(
   { name, unit }: Figure,
   base: Measured | undefined,
@@ -84,7 +111,7 @@ function rank<G extends Guess>(
     return base && other && changeOf(base, other);
   };
   return rankGuesses(
-    { figure: name, unit, base: base ? answerOf(base) : null, guesses, notes, answer },
+    { figure: name, unit: UNITS[unit].unit, base: base ? answerOf(base) : null, guesses, notes, answer },
     runner,
   );
 }
@@ -145,31 +172,33 @@ async function run(
   figure: Figure,
   seeds: readonly string[],
   runner: Runner,
-): Promise<Measured | undefined> {
+): Promise<(Measured & { readonly expectations: readonly ExpectationResult[] }) | undefined> {
   const name = [source.file, ...changes.map(({ path }) => path)].join(': ');
   const [point] = await warmedUp([{ ...source.loadAgain([...settings, ...changes]), name }], seeds, runner);
   const { scenario, models } = point!;
   const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
   const metrics = emptyMetrics(scenario);
-  const measures = [];
+  const { expect } = scenario;
+  const each = [];
   const perRun = [];
   const goodPerRun = [];
   for await (const summary of summariesOf(point!, seeds, runner)) {
     aggregate.add(summary);
     mergeMetrics(metrics, summary.metrics);
-    measures.push(...summary.measures);
-    perRun.push(figure.read(summary).value);
+    each.push({ measures: summary.measures, judgements: summary.judgements });
+    perRun.push(figure.read({ expect, merged: summary.metrics, each: [summary] }).value);
     const windows = goodputOf(summary.metrics, scenario.expect);
     goodPerRun.push(totalOf(windows, 'good') / Math.max(1, totalOf(windows, 'offered')));
   }
   if (perRun.length < seeds.length) return undefined;
-  const { verdict, steadiness } = aggregate.result();
-  const { value, text } = figure.read({ metrics, measures });
+  const { verdict, steadiness, expectations } = aggregate.result();
+  const { value, text } = figure.read({ expect, merged: metrics, each });
   const growing = steadiness.kind === 'growing' && value !== null ? ' (backlog grows)' : '';
   return {
     value,
     text: `${text}${growing}`,
     verdict,
+    expectations,
     perRun,
     good: mean(goodPerRun),
     goodPerRun,

@@ -1,11 +1,12 @@
 /** The estimate of a figure that a sizing search compares with its bound. */
 import type { SizingStep } from '../../analysis/results/sweep.js';
-import type { Bound } from '../../scenario/expectations/bound.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Told } from './search.js';
 
 /** The current estimate for one bound, in the figure's unit (ns, ratio, per second). */
 export interface BoundFigure {
-  readonly bound: Bound;
+  /** An expectation that has a metric. */
+  readonly bound: Expectation;
   readonly verdict: Told;
   readonly value: number | null;
   readonly low: number | null;

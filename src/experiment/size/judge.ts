@@ -13,7 +13,7 @@
  */
 
 import { countAbove, countOf } from '../../analysis/metrics/histogram.js';
-import { type Measure, measure } from '../../analysis/metrics/measure.js';
+import { measure } from '../../analysis/metrics/measure.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { boundVerdict } from '../../analysis/stats/bound.js';
@@ -21,15 +21,19 @@ import type { Interval } from '../../analysis/stats/interval.js';
 import type { Tail } from '../../analysis/stats/pooled-quantile.js';
 import type { Duration } from '../../kernel/time.js';
 import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
+import { isBounded } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import { metricWord } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
+import { besideOf } from '../aggregate/bounded.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { watchSteadiness } from '../steadiness.js';
 import type { BoundFigure } from './figure.js';
+import { type Busiest, busiest } from './load.js';
+import { createOthers } from './others.js';
 import type { Told } from './search.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
@@ -42,15 +46,17 @@ export interface JudgeOptions {
   readonly loads?: ReadonlyMap<string, StatedQueue>;
 }
 
-export interface Judged {
+export interface Judged extends Busiest {
   readonly verdict: Told;
-  /** In the order of the scenario's expectations. */
+  /** Of the expectations that have a metric, in their order. */
   readonly bounds: readonly BoundFigure[];
   readonly runs: number;
   /** Of all these runs together. */
   readonly metrics: Metrics;
-  /** Offered load of the busiest station, relative to its capacity; `null` without stations. */
-  readonly load: number | null;
+  /** Why an invariant or an expectation without a metric is violated. */
+  readonly violated: string | undefined;
+  /** Expectations without a metric that had no verdict, each with the reason. */
+  readonly unevaluated: readonly string[];
   /** A warning about missing runs. */
   readonly caution: string | undefined;
   /** Recommended duration, if runs end before queues are in a steady state. */
@@ -72,7 +78,7 @@ export function looksOf(runsMax: number): readonly number[] {
   return [...looks, runsMax];
 }
 
-/** The bounds are the expectations of `scenario`. */
+/** All expectations of `scenario` must hold. Those that are not bounds on clients or stations are judged in `others.ts`. */
 export function createSizeJudge(
   scenario: Scenario,
   { seeds, confidence, loads = new Map() }: JudgeOptions,
@@ -87,6 +93,8 @@ export function createSizeJudge(
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness = watchSteadiness({ ...scenario, faults }, loads);
   const checks = looksOf(seeds.length);
+  const bounded = scenario.expect.filter(isBounded);
+  const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
   const broken: string[] = [];
   let runs = 0;
   let last: Judged | undefined;
@@ -110,7 +118,7 @@ export function createSizeJudge(
       return { ...plain, verdict: 'undecided', observed };
     }
     const estimate = surenessOf(bound, pooled.value, known, beyond[i]!);
-    const tests = checks.length * (estimate.favours === 'fails' ? bounds.length : 1);
+    const tests = checks.length * (estimate.favours === 'fails' ? bounded.length : 1);
     const sureness =
       estimate.sureness === undefined ? null : Math.max(0.5, 1 - tests * (1 - estimate.sureness));
     // The bound lies in the same histogram bucket as the value.
@@ -146,19 +154,24 @@ export function createSizeJudge(
   };
   const check = (): Judged => {
     const found = steadiness.steadiness;
-    const seen = bounds.map(figureOf);
+    const figures = [...bounds.map(figureOf), ...others.figures()];
+    const seen = bounded.map((each) => figures.find(({ bound }) => bound === each)!);
+    const violated = others.violated();
     const growing = found.kind === 'growing';
-    const verdict = growing ? 'fails' : together(seen.map((figure) => figure.verdict));
+    const verdict =
+      growing || violated !== undefined ? 'fails' : together(seen.map((figure) => figure.verdict));
     const longer = verdict === 'fails' ? undefined : longerRuns(scenario, runs, steadiness);
     return {
-      verdict: broken.length > 0 || longer !== undefined ? 'undecided' : verdict,
-      bounds: seen.map((figure, i) => {
-        if (growing) return whileGrowing(figure, bounds[i]!, found);
-        return longer === undefined ? figure : whileSettling(figure, bounds[i]!, longer);
+      verdict: (broken.length > 0 && violated === undefined) || longer !== undefined ? 'undecided' : verdict,
+      bounds: seen.map((figure) => {
+        if (growing) return whileGrowing(figure, found);
+        return longer === undefined ? figure : whileSettling(figure, longer);
       }),
       runs,
       metrics: merged,
-      load: busiest(merged, growing, faults.length < scenario.faults.length),
+      ...busiest(merged, growing),
+      violated,
+      unevaluated: others.unevaluated(),
       caution: broken[0],
       longer,
     };
@@ -175,6 +188,7 @@ export function createSizeJudge(
     mergeMetrics(merged, summary.metrics);
     sections.add(summary.metrics);
     steadiness.add(summary.metrics);
+    others.add(summary);
     runs += 1;
     tails.add(summary.metrics);
     for (const [i, bound] of bounds.entries()) {
@@ -189,17 +203,6 @@ export function createSizeJudge(
   };
   return { take, judged: () => last ?? check() };
 }
-
-/** Why a measure has no value, or what share of operations it covers. */
-export function besideOf(measured: Measure): BoundFigure['beside'] {
-  if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
-  if (measured.kind === 'unanswered')
-    return { missing: measured.why, at_least_ms: measured.atLeast / NS_PER_MS };
-  if (measured.kind === 'nothing' || (measured.answered ?? 1) === 1) return {};
-  return { answered: measured.answered! };
-}
-
-const NS_PER_MS = 1e6;
 
 /** Maximum number of sections, and minimum for an interval. */
 const SECTIONS_MAX = 20;
@@ -255,21 +258,3 @@ function together(verdicts: readonly Told[]): Told {
 /** JSON has no `Infinity`: a percentile without an answer is `null`, with the reason in words. */
 const finite = (value: number | undefined): number | null =>
   value === undefined || value === Infinity ? null : value;
-
-/**
- * Load of the busiest station, including work that was refused or is still in a growing backlog.
- *
- * @param byNode of its busiest node, because the mean would count nodes that are gone
- */
-function busiest({ stations }: Metrics, growing: boolean, byNode: boolean): number | null {
-  const shares = [...stations.values()].flatMap(
-    ({ areas, time, servers, arrivals, served, dropped, ...of }) => {
-      if (time === 0 || servers === Infinity) return [];
-      const busy = (byNode ? of.nodes * of.busiestBusy : areas.busy) / (time * servers);
-      return [
-        served > 0 && (growing || dropped.size > 0) ? Math.max(busy, (busy * arrivals) / served) : busy,
-      ];
-    },
-  );
-  return shares.length === 0 ? null : Math.max(...shares);
-}

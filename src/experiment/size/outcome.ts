@@ -1,15 +1,15 @@
 /** The result of a sizing: the answer, the next cheaper value, all values tried, and warnings. */
 
 import { formatDuration } from '../../analysis/format.js';
-import type { Measurable } from '../../analysis/metrics/measure.js';
 import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
+import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
 import type { BoundFigure } from './figure.js';
 import type { Judged } from './judge.js';
 import { contradiction, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
-  'unit' | 'bound' | 'deciding' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes'
+  'unit' | 'bound' | 'deciding' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes' | 'unevaluated'
 > & {
   /** Whether the bounds may hold for some value, but the runs did not suffice to decide. */
   readonly undecided: boolean;
@@ -41,20 +41,23 @@ export function outcomeOf(
   const at = (number: number | null | undefined) => tried.find((each) => each.number === number);
   const deciding = decidingBound(at(found?.nextCheaper), tried);
   const bound = tried[0]?.judged.bounds[deciding]?.bound;
-  const { unit, scale } = unitOf(bound?.metric);
+  const metric = bound && boundedBy(bound);
+  const { unit, scale } = UNITS[metric?.unit ?? 'ratio'];
   const stepOf = (one: Tried | undefined): SizingStep | null =>
     one === undefined ? null : step(one, deciding, scale, describe);
   const goal = found?.goal ?? goalByDefault;
   const answer = at(found?.answer);
+  const { unevaluated = [] } = answer?.judged ?? {};
   return {
     unit,
-    bound: bound === undefined ? 0 : bound.bound / scale,
+    bound: (metric?.bound ?? 0) / scale,
     ...(bound !== undefined && tried[0]!.judged.bounds.length > 1 && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
     nextCheaper: stepOf(at(found?.nextCheaper)),
     steps: tried.map((each) => step(each, deciding, scale, describe)),
     notes: notesOf(goal, answer, tried, describe),
+    ...(unevaluated.length > 0 && { unevaluated }),
     undecided: found?.answer == null && tried.some(({ judged }) => judged.verdict === 'undecided'),
     interrupted: found === undefined,
     tried,
@@ -65,8 +68,8 @@ export function outcomeOf(
 /** The bound that the next cheaper value violates; else the first. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
   const failing = nextCheaper ?? tried.find(({ judged }) => judged.verdict === 'fails');
-  const index = failing?.judged.bounds.findIndex(({ verdict }) => verdict !== 'meets') ?? 0;
-  return Math.max(0, index);
+  const verdicts = failing?.judged.bounds.map(({ verdict }) => verdict) ?? [];
+  return Math.max(0, verdicts.indexOf(verdicts.includes('fails') ? 'fails' : 'undecided'));
 }
 
 function step(
@@ -75,14 +78,17 @@ function step(
   scale: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, bounds, runs, load, caution, longer } = judged;
+  const { verdict, bounds, runs, load, resource, violated, caution, longer } = judged;
   const figure = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'meets');
   const told = missed.length > 0 ? missed : bounds;
   // A backlog that grows is why all of them fail.
   const all = figure.beside.missing === 'growing' ? [figure.observed] : told.map(textOf(bounds.length > 1));
-  const observed = [...all, ...(caution === undefined ? [] : [caution])];
+  const observed = [
+    ...(violated === undefined ? all : [violated]),
+    ...(caution === undefined ? [] : [caution]),
+  ];
   return {
     ...describe(number),
     verdict,
@@ -91,9 +97,11 @@ function step(
     ciLow: scaled(figure.low),
     ciHigh: scaled(figure.high),
     // Agreement between runs that are too short says nothing about longer ones.
-    sureness: longer === undefined ? surenessOf(verdict, bounds) : null,
+    sureness: longer === undefined && violated === undefined ? surenessOf(verdict, bounds) : null,
     observed: observed.join('; '),
+    ...(violated !== undefined && { violated }),
     load,
+    ...(resource !== undefined && { resource }),
     runs,
     ...(duration === asked ? {} : { duration_s: duration / NS_PER_S }),
   };
@@ -148,21 +156,4 @@ function lengthNote(tried: readonly Tried[], describe: Describe): readonly strin
   ];
 }
 
-const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
-
-/** The unit of the results, and the divisor to convert to it. */
-export function unitOf(metric: Measurable | undefined): { readonly unit: string; readonly scale: number } {
-  switch (metric?.kind) {
-    case 'quantile':
-    case 'mean':
-    case 'max':
-      return { unit: 'ms', scale: NS_PER_MS };
-    case 'throughput':
-      return { unit: '1/s', scale: 1 };
-    case 'queue':
-      return { unit: 'count', scale: 1 };
-    default:
-      return { unit: 'ratio', scale: 1 };
-  }
-}

@@ -27,7 +27,10 @@ import { type Goal, type Range, searchSize } from './search.js';
 
 export interface SizingAsked {
   readonly vary?: string;
+  /** Expectations that have a metric. They come first among those of the scenario. */
   readonly slo: readonly string[];
+  /** Expectations of the file that are left out, each with the reason. */
+  readonly unevaluated?: readonly string[];
   /** Faults that last for the whole run: `crash(api/1)`. */
   readonly surviving?: readonly string[];
   readonly goal?: Goal;
@@ -114,6 +117,8 @@ export async function runSizing(
     ...notes!,
     ...(isCutOff ? [CUT_OFF] : []),
   ];
+  const expected = base.scenario.expect.slice(slo.length).map(({ text }) => text);
+  const unevaluated = [...(asked.unevaluated ?? []), ...(outcome.unevaluated ?? [])];
   const result: SizingResult = {
     kind: 'sizing',
     scenario,
@@ -123,9 +128,11 @@ export async function runSizing(
     file,
     parameter,
     slo: slo.join(' and '),
+    ...(expected.length > 0 && { expected }),
     ...(surviving && { surviving }),
     confidence,
     ...outcome,
+    ...(unevaluated.length > 0 && { unevaluated }),
     ...(cautions.length > 0 && { notes: cautions }),
     rerun: rerunOf(file, asked, seeds, runner.options),
     files: {},

@@ -1,8 +1,8 @@
 /** Corrects the judgement of values whose backlog grows, or whose runs end before queues are in a steady state. */
 
 import { formatDuration } from '../../analysis/format.js';
-import type { What } from '../../analysis/metrics/measure.js';
 import type { Duration } from '../../kernel/time.js';
+import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isOfQueues } from '../aggregate/trust.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
@@ -15,12 +15,11 @@ const SURE_OF_GROWTH = 0.995;
 /** The judgement of a value whose backlog grows: the bound is violated, because latencies grow with the duration. */
 export function whileGrowing(
   figure: BoundFigure,
-  bound: What,
   { of, certain }: Extract<Steadiness, { kind: 'growing' }>,
 ): BoundFigure {
   const why = `the backlog of ${of} grows without end`;
   const sureness = certain ? 1 : SURE_OF_GROWTH;
-  if (!isOfQueues(bound))
+  if (!dependsOnQueues(figure))
     return { ...figure, verdict: 'fails', sureness, observed: `${figure.observed}, but ${why}` };
   return {
     ...figure,
@@ -30,13 +29,19 @@ export function whileGrowing(
 }
 
 /** The judgement if longer runs would give another value, with the duration they need. */
-export function whileSettling(figure: BoundFigure, bound: What, longer: Duration): BoundFigure {
-  if (!isOfQueues(bound)) return figure;
+export function whileSettling(figure: BoundFigure, longer: Duration): BoundFigure {
+  if (!dependsOnQueues(figure)) return figure;
   const observed =
     longer === Infinity
       ? 'as much comes as can be served, and no run would be long enough'
       : `runs are too short, each would have to last ${formatDuration(longer)}`;
   return { ...figure, ...NO_FIGURE, beside: { missing: 'too short' }, verdict: 'undecided', observed };
+}
+
+function dependsOnQueues({ bound }: BoundFigure): boolean {
+  if (bound.kind === 'bound') return isOfQueues(bound);
+  const { unit, isMaximum } = boundedBy(bound)!;
+  return unit === 'duration' && !isMaximum;
 }
 
 const NO_FIGURE = { value: null, low: null, high: null, sureness: null } as const;

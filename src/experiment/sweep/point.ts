@@ -81,6 +81,7 @@ export function createPointRuns(
         digest,
         seeds: counted,
         lost: lostRuns,
+        ...(result.expectations.length > 0 && { expectations: result.expectations }),
         judged,
         rows,
         steadiness,

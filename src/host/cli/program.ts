@@ -84,9 +84,9 @@ searches('size', precisionOption(' (default: 1%; whole numbers exactly)'))
   .description('find the smallest or the largest value that meets a goal')
   .argument('<file>', 'scenario file')
   .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
-  .requiredOption(
+  .option(
     '--slo <expectation>',
-    'the goal, such as "p99(app) < 200ms"; if there are several, all must hold',
+    'the goal, such as "p99(app) < 200ms"; several times (default: the bounds that the file expects)',
     several('--slo'),
   )
   .addOption(sensitivity())

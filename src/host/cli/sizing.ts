@@ -1,30 +1,45 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
 import { type Axis, axisOf } from '../../experiment/size/axis.js';
 import type { SizingAsked } from '../../experiment/size/run.js';
+import { requiredOf } from '../../experiment/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
 import type { ParamSpec } from '../../model/params.js';
+import { isBounded } from '../../scenario/expectations/bounded.js';
 import type { Setting } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { type Current, parseVary } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
 
+export interface SearchOptions extends Omit<SizingAsked, 'slo' | 'unevaluated'> {
+  readonly slo?: readonly string[];
+}
+
+/** The scenario before the search changes it, and what the search requires. */
+export async function requirementsOf(source: ScenarioFile, { set, slo, vary, surviving }: SearchOptions) {
+  const { scenario } = await source.load(settingsOf(set));
+  const ofLoad = vary === undefined || /^clients\.[^.]+\.(arrivals|count)/.test(vary);
+  return { scenario, ...requiredOf(scenario, { slo, ofLoad, isAlwaysFaulty: surviving !== undefined }) };
+}
+
 /** The settings that all runs of a search share. Throws {@link UsageError}. */
 export async function fixedOf(
   source: ScenarioFile,
   { set, slo, surviving = [] }: SizingAsked,
+  expected: readonly string[],
 ): Promise<readonly Setting[]> {
   const own = settingsOf(set);
-  const fixed = [...own, ...expecting(slo), ...addingFaults(source.values(own), surviving)];
-  for (const { kind, text } of (await source.load(fixed)).scenario.expect)
-    if (kind !== 'bound') throw new UsageError(`--slo takes a bound such as p99(app) < 200ms, not "${text}"`);
+  const fixed = [...own, ...expecting([...slo, ...expected]), ...addingFaults(source.values(own), surviving)];
+  for (const each of (await source.load(fixed)).scenario.expect.slice(0, slo.length))
+    if (!isBounded(each))
+      throw new UsageError(`--slo takes a bound such as p99(app) < 200ms, not "${each.text}"`);
   return fixed;
 }
 
-/** Replaces the file's expectations by the SLO. */
-const expecting = (slo: readonly string[]): readonly Setting[] => [
+/** Replaces the file's expectations. */
+const expecting = (texts: readonly string[]): readonly Setting[] => [
   { path: 'expect', value: '[]' },
-  ...slo.map((value, i) => ({ path: `expect.${i}`, value, before: '--slo ', literal: true })),
+  ...texts.map((value, i) => ({ path: `expect.${i}`, value, before: '--slo ', literal: true })),
 ];
 
 /** Appends permanent faults to those of the file. */

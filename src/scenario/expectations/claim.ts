@@ -16,6 +16,7 @@ import { type Cursor, fail } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import type { Word } from '../../language/word.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
+import type { Compared } from './holds.js';
 
 /** The data of one run that claims are judged by. */
 export interface Evidence {
@@ -46,6 +47,20 @@ export interface ClaimData {
   readonly text: string;
 }
 
+/** A metric with its bound. Values are in ns, ratios from 0 to 1, per second, or plain numbers. */
+export interface BoundedMetric extends Compared {
+  /** The expectation without its bound, such as `lag(worker)`. Metrics with the same name are compared. */
+  readonly name: string;
+  readonly unit: 'duration' | 'ratio' | 'rate' | 'count';
+  /**
+   * Whether it is the worst case of a run, and thus describes these runs only. A claim's value over all runs is then
+   * that of the worst run, and otherwise the mean of the runs, weighted by `Judgement.judged`.
+   */
+  readonly isMaximum: boolean;
+  /** The name of a chart of `run` that shows it. That chart comes first if the expectation fails. */
+  readonly chart?: string;
+}
+
 export interface ClaimWord<C extends ClaimData> extends Word {
   /** Whether it is about a client group or a node group. */
   readonly groups: 'clients' | 'nodes';
@@ -55,6 +70,8 @@ export interface ClaimWord<C extends ClaimData> extends Word {
   /** Why it is not applicable to that group, which exists and is of the right kind. */
   misuse?(claim: C, group: Group, groups: Groups): Misuse | undefined;
   judge(claim: C, evidence: Evidence): Judgement;
+  /** If the claim bounds a number: that metric. `judge` returns its value as `Judgement.value`, which may be `Infinity`. */
+  metric?(claim: C): BoundedMetric;
   /** Which figure to show if all runs are valid: the sum of operations or checks, one run's text, or the longest duration. */
   readonly tells: 'operations' | 'checks' | 'one run' | 'the longest';
   /** What the run must record: the order of versions, the contents of replicas, channels or observers. */
@@ -76,6 +93,9 @@ export interface Misuse {
   readonly expected: string;
   readonly hint: string | undefined;
 }
+
+/** The text of an expectation without its comparison: `p99(app) outside faults` for `p99(app) < 5ms outside faults`. */
+export const withoutBound = (text: string): string => text.replace(/\s*[<>]=?\s*\S+/, '');
 
 /** Reads a claim about a whole group; an error if it names a single operation. */
 export function wholeGroup({ call, of, part }: Subject, what: string, hint?: string) {

@@ -28,6 +28,13 @@ export const staleness: ClaimWord<Staleness> = {
   groupOf: ({ client }) => client,
   misuse: (_, group, groups) => untellingObject('staleness', group) ?? withoutHistory(group, groups),
   judge: ({ client, bound }, evidence) => judgeStaleness(bound, client, evidence),
+  metric: ({ client, bound: { unit, limit, inclusive } }) => ({
+    name: `staleness(${client})${unit === 'time' ? '' : ' in versions'}`,
+    unit: unit === 'time' ? 'duration' : 'count',
+    comparison: inclusive ? '<=' : '<',
+    bound: limit,
+    isMaximum: true,
+  }),
   tells: 'the longest',
   needs: ['orders'],
 };

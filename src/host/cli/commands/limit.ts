@@ -3,20 +3,18 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
 import { runLimit } from '../../../experiment/limit/run.js';
-import { sloOf } from '../../../experiment/limit/slo.js';
-import type { SizingAsked } from '../../../experiment/size/run.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
 import { type RunnerOptions, withRunner } from '../runner.js';
-import { settingsOf } from '../settings.js';
-import { fixedOf, variedOf } from '../sizing.js';
+import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 
-export interface LimitOptions extends Omit<SizingAsked, 'slo'>, OutputOptions, RunnerOptions {
-  readonly slo?: readonly string[];
-}
+export interface LimitOptions extends SearchOptions, OutputOptions, RunnerOptions {}
+
+const NO_SLO =
+  'The file states no SLO, so a load holds if 99 % are answered and no backlog grows; state one with --slo';
 
 /** Returns the exit code. */
 export async function limit(file: string, options: LimitOptions): Promise<number> {
@@ -24,16 +22,13 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const { vary } = options;
   if (vary === undefined && options.goal === 'smallest')
     throw new UsageError('--goal smallest needs --vary; without it, limit finds the largest load');
-  const { slo, notes } = options.slo
-    ? { slo: options.slo, notes: [] }
-    : sloOf(
-        (await source.load(settingsOf(options.set))).scenario,
-        vary === undefined || /^clients\.[^.]+\.(arrivals|count)/.test(vary),
-      );
+  const { scenario, slo: stated, expected, unevaluated } = await requirementsOf(source, options);
+  const slo = stated.length > 0 ? stated : scenario.clients.map(({ name }) => `availability(${name}) > 99%`);
+  const notes = stated.length > 0 ? [] : [NO_SLO];
   if (slo.length === 0)
     throw new UsageError(`${file} has no clients and expects no bound; limit then needs --vary and --slo`);
-  const asked = { ...options, slo };
-  const fixed = await fixedOf(source, asked);
+  const asked = { ...options, slo, unevaluated };
+  const fixed = await fixedOf(source, asked, expected);
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);

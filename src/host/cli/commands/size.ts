@@ -2,16 +2,16 @@
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/decision-pages.js';
-import { runSizing, type SizingAsked } from '../../../experiment/size/run.js';
+import { runSizing } from '../../../experiment/size/run.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
-import { EXIT } from '../exit.js';
+import { EXIT, UsageError } from '../exit.js';
 import { hashOf, homeOf, keepAndPrint, type OutputOptions, withReport } from '../results.js';
 import { type RunnerOptions, withRunner } from '../runner.js';
-import { fixedOf, variedOf } from '../sizing.js';
+import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing.js';
 
-export interface SizeOptions extends SizingAsked, OutputOptions, RunnerOptions {
+export interface SizeOptions extends SearchOptions, OutputOptions, RunnerOptions {
   readonly vary: string;
   readonly sensitivity?: boolean;
 }
@@ -19,8 +19,14 @@ export interface SizeOptions extends SizingAsked, OutputOptions, RunnerOptions {
 /** Returns the exit code. */
 export async function size(file: string, options: SizeOptions): Promise<number> {
   const source = openScenario(file);
-  const fixed = await fixedOf(source, options);
-  const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), asked: options };
+  const { slo, expected, unevaluated } = await requirementsOf(source, options);
+  if (slo.length === 0)
+    throw new UsageError(
+      `${file} expects no bound that size can use; state one, as in --slo "p99(app) < 200ms"`,
+    );
+  const asked = { ...options, slo, unevaluated };
+  const fixed = await fixedOf(source, asked, expected);
+  const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), asked };
   const home = homeOf(options.out, file);
   tryFolder(home);
   const sized = await withRunner(options, async (runner) => {

@@ -1,0 +1,67 @@
+/** Chooses the expectation that a comparison, a sweep or a sensitivity analysis is about. */
+import type { ExpectationResult, MetricResult } from './result.js';
+
+type Variants = readonly (readonly ExpectationResult[])[];
+
+/**
+ * The first expectation whose verdict differs between the variants; else the first that is not valid; else the bound
+ * whose metric differs most; else the first bound.
+ *
+ * @param variants the expectations of each design or point
+ * @param differs whether a metric differs by more than chance; by default, if two of its intervals do not overlap
+ */
+export function subjectOf(
+  variants: Variants,
+  differs = (metric: MetricResult) => areApart(metricsLike(metric, variants)),
+): ExpectationResult | undefined {
+  const all = [...new Map(variants.flat().map((each) => [each.text, each])).values()];
+  const verdictsOf = (one: ExpectationResult) =>
+    variants.flatMap((own) => counterpart(one, own)?.verdict ?? []);
+  const failing = all.filter((each) => verdictsOf(each).includes('invalid'));
+  const bounded = all.filter(({ metric }) => metric !== undefined);
+  const spreadOf = ({ metric }: ExpectationResult) => spread(metricsLike(metric!, variants));
+  return (
+    failing.find((each) => new Set(verdictsOf(each)).size > 1) ??
+    failing[0] ??
+    all.find((each) => new Set(verdictsOf(each)).size > 1) ??
+    bounded.filter(({ metric }) => differs(metric!)).sort((a, b) => spreadOf(b) - spreadOf(a))[0] ??
+    bounded[0]
+  );
+}
+
+/** The same choice among the expectations that have a metric. */
+export const boundedSubjectOf = (variants: Variants, differs?: (metric: MetricResult) => boolean) =>
+  subjectOf(
+    variants.map((own) => own.filter(({ metric }) => metric !== undefined)),
+    differs,
+  );
+
+/** The same expectation in another variant, which may have another bound. */
+export const counterpart = (
+  { text, metric }: ExpectationResult,
+  others: readonly ExpectationResult[] = [],
+): ExpectationResult | undefined =>
+  others.find((each) => each.text === text) ??
+  others.find((each) => metric !== undefined && each.metric?.name === metric.name);
+
+/** Whether this row of results holds the metric. */
+export const isRowOf = ({ row: key }: Pick<MetricResult, 'row'>, row: MetricResult['row']): boolean =>
+  row.metric === key.metric &&
+  row.of === key.of &&
+  row.operation === key.operation &&
+  row.quantile === key.quantile;
+
+const metricsLike = ({ name }: MetricResult, variants: Variants): readonly MetricResult[] =>
+  variants.flatMap((own) => own.find(({ metric }) => metric?.name === name)?.metric ?? []);
+
+function areApart(metrics: readonly MetricResult[]): boolean {
+  const lowest = metrics.reduce((least, { ciHigh }) => Math.min(least, ciHigh ?? Infinity), Infinity);
+  return metrics.some(({ ciLow }) => ciLow !== null && ciLow > lowest);
+}
+
+/** The range of the values relative to the largest, from 0 to 1. */
+function spread(metrics: readonly MetricResult[]): number {
+  const values = metrics.flatMap(({ value }) => value ?? []).sort((a, b) => a - b);
+  const [low = 0, high = 0] = [values[0], values.at(-1)];
+  return high === low ? 0 : (high - low) / Math.max(Math.abs(low), Math.abs(high));
+}

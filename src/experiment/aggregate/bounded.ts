@@ -1,0 +1,143 @@
+/** The metric of each bounded expectation over all runs, with its interval, and its row. */
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { type Measure, measure } from '../../analysis/metrics/measure.js';
+import type { MetricResult, Row } from '../../analysis/results/result.js';
+import { isRowOf } from '../../analysis/results/subject.js';
+import { type Interval, meanInterval, sectionedInterval } from '../../analysis/stats/interval.js';
+import type { Bound } from '../../scenario/expectations/bound.js';
+import { boundedBy, isLowerBetter, UNITS, valueOverRuns } from '../../scenario/expectations/bounded.js';
+import type { BoundedMetric } from '../../scenario/expectations/claim.js';
+import { type Expectation, groupOf } from '../../scenario/expectations/index.js';
+import { figuresIn, judgeMeasured } from '../../scenario/expectations/measured.js';
+import { type Figure, intervalOf } from './figures.js';
+import type { AllRuns } from './pool.js';
+import { untrusted } from './trust.js';
+
+/** A metric's value and interval in the unit of results, or why there is no value. */
+export type Estimated = Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'>;
+
+/** The standard figures of a scenario, with their rows. */
+interface Standard {
+  readonly figures: readonly Figure[];
+  readonly rows: readonly Row[];
+}
+
+const NONE = { value: null, ciLow: null, ciHigh: null };
+
+/** `undefined` if the expectation bounds nothing. `judgements`: one for each run. */
+export function metricResultOf(
+  expectation: Expectation,
+  judgements: readonly Judgement[],
+  all: AllRuns,
+  standard: Standard,
+): Omit<MetricResult, 'population'> | undefined {
+  const metric = boundedBy(expectation);
+  if (metric === undefined) return undefined;
+  const { name, bound, isMaximum: maximum, chart } = metric;
+  const { unit, scale } = UNITS[metric.unit];
+  const better = isLowerBetter(metric) ? 'lower' : 'higher';
+  const head = { name, unit, better, bound: bound / scale, maximum, ...(chart && { chart }) } as const;
+  const row = { metric: name, of: groupOf(expectation), operation: 'all' };
+  if (expectation.kind !== 'bound') {
+    const value = pooledValue(expectation, judgements, all.measures);
+    return { ...head, ...estimated(metric, value, judgements), row };
+  }
+  const own = { ...head, ...ofBound(expectation, metric, judgements, all), row };
+  const key = maximum ? undefined : standardKey(expectation, standard.figures);
+  const shared = key && standard.rows.find((each) => isRowOf({ row: key }, each));
+  if (key === undefined || shared === undefined) return own;
+  return { ...own, value: shared.value, ciLow: shared.ciLow, ciHigh: shared.ciHigh, row: key };
+}
+
+/** Rows for the metrics that have none among `rows`. */
+export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row[], runs: number): Row[] {
+  const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));
+  return [...new Map(own.map((metric) => [metric.name, metric])).values()].map(
+    ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, answered }) => ({
+      ...{ ...row, value, unit, ciLow, ciHigh, runs },
+      ...(missing !== undefined && { missing }),
+      ...(at_least_ms !== undefined && { at_least_ms }),
+      ...(answered !== undefined && { answered }),
+    }),
+  );
+}
+
+/** The value of a measure or of a claim's metric over all runs, in the metric's unit. */
+export function pooledValue(
+  expectation: Exclude<Expectation, Bound>,
+  judgements: readonly Judgement[],
+  measures: AllRuns['measures'],
+): number | undefined {
+  if (expectation.kind !== 'measured') return valueOverRuns(boundedBy(expectation)!, judgements);
+  return judgeMeasured(expectation, figuresIn(expectation, measures.flat())).value;
+}
+
+/** Converts a value to the unit of results. The interval comes from the runs' own values, unless it is given. */
+export function estimated(
+  metric: BoundedMetric,
+  value: number | undefined,
+  judgements: readonly Judgement[],
+  around = (finite: number) => intervalOverRuns(metric, finite, judgements),
+): Estimated {
+  if (value === undefined) return NONE;
+  // JSON has no `Infinity`.
+  if (!Number.isFinite(value)) return { ...NONE, missing: 'not answered', at_least_ms: 0 };
+  const { scale } = UNITS[metric.unit];
+  const interval = around(value);
+  if (interval === undefined || interval.high === Infinity) return { ...NONE, value: value / scale };
+  const floor = judgements.some((each) => (each.value ?? 0) < 0) ? -Infinity : 0;
+  const ceiling = metric.unit === 'ratio' ? 1 : Infinity;
+  return {
+    value: value / scale,
+    ciLow: Math.min(value, Math.max(floor, interval.low)) / scale,
+    ciHigh: Math.max(value, Math.min(ceiling, interval.high)) / scale,
+  };
+}
+
+/** Why a measure has no value, or what share of operations it covers. */
+export function besideOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms' | 'answered'> {
+  if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
+  if (measured.kind === 'unanswered')
+    return { missing: measured.why, at_least_ms: measured.atLeast / UNITS.duration.scale };
+  if (measured.kind === 'nothing' || (measured.answered ?? 1) === 1) return {};
+  return { answered: measured.answered! };
+}
+
+/** No interval unless every run has a value, because the others would be a biased sample. */
+function intervalOverRuns(
+  { isMaximum }: BoundedMetric,
+  value: number,
+  judgements: readonly Judgement[],
+): Interval | undefined {
+  const values = valuesOf(judgements).filter(Number.isFinite);
+  if (values.length < judgements.length) return undefined;
+  return isMaximum ? meanInterval(values) : sectionedInterval(value, values);
+}
+
+const valuesOf = (judgements: readonly Judgement[]) => judgements.flatMap(({ value }) => value ?? []);
+
+function ofBound(
+  bound: Bound,
+  metric: BoundedMetric,
+  judgements: readonly Judgement[],
+  all: AllRuns,
+): Estimated {
+  const measured = measure(all.merged, bound);
+  const beside = besideOf(measured);
+  if (measured.kind !== 'measured') return { ...NONE, ...beside };
+  const missing = untrusted(bound, all.steadiness);
+  if (missing !== undefined) return { ...NONE, missing };
+  const perRun = { runs: judgements.length, values: valuesOf(judgements) };
+  const around = metric.isMaximum ? undefined : (value: number) => intervalOf(bound, value, perRun, all);
+  return { ...estimated(metric, measured.value, judgements, around), ...beside };
+}
+
+/** The key of the standard row that has the metric of a bound. */
+function standardKey(bound: Bound, figures: readonly Figure[]): MetricResult['row'] | undefined {
+  const idOf = ({ metric, of, operation, during, station }: Figure['what']) =>
+    JSON.stringify([metric, of, operation, during, station?.resource, station?.figure]);
+  const figure = figures.find(({ row, what }) => row && idOf(what) === idOf(bound));
+  if (figure === undefined) return undefined;
+  const quantile = bound.metric.kind === 'quantile' && { quantile: bound.metric.quantile };
+  return { metric: figure.metric, of: figure.of, operation: bound.operation ?? 'all', ...quantile };
+}

@@ -1,0 +1,87 @@
+/**
+ * Recovery of the bounded metrics that clients do not see, such as the lag of a consumer.
+ *
+ * Metrics exclude the warm-up, so an overload is repeated with a warm-up that ends some time after its peak.
+ */
+import type { Overload } from '../../analysis/results/limit.js';
+import type { ExpectationResult } from '../../analysis/results/result.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
+import { isBounded } from '../../scenario/expectations/bounded.js';
+import { claimOf, type Expectation } from '../../scenario/expectations/index.js';
+import { createAggregate } from '../aggregate.js';
+import type { Point } from '../run-one.js';
+import { type Runner, summariesOf } from '../runs.js';
+import { ANY_LENGTH } from '../steadiness.js';
+import { NO_THEORY } from '../theory.js';
+import { TO, WITHIN } from './peak.js';
+
+export type Recovery = Pick<Overload, 'after' | 'within_s' | 'why'>;
+
+/** The runs of an overload, with the length of their time windows. */
+interface Peak {
+  readonly point: Point;
+  readonly seeds: readonly string[];
+  readonly step: Duration;
+}
+
+/** Metrics of clients that the expectation `recovers` does not look at. */
+const UNSEEN: readonly string[] = ['degraded', 'aborted', 'deadlocks'];
+
+/** Extends the recovery of the clients by that of the other bounds; `undefined` if a run is lost or interrupted. */
+export async function withMetrics(
+  ofClients: Recovery,
+  expectations: readonly Expectation[],
+  peak: Peak,
+  runner: Runner,
+): Promise<Recovery | undefined> {
+  const expect = expectations.filter(isUnseen);
+  if (expect.length === 0 || ofClients.after === 'collapses') return ofClients;
+  const secondsOf = (windows: number) => windows * (peak.step / SECOND);
+  const checks = WITHIN.filter((windows) => secondsOf(windows) >= ofClients.within_s);
+  const last = await judgedAfter(checks.at(-1)!, expect, peak, runner);
+  if (last === undefined) return undefined;
+  const open =
+    last.find(({ verdict }) => verdict === 'invalid') ?? last.find(({ verdict }) => verdict !== 'valid');
+  if (open !== undefined) {
+    const after = open.verdict === 'invalid' && open.judged > 0 ? 'collapses' : 'unknown';
+    return { after, within_s: secondsOf(checks.at(-1)!), why: `${open.text}: ${open.observed}` };
+  }
+  // Bisects for the first check that passes.
+  let [low, high] = [0, checks.length - 1];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    const found = await judgedAfter(checks[middle]!, expect, peak, runner);
+    if (found === undefined) return undefined;
+    if (found.every(({ verdict }) => verdict === 'valid')) high = middle;
+    else low = middle + 1;
+  }
+  return { ...ofClients, within_s: secondsOf(checks[high]!) };
+}
+
+function isUnseen(expectation: Expectation): boolean {
+  if (expectation.kind === 'bound')
+    return (
+      expectation.during !== 'during faults' &&
+      (expectation.station !== undefined || UNSEEN.includes(expectation.metric.kind))
+    );
+  // Claims about clients need the history of the peak, which is not always kept.
+  return isBounded(expectation) && claimOf(expectation)?.[0].groups !== 'clients';
+}
+
+/** Judges the time from this many windows after the peak to the end of the runs. */
+async function judgedAfter(
+  windows: number,
+  expect: readonly Expectation[],
+  { point, seeds, step }: Peak,
+  runner: Runner,
+): Promise<readonly ExpectationResult[] | undefined> {
+  const clients = point.scenario.clients.map((group) => ({ ...group, history: false }));
+  const scenario = { ...point.scenario, clients, warmUp: (TO + windows) * step, expect, judge: [] };
+  const aggregate = createAggregate(scenario, runner.version, NO_THEORY, ANY_LENGTH);
+  let runs = 0;
+  for await (const summary of summariesOf({ ...point, scenario }, seeds, runner)) {
+    aggregate.add(summary);
+    runs += 1;
+  }
+  return runs < seeds.length ? undefined : aggregate.result().expectations;
+}

@@ -1,0 +1,153 @@
+/**
+ * Judges the expectations of a sizing that are not bounds on clients or stations: bounds on measures, and claims.
+ *
+ * As in `foretell run`, one run that violates a claim or an invariant decides.
+ */
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { type Sample, sizeOf } from '../../analysis/metrics/sample.js';
+import { boundVerdict } from '../../analysis/stats/bound.js';
+import { mean } from '../../analysis/stats/interval.js';
+import { sumOf } from '../../kernel/collect.js';
+import { boundedBy, isBounded, UNITS, valueOverRuns } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { estimated } from '../aggregate/bounded.js';
+import { outcomeOf } from '../aggregate/reasons.js';
+import type { RunSummary } from '../summary.js';
+import type { BoundFigure } from './figure.js';
+
+export interface Others {
+  add(run: RunSummary): void;
+  /** The estimates of those that have a metric. */
+  figures(): readonly BoundFigure[];
+  /** Why an invariant or a claim without a metric is violated; `undefined` if none is. */
+  violated(): string | undefined;
+  /** The claims without a metric that had no verdict in some run, each with the reason. */
+  unevaluated(): readonly string[];
+}
+
+/** The required confidence, and the numbers of checks and of bounds that share the allowed error. */
+interface Strictness {
+  readonly confidence: number;
+  readonly checks: number;
+  readonly bounds: number;
+}
+
+type Run = Pick<RunSummary, 'seed' | 'judgements' | 'measures' | 'violations'>;
+
+export function createOthers({ expect, judge }: Scenario, strictness: Strictness): Others {
+  const runs: Run[] = [];
+  const bounded = expect.filter((each) => each.kind !== 'bound' && isBounded(each));
+  const claims = expect.filter((each) => !isBounded(each));
+  const hasMeasures = expect.some(({ kind }) => kind === 'measured');
+  const judgementsOf = (one: Expectation) => runs.map(({ judgements }) => judgements[expect.indexOf(one)]!);
+  const claimsThatAre = (wanted: Judgement['verdict']) =>
+    claims.flatMap((claim) => {
+      const all = judgementsOf(claim);
+      const at = all.findIndex(({ verdict }) => verdict === wanted);
+      return at < 0 ? [] : `${claim.text}: ${all[at]!.reason ?? all[at]!.observed} (seed ${runs[at]!.seed})`;
+    });
+  return {
+    add({ seed, judgements, measures, violations }) {
+      runs.push({ seed, judgements, violations, measures: hasMeasures ? measures : [] });
+    },
+    figures: () =>
+      bounded.map((each) =>
+        each.kind === 'measured'
+          ? ofMeasure(each, judgementsOf(each), runs, strictness)
+          : ofClaim(each, judgementsOf(each), strictness),
+      ),
+    violated() {
+      const facts = runs.map(({ seed, violations }) => ({
+        seed,
+        violations,
+        stopped: undefined,
+        faults: [],
+      }));
+      const { reasons } = outcomeOf({ expect, judge, warmUpBy: { kind: 'time' } }, [], facts, []);
+      return reasons[0]?.text ?? claimsThatAre('invalid')[0];
+    },
+    unevaluated: () => claimsThatAre('unknown'),
+  };
+}
+
+function ofMeasure(
+  bound: Measured,
+  judgements: readonly Judgement[],
+  runs: readonly Run[],
+  strictness: Strictness,
+): BoundFigure {
+  const all = runs.flatMap(({ measures }) => measures);
+  const { value, verdict, observed } = judgeMeasured(bound, figuresIn(bound, all));
+  const figure = plainFigure(bound, value, judgements, observed);
+  if (verdict === 'unknown') return figure;
+  const { metric } = bound;
+  if (verdict === 'invalid' && (figure.value === null || metric.kind === 'max'))
+    return { ...figure, verdict: 'fails', sureness: value === undefined ? null : 1 };
+  const samples = runs.map(({ measures }) => figuresIn(bound, measures)).filter((each) => sizeOf(each) > 0);
+  if (metric.kind !== 'quantile')
+    return decided(figure, valuesOf(judgements), { limit: bound.bound, estimate: value! }, strictness);
+  // p99 < x means that less than 1 % of the values exceed x.
+  const above = (sample: Sample) => countAbove(sample, bound);
+  const shares = samples.map((sample) => above(sample) / sizeOf(sample));
+  const estimate = sumOf(samples, above) / sumOf(samples, sizeOf);
+  const found = decided(figure, shares, { limit: 1 - metric.quantile, estimate }, strictness);
+  return found.verdict === 'meets' && verdict === 'invalid' ? figure : found;
+}
+
+function countAbove({ values, bins = [] }: Sample, { comparison, bound }: Measured): number {
+  const isAbove = (value: number) =>
+    comparison === '<' || comparison === '>=' ? value >= bound : value > bound;
+  return values.filter(isAbove).length + sumOf(bins, ({ count, max }) => (isAbove(max) ? count : 0));
+}
+
+function ofClaim(claim: Expectation, judgements: readonly Judgement[], strictness: Strictness): BoundFigure {
+  const metric = boundedBy(claim)!;
+  const value = valueOverRuns(metric, judgements);
+  const worst =
+    judgements.find((each) => each.verdict === 'invalid' && each.value === value) ??
+    judgements.find(({ verdict }) => verdict === 'invalid') ??
+    judgements.find(({ verdict }) => verdict === 'unknown');
+  const observed =
+    worst?.observed ?? (Number.isFinite(value) ? UNITS[metric.unit].format(value!) : 'no value');
+  const figure = plainFigure(claim, value, judgements, observed);
+  if (worst?.verdict === 'invalid') return { ...figure, verdict: 'fails', sureness: 1 };
+  if (worst !== undefined || figure.value === null) return figure;
+  const values = valuesOf(judgements);
+  // Every run has to keep a claim, so it can only be undecided here, and not fail.
+  const estimate = metric.isMaximum ? figure.value : mean(values);
+  const found = decided(figure, values, { limit: metric.bound, estimate }, strictness);
+  return found.verdict === 'fails' ? figure : found;
+}
+
+const valuesOf = (judgements: readonly Judgement[]) => judgements.flatMap(({ value }) => value ?? []);
+
+/** The value and its interval, without a verdict. */
+function plainFigure(
+  bound: Expectation,
+  pooled: number | undefined,
+  judgements: readonly Judgement[],
+  observed: string,
+): BoundFigure {
+  const metric = boundedBy(bound)!;
+  const { value, ciLow, ciHigh, ...beside } = estimated(metric, pooled, judgements);
+  const unscaled = (shown: number | null) => (shown === null ? null : shown * UNITS[metric.unit].scale);
+  const ends = { value: value === null ? null : pooled!, low: unscaled(ciLow), high: unscaled(ciHigh) };
+  return { bound, verdict: 'undecided', ...ends, sureness: null, observed, beside };
+}
+
+/** Tests the runs' values against the limit, with the corrections of `judge.ts`. */
+function decided(
+  figure: BoundFigure,
+  values: readonly number[],
+  { limit, estimate }: { readonly limit: number; readonly estimate: number },
+  { confidence, checks, bounds }: Strictness,
+): BoundFigure {
+  const { comparison } = boundedBy(figure.bound)!;
+  const found = boundVerdict(values, { comparison, limit }, { confidence, estimate });
+  if (found.sureness === undefined || Number.isNaN(found.sureness)) return figure;
+  const tests = checks * (found.favours === 'fails' ? bounds : 1);
+  const sureness = Math.max(0.5, 1 - tests * (1 - found.sureness));
+  return { ...figure, sureness, verdict: sureness >= confidence ? found.favours : 'undecided' };
+}

@@ -1,0 +1,49 @@
+/** What `size` and `limit` require of a candidate: the SLO, and the other expectations of the file. */
+import { boundedBy, isBounded, isLowerBetter } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+export interface Required {
+  readonly slo: readonly string[];
+  /** The other expectations that must hold. */
+  readonly expected: readonly string[];
+  /** Expectations that are left out, each with the reason. */
+  readonly unevaluated: readonly string[];
+}
+
+export interface Search {
+  /** The SLO of the command line; by default, the bounds that the file expects. */
+  readonly slo: readonly string[] | undefined;
+  /** Whether the load is varied. */
+  readonly ofLoad: boolean;
+  /** Whether faults are added that last for the whole run. */
+  readonly isAlwaysFaulty: boolean;
+}
+
+export function requiredOf({ expect }: Scenario, search: Search): Required {
+  const asked = search.slo?.map((text) => text.trim());
+  const others = expect.filter(({ text }) => !asked?.includes(text));
+  const kept = others.filter((each) => whyLeftOut(each, search) === undefined);
+  const slo = asked ?? kept.filter(isBounded).map(({ text }) => text);
+  return {
+    slo,
+    expected: kept.map(({ text }) => text).filter((text) => !slo.includes(text)),
+    unevaluated: others
+      .filter((each) => !kept.includes(each))
+      .map((each) => `${each.text}: ${whyLeftOut(each, search)}`),
+  };
+}
+
+function whyLeftOut(expectation: Expectation, { ofLoad, isAlwaysFaulty }: Search): string | undefined {
+  if (isAlwaysFaulty && expectation.kind === 'bound' && expectation.during === 'outside faults')
+    return 'with --surviving, a fault is always active';
+  return ofLoad && describesLoad(expectation) ? 'it describes the load in the file' : undefined;
+}
+
+/** Bounds on throughput, and bounds that a lighter load violates, such as a minimum utilisation. */
+function describesLoad(expectation: Expectation): boolean {
+  const metric = boundedBy(expectation);
+  if (metric === undefined) return false;
+  if (expectation.kind !== 'bound') return metric.unit === 'rate' && !isLowerBetter(metric);
+  return metric.unit === 'rate' || (expectation.metric.kind === 'availability') === isLowerBetter(metric);
+}

@@ -1,0 +1,55 @@
+/** The common view of all expectations that bound a number: bounds on clients and stations, on measures, and claims. */
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
+import { sumOf } from '../../kernel/collect.js';
+import type { Bound } from './bound.js';
+import { type BoundedMetric, withoutBound } from './claim.js';
+import { claimOf, type Expectation } from './index.js';
+import { metricWord } from './metrics.js';
+
+/** For each unit of metrics: its name in results, the divisor that converts to that, and the formatter. */
+export const UNITS = {
+  duration: { unit: 'ms', scale: 1e6, format: formatDuration },
+  ratio: { unit: 'ratio', scale: 1, format: formatRatio },
+  rate: { unit: '1/s', scale: 1, format: formatRate },
+  count: { unit: 'count', scale: 1, format: formatNumber },
+} as const;
+
+/** The metric that an expectation bounds; `undefined` if it only holds or fails. */
+export function boundedBy(expectation: Expectation): BoundedMetric | undefined {
+  if (expectation.kind !== 'bound' && expectation.kind !== 'measured') {
+    const [word, claim] = claimOf(expectation)!;
+    return word.metric?.(claim);
+  }
+  const { text, comparison, bound, metric } = expectation;
+  const common = { name: withoutBound(text), comparison, bound, isMaximum: metric.kind === 'max' };
+  if (expectation.kind === 'measured') return { ...common, unit: expectation.unit };
+  const { unit } = metricWord(metric);
+  const chart = chartOf(expectation);
+  return {
+    ...common,
+    unit: unit === 'duration' || unit === 'ratio' || unit === 'rate' ? unit : 'count',
+    ...(chart !== undefined && { chart }),
+  };
+}
+
+export const isBounded = (expectation: Expectation): boolean => boundedBy(expectation) !== undefined;
+
+export const isLowerBetter = ({ comparison }: BoundedMetric): boolean => comparison.startsWith('<');
+
+/** The value of a claim's metric over all runs; `undefined` if no run has one. */
+export function valueOverRuns(metric: BoundedMetric, judgements: readonly Judgement[]): number | undefined {
+  const known = judgements.filter(({ value }) => value !== undefined);
+  if (known.length === 0) return undefined;
+  const worse = isLowerBetter(metric) ? Math.max : Math.min;
+  if (metric.isMaximum) return known.map(({ value }) => value!).reduce((a, b) => worse(a, b));
+  const weightOf = ({ judged }: Judgement) => Math.max(1, judged);
+  return sumOf(known, (each) => weightOf(each) * each.value!) / sumOf(known, weightOf);
+}
+
+function chartOf({ metric, station }: Bound): string | undefined {
+  if (station !== undefined)
+    return metric.kind === 'utilisation' || metric.kind === 'queue' ? 'stations-over-time' : undefined;
+  if (metricWord(metric).unit === 'duration') return 'latency-over-time';
+  return ['availability', 'errors', 'throughput'].includes(metric.kind) ? 'throughput' : undefined;
+}
