@@ -13,7 +13,7 @@ const write = (name: string, text: string) => writeFileSync(join(project.folder,
 const read = (name: string) => readFileSync(join(project.folder, name), 'utf8');
 for (const [, name, text] of GUIDE.matchAll(/^```\w+ file=(\S+)\n([\s\S]*?)^```$/gm)) write(name!, text!);
 
-const COMMANDS = [...GUIDE.matchAll(/^\$ (.+)\n(\w+) /gm)].map(([, command, verdict]) => ({
+const COMMANDS = [...GUIDE.matchAll(/^\$ (.+)\n(valid|INVALID) /gm)].map(([, command, verdict]) => ({
   command: command!,
   verdict: verdict!.toLowerCase(),
 }));
@@ -38,6 +38,15 @@ describe.each(COMMANDS)('$command', ({ command, verdict }) => {
     expect(one.verdict).toBe(verdict);
     expect(two).toEqual(one);
   });
+});
+
+test('size takes the metric of a family as its goal', () => {
+  const { answer, unit } = resultOf(`${/^\$ (npx foretell size .+)$/m.exec(GUIDE)![1]} --jobs 2`);
+  // A gap is a lease and the wait for the next request.
+  expect(unit).toBe('ms');
+  expect(answer.number).toBeGreaterThan(800);
+  expect(answer.value).toBeGreaterThan(answer.number);
+  expect(answer.value).toBeLessThan(1000);
 });
 
 test('the charts show the events of the channel', () => {

@@ -22,5 +22,10 @@ export function designs() {
         : JSON.parse(readFileSync(join(folder, 'out/design/latest/result.json'), 'utf8'));
     return { status: done.status, said: `${done.stdout}${done.stderr}`.replace(/\s+/g, ' '), json };
   };
-  return { write, ask };
+  /** The Markdown report of `foretell run` for a file with this text. */
+  const report = (text: string): string => {
+    foretell('run', write(text), '--jobs', '1');
+    return readFileSync(join(folder, 'out/design/latest/report.md'), 'utf8');
+  };
+  return { write, ask, report };
 }

@@ -84,7 +84,7 @@ function ofMeasure(
   if (verdict === 'unknown') return figure;
   const { metric } = bound;
   if (verdict === 'invalid' && (figure.value === null || metric.kind === 'max'))
-    return { ...figure, verdict: 'fails', sureness: value === undefined ? null : 1 };
+    return { ...figure, verdict: 'fails' };
   const samples = runs.map(({ measures }) => figuresIn(bound, measures)).filter((each) => sizeOf(each) > 0);
   if (metric.kind !== 'quantile')
     return decided(figure, valuesOf(judgements), { limit: bound.bound, estimate: value! }, strictness);
@@ -112,7 +112,8 @@ function ofClaim(claim: Expectation, judgements: readonly Judgement[], strictnes
   const observed =
     worst?.observed ?? (Number.isFinite(value) ? UNITS[metric.unit].format(value!) : 'no value');
   const figure = plainFigure(claim, value, judgements, observed);
-  if (worst?.verdict === 'invalid') return { ...figure, verdict: 'fails', sureness: 1 };
+  // A counterexample needs no confidence level.
+  if (worst?.verdict === 'invalid') return { ...figure, verdict: 'fails' };
   if (worst !== undefined || figure.value === null) return figure;
   const values = valuesOf(judgements);
   // Every run has to keep a claim, so it can only be undecided here, and not fail.

@@ -114,7 +114,7 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['threads', 400],
   ]);
   expect(said).toMatch(/First to give: db cores .* Next: api connections to db/);
-  expect(said).toContain('Not part of the SLO: throughput(users) > 19/s');
+  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it describes the load in the file');
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
