@@ -4,7 +4,7 @@
 # within 100 ms? According to theory (M/M/c: Erlang 1917; Kleinrock, Queueing Systems, volume 1, 1975, §3.5) the queue
 # grows without bound with 9, and p99 is 112 ms with 10 and 89 ms with 11, at 82 % load.
 #
-#     foretell size scenarios/capacity/api-servers.yaml --vary nodes.api.params.servers --slo "p99(users) < 100ms"
+#     foretell size scenarios/capacity/api-servers.yaml --vary nodes.api.params.servers --slo "p99(users) < 100ms" --set "expect=[]"
 #
 # A map of p99 over load and servers:
 #

@@ -12,7 +12,7 @@
 # §3.1), and the time in it is exponential: p99 is 472 ms with 6 gateways, 237 ms with 7, 159 ms with 8, plus 1 ms on
 # the network. So the bursts need three more gateways than the load.
 #
-#     foretell size scenarios/capacity/chat-fan-out.yaml --vary nodes.gateway.count=6..16 --slo "p99(members) < 200ms"
+#     foretell size scenarios/capacity/chat-fan-out.yaml --vary nodes.gateway.count=6..16 --slo "p99(members) < 200ms" --set "expect=[]"
 name: Chat fan-out
 question: How many gateways are needed to deliver 99 % of messages within 200 ms?
 duration: 120s

@@ -8,7 +8,7 @@
 #
 # How many agents are needed so that fewer than 2 % hang up (theory: 1.9 % with 52, 2.5 % with 51):
 #
-#     foretell size scenarios/queueing/call-centre.yaml --vary nodes.agents.params.servers=40..60 --slo "dropped(agents) < 2%"
+#     foretell size scenarios/queueing/call-centre.yaml --vary nodes.agents.params.servers=40..60 --slo "dropped(agents) < 2%" --set "expect=[]"
 #
 # Waits and abandonment for each number of agents, with theory in rows.csv:
 #

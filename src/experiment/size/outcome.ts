@@ -3,6 +3,7 @@
 import { formatDuration } from '../../analysis/format.js';
 import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
 import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
+import { holds } from '../../scenario/expectations/holds.js';
 import type { BoundFigure } from './figure.js';
 import type { Judged } from './judge.js';
 import { contradiction, type Found, type Goal } from './search.js';
@@ -68,8 +69,11 @@ export function outcomeOf(
 /** The bound that the next cheaper value violates; else the first. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
   const failing = nextCheaper ?? tried.find(({ judged }) => judged.verdict === 'fails');
-  const verdicts = failing?.judged.bounds.map(({ verdict }) => verdict) ?? [];
-  return Math.max(0, verdicts.indexOf(verdicts.includes('fails') ? 'fails' : 'undecided'));
+  const figures = failing?.judged.bounds ?? [];
+  const violated = figures.findIndex(
+    ({ bound, verdict, value }) => verdict === 'fails' || (value !== null && !holds(boundedBy(bound)!, value)),
+  );
+  return Math.max(0, violated < 0 ? figures.findIndex(({ verdict }) => verdict !== 'meets') : violated);
 }
 
 function step(

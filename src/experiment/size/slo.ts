@@ -37,13 +37,22 @@ export function requiredOf({ expect }: Scenario, search: Search): Required {
 function whyLeftOut(expectation: Expectation, { ofLoad, isAlwaysFaulty }: Search): string | undefined {
   if (isAlwaysFaulty && expectation.kind === 'bound' && expectation.during === 'outside faults')
     return 'with --surviving, a fault is always active';
+  if (limitsImprovement(expectation)) return 'it describes the design in the file, and a better one violates it';
   return ofLoad && describesLoad(expectation) ? 'it describes the load in the file' : undefined;
 }
 
-/** Bounds on throughput, and bounds that a lighter load violates, such as a minimum utilisation. */
+/** Bounds such as a minimum latency or a maximum availability. */
+function limitsImprovement(expectation: Expectation): boolean {
+  if (expectation.kind !== 'bound') return false;
+  const { metric, comparison } = expectation;
+  if (metric.kind === 'throughput' || metric.kind === 'utilisation') return false;
+  return (metric.kind === 'availability') === comparison.startsWith('<');
+}
+
+/** Bounds on throughput, and lower bounds on utilisation or on another rate. */
 function describesLoad(expectation: Expectation): boolean {
   const metric = boundedBy(expectation);
   if (metric === undefined) return false;
   if (expectation.kind !== 'bound') return metric.unit === 'rate' && !isLowerBetter(metric);
-  return metric.unit === 'rate' || (expectation.metric.kind === 'availability') === isLowerBetter(metric);
+  return metric.unit === 'rate' || (expectation.metric.kind === 'utilisation' && !isLowerBetter(metric));
 }

@@ -51,10 +51,11 @@ test('every bound has a metric and a row, and only a failing expectation has a r
     ask('run', queue(15, ...bounds, 'no-duplicates(worker)'), '--runs', '3').json,
   );
   expect(expectations[0]).toMatchObject({
-    reason: expect.stringContaining('longest lag 100 ms'),
+    reason: expect.stringContaining('longest lag 101 ms'),
     metric: { name: 'lag(worker)', unit: 'ms', better: 'lower', bound: 50, maximum: true },
   });
-  expect(expectations.map(({ metric }) => metric?.value)).toEqual([100, 100, 0, 1, undefined]);
+  // The broker takes 1 ms to store a message.
+  expect(expectations.map(({ metric }) => metric && Math.round(metric.value!))).toEqual([101, 101, 1, 1, undefined]);
   expect(expectations[3]!.metric).toMatchObject({ better: 'higher', row: { metric: 'availability' } });
   expect(expectations.filter(({ reason }) => reason !== undefined)).toHaveLength(1);
   for (const { metric } of expectations.slice(0, 4)) {
@@ -92,7 +93,8 @@ test('size: a candidate that violates a correctness expectation fails', () => {
 });
 
 test('size: the answer names an expectation that has no verdict', () => {
-  const { said } = size(queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s'), ...WORKERS);
+  const { said } = size(queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'), ...WORKERS);
+  expect(said).toContain('Not evaluated: p50(users) > 1s: it describes the design');
   expect(said).toContain('Not evaluated: recovers(users) within 1s: no fault');
 });
 
@@ -153,7 +155,7 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
 test('--sensitivity ranks by the bound that fails', () => {
   const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 50ms');
   const { sensitivity } = result.parse(ask('run', text, '--sensitivity', '--runs', '2').json);
-  expect(sensitivity).toMatchObject({ figure: 'lag(worker)', unit: 'ms', base: { value: 100 } });
+  expect(sensitivity).toMatchObject({ figure: 'lag(worker)', unit: 'ms', base: { value: 101 } });
   expect(sensitivity!.guesses[0]!.path).toBe('nodes.worker.count');
 });
 

@@ -54,7 +54,7 @@ test('compare changes a shared number in both designs, and another in its own', 
 test('size searches again: threads follow Little’s law', () => {
   const args = ['--vary', 'nodes.api.params.threads=5..40', '--slo', 'utilisation(api) < 48%', '--runs', '5'];
   const { answer, sensitivity } = sizingResult.parse(
-    ask('size', SUM, ...args, '--set', 'duration=3s', '--sensitivity').json,
+    ask('size', SUM, ...args, '--set', 'duration=3s', '--set', 'expect=[]', '--sensitivity').json,
   );
   const threads = (perS: number, s: number) => Math.ceil((perS * s) / 0.48);
   expect(answer?.number).toBe(threads(50, 0.14));

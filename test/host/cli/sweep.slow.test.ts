@@ -251,7 +251,7 @@ test('mistakes are told in words, with exit code 64', async () => {
     ['run', 'queue.yaml', '--set', 'nodes.server.count=0'],
     ['compare', 'queue.yaml'],
     ['compare', 'queue.yaml', '--set', 'nodes.srver.count=2'],
-    ['size', 'queue.yaml', '--vary', 'nodes.server.params.servers'],
+    ['size', 'queue.yaml', '--vary', 'nodes.server.params.servers', '--set', 'expect=[]'],
     ['size', 'queue.yaml', '--vary', 'nodes.server.params.servers', '--slo', 'p99(user) < 3ms'],
     ['size', 'queue.yaml', '--vary', 'nodes.server.params.servers', '--slo', 'linearizable(users)'],
     ['size', 'queue.yaml', '--vary', 'nodes.server.params.servers=8..1', '--slo', 'p99(users) < 3ms'],
