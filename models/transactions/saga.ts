@@ -1,6 +1,6 @@
 /** Sagas: each request runs local transactions at several participants, and compensates them if one is refused. */
 
-import { duration, type Model, type NodeId, share } from '../../src/model/index.js';
+import { duration, elapsed, type Model, type NodeId, share } from '../../src/model/index.js';
 import { emptyJournal, sync, synced, whenDurable } from '../kit/journal.js';
 import { sagaRole } from './api.js';
 import { drive, recover, save } from './saga/drive.js';
@@ -30,7 +30,7 @@ export const saga: Model<Coordinator> = {
   ],
   measures: {
     compensated: share('sagas that were compensated'),
-    duration: duration('duration of a saga'),
+    duration: elapsed(duration('duration of a saga')),
   },
   selectors: {
     deciding: (nodes) =>

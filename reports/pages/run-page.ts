@@ -61,6 +61,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...systemInDetail(data, drawn),
       { kind: 'heading', text: 'Summary', id: 'summary' },
       ...steadiness(data),
+      ...(result.extended === undefined ? [] : [note(result.extended)]),
       ...summaryTables(data),
       ...chartBlocks(drawn),
       ...faults(data),

@@ -191,8 +191,8 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
 
 /** Omits figures that are 0 in all runs and have no theory; of an idle station the first one stays. */
 function withoutZeros(figures: readonly StationFigure[]): readonly StationFigure[] {
-  const isZero = ({ row: { value, ciHigh, theory } }: StationFigure) =>
-    value === 0 && !ciHigh && theory === undefined;
+  const isZero = ({ row: { value, ciHigh, theory, unit } }: StationFigure) =>
+    value === 0 && (!ciHigh || unit === 'ratio') && theory === undefined;
   const told = figures.filter((figure) => !isZero(figure));
   const idle = (figure: StationFigure) => told.every(({ station }) => station !== figure.station);
   return figures.filter(

@@ -16,6 +16,7 @@ import type { Expectation } from '../scenario/expectations/index.js';
 import { isFigure } from '../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../scenario/scenario.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
+import { extensionOf } from './aggregate/extension.js';
 import { failureRows } from './aggregate/failures.js';
 import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
 import { poolJudged } from './aggregate/judged.js';
@@ -25,6 +26,7 @@ import { peakRows } from './aggregate/peaks.js';
 import { type Heard, poolExpectation } from './aggregate/pool.js';
 import { outcomeOf, type RunFacts } from './aggregate/reasons.js';
 import { countsOf, type RunFigures, rowsOf } from './aggregate/rows.js';
+import { createShares, isSteady } from './aggregate/shares.js';
 import { createTails } from './aggregate/tails.js';
 import { neverAnswered } from './aggregate/unanswered.js';
 import type { LostRun } from './run-one.js';
@@ -59,7 +61,7 @@ export interface Aggregate {
 
 type Kept = RunFacts &
   RunFigures &
-  Pick<RunSummary, 'digest' | 'judgements' | 'judged' | 'measures' | 'outages'>;
+  Pick<RunSummary, 'digest' | 'endedAt' | 'judgements' | 'judged' | 'measures' | 'outages'>;
 
 /** `theory`: predictions to show beside the rows. `steadiness`: decides which figures are reliable. */
 export function createAggregate(
@@ -72,15 +74,20 @@ export function createAggregate(
   /** Known after the first run, which shows which stations exist. */
   let figures: readonly Figure[] = [];
   let tails = createTails([]);
+  let shares = createShares([]);
   const runs: Kept[] = [];
   const lost: LostRun[] = [];
 
   const collected = new Map<string, unknown[]>();
-  const measured = () => measureRows(runs.map(({ measures }) => measures));
+  const measured = () =>
+    measureRows(
+      runs.map(({ measures }) => measures),
+      isSteady(steadiness),
+    );
 
   const result = (): Result => {
     invariant(runs.length > 0, 'a result rests on at least one run');
-    const all = { merged, tails, steadiness, measures: runs.map(({ measures }) => measures) };
+    const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const pooled = scenario.expect.map((expectation, i) => {
       const perRun = runs.map(({ seed, judgements }): Heard => ({ seed, judgement: judgements[i]! }));
       return poolExpectation(expectation, perRun, all);
@@ -121,6 +128,7 @@ export function createAggregate(
         ...warmUpRow(scenario, runs.length),
       ].map((row) => beside(row, theory)),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
+      ...extensionOf(scenario, runs),
       faults: faultsOf(runs),
       files: {},
     };
@@ -135,15 +143,17 @@ export function createAggregate(
         const bounds = [...scenario.expect, ...scenario.judge].filter((each) => each.kind === 'bound');
         const all = [...figures.map(({ what }) => what), ...bounds];
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
+        shares = createShares(all);
       }
       for (const [name, data] of run.collected) pushTo(collected, name, data);
       tails.add(run.metrics);
+      shares.add(run.metrics);
       steadiness.add(run.metrics);
       mergeMetrics(merged, run.metrics);
       const own = readFigures(figures, run.metrics);
       const counts = countsOf(scenario, run);
       const facts = { seed, digest, stopped, faults, measures, outages, violations, judgements, judged };
-      runs.push({ ...facts, figures: own, counts });
+      runs.push({ ...facts, figures: own, counts, endedAt: run.endedAt });
     },
     throughput: () => throughputOverTime(scenario, merged),
     datasets: (wanted) =>
@@ -159,7 +169,7 @@ export function createAggregate(
     },
     result,
     report(of, detail) {
-      const estimates = estimate(figures, runs, { merged, tails, steadiness });
+      const estimates = estimate(figures, runs, { merged, tails, shares, steadiness });
       return {
         result: of,
         detail,

@@ -106,7 +106,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
             name,
             positions,
             digest,
-            watchedClients(new LiveMetrics(live, name, faultySince), name, watcher, world),
+            watchedClients(new LiveMetrics(live, name, faultySince, group.until), name, watcher, world),
           );
     if (group.script !== undefined) return new ScriptedClients(world, group, recorder, () => sessions++);
     const active = group.until >= scenario.duration ? endless(group) : group;

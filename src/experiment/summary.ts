@@ -20,7 +20,7 @@ import type { LongestOutages } from './aggregate/outages.js';
 export interface RunSummary
   extends Pick<
     RunRecord,
-    'seed' | 'digest' | 'events' | 'stopped' | 'faults' | 'counters' | 'measures' | 'violations'
+    'seed' | 'digest' | 'events' | 'endedAt' | 'stopped' | 'faults' | 'counters' | 'measures' | 'violations'
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
@@ -62,7 +62,7 @@ export function summarise(
     const { client, operation } = own;
     return { client, operation, longest: longestOutage(own) };
   });
-  const facts = { seed, digest, events, stopped, faults, counters, measures, violations };
+  const facts = { seed, digest, events, endedAt, stopped, faults, counters, measures, violations };
   const collected = new Map<string, unknown>();
   for (const dataset of datasetsIn(scenario.families, record)) {
     const data = dataset.collect?.({ scenario, record, metrics });

@@ -70,6 +70,7 @@ export {
   delays,
   duration,
   durations,
+  elapsed,
   flag,
   list,
   names,

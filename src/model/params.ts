@@ -94,10 +94,14 @@ export interface MeasureSpec {
   readonly doc: string;
   readonly default?: never;
   readonly overTime?: true;
+  readonly elapsed?: true;
 }
 
-/** A measure that is also counted in time windows. Like a latency, its figure leaves out the warm-up. */
+/** A measure that is also counted in time windows, for charts. Values after the duration are left out. */
 export const overTime = (measure: MeasureSpec): MeasureSpec => ({ ...measure, overTime: true });
+
+/** A duration that ends when it is recorded. Like a latency, it counts only if it began after the warm-up. */
+export const elapsed = (measure: MeasureSpec): MeasureSpec => ({ ...measure, elapsed: true });
 
 export type MeasuresSpec = Readonly<Record<string, MeasureSpec>>;
 

@@ -33,7 +33,7 @@ export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Ins
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
   const waits = flows
     .flatMap(({ messages }) => waitsOf(messages))
-    .filter((wait) => wait.to >= warmUp && !(outsideFaults && metFault(wait)));
+    .filter((wait) => (wait.from >= warmUp || wait.to === Infinity) && !(outsideFaults && metFault(wait)));
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
   const longest = greatest(waits, lagOf);
   if (longest === undefined) return judgedNothing('no confirmed message waited in that time');

@@ -2,6 +2,7 @@
 import {
   count,
   duration,
+  elapsed,
   type Instant,
   type Monitor,
   share,
@@ -12,8 +13,8 @@ import { lengthOf, type Queue } from './machine/state.js';
 import type { Broker } from './types.js';
 
 export const measures = {
-  done: duration('time from publishing to the acknowledgement'),
-  wait: duration('time from publishing to the first delivery'),
+  done: elapsed(duration('time from publishing to the acknowledgement')),
+  wait: elapsed(duration('time from publishing to the first delivery')),
   length: count('length of the longest subscription after a publish'),
   redelivered: share('deliveries flagged as redelivered'),
 };

@@ -28,6 +28,8 @@ export class LiveMetrics {
     private readonly metrics: Metrics,
     private readonly client: string,
     private readonly faultySince: ((from: Instant) => boolean) | undefined,
+    /** When the client group stops. */
+    private readonly until: Instant = Infinity,
   ) {}
 
   /** An operation that should have started at `from` ended with `ok`. */
@@ -43,7 +45,7 @@ export class LiveMetrics {
 
   /** Counts any operation. */
   other(operation: Observed, now: Instant): void {
-    count(this.metrics, this.client, operation, this.faultySince ?? never, now);
+    count(this.metrics, this.client, operation, this.faultySince ?? never, now, this.until);
   }
 
   /** Brings the metrics up to date. */
@@ -54,6 +56,7 @@ export class LiveMetrics {
       batch.size = 0;
       for (const tally of [entry.outside, windowAt(entry, this.window)]) {
         tally.ok += size;
+        tally.responses += size;
         recordValues(tally.latency, latencies, size);
       }
     }
@@ -66,7 +69,7 @@ export class LiveMetrics {
     const { step, warmUp, duration } = this.metrics;
     this.window = windowOf(this.metrics, now);
     this.windowFrom = Math.max(warmUp, this.window * step);
-    this.windowUntil = Math.min(duration, (this.window + 1) * step);
+    this.windowUntil = Math.min(duration, this.until, (this.window + 1) * step);
   }
 
   private batchOf(f: string): Batch {

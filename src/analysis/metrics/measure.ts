@@ -68,7 +68,7 @@ export type Measurable =
   | { readonly kind: 'availability' | 'errors' | 'degraded' }
   /** Shares of the transactions that were started, restarts included. */
   | { readonly kind: 'aborted' | 'deadlocks' }
-  /** Answered operations, or served customers, per second. */
+  /** Successful responses by their time of arrival, or served customers, per second. */
   | { readonly kind: 'throughput' }
   /** For stations only; over all nodes of the group. */
   | { readonly kind: 'utilisation' | 'delayed' | 'queue' | 'in system' | 'dropped' };
@@ -119,7 +119,8 @@ function ifItExists(measured: Measure, moments: number): Measure {
 export function measureTally(tally: Tally, timeNs: Duration, what: What, moments = Infinity): Measure {
   const { metric } = what;
   const [total, answered] = [askedOf(tally), answeredOf(tally)];
-  if (total === 0) return { kind: 'nothing', reason: `no operation of ${nameOf(what)}` };
+  const hasResponses = metric.kind === 'throughput' && tally.responses > 0;
+  if (total === 0 && !hasResponses) return { kind: 'nothing', reason: `no operation of ${nameOf(what)}` };
   switch (metric.kind) {
     case 'availability':
       return exact(answered / total, total, answered);
@@ -132,7 +133,7 @@ export function measureTally(tally: Tally, timeNs: Duration, what: What, moments
       return exact(tally[metric.kind] / startedOf(tally), startedOf(tally), tally[metric.kind]);
     case 'throughput':
       if (timeNs === 0) return { kind: 'nothing', reason: `no time passed ${what.during}` };
-      return exact(answered / (timeNs / 1e9), total, undefined);
+      return exact(tally.responses / (timeNs / 1e9), Math.max(total, tally.responses), undefined);
     case 'mean':
     case 'max': {
       const measured = measureTimes(tally.latency, what, `no answered operation of ${nameOf(what)}`);

@@ -10,6 +10,7 @@
  * - Latency is the time from the intended start (`intendedAt`, else `invokedAt`) to the answer. `no` is an answer.
  *   Refused and timed-out operations count as slower than all answered ones.
  * - An operation is "during faults" if the time from its intended start to its end overlaps a fault, ends included.
+ * - Throughput counts responses by the time at which they arrive, whenever their operations started.
  * - An operation that is cut off by the end of the run counts as timed out.
  */
 import { countHolding, joined, put, type Span } from '../../kernel/collect.js';
@@ -33,6 +34,8 @@ export interface Tally {
   degraded: number;
   fail: number;
   info: number;
+  /** Successful responses that arrived in this time, while their client group was active. */
+  responses: number;
   /** Aborts of transactions; of them, those for a deadlock, and those with a restart, which count nowhere else. */
   aborted: number;
   deadlocks: number;
@@ -161,22 +164,35 @@ export function createMetrics(options: MetricsOptions): MetricsRecorder {
   Object.assign(metrics.time, measured(warmUp, duration));
   for (const { name, from, until } of clients) metrics.asking.set(name, measured(from, until));
   const during = (from: Instant, to: Instant) => overlaps(spans, from, to);
-  return { metrics, record: (client, operation) => count(metrics, client, operation, during, endedAt) };
+  const ends = new Map(clients.map(({ name, until }) => [name, until]));
+  return {
+    metrics,
+    record: (client, operation) => count(metrics, client, operation, during, endedAt, ends.get(client)),
+  };
 }
 
-/** Counts an operation. `endedAt`: end of the run, for an operation that was cut off. */
+/** Counts an operation. `endedAt`: end of the run, for an operation that was cut off. `until`: when its group stops. */
 export function count(
   metrics: Metrics,
   client: string,
   operation: Observed,
   faultyDuring: (from: Instant, to: Instant) => boolean,
   endedAt: Instant,
+  until: Instant = Infinity,
 ): void {
   const { completedAt, outcome } = operation;
   const from = operation.intendedAt ?? operation.invokedAt;
-  if (from < metrics.warmUp || from >= metrics.duration) return;
   const to = completedAt ?? Math.max(endedAt, from);
+  if (from >= metrics.duration || (from < metrics.warmUp && to <= metrics.warmUp)) return;
+  const ending = operation.no === true ? 'no' : operation.degraded === true ? 'degraded' : outcome;
+  const isResponse = ending !== 'fail' && ending !== 'info' && to <= Math.min(until, metrics.duration);
+  if (from < metrics.warmUp && !isResponse) return;
   const entry = entryOf(metrics, client, operation.f);
+  if (isResponse) {
+    (faultyDuring(to, to) ? entry.during : entry.outside).responses++;
+    windowAt(entry, windowOf(metrics, to)).responses++;
+    if (from < metrics.warmUp) return;
+  }
   const tally = faultyDuring(from, to) ? entry.during : entry.outside;
   const began = windowAt(entry, windowOf(metrics, from));
   if (outcome === 'fail' && isAbort(operation.code)) {
@@ -184,7 +200,6 @@ export function count(
     if (to <= metrics.duration) countAbort(windowAt(entry, windowOf(metrics, to)), operation);
     if (operation.restarted) return;
   }
-  const ending = operation.no === true ? 'no' : operation.degraded === true ? 'degraded' : outcome;
   tally[ending]++;
   if (to <= metrics.duration) windowAt(entry, windowOf(metrics, to))[ending]++;
   if (ending !== 'fail' && ending !== 'info') {
@@ -301,6 +316,7 @@ export function createTally(): Tally {
     degraded: 0,
     fail: 0,
     info: 0,
+    responses: 0,
     aborted: 0,
     deadlocks: 0,
     restarted: 0,
@@ -314,6 +330,7 @@ export function mergeTally(target: Tally, source: Tally): void {
   mergeHistogram(target.latency, source.latency);
   for (const ending of ENDINGS) target[ending] += source[ending];
   target.degraded += source.degraded;
+  target.responses += source.responses;
   target.aborted += source.aborted;
   target.deadlocks += source.deadlocks;
   target.restarted += source.restarted;

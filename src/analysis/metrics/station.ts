@@ -82,6 +82,9 @@ export interface StationMetrics {
 /** Sojourn and waiting times by start; areas by time. */
 export interface StationWindow extends Areas {
   customers: number;
+  /** Served customers who had to wait, and customers who were rejected or gave up. */
+  delayed: number;
+  dropped: number;
   waitSum: Duration;
   sojournSum: Duration;
 }
@@ -175,6 +178,8 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
     const to = windowAt(target, i);
     addAreas(to, from);
     to.customers += from.customers;
+    to.delayed += from.delayed;
+    to.dropped += from.dropped;
     to.waitSum += from.waitSum;
     to.sojournSum += from.sojournSum;
   });
@@ -191,7 +196,16 @@ export const createVisits = (): Visits => ({
 /** The window with that index; creates it and those before it if necessary. */
 export function windowAt({ windows }: StationMetrics, index: number): StationWindow {
   while (windows.length <= index)
-    windows.push({ waiting: 0, busy: 0, present: 0, customers: 0, waitSum: 0, sojournSum: 0 });
+    windows.push({
+      waiting: 0,
+      busy: 0,
+      present: 0,
+      customers: 0,
+      delayed: 0,
+      dropped: 0,
+      waitSum: 0,
+      sojournSum: 0,
+    });
   return windows[index]!;
 }
 

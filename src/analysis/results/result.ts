@@ -108,6 +108,9 @@ export const result = record('What foretell run and replay print.', {
   judged: list('The conditions under judge, in the order of the scenario.', judged),
   rows: list('Measurements.', row),
   steadiness,
+  extended: text(
+    'Present if runs continued noticeably after their duration: how long, and why.',
+  ).exactOptional(),
   faults: list(
     'In the order of the plan.',
     record('One fault of the plan, over all runs.', {

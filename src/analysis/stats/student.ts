@@ -1,5 +1,5 @@
 /**
- * Student's t distribution, for confidence intervals.
+ * Student's t distribution and the beta distribution, for confidence intervals.
  *
  * Uses only the deterministic math functions.
  */
@@ -33,6 +33,14 @@ export function studentQuantile(p: number, df: number): number {
     if (climb <= 4 * Number.EPSILON * t) return t;
   }
   invariant(false, "Newton's method finds a quantile");
+}
+
+/** P(X <= x) for X with a beta distribution of the shapes a, b > 0. */
+export function betaCdf(x: number, a: number, b: number): number {
+  if (x <= 0 || x >= 1) return x <= 0 ? 0 : 1;
+  const front = exp(a * log(x) + b * log1p(-x) + lgamma(a + b) - lgamma(a) - lgamma(b));
+  if (x < (a + 1) / (a + b + 2)) return (front * betaFraction(a, b, x)) / a;
+  return 1 - (front * betaFraction(b, a, 1 - x)) / b;
 }
 
 /** log B(df/2, 1/2). */

@@ -15,11 +15,13 @@ import { type Metrics, type Tally, tallyOf, timeOf } from '../../analysis/metric
 import type { StationMetrics } from '../../analysis/metrics/station.js';
 import type { NoValue, Unanswered } from '../../analysis/results/result.js';
 import { CONFIDENCE, type Interval } from '../../analysis/stats/interval.js';
+import { shareInterval } from '../../analysis/stats/share-interval.js';
 import { skewedInterval } from '../../analysis/stats/skewness.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { SteadinessWatch } from '../steadiness.js';
 import { intervalOfOneRun } from './one-run.js';
+import { isSteady, type Shares } from './shares.js';
 import type { Tails } from './tails.js';
 import { untrusted } from './trust.js';
 
@@ -140,6 +142,7 @@ export function estimate(
 export interface Together {
   readonly merged: Metrics;
   readonly tails: Tails;
+  readonly shares: Shares;
   readonly steadiness: SteadinessWatch;
 }
 
@@ -150,7 +153,8 @@ export interface PerRun {
 }
 
 /**
- * The confidence interval of a figure. For a quantile: from how many values of each run lie beyond it. Otherwise: from
+ * The confidence interval of a figure. For a share: see `share-interval.ts`.
+ * For a quantile: from how many values of each run lie beyond it. Otherwise: from
  * the runs' own values and their skewness, unless some run has none, because the others would be a biased sample. For a
  * single run: from its parts. Maxima have no interval, because their spread says nothing about the overall maximum.
  */
@@ -158,13 +162,15 @@ export function intervalOf(
   what: What,
   value: number,
   { runs, values }: PerRun,
-  { merged, tails, steadiness }: Together,
+  { merged, tails, shares, steadiness }: Together,
 ): Interval | undefined {
   const { metric } = what;
   // If the variance does not exist, the spread of the runs says little about the error of the mean.
   if (metric.kind === 'max' || momentsOf(merged, what) <= 2) return undefined;
   // In a run whose load changes by design, its parts differ for that reason.
   if (runs === 1 && steadiness.steadiness.kind === 'changing') return undefined;
+  const sample = shares.sample(what, isSteady(steadiness));
+  if (sample !== undefined) return shareInterval(sample);
   const { independent } = steadiness.worth(what.of, what.station?.resource, what.operation);
   if (runs === 1) return intervalOfOneRun(what, value, { merged, tails, independent });
   if (metric.kind === 'quantile') return tails.interval(what, metric.quantile, independent !== undefined);

@@ -16,8 +16,10 @@ import {
 import type { MeasureRow, Row } from '../../analysis/results/result.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { mean, sectionedInterval } from '../../analysis/stats/interval.js';
+import { shareInterval } from '../../analysis/stats/share-interval.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { afterName } from '../theory/row-key.js';
+import { sampleOfMeasure } from './shares.js';
 
 /** Measures of one run. */
 export type Measured = readonly MeasureRecord[];
@@ -29,16 +31,18 @@ const TABLE: readonly number[] = [0.5, 0.9, 0.99, 1];
 const BEYOND = 5;
 const NS_PER_MS = 1e6;
 
-/** Rows by measure: its mean (quantile `null`), and quantiles unless it is a share. */
-export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
+/** Rows by measure: its mean (quantile `null`), and quantiles unless it is a share. `isSteady`: see `shares.ts`. */
+export function measureRows(runs: readonly Measured[], isSteady = true): readonly MeasureRow[] {
   return series(runs).flatMap(({ of, key, measure, unit, perRun, theory, after }) => {
     const all = sorted(pooled(perRun));
     const size = sizeOf(all);
     if (size === 0) return [];
     const some = perRun.filter(({ values }) => values.length > 0);
+    const share = unit === 'ratio' && (isSteady || runs.length > 1) && sampleOfMeasure(perRun, isSteady);
     const row = (quantile: number | null, take: (sample: Sample) => number, each = some): MeasureRow => {
       const value = take(all);
-      const interval = some.length === runs.length ? sectionedInterval(value, each.map(take)) : undefined;
+      const between = some.length === runs.length ? sectionedInterval(value, each.map(take)) : undefined;
+      const interval = share ? shareInterval(share) : between;
       return {
         of,
         key,

@@ -14,18 +14,11 @@ import {
   quantileOf,
 } from '../../analysis/metrics/histogram.js';
 import type { What } from '../../analysis/metrics/measure.js';
-import {
-  answeredOf,
-  askedOf,
-  type Metrics,
-  startedOf,
-  type Tally,
-  windowsOf,
-} from '../../analysis/metrics/metrics.js';
+import { askedOf, type Metrics, type Tally, windowsOf } from '../../analysis/metrics/metrics.js';
 import { type StationWindow, stationKey } from '../../analysis/metrics/station.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import { type Batch, type BatchedInterval, batchMeanInterval } from '../../analysis/stats/batches.js';
-import { independentMean, independentQuantile, shareError } from '../../analysis/stats/independent.js';
+import { independentMean, independentQuantile } from '../../analysis/stats/independent.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { type Tails, timesOf } from './tails.js';
 
@@ -66,17 +59,7 @@ function ofClients(metrics: Metrics, what: What, longEnough: boolean): BatchedIn
     case 'quantile':
       return over(({ latency }) => ({ total: sumOf(latency), weight: finiteCountOf(latency) }));
     case 'throughput':
-      return over((tally) => ({ total: answeredOf(tally), weight: seconds }));
-    case 'availability':
-      return over((tally) => ({ total: answeredOf(tally), weight: askedOf(tally) }));
-    case 'errors':
-      return over((tally) => ({ total: askedOf(tally) - answeredOf(tally), weight: askedOf(tally) }));
-    case 'aborted':
-      return over((tally) => ({ total: tally.aborted, weight: startedOf(tally) }));
-    case 'deadlocks':
-      return over((tally) => ({ total: tally.deadlocks, weight: startedOf(tally) }));
-    case 'degraded':
-      return over((tally) => ({ total: tally.degraded, weight: askedOf(tally) }));
+      return over((tally) => ({ total: tally.responses, weight: seconds }));
     default:
       return undefined;
   }
@@ -120,8 +103,6 @@ function asIndependent(what: What, value: number, { merged, independent }: OneRu
       return independentQuantile((q) => quantileOf(times, q), metric.quantile, count);
     case 'mean':
       return independentMean(value, spreadOf(times, value), count);
-    case 'delayed':
-      return { low: value - shareError(value, count), high: value + shareError(value, count) };
     default:
       return undefined;
   }

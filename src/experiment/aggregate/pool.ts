@@ -2,13 +2,15 @@
  * Pools the judgements of all runs into one verdict for each expectation.
  *
  * For histories and invariants, the worst run decides. Bounds are judged on the merged metrics of all runs, never on
- * averages of percentiles; the runs determine only the confidence interval.
+ * averages of percentiles; the runs determine only the confidence interval. A bound on a share also needs enough
+ * operations (`shares.ts`).
  */
 import type { Judgement } from '../../analysis/check/judgement.js';
 import { formatCount } from '../../analysis/format.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { sectionedInterval } from '../../analysis/stats/interval.js';
+import { type ShareSample, shareInterval } from '../../analysis/stats/share-interval.js';
 import { worst } from '../../analysis/verdict.js';
 import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -17,6 +19,7 @@ import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectat
 import { seedList } from '../seeds.js';
 import { intervalOf, type Together } from './figures.js';
 import { inTheLongRun } from './long-run.js';
+import { isAbsolute, isSteady, sampleOfMeasure, withEnough } from './shares.js';
 import { untrusted } from './trust.js';
 
 /** A run's judgement of the expectation. */
@@ -46,27 +49,51 @@ export interface AllRuns extends Together {
 function poolBound(bound: Bound, heard: readonly Heard[], all: AllRuns): Pooled {
   const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
   const { merged, steadiness } = all;
+  const extent = { ...merged, isSteady: isSteady(steadiness) };
+  const sample = all.shares.sample(bound, extent.isSteady);
   const around = (estimate: number) => {
-    if (untrusted(bound, steadiness) !== undefined) return undefined;
+    if (untrusted(bound, steadiness) !== undefined || isUniform(sample)) return undefined;
     return intervalOf(bound, estimate, { runs: heard.length, values }, all);
   };
   const judged = inTheLongRun(bound, judgeBound(bound, merged, around), steadiness);
-  return poolFigure(bound.text, judged, heard);
+  const noun = bound.station === undefined ? 'operation' : 'customer';
+  return poolFigure(bound, withEnough(bound, judged, sample, extent, noun), heard, sample);
 }
 
 /** Judges the pooled values of all runs, with a confidence interval. */
-function poolMeasured(bound: Measured, heard: readonly Heard[], { measures }: AllRuns): Pooled {
+function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): Pooled {
+  const { measures, merged, steadiness } = all;
   const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
+  const extent = { ...merged, isSteady: isSteady(steadiness) };
+  const perRun = bound.unit === 'ratio' ? measures.map((run) => figuresIn(bound, run)) : [];
+  const sample = sampleOfMeasure(perRun, extent.isSteady);
   const around = (estimate: number) => {
+    if (isUniform(sample)) return undefined;
+    if (sample !== undefined && (extent.isSteady || heard.length > 1)) return shareInterval(sample);
     if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
     return sectionedInterval(estimate, values);
   };
   const figures = figuresIn(bound, measures.flat());
-  return poolFigure(bound.text, judgeMeasured(bound, figures, around), heard);
+  const judged = withEnough(bound, judgeMeasured(bound, figures, around), sample, extent, 'value');
+  return poolFigure(bound, judged, heard, sample);
 }
 
-function poolFigure(text: string, pooled: Judgement, heard: readonly Heard[]): Pooled {
-  const { verdict, observed, judged, reason } = pooled;
+/** At 0 or 100 %, the number of operations says as much as an interval would. */
+const isUniform = (sample: ShareSample | undefined): boolean =>
+  sample !== undefined && (sample.part === 0 || sample.part === sample.count);
+
+function poolFigure(
+  bound: Bound | Measured,
+  pooled: Judgement,
+  heard: readonly Heard[],
+  share: ShareSample | undefined,
+): Pooled {
+  const { text, metric } = bound;
+  const { verdict, judged, reason } = pooled;
+  // Further runs may contain a larger maximum, or the first failure.
+  const isOfTheseRuns = metric.kind === 'max' || (isUniform(share) && isAbsolute(bound));
+  const scope = heard.length === 1 ? 'this run' : 'these runs';
+  const observed = pooled.observed + (verdict === 'valid' && isOfTheseRuns ? `, in ${scope} only` : '');
   const against = heard.filter(({ judgement }) => judgement.verdict === 'invalid').map(({ seed }) => seed);
   const seeds = verdict === 'valid' ? [] : against;
   return { result: { text, verdict, observed, judged, seeds }, reason };

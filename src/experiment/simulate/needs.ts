@@ -21,6 +21,8 @@ export interface Needs {
   readonly recordings: Wanted | undefined;
   /** Whether stations measure each operation separately: if clients send several kinds, or a claim names one. */
   readonly byOperation: boolean;
+  /** Node groups with a bound on their stations, whose measured customers must all finish. */
+  readonly stations: ReadonlySet<string>;
 }
 
 export const needsOf = ({ expect, judge, clients, nodes, report, families }: Scenario): Needs =>
@@ -36,6 +38,7 @@ const derived = cached(
     families: Scenario['families'],
   ): Needs => {
     const [orders, contents] = [new Set<string>(), new Set<string>()];
+    const stations = new Set<string>();
     let convergesWithin = Infinity;
     let byOperation = hasSeveralKinds(clients);
     for (const claim of [...expect, ...judge]) {
@@ -43,6 +46,7 @@ const derived = cached(
         for (const group of reachedFrom(nodes, target)) orders.add(group);
       for (const target of targetsOf(claim, 'contents', clients)) contents.add(target);
       if (claim.kind === 'converges') convergesWithin = Math.min(convergesWithin, claim.within);
+      if (claim.kind === 'bound' && claim.station !== undefined) stations.add(claim.of);
       if (claim.kind === 'bound')
         byOperation ||= claim.station !== undefined && claim.operation !== undefined;
     }
@@ -52,7 +56,7 @@ const derived = cached(
       [...expect, ...judge],
       others.flatMap(({ needs = [] }) => needs),
     );
-    return { orders, contents, convergesWithin, recordings, byOperation };
+    return { orders, contents, convergesWithin, recordings, byOperation, stations };
   },
 );
 

@@ -10,7 +10,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Clients } from '../../sim/workload/clients.js';
 import { createLooks } from '../../sim/world/contents.js';
 import type { World } from '../../sim/world/world.js';
-import type { Needs } from './needs.js';
+import { type Needs, needsOf } from './needs.js';
 
 /** Number of samples within the time limit of the tightest expectation… */
 const LOOKS_WITHIN = 20;
@@ -25,10 +25,11 @@ const PATIENCE_WITH_STATIONS = 2;
 
 /**
  * Waits for all operations and customers that arrived in the measured window, because a figure of only those that
- * finished in time would favour fast ones.
+ * finished in time would favour fast ones. The load continues meanwhile. With clients, the run therefore waits for a
+ * station only if an expectation is about it: background work, such as that of consumers, does not extend the run.
  */
 export function awaitAnswers(
-  { duration, clients: groups }: Scenario,
+  scenario: Scenario,
   {
     looking,
     clients,
@@ -39,6 +40,7 @@ export function awaitAnswers(
     readonly stations: StationRecorders;
   },
 ): void {
+  const { duration, clients: groups } = scenario;
   const wait = (patience: number, close: (ended: () => void) => number) => {
     let open = close(() => {
       open--;
@@ -47,7 +49,8 @@ export function awaitAnswers(
     if (open > 0) looking.runTo(Math.min(patience * duration, END_OF_TIME));
   };
   wait(PATIENCE, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
-  wait(groups.length === 0 ? PATIENCE : PATIENCE_WITH_STATIONS, stations.close);
+  if (groups.length === 0) wait(PATIENCE, stations.close);
+  else wait(PATIENCE_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
 }
 
 export interface Looking {

@@ -19,18 +19,21 @@ import { isIdle } from '../../analysis/run-record.js';
 import { boundVerdict } from '../../analysis/stats/bound.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import type { Tail } from '../../analysis/stats/pooled-quantile.js';
+import { countNeeded, shareVerdict } from '../../analysis/stats/share-interval.js';
 import type { Duration } from '../../kernel/time.js';
 import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import { metricWord } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
+import { adviceOf, createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { watchSteadiness } from '../steadiness.js';
 import type { BoundFigure } from './figure.js';
 import type { Told } from './search.js';
+import { durationForShares } from './shares.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
 export interface JudgeOptions {
@@ -55,6 +58,8 @@ export interface Judged {
   readonly caution: string | undefined;
   /** Recommended duration, if runs end before queues are in a steady state. */
   readonly longer: Duration | undefined;
+  /** Recommended duration, if all runs together have too few operations for a bound on a share. */
+  readonly longerForShares?: Duration | undefined;
 }
 
 export interface SizeJudge {
@@ -88,6 +93,10 @@ export function createSizeJudge(
   const steadiness = watchSteadiness({ ...scenario, faults }, loads);
   const checks = looksOf(seeds.length);
   const broken: string[] = [];
+  const shares = createShares(bounds.filter((bound) => !isAbsolute(bound)));
+  const shareOf = (bound: Bound) =>
+    isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
+  let events = 0;
   let runs = 0;
   let last: Judged | undefined;
 
@@ -105,11 +114,14 @@ export function createSizeJudge(
     // The value is within the bound, but too many operations were not answered.
     if (pooled.verdict === 'invalid' && holds(bound, pooled.value))
       return { ...plain, verdict: 'fails', observed: pooled.observed };
-    if (known === undefined) {
+    const share = shareOf(bound);
+    if (known === undefined && share === undefined) {
       const observed = `${pooled.observed}; too few operations in all runs to say how sure`;
       return { ...plain, verdict: 'undecided', observed };
     }
-    const estimate = surenessOf(bound, pooled.value, known, beyond[i]!);
+    const estimate = share
+      ? shareVerdict(share, { comparison: bound.comparison, limit: bound.bound }, confidence)
+      : surenessOf(bound, pooled.value, known!, beyond[i]!);
     const tests = checks.length * (estimate.favours === 'fails' ? bounds.length : 1);
     const sureness =
       estimate.sureness === undefined ? null : Math.max(0.5, 1 - tests * (1 - estimate.sureness));
@@ -130,10 +142,10 @@ export function createSizeJudge(
       return boundVerdict(known, { comparison, limit: bound.bound }, { confidence, estimate: value });
     // p99 < x means that less than 1 % of values exceed x; their number in each run shows the variance, including
     // bursts.
-    const shares = all.flatMap(({ above, count }) => (count === 0 ? [] : [above / count]));
+    const ratios = all.flatMap(({ above, count }) => (count === 0 ? [] : [above / count]));
     const [above, count] = all.reduce(([a, c], tail) => [a + tail.above, c + tail.count], [0, 0]);
     return boundVerdict(
-      shares,
+      ratios,
       { comparison, limit: 1 - metric.quantile },
       { confidence, estimate: above / count },
     );
@@ -150,6 +162,16 @@ export function createSizeJudge(
     const growing = found.kind === 'growing';
     const verdict = growing ? 'fails' : together(seen.map((figure) => figure.verdict));
     const longer = verdict === 'fails' ? undefined : longerRuns(scenario, runs, steadiness);
+    const isShort = verdict === 'undecided' && broken.length === 0 && longer === undefined;
+    const open = seen.flatMap(({ bound, verdict: own }, index) => {
+      const sample = own === 'undecided' ? shareOf(bound) : undefined;
+      return sample === undefined ? [] : [{ sample, limit: bound.bound, index }];
+    });
+    for (const { sample, limit, index } of isShort ? open : []) {
+      const needed = countNeeded(sample, limit, 1 - (1 - confidence) / checks.length);
+      const advice = adviceOf(sample, needed, { ...merged, isSteady: isSteady(steadiness) }, 'operation');
+      seen[index] = { ...seen[index]!, observed: `${seen[index]!.observed}. ${advice}` };
+    }
     return {
       verdict: broken.length > 0 || longer !== undefined ? 'undecided' : verdict,
       bounds: seen.map((figure, i) => {
@@ -161,6 +183,8 @@ export function createSizeJudge(
       load: busiest(merged, growing, faults.length < scenario.faults.length),
       caution: broken[0],
       longer,
+      longerForShares:
+        isShort && isSteady(steadiness) ? durationForShares(open, scenario, { runs, events }) : undefined,
     };
   };
   const take = (outcome: RunOutcome): boolean => {
@@ -177,6 +201,8 @@ export function createSizeJudge(
     steadiness.add(summary.metrics);
     runs += 1;
     tails.add(summary.metrics);
+    shares.add(summary.metrics);
+    events += summary.events;
     for (const [i, bound] of bounds.entries()) {
       const times = timesOf(summary.metrics, bound);
       beyond[i]!.push({ above: countAbove(times, bound.bound), count: countOf(times) });

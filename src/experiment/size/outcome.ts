@@ -26,6 +26,8 @@ export interface Tried {
   /** Duration of each run and of the scenario, in ns. */
   readonly duration: number;
   readonly asked: number;
+  /** Whether the runs were last lengthened to get enough operations for a bound on a share. */
+  readonly isForShares?: boolean;
 }
 
 /** A number as text and in the parameter's unit. */
@@ -134,7 +136,7 @@ function notesOf(
   return [...notes, ...lengthNote(tried, describe)];
 }
 
-/** A note if runs of the given duration end before queues are in a steady state. */
+/** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */
 function lengthNote(tried: readonly Tried[], describe: Describe): readonly string[] {
   const longest = tried.reduce<Tried | undefined>(
     (most, each) => (each.duration > (most?.duration ?? each.asked) ? each : most),
@@ -143,6 +145,10 @@ function lengthNote(tried: readonly Tried[], describe: Describe): readonly strin
   if (longest === undefined) return [];
   const [asked, lasts] = [formatDuration(longest.asked), formatDuration(longest.duration)];
   const at = describe(longest.number).text;
+  if (longest.isForShares)
+    return [
+      `Runs of ${asked} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
+    ];
   return [
     `Runs of ${asked} end before queues as busy as some of these have settled; those last longer, up to ${lasts} at ${at}`,
   ];

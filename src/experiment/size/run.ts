@@ -181,10 +181,10 @@ async function tryValue(
   let scenario = scenarioAt(number);
   const asked = scenario.duration;
   let longest: Duration | undefined;
+  let seeds = all;
+  let isForShares = false;
   for (let wanted: Duration = 0; ; ) {
     const { duration } = scenario;
-    // Uses fewer runs if they are longer, so that the total time stays the same.
-    const seeds = all.slice(0, Math.max(LONGER_RUNS, Math.ceil((all.length * asked) / duration)));
     const judge = createSizeJudge(scenario, { seeds, confidence, loads: loadsOf(scenario) });
     let over = false;
     for await (const outcome of runsOf(scenario, seeds, { number, tried })) {
@@ -193,12 +193,18 @@ async function tryValue(
     }
     if (!over) return undefined;
     const judged = judge.judged();
-    const { longer = 0 } = judged;
+    const { longerForShares } = judged;
+    const longer = judged.longer ?? longerForShares ?? 0;
     longest ??= asked * Math.min(FARTHEST, farthest?.(judged) ?? FARTHEST);
     // If the duration itself is varied, it cannot be changed.
-    if (longer <= wanted || longer > longest) return { number, judged, duration, asked };
+    const isTooLong = longerForShares === undefined && longer > longest;
+    if (longer <= wanted || isTooLong) return { number, judged, duration, asked, isForShares };
     wanted = longer;
+    isForShares = longerForShares !== undefined;
     scenario = scenarioAt(number, longer);
+    // Queues that settle slowly need longer runs but not more operations, so fewer runs keep the total time the same.
+    if (!isForShares)
+      seeds = all.slice(0, Math.max(LONGER_RUNS, Math.ceil((all.length * asked) / scenario.duration)));
   }
 }
 

@@ -8,6 +8,7 @@ import type { Judgement } from '../../analysis/check/judgement.js';
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import { poolExpectation } from '../../experiment/aggregate/pool.js';
+import { createShares } from '../../experiment/aggregate/shares.js';
 import { createTails } from '../../experiment/aggregate/tails.js';
 import { simulate } from '../../experiment/simulate.js';
 import { watchSteadiness } from '../../experiment/steadiness.js';
@@ -57,6 +58,7 @@ export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judge
   if (first === undefined) throw new UsageError('there is no run to judge: the list is empty');
   const merged = emptyMetrics(first.scenario);
   const tails = createTails(isQuantile(expectation) ? [expectation] : []);
+  const shares = createShares(expectation.kind === 'bound' ? [expectation] : []);
   const steadiness = watchSteadiness(first.scenario, new Map());
   const judgements = runs.map((run) => {
     const { scenario, record } = withNeeds(expectation, run);
@@ -67,6 +69,7 @@ export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judge
       troubleOf(scenario, record, run.models, {}),
     );
     tails.add(summary.metrics);
+    shares.add(summary.metrics);
     steadiness.add(summary.metrics);
     mergeMetrics(merged, summary.metrics);
     return { seed: record.seed, judgement: summary.judgements[0]! };
@@ -74,6 +77,7 @@ export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judge
   const { result, reason } = poolExpectation(expectation, judgements, {
     merged,
     tails,
+    shares,
     steadiness,
     measures: runs.map(({ record }) => record.measures),
   });

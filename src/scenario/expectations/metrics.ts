@@ -99,7 +99,7 @@ export const METRICS: readonly MetricWord[] = [
   },
   {
     name: 'throughput',
-    about: 'Answered operations per second.',
+    about: 'Successful responses per second, counted at the time when they arrive.',
     example: 'throughput(app) > 150/s',
     unit: 'rate',
     of: 'both',

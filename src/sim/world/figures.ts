@@ -5,6 +5,7 @@ import { windowCount } from '../../analysis/metrics/windows.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { FigureOptions } from '../../model/context.js';
 import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
+import { MeasureWarmUp } from './measure-warm-up.js';
 import type { Timing } from './meters.js';
 
 interface Measure extends MeasureRecord {
@@ -20,6 +21,7 @@ export class Figures {
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
   private readonly bins = new Map<Measure, Map<number, Bin>>();
+  private readonly warmUp = new MeasureWarmUp<Measure>();
 
   /** Registers measures, to report those that are never recorded. */
   declare(group: string, measures: MeasuresSpec): void {
@@ -35,6 +37,8 @@ export class Figures {
         }),
     });
     this.groups.set(group, new Map(Object.entries(measures).map(([key, spec]) => [key, measure(key, spec)])));
+    for (const [key, each] of this.groups.get(group)!)
+      if (measures[key]!.elapsed) this.warmUp.elapsed.add(each);
   }
 
   note(group: string, key: string, value: number | boolean, options?: FigureOptions): void {
@@ -50,6 +54,7 @@ export class Figures {
       window.sum += figure;
       if (clock.now < warmUp) return;
     }
+    if (this.timing && !this.warmUp.admits(declared, figure, this.timing)) return;
     if (options === undefined) {
       this.add(declared, figure);
       return;

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { poolExpectation } from '../../../src/experiment/aggregate/pool.js';
+import { createShares } from '../../../src/experiment/aggregate/shares.js';
 import { createTails } from '../../../src/experiment/aggregate/tails.js';
 import { ANY_LENGTH } from '../../../src/experiment/steadiness.js';
 import { parseScenario } from '../../../src/host/builtin.js';
@@ -128,6 +129,7 @@ describe('verdicts', () => {
       const all = {
         merged: emptyMetrics(scenario({})),
         tails: createTails([]),
+        shares: createShares([]),
         steadiness: ANY_LENGTH,
         measures,
       };

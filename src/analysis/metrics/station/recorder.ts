@@ -28,9 +28,9 @@ export interface StationRecorders {
   ) => StationRecorder;
   /**
    * The measured window is over: returns the number of its customers still present, and calls `left` when each of them
-   * leaves.
+   * leaves. `groups`: only at the stations of these node groups.
    */
-  readonly close: (left: () => void) => number;
+  readonly close: (left: () => void, groups?: ReadonlySet<string>) => number;
   /** The metrics of the measured time, or until now. */
   readonly metrics: () => readonly StationMetrics[];
 }
@@ -44,7 +44,8 @@ export function createStationRecorders(duration: Instant): StationRecorders {
       recorders.push(recorder);
       return recorder;
     },
-    close: (left) => recorders.reduce((sum, recorder) => sum + recorder.close(left), 0),
+    close: (left, groups) =>
+      recorders.reduce((sum, each) => sum + (groups?.has(each.group) === false ? 0 : each.close(left)), 0),
     metrics: () => mapped(recorders, (recorder) => recorder.result()),
   };
 }
@@ -120,6 +121,10 @@ export class StationRecorder {
     this.border = this.last === 0 ? Number.POSITIVE_INFINITY : this.step;
   }
 
+  get group(): string {
+    return this.metrics.group;
+  }
+
   join(servers: number): void {
     this.servers += servers;
   }
@@ -152,6 +157,7 @@ export class StationRecorder {
   refused(why: string): void {
     const { dropped } = this.metrics;
     dropped.set(why, (dropped.get(why) ?? 0) + 1);
+    this.current.dropped++;
   }
 
   left(visit: Visit, why: string | undefined): void {
@@ -167,7 +173,10 @@ export class StationRecorder {
     const sojourn = this.clock.now - visit.arrivedAt;
     this.waits[this.batched] = sojourn - visit.served;
     this.sojourns[this.batched] = sojourn;
-    if (visit.delayed === true) this.metrics.all.delayed++;
+    if (visit.delayed === true) {
+      this.metrics.all.delayed++;
+      this.current.delayed++;
+    }
     if (visit.class !== undefined)
       record(this.visitsOf(visit.class), visit, true, sojourn - visit.served, sojourn);
     if (++this.batched === BATCH) this.flush();
@@ -195,6 +204,7 @@ export class StationRecorder {
     if (why === undefined) {
       const began = visit.window === this.window ? this.current : this.metrics.windows[visit.window]!;
       began.customers++;
+      if (visit.delayed) began.delayed++;
       began.waitSum += wait;
       began.sojournSum += sojourn;
       if (this.measuring) this.metrics.served++;

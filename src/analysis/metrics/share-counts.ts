@@ -1,0 +1,48 @@
+/** The numerator and denominator of a share in each time window of a run, which show whether events come in bursts. */
+import { sumOf } from '../../kernel/collect.js';
+import { groupsOf } from '../stats/batches.js';
+import { BATCHES, type Counts, type RunCounts } from '../stats/share-interval.js';
+import type { Measurable, What } from './measure.js';
+import { answeredOf, askedOf, type Metrics, startedOf, type Tally, windowsOf } from './metrics.js';
+import { type Sample, sizeOf } from './sample.js';
+import { type StationWindow, stationKey } from './station.js';
+import { wholeWindows } from './windows.js';
+
+type Counters<W> = Readonly<Partial<Record<Measurable['kind'], (window: W) => Counts>>>;
+
+const OF_CLIENTS: Counters<Tally> = {
+  availability: (tally) => ({ part: answeredOf(tally), count: askedOf(tally) }),
+  errors: (tally) => ({ part: askedOf(tally) - answeredOf(tally), count: askedOf(tally) }),
+  degraded: (tally) => ({ part: tally.degraded, count: askedOf(tally) }),
+  aborted: (tally) => ({ part: tally.aborted, count: startedOf(tally) }),
+  deadlocks: (tally) => ({ part: tally.deadlocks, count: startedOf(tally) }),
+};
+
+const OF_STATIONS: Counters<StationWindow> = {
+  delayed: ({ delayed, customers }) => ({ part: delayed, count: customers }),
+  dropped: ({ dropped, customers }) => ({ part: dropped, count: customers + dropped }),
+};
+
+/** Whether the metric is a share of operations or customers. Utilisation is a share of time, and is not. */
+export const isShare = ({ metric }: Pick<What, 'metric'>): boolean =>
+  metric.kind in OF_CLIENTS || metric.kind in OF_STATIONS;
+
+/** The counts of a share in the time windows after the warm-up. */
+export function windowCounts(metrics: Metrics, { metric, of, operation, station }: What): readonly Counts[] {
+  if (station === undefined)
+    return wholeWindows(metrics, windowsOf(metrics, of, operation)).map(OF_CLIENTS[metric.kind]!);
+  const windows = metrics.stations.get(stationKey(of, station.resource))?.windows ?? [];
+  return wholeWindows(metrics, windows).map(OF_STATIONS[metric.kind]!);
+}
+
+/** The counts of a model's measure in one run; `undefined` unless all its values are 0 or 1. */
+export function countsOfValues(sample: Sample): RunCounts | undefined {
+  const { values, bins = [] } = sample;
+  if (values.some((value) => value !== 0 && value !== 1)) return undefined;
+  const windows = groupsOf(values, Math.min(BATCHES, values.length)).map((group) => ({
+    part: sumOf(group, (value) => value),
+    count: group.length,
+  }));
+  const part = sumOf(windows, (window) => window.part) + sumOf(bins, ({ sum }) => sum);
+  return { part, count: sizeOf(sample), windows };
+}

@@ -1,0 +1,140 @@
+/**
+ * Confidence limits of a share, such as availability or a hit ratio.
+ *
+ * The limits are Clopper and Pearson's, so no failure in n operations bounds the failure rate by 3/n. Failures that come
+ * in bursts carry less information, so n is divided by the design effect: the observed variance between runs or parts of
+ * runs, relative to that of independent events. A sample that contains no burst cannot reveal that bursts exist.
+ *
+ * Source: Korn & Graubard, "Confidence intervals for proportions with small expected number of positive counts estimated
+ * from survey data", Survey Methodology 24 (1998).
+ */
+import { sumOf } from '../../kernel/collect.js';
+import { normalQuantile } from '../../kernel/math.js';
+import { groupsOf } from './batches.js';
+import type { Bound, BoundVerdict } from './bound.js';
+import { CONFIDENCE, type Interval } from './interval.js';
+import { betaCdf, studentQuantile } from './student.js';
+
+/** `part` of `count` events. */
+export interface Counts {
+  readonly part: number;
+  readonly count: number;
+}
+
+export interface RunCounts extends Counts {
+  /** Consecutive parts of the run, which need not cover it. Empty if they differ by design, as with a planned fault. */
+  readonly windows: readonly Counts[];
+}
+
+export interface ShareSample extends Counts {
+  /** The number of independent events that would carry the same information; at most `count`. */
+  readonly effective: number;
+}
+
+/** The variance is estimated from at least this many batches. More runs than that need no windows. */
+export const BATCHES = 20;
+/** Fewer and longer batches are used if they show this many times the variance: bursts then span batches. */
+const LONG_BATCHES = 5;
+const LONG_RATIO = 2;
+/** The size of bursts is itself uncertain if few were seen. This value gives 95 % coverage for geometric sizes. */
+const BURSTS_UNSEEN = 3;
+const BISECTIONS = 60;
+/** A sample that would have to grow by more than this factor is too close to the bound. */
+const GROWTH_MAX = 1e9;
+
+export const totalOf = (all: readonly Counts[]): Counts => ({
+  part: sumOf(all, ({ part }) => part),
+  count: sumOf(all, ({ count }) => count),
+});
+
+/** Pools independent runs, which must contain at least one event. */
+export function shareSample(runs: readonly RunCounts[]): ShareSample {
+  const { part, count } = totalOf(runs);
+  const [short, long] = [dispersionOf(runs, BATCHES), dispersionOf(runs, LONG_BATCHES)];
+  const { effect, batches } = long.effect > LONG_RATIO * Math.max(1, short.effect) ? long : short;
+  if (effect === 0) return { part, count, effective: count };
+  const bursts = Math.max(1, Math.min(part, count - part) / effect);
+  const widened = effect + (Math.max(0, effect - 1) * BURSTS_UNSEEN) / bursts;
+  const level = (1 + CONFIDENCE) / 2;
+  const penalty = studentQuantile(level, batches - 1) / normalQuantile(level);
+  return { part, count, effective: count / Math.max(1, widened * penalty * penalty) };
+}
+
+/** The two-sided interval. */
+export function shareInterval(sample: ShareSample, confidence: number = CONFIDENCE): Interval {
+  const tail = (1 - confidence) / 2;
+  return {
+    low: sample.part === 0 ? 0 : crossing((share) => sureAbove(sample, share) > 1 - tail),
+    high: sample.part === sample.count ? 1 : crossing((share) => sureBelow(sample, share) < 1 - tail),
+  };
+}
+
+/** Like `boundVerdict`, for a limit strictly between 0 and 1. `confidence` is one-sided. */
+export function shareVerdict(
+  sample: ShareSample,
+  { comparison, limit }: Bound,
+  confidence: number = CONFIDENCE,
+): BoundVerdict & { readonly sureness: number; readonly limits: Interval } {
+  const isAbove = sample.part / sample.count > limit;
+  const favours = isAbove === comparison.startsWith('>') ? 'meets' : 'fails';
+  const sureness = Math.max(0.5, sureOfSide(sample, limit));
+  const limits = shareInterval(sample, 2 * confidence - 1);
+  return { verdict: sureness >= confidence ? favours : 'undecided', sureness, favours, limits };
+}
+
+/** The number of events that decides the bound if the share and its bursts stay as observed; may be `Infinity`. */
+export function countNeeded(sample: ShareSample, limit: number, confidence: number = CONFIDENCE): number {
+  const decides = (growth: number) =>
+    sureOfSide({ ...sample, effective: sample.effective * growth }, limit) >= confidence;
+  const rare = Math.min(sample.part, sample.count - sample.part) / sample.count;
+  let growth = 1;
+  for (; !decides(growth); growth *= 2)
+    if (growth > GROWTH_MAX || growth * sample.effective * rare > EVENTS_MAX) return Infinity;
+  return Math.ceil(sample.count * growth * crossing((fraction) => !decides(fraction * growth)));
+}
+
+/** The continued fraction of the beta distribution converges up to this many events of the rarer kind. */
+const EVENTS_MAX = 1e7;
+
+const sureOfSide = (sample: ShareSample, limit: number): number =>
+  sample.part / sample.count > limit ? sureAbove(sample, limit) : sureBelow(sample, limit);
+
+/** The confidence that the true share is above `share`. */
+function sureAbove({ part, count, effective }: ShareSample, share: number): number {
+  const hits = (effective * part) / count;
+  return part === 0 ? 0 : 1 - betaCdf(share, hits, effective - hits + 1);
+}
+
+const sureBelow = (sample: ShareSample, share: number): number =>
+  sureAbove({ ...sample, part: sample.count - sample.part }, 1 - share);
+
+/** The point between 0 and 1 up to which `isBefore` holds. */
+function crossing(isBefore: (x: number) => boolean): number {
+  let [low, high] = [0, 1];
+  for (let step = 0; step < BISECTIONS; step++) {
+    const middle = (low + high) / 2;
+    if (isBefore(middle)) low = middle;
+    else high = middle;
+  }
+  return high;
+}
+
+/** The design effect, from runs that are split into `wanted` batches in all; 0 if nothing varies. */
+function dispersionOf(runs: readonly RunCounts[], wanted: number) {
+  const perRun = Math.ceil(wanted / runs.length);
+  const batches = runs
+    .flatMap((run) => (perRun === 1 || run.windows.length === 0 ? [run] : batchesOf(run.windows, perRun)))
+    .filter(({ count }) => count > 0);
+  const { part, count } = totalOf(batches);
+  const share = part / count;
+  const independent = (count * share * (1 - share) * (batches.length - 1)) / batches.length;
+  const squares = sumOf(batches, (batch) => {
+    const excess = batch.part - share * batch.count;
+    return excess * excess;
+  });
+  return { effect: independent > 0 ? squares / independent : 0, batches: batches.length };
+}
+
+/** Merges consecutive windows into at most this many batches. */
+export const batchesOf = (windows: readonly Counts[], batches: number = BATCHES): readonly Counts[] =>
+  groupsOf(windows, Math.min(batches, windows.length)).map(totalOf);

@@ -1,0 +1,108 @@
+/**
+ * Shares over all runs: their counts by run and time window, and the verdict on a bound.
+ *
+ * A bound passes or fails only if the one-sided 95 % confidence limit is on the same side as the estimate. Otherwise it
+ * is inconclusive, and the reason says how many operations are needed.
+ */
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { formatCount, formatRatio } from '../../analysis/format.js';
+import { measure, type What } from '../../analysis/metrics/measure.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import type { Sample } from '../../analysis/metrics/sample.js';
+import { countsOfValues, isShare, windowCounts } from '../../analysis/metrics/share-counts.js';
+import {
+  BATCHES,
+  batchesOf,
+  countNeeded,
+  type RunCounts,
+  type ShareSample,
+  shareSample,
+  shareVerdict,
+} from '../../analysis/stats/share-interval.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Compared } from '../../scenario/expectations/holds.js';
+import { roundUp, type SteadinessWatch } from '../steadiness.js';
+
+export interface Shares {
+  /** Adds the next run. */
+  add(metrics: Metrics): void;
+  /** `undefined` if the metric is not a share, or there were no operations. */
+  sample(what: What, isSteady: boolean): ShareSample | undefined;
+}
+
+/** The runs that a sample comes from. */
+export interface Extent extends Pick<Metrics, 'duration' | 'warmUp' | 'runs'> {
+  /** False with faults or changing load. Time windows then differ by design, and longer runs would change the share. */
+  readonly isSteady: boolean;
+}
+
+/** The number of operations in a run varies, so recommendations include a margin. */
+const MARGIN = 1.1;
+
+/** Whether all parts of a run are alike, apart from chance. */
+export const isSteady = ({ steadiness: { kind } }: SteadinessWatch): boolean =>
+  kind !== 'changing' && kind !== 'growing';
+
+/** Collects the counts of those metrics that are shares. */
+export function createShares(metrics: readonly What[]): Shares {
+  const all = new Map(
+    metrics.filter(isShare).map((what) => [keyOf(what), { what, runs: [] as RunCounts[] }]),
+  );
+  return {
+    add(run) {
+      for (const { what, runs } of all.values()) {
+        const measured = measure(run, what);
+        if (measured.kind !== 'measured') continue;
+        const windows = runs.length < BATCHES ? batchesOf(windowCounts(run, what)) : [];
+        runs.push({ part: measured.part!, count: measured.judged, windows });
+      }
+    },
+    sample: (what, isSteady) => sampleOf(all.get(keyOf(what))?.runs ?? [], isSteady),
+  };
+}
+
+/** The sample of a model's measure, from its values by run; `undefined` unless all values are 0 or 1. */
+export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): ShareSample | undefined {
+  const runs = perRun.filter(({ values }) => values.length > 0).map(countsOfValues);
+  return runs.every((run) => run !== undefined) ? sampleOf(runs, isSteady) : undefined;
+}
+
+/** No sample can prove a share of exactly 0 or 100 %, so such a bound describes the simulated runs only. */
+export const isAbsolute = ({ bound }: Compared): boolean => bound <= 0 || bound >= 1;
+
+/** Makes a judgement inconclusive if the sample is too small for the bound. `noun`: what the sample counts. */
+export function withEnough(
+  bound: Compared,
+  judged: Judgement,
+  sample: ShareSample | undefined,
+  extent: Extent,
+  noun: string,
+): Judgement {
+  if (sample === undefined || isAbsolute(bound) || judged.verdict === 'unknown') return judged;
+  const { verdict, limits } = shareVerdict(sample, { comparison: bound.comparison, limit: bound.bound });
+  if (verdict !== 'undecided') return judged;
+  const isAbove = sample.part / sample.count > bound.bound;
+  const possible = isAbove ? `low as ${formatRatio(limits.low)}` : `high as ${formatRatio(limits.high)}`;
+  const advice = adviceOf(sample, countNeeded(sample, bound.bound), extent, noun);
+  const reason = `observed ${judged.observed}, but the true share may be as ${possible}. ${advice}`;
+  return { ...judged, verdict: 'unknown', observed: `${judged.observed}, too few to decide`, reason };
+}
+
+/** Says how to get the `needed` number of events. */
+export function adviceOf({ count }: ShareSample, needed: number, extent: Extent, noun: string): string {
+  if (needed === Infinity) return 'The share is too close to the bound to decide';
+  const { duration, warmUp, runs, isSteady } = extent;
+  const growth = (MARGIN * needed) / count;
+  const seconds = roundUp(Math.ceil((warmUp + growth * (duration - warmUp)) / SECOND));
+  const longer = isSteady ? `--set duration=${seconds}s or ` : '';
+  const more = `--runs ${roundUp(Math.ceil(growth * runs))}`;
+  return `About ${formatCount(roundUp(needed), noun)} are needed: use ${longer}${more}`;
+}
+
+function sampleOf(runs: readonly RunCounts[], isSteady: boolean): ShareSample | undefined {
+  if (runs.length === 0) return undefined;
+  return shareSample(isSteady ? runs : runs.map((run) => ({ ...run, windows: [] })));
+}
+
+const keyOf = ({ metric, of, operation, during, station }: What): string =>
+  JSON.stringify([metric.kind, of, operation, during, station?.resource]);

@@ -1,0 +1,23 @@
+/** Decides which values of models' measures belong to the warm-up. */
+import type { Timing } from './meters.js';
+
+export class MeasureWarmUp<M extends { readonly values: number[] }> {
+  /** Measures of the time that something took. Like latencies, they count if it began in the measured time. */
+  readonly elapsed = new Set<M>();
+  /** Measures that were recorded only at time 0 so far. They describe the initial state, and are kept. */
+  private readonly initial = new Set<M>();
+
+  /** Whether a value that is recorded now counts. Discards the measure's values of time 0 when a later one arrives. */
+  admits(measure: M, value: number, { clock: { now }, warmUp, duration }: Timing): boolean {
+    if (now >= duration) return now - value < duration || !this.elapsed.has(measure);
+    if (warmUp === 0) return true;
+    if (now === 0) {
+      this.initial.add(measure);
+      return true;
+    }
+    if (this.initial.size > 0 && this.initial.delete(measure)) measure.values.length = 0;
+    if (now < warmUp) return false;
+    // Work that is lost counts, like that which is unfinished at the end, whenever it began.
+    return now - value >= warmUp || value === Infinity || !this.elapsed.has(measure);
+  }
+}
