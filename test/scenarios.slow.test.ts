@@ -29,12 +29,16 @@ import {
 
 /** Enough to see that it works; the files' own numbers are for people. */
 const RUNS = effort(1, 2);
-/** Queues that change slowly take more to tell what these expect. */
+/** Queues that change slowly take more to tell what these expect, and so do tight bounds on shares. */
 const MORE: Readonly<Record<string, number>> = {
   'capacity/ad-serving.yaml': 2,
+  'queueing/call-centre.yaml': 6,
   'queueing/hockey-stick.yaml': 4,
   'queueing/priority.yaml': 2,
   'queueing/variability.yaml': 2,
+  'replication/quorum-price.yaml': 2,
+  'replication/quorum-visibility.yaml': 3,
+  'transactions/coordinator-dies.yaml': 2,
 };
 const rate = (group: string, perS: number): Settings => ({
   [`clients.${group}.arrivals`]: `poisson(${perS}/s)`,

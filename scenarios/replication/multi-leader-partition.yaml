@@ -31,7 +31,7 @@ faults:
 expect:
   - converges(in-step) within 3s
   - converges(behind-1s) within 3s
-  - availability(a) > 99.9%
+  - availability(a) >= 100%
   - read-your-writes(a)
   - read-your-writes(d)
 report: [ measures ]

@@ -22,4 +22,4 @@ faults:
   - { at: 1s, for: 100ms, every: 1s, partition: 'one-way(accounts, shop)' }
 expect:
   - counter(shoppers)
-  - availability(shoppers) > 99.9%
+  - availability(shoppers) >= 100%

@@ -25,7 +25,7 @@ clients:
   readers: { target: search, arrivals: poisson(100/s), operations: { page: 100% }, history: false }
 expect:
   - p99(readers) < 250ms
-  - availability(readers) > 99.9%
+  - availability(readers) >= 100%
   - degraded(readers) < 50%
 sweep:
   waiting:

@@ -40,9 +40,9 @@ describe('clients that never get an answer', () => {
 
 test('a rate is that of the time in which clients ask', () => {
   const rate = (client: string) => rowIn(reported(client).result.rows, 'throughput', 'app')!.value;
-  // One every 20 ms, the first of them 20 ms after the beginning.
-  expect(rate('timeout: 1s')).toBeCloseTo(49.9, 5);
-  expect(rate('from: 4s, until: 6s')).toBeCloseTo(49.5, 5);
+  // One every 20 ms, the first of them 20 ms after the beginning. The last four responses arrive after the end.
+  expect(rate('timeout: 1s')).toBeCloseTo(495 / 10, 5);
+  expect(rate('from: 4s, until: 6s')).toBeCloseTo(95 / 2, 5);
 });
 
 test('a percentile that more than its rest has failed does not exist', () => {

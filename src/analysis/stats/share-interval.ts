@@ -27,6 +27,13 @@ export interface RunCounts extends Counts {
 }
 
 export interface ShareSample extends Counts {
+  /** The design effect; 0 if no variation was observed. */
+  readonly effect: number;
+  /** Number of runs or parts of runs from which it was estimated. */
+  readonly batches: number;
+}
+
+interface Effective extends Counts {
   /** The number of independent events that would carry the same information; at most `count`. */
   readonly effective: number;
 }
@@ -52,60 +59,73 @@ export function shareSample(runs: readonly RunCounts[]): ShareSample {
   const { part, count } = totalOf(runs);
   const [short, long] = [dispersionOf(runs, BATCHES), dispersionOf(runs, LONG_BATCHES)];
   const { effect, batches } = long.effect > LONG_RATIO * Math.max(1, short.effect) ? long : short;
-  if (effect === 0) return { part, count, effective: count };
+  if (effect <= 1) return { part, count, effect, batches };
   const bursts = Math.max(1, Math.min(part, count - part) / effect);
-  const widened = effect + (Math.max(0, effect - 1) * BURSTS_UNSEEN) / bursts;
-  const level = (1 + CONFIDENCE) / 2;
+  return { part, count, effect: effect + ((effect - 1) * BURSTS_UNSEEN) / bursts, batches };
+}
+
+/** The fewer batches the design effect rests on, and the higher the one-sided confidence `level`, the smaller. */
+function effectiveOf({ part, count, effect, batches }: ShareSample, level: number): Effective {
+  if (effect === 0) return { part, count, effective: count };
   const penalty = studentQuantile(level, batches - 1) / normalQuantile(level);
-  return { part, count, effective: count / Math.max(1, widened * penalty * penalty) };
+  return { part, count, effective: count / Math.max(1, effect * penalty * penalty) };
 }
 
 /** The two-sided interval. */
-export function shareInterval(sample: ShareSample, confidence: number = CONFIDENCE): Interval {
+export function shareInterval(of: ShareSample, confidence: number = CONFIDENCE): Interval {
   const tail = (1 - confidence) / 2;
+  const sample = effectiveOf(of, 1 - tail);
   return {
     low: sample.part === 0 ? 0 : crossing((share) => sureAbove(sample, share) > 1 - tail),
     high: sample.part === sample.count ? 1 : crossing((share) => sureBelow(sample, share) < 1 - tail),
   };
 }
 
-/** Like `boundVerdict`, for a limit strictly between 0 and 1. `confidence` is one-sided. */
+/**
+ * Like `boundVerdict`, for a limit strictly between 0 and 1. `confidence` is one-sided. `level`: the
+ * confidence that the verdict requires, if that is higher because the bound is tested several times.
+ */
 export function shareVerdict(
   sample: ShareSample,
   { comparison, limit }: Bound,
   confidence: number = CONFIDENCE,
+  level: number = confidence,
 ): BoundVerdict & { readonly sureness: number; readonly limits: Interval } {
   const isAbove = sample.part / sample.count > limit;
   const favours = isAbove === comparison.startsWith('>') ? 'meets' : 'fails';
-  const sureness = Math.max(0.5, sureOfSide(sample, limit));
+  const sureness = Math.max(0.5, sureOfSide(effectiveOf(sample, level), limit));
   const limits = shareInterval(sample, 2 * confidence - 1);
-  return { verdict: sureness >= confidence ? favours : 'undecided', sureness, favours, limits };
+  return { verdict: sureness >= level ? favours : 'undecided', sureness, favours, limits };
 }
 
 /** The number of events that decides the bound if the share and its bursts stay as observed; may be `Infinity`. */
 export function countNeeded(sample: ShareSample, limit: number, confidence: number = CONFIDENCE): number {
-  const decides = (growth: number) =>
-    sureOfSide({ ...sample, effective: sample.effective * growth }, limit) >= confidence;
-  const rare = Math.min(sample.part, sample.count - sample.part) / sample.count;
+  const { part, count, effect, batches } = sample;
+  const decides = (growth: number) => {
+    const more = Math.max(batches, Math.min(BATCHES, Math.floor(batches * growth)));
+    const grown = { part: part * growth, count: count * growth, effect, batches: more };
+    return sureOfSide(effectiveOf(grown, confidence), limit) >= confidence;
+  };
+  const rare = Math.min(part, count - part) / Math.max(1, effect);
   let growth = 1;
   for (; !decides(growth); growth *= 2)
-    if (growth > GROWTH_MAX || growth * sample.effective * rare > EVENTS_MAX) return Infinity;
-  return Math.ceil(sample.count * growth * crossing((fraction) => !decides(fraction * growth)));
+    if (growth > GROWTH_MAX || growth * rare > EVENTS_MAX) return Infinity;
+  return Math.ceil(count * growth * crossing((fraction) => !decides(fraction * growth)));
 }
 
 /** The continued fraction of the beta distribution converges up to this many events of the rarer kind. */
 const EVENTS_MAX = 1e7;
 
-const sureOfSide = (sample: ShareSample, limit: number): number =>
+const sureOfSide = (sample: Effective, limit: number): number =>
   sample.part / sample.count > limit ? sureAbove(sample, limit) : sureBelow(sample, limit);
 
 /** The confidence that the true share is above `share`. */
-function sureAbove({ part, count, effective }: ShareSample, share: number): number {
+function sureAbove({ part, count, effective }: Effective, share: number): number {
   const hits = (effective * part) / count;
   return part === 0 ? 0 : 1 - betaCdf(share, hits, effective - hits + 1);
 }
 
-const sureBelow = (sample: ShareSample, share: number): number =>
+const sureBelow = (sample: Effective, share: number): number =>
   sureAbove({ ...sample, part: sample.count - sample.part }, 1 - share);
 
 /** The point between 0 and 1 up to which `isBefore` holds. */

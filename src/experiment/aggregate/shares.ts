@@ -5,7 +5,7 @@
  * is inconclusive, and the reason says how many operations are needed.
  */
 import type { Judgement } from '../../analysis/check/judgement.js';
-import { formatCount, formatRatio } from '../../analysis/format.js';
+import { formatBeside, formatCount, formatRatio } from '../../analysis/format.js';
 import { measure, type What } from '../../analysis/metrics/measure.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import type { Sample } from '../../analysis/metrics/sample.js';
@@ -82,7 +82,8 @@ export function withEnough(
   const { verdict, limits } = shareVerdict(sample, { comparison: bound.comparison, limit: bound.bound });
   if (verdict !== 'undecided') return judged;
   const isAbove = sample.part / sample.count > bound.bound;
-  const possible = isAbove ? `low as ${formatRatio(limits.low)}` : `high as ${formatRatio(limits.high)}`;
+  const limit = formatBeside(isAbove ? limits.low : limits.high, bound.bound, formatRatio);
+  const possible = `${isAbove ? 'low' : 'high'} as ${limit}`;
   const advice = adviceOf(sample, countNeeded(sample, bound.bound), extent, noun);
   const reason = `observed ${judged.observed}, but the true share may be as ${possible}. ${advice}`;
   return { ...judged, verdict: 'unknown', observed: `${judged.observed}, too few to decide`, reason };

@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Pooled } from './pool.js';
 import type { Reason } from './reasons.js';
 
-/** Groups without an answer, unless they have expectations, such as `errors(app) > 99%`, and all of them hold. */
+/** Groups without an answer, unless they have expectations, such as `errors(app) > 99%`, and none of them fails. */
 export function neverAnswered(
   { clients, expect }: Pick<Scenario, 'clients' | 'expect'>,
   pooled: readonly Pooled[],
@@ -16,7 +16,7 @@ export function neverAnswered(
   return clients.flatMap(({ name }): Reason[] => {
     const tally = tallyOf(metrics, name, undefined, 'always');
     const own = pooled.filter((_, i) => groupOf(expect[i]!) === name);
-    const isExpected = own.length > 0 && own.every(({ result }) => result.verdict === 'valid');
+    const isExpected = own.length > 0 && own.every(({ result }) => result.verdict !== 'invalid');
     if (askedOf(tally) === 0 || answeredOf(tally) > 0 || isExpected) return [];
     return [{ verdict: 'invalid', text: `${name} never got an answer: ${howOf(tally)}` }];
   });

@@ -19,21 +19,21 @@ import { isIdle } from '../../analysis/run-record.js';
 import { boundVerdict } from '../../analysis/stats/bound.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import type { Tail } from '../../analysis/stats/pooled-quantile.js';
-import { countNeeded, shareVerdict } from '../../analysis/stats/share-interval.js';
+import { shareVerdict } from '../../analysis/stats/share-interval.js';
 import type { Duration } from '../../kernel/time.js';
 import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import { metricWord } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
-import { adviceOf, createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
+import { createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { watchSteadiness } from '../steadiness.js';
 import type { BoundFigure } from './figure.js';
 import type { Told } from './search.js';
-import { durationForShares } from './shares.js';
+import { durationForShares, withAdvice } from './shares.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
 export interface JudgeOptions {
@@ -96,6 +96,7 @@ export function createSizeJudge(
   const shares = createShares(bounds.filter((bound) => !isAbsolute(bound)));
   const shareOf = (bound: Bound) =>
     isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
+  const perCheck = 1 - (1 - confidence) / checks.length;
   let events = 0;
   let runs = 0;
   let last: Judged | undefined;
@@ -120,7 +121,7 @@ export function createSizeJudge(
       return { ...plain, verdict: 'undecided', observed };
     }
     const estimate = share
-      ? shareVerdict(share, { comparison: bound.comparison, limit: bound.bound }, confidence)
+      ? shareVerdict(share, { comparison: bound.comparison, limit: bound.bound }, confidence, perCheck)
       : surenessOf(bound, pooled.value, known!, beyond[i]!);
     const tests = checks.length * (estimate.favours === 'fails' ? bounds.length : 1);
     const sureness =
@@ -163,19 +164,15 @@ export function createSizeJudge(
     const verdict = growing ? 'fails' : together(seen.map((figure) => figure.verdict));
     const longer = verdict === 'fails' ? undefined : longerRuns(scenario, runs, steadiness);
     const isShort = verdict === 'undecided' && broken.length === 0 && longer === undefined;
-    const open = seen.flatMap(({ bound, verdict: own }, index) => {
-      const sample = own === 'undecided' ? shareOf(bound) : undefined;
-      return sample === undefined ? [] : [{ sample, limit: bound.bound, index }];
-    });
-    for (const { sample, limit, index } of isShort ? open : []) {
-      const needed = countNeeded(sample, limit, 1 - (1 - confidence) / checks.length);
-      const advice = adviceOf(sample, needed, { ...merged, isSteady: isSteady(steadiness) }, 'operation');
-      seen[index] = { ...seen[index]!, observed: `${seen[index]!.observed}. ${advice}` };
-    }
+    const samples = seen.map((each) =>
+      isShort && each.verdict === 'undecided' ? shareOf(each.bound) : undefined,
+    );
+    const extent = { ...scenario, runs, events, isSteady: isSteady(steadiness) };
     return {
       verdict: broken.length > 0 || longer !== undefined ? 'undecided' : verdict,
       bounds: seen.map((figure, i) => {
         if (growing) return whileGrowing(figure, bounds[i]!, found);
+        if (samples[i] !== undefined) return withAdvice(figure, samples[i], extent, perCheck);
         return longer === undefined ? figure : whileSettling(figure, bounds[i]!, longer);
       }),
       runs,
@@ -183,8 +180,7 @@ export function createSizeJudge(
       load: busiest(merged, growing, faults.length < scenario.faults.length),
       caution: broken[0],
       longer,
-      longerForShares:
-        isShort && isSteady(steadiness) ? durationForShares(open, scenario, { runs, events }) : undefined,
+      longerForShares: durationForShares(bounds, samples, extent),
     };
   };
   const take = (outcome: RunOutcome): boolean => {

@@ -1,18 +1,13 @@
 /** Bounds on shares in a sizing: how long runs must be to decide them. */
-import type { ShareSample } from '../../analysis/stats/share-interval.js';
+import { countNeeded, type ShareSample } from '../../analysis/stats/share-interval.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
+import type { Compared } from '../../scenario/expectations/holds.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { adviceOf, type Extent } from '../aggregate/shares.js';
 import { roundUp } from '../steadiness.js';
 
-/** A bound on a share that the runs so far do not decide. */
-export interface Undecided {
-  readonly sample: ShareSample;
-  readonly limit: number;
-}
-
 /** The runs of one value so far. */
-export interface Effort {
-  readonly runs: number;
+export interface Effort extends Extent, Pick<Scenario, 'maxEvents'> {
   /** Simulated events of all runs. */
   readonly events: number;
 }
@@ -27,15 +22,32 @@ const EVENTS_MAX = 200_000_000;
 const RUN_OPERATIONS_MAX = 1_000_000;
 const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
 
-/** The duration of the next, longer runs; `undefined` if the limits on the effort are reached. */
+/** Adds how many operations an undecided bound needs at this confidence. */
+export function withAdvice<F extends { readonly bound: Compared; readonly observed: string }>(
+  figure: F,
+  sample: ShareSample,
+  extent: Extent,
+  confidence: number,
+): F {
+  const advice = adviceOf(sample, countNeeded(sample, figure.bound.bound, confidence), extent, 'operation');
+  return { ...figure, observed: `${figure.observed}. ${advice}` };
+}
+
+/**
+ * The duration of the next, longer runs; `undefined` if the limits on the effort are reached, or if longer runs would
+ * dilute a fault or a peak. `samples`: for each bound that is on a share and undecided.
+ */
 export function durationForShares(
-  undecided: readonly Undecided[],
-  { duration, warmUp, maxEvents }: Pick<Scenario, 'duration' | 'warmUp' | 'maxEvents'>,
-  { runs, events }: Effort,
+  bounds: readonly Compared[],
+  samples: readonly (ShareSample | undefined)[],
+  { duration, warmUp, maxEvents, runs, events, isSteady }: Effort,
 ): Duration | undefined {
+  if (!isSteady) return undefined;
   const span = duration - warmUp;
-  const growths = undecided.map(({ sample: { count }, limit }) => {
-    const failures = count * Math.min(limit, 1 - limit);
+  const growths = bounds.map(({ bound }, i) => {
+    const count = samples[i]?.count;
+    if (count === undefined) return 0;
+    const failures = count * Math.min(bound, 1 - bound);
     let growth = Math.min(
       FAILURES_MAX / failures,
       (RUN_OPERATIONS_MAX * runs) / count,

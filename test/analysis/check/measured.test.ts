@@ -135,14 +135,22 @@ describe('verdicts', () => {
       };
       return poolExpectation(expectation, heard, all).result;
     };
-    const few = [0, 0, 0, 0];
-    expect(pooled([few, few, [1, 0, 0, 0]])).toMatchObject({ verdict: 'valid', judged: 12 });
-    expect(pooled([few, few, [1, 0, 0, 0]]).observed).toMatch(
-      /^8\.33 %, between 0 % and .* % \(12 figures\)$/,
+    /** 100 values, of which this many are 1, evenly spread. */
+    const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));
+    expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'valid', judged: 300 });
+    expect(pooled([stale(0), stale(0), stale(3)]).observed).toMatch(
+      /^1\.00 %, between 0\.\d+ % and .* % \(300 figures\)$/,
     );
+    expect(
+      pooled([
+        [0, 0],
+        [0, 0],
+        [1, 0],
+      ]),
+    ).toMatchObject({ verdict: 'unknown', judged: 6 });
     // One run alone is over the bound, and is not named as long as all together keep it.
-    expect(pooled([few, [1, 1, 0, 0], few])).toMatchObject({ verdict: 'valid', seeds: [] });
-    expect(pooled([[1, 1, 0, 0], [1, 1, 1, 0], few])).toMatchObject({
+    expect(pooled([stale(20), stale(31), stale(20)])).toMatchObject({ verdict: 'valid', seeds: [] });
+    expect(pooled([stale(45), stale(45), stale(29)])).toMatchObject({
       verdict: 'invalid',
       seeds: ['0', '1'],
     });

@@ -51,6 +51,11 @@ describe('the numbers of one run are those of its customers', () => {
           expect(window).toEqual({
             ...areas(i * step, (i + 1) * step),
             customers: began.length,
+            delayed: expect.toSatisfy(
+              (count: number) =>
+                count >= began.filter(({ at, begun }) => begun > at).length && count <= began.length,
+            ),
+            dropped: 0,
             waitSum: began.reduce((total, { at, begun }) => total + begun - at, 0),
             sojournSum: began.reduce((total, { at, to }) => total + to - at, 0),
           });

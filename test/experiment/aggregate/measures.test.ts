@@ -67,7 +67,9 @@ describe('intervals', () => {
   test('never go below nothing', () => {
     const rows = measureRows([[share([0, 0, 0, 1])], [share([0, 0, 0, 0])]]);
     expect(rows).toHaveLength(1);
-    expect(rows[0]).toMatchObject({ quantile: null, unit: 'ratio', value: 0.125, ciLow: 0, figures: 8 });
+    expect(rows[0]).toMatchObject({ quantile: null, unit: 'ratio', value: 0.125, figures: 8 });
+    expect(rows[0]!.ciLow).toBeGreaterThan(0);
+    expect(rows[0]!.ciLow).toBeLessThan(0.125);
   });
 });
 

@@ -66,7 +66,7 @@ function experiments(design: Design) {
     const { part } = shares.sample(AVAILABILITY, true)!;
     const all = { merged: emptyMetrics(TIMING), tails: createTails([]), shares, steadiness: ANY_LENGTH };
     const interval = intervalOf(AVAILABILITY, part / count, { runs, values: [] }, all)!;
-    const plain = shareInterval({ part, count, effective: count });
+    const plain = shareInterval({ part, count, effect: 0, batches: 1 });
     covered += holds(interval);
     coveredPlain += holds(plain);
     width += interval.high - interval.low;

@@ -1,0 +1,111 @@
+/** Bounds on shares need enough operations, in `run` and in `size`. */
+import { describe, expect, test } from 'vitest';
+import { runOne } from '../../src/experiment/run-one.js';
+import { seedsOf } from '../../src/experiment/simulate.js';
+import { findSize } from '../../src/experiment/size/run.js';
+import { models, parsed } from './queues.js';
+import { resultOf } from './result-of.js';
+
+const service = (steps: string, claim: string, { duration = '10s', more = '', params = '' } = {}) => `
+duration: ${duration}
+nodes:
+  api: { model: service, params: { ${params} operations: [ ${steps} ] } }
+clients:
+  users: { target: api, arrivals: constant(100/s), operations: { get: 100% }, history: false }
+expect: [ "${claim}" ]
+${more}`;
+
+describe('a run without a failure', () => {
+  test.each([
+    'availability(users) > 99.99%',
+    'errors(users) < 0.01%',
+    'degraded(users) < 0.01%',
+    'dropped(api) < 0.01%',
+    'delayed(api) < 0.01%',
+  ])('does not prove %s, but the recommended duration does', (claim) => {
+    const short = resultOf(service('wait 1ms', claim));
+    expect(short.verdict).toBe('unknown');
+    const [, duration] = /About 30,000 \w+ are needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
+      short.reasons[0]!,
+    )!;
+    expect(resultOf(service('wait 1ms', claim, { duration: duration! })).verdict).toBe('valid');
+  });
+
+  test('has the interval of Clopper and Pearson', () => {
+    const row = resultOf(service('wait 1ms', 'errors(users) < 1%')).rows.find(
+      ({ metric }) => metric === 'availability',
+    )!;
+    expect(row.ciLow).toBeCloseTo(0.025 ** (1 / 999), 9);
+    expect(row.ciHigh).toBe(1);
+  });
+
+  test.each(['availability(users) >= 100%', 'errors(users) <= 0%', 'max(users) < 1s'])(
+    'meets %s, and says that this describes the run only',
+    (claim) => {
+      const [found] = resultOf(service('wait 1ms', claim)).expectations;
+      expect(found).toMatchObject({ verdict: 'valid', observed: expect.stringMatching(/in this run only$/) });
+      expect(resultOf(service('wait 2s, fail 1%', claim)).verdict).toBe('invalid');
+    },
+  );
+});
+
+test('a share that is clearly beyond its bound fails, even in a short run', () => {
+  expect(resultOf(service('fail 5%', 'availability(users) > 99.99%', { duration: '1s' })).verdict).toBe(
+    'invalid',
+  );
+});
+
+test('a measure that is a share needs enough values', () => {
+  const queue = (claim: string) => `
+duration: 10s
+nodes:
+  jobs: { model: messaging/queue, params: { consumers: workers } }
+  workers: { model: service, params: { operations: [ wait 1ms ] } }
+clients:
+  api: { target: jobs, arrivals: constant(10/s), operations: { job: 100% } }
+expect: [ "${claim}" ]`;
+  expect(resultOf(queue('mean(jobs.redelivered) < 0.1%')).reasons).toEqual([
+    expect.stringContaining('About 3,000 values are needed'),
+  ]);
+  expect(resultOf(queue('mean(jobs.redelivered) < 5%')).verdict).toBe('valid');
+});
+
+describe('with a planned fault', () => {
+  const more = 'faults: [ { at: 4s, for: 1s, fail: api, share: 100% } ]';
+
+  test.each([1, 3])('its failures are not a random burst (%d runs)', (runs) => {
+    expect(resultOf(service('wait 1ms', 'availability(users) > 87%', { more }), runs).verdict).toBe('valid');
+    expect(resultOf(service('wait 1ms', 'availability(users) > 93%', { more }), runs).verdict).toBe(
+      'invalid',
+    );
+  });
+
+  test('more runs are recommended, because longer ones would dilute the fault', () => {
+    const { reasons } = resultOf(service('wait 1ms', 'availability(users) > 89.5%', { more }));
+    expect(reasons).toEqual([expect.stringMatching(/are needed: use --runs \d+$/)]);
+  });
+});
+
+// Erlang B at 2 erlangs: 7 threads lose 0.34 %, 8 lose 0.086 %, 9 lose 0.019 %.
+test('size lengthens its runs until they decide the bound', async () => {
+  const found = await findSize({
+    range: { from: 7, to: 10, whole: true, precision: 0, open: false },
+    goal: 'smallest',
+    goalByDefault: 'smallest',
+    seeds: seedsOf('1', 10),
+    confidence: 0.95,
+    describe: (number) => ({ text: String(number), number }),
+    scenarioAt: (threads, duration = 1e9) =>
+      parsed(
+        service('wait exponential(20ms)', 'availability(users) > 99.96%', {
+          duration: `${duration / 1e9}s`,
+          params: `threads: ${threads}, queue: 0,`,
+        }).replace('constant', 'poisson'),
+      ),
+    async *runsOf(scenario, seeds) {
+      for (const seed of seeds) yield runOne(scenario, models, seed);
+    },
+  });
+  expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fails']);
+  expect(found.notes).toContainEqual(expect.stringContaining('too few operations for the bound'));
+});
