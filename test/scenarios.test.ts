@@ -33,7 +33,7 @@ const SHORT: Readonly<Record<string, string>> = {
   services: 'services/orders.yaml',
   transactions: 'transactions/saga-hunt.yaml',
   messaging: 'messaging/outbox-hunt.yaml',
-  queueing: 'queueing/call-centre.yaml',
+  queueing: 'queueing/pooling-one-queue.yaml',
   examples: 'examples/frontend.yaml',
 };
 

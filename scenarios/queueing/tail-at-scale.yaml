@@ -26,6 +26,6 @@ sweep:
   nodes.root.params.hedgeAfter: [ unlimited, 20ms ]
   nodes.root.params.fanOut: [ 1, 10, 50, 100, 200, 500, 1000, 2000 ]
 expect:
-  - availability(users) > 99%
+  - availability(users) >= 100%
   - max(users) < 1600ms
 report: [ latency-against-load ]

@@ -38,7 +38,12 @@ const topFields = {
     '',
   ),
   duration: byDefault(
-    field({ is: 'duration', positive: true, about: 'Length of a run, in virtual time.' }),
+    field({
+      is: 'duration',
+      positive: true,
+      about:
+        'Length of a run, in virtual time. The load continues after it until the measured operations have ended.',
+    }),
     '60s',
   ),
   warmUp: byDefault(

@@ -268,7 +268,12 @@ describe('rows', () => {
     expect(row(result, 'latency mean').value).toBeCloseTo((200 * 1 + 300 * 2 + 500 * 3) / 1000, 12);
     expect(row(result, 'latency max')).toMatchObject({ value: 3, ciLow: null });
     expect(row(result, 'throughput')).toMatchObject({ value: 500, unit: '1/s' });
-    expect(row(result, 'availability')).toMatchObject({ value: 1, ciLow: 1, ciHigh: 1, unit: 'ratio' });
+    expect(row(result, 'availability')).toMatchObject({
+      value: 1,
+      ciLow: expect.closeTo(0.025 ** (1 / 1000), 9),
+      ciHigh: 1,
+      unit: 'ratio',
+    });
     expect(row(result, 'errors').value).toBe(0);
   });
 
@@ -302,7 +307,9 @@ describe('rows', () => {
       for (const each of single.rows.filter((other) => other.metric === metric))
         expect(each).toMatchObject({ ciLow: null, ciHigh: null });
     const brief = aggregated(scenario(), [record('1', many(5))]).result();
-    for (const each of brief.rows) expect(each).toMatchObject({ ciLow: null, ciHigh: null, runs: 1 });
+    expect(row(brief, 'availability').ciLow).toBeCloseTo(0.025 ** (1 / 5), 9);
+    for (const each of brief.rows.filter(({ unit }) => unit !== 'ratio'))
+      expect(each).toMatchObject({ ciLow: null, ciHigh: null, runs: 1 });
   });
 
   test('hold their value within their interval, and ratios within 0..1', () => {

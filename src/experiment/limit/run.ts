@@ -131,7 +131,7 @@ const farthest = (judged: Judged): number => Math.max(3, MANY / operationsPerRun
 
 /** Whether runs are large already, and would be far larger before any resource is full. */
 function isEndless(tried: readonly Tried[]): boolean {
-  const { judged } = tried.at(-1)!;
-  const operations = operationsPerRun(judged);
+  const { judged, isForShares, asked, duration } = tried.at(-1)!;
+  const operations = operationsPerRun(judged) * (isForShares ? asked / duration : 1);
   return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (judged.load ?? 0);
 }

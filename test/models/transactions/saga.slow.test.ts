@@ -141,7 +141,9 @@ test.each([
   ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'valid'],
   ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'invalid'],
 ] as const)('%s with %j: %s is %s', (file, settings, claim, verdict) => {
-  expect(pointOf(`transactions/${file}.yaml`, settings, { runs: 1, expect: [claim] }).verdict).toBe(verdict);
+  // One run is too small a sample for a bound on a share.
+  const runs = claim.endsWith('%') ? 10 : 1;
+  expect(pointOf(`transactions/${file}.yaml`, settings, { runs, expect: [claim] }).verdict).toBe(verdict);
 });
 
 test('a hot row takes one increment per lock time, and 16 rows several times as many', () => {
