@@ -126,6 +126,7 @@ const modelDescription = record('A model.', {
         kind: z.enum(['duration', 'share', 'count']),
         doc: z.string(),
         overTime: z.literal(true).optional(),
+        elapsed: z.literal(true).optional(),
       }),
     )
     .describe('Its measures, by the names that expectations use: max(db.rto) < 5s.'),
