@@ -144,6 +144,9 @@ export const result = record('What foretell run and replay print.', {
   rows: list('Measurements.', row),
   resources: list('Those that were used, the busiest first.', resource).exactOptional(),
   steadiness,
+  extended: text(
+    'Present if runs continued noticeably after their duration: how long, and why.',
+  ).exactOptional(),
   faults: list(
     'In the order of the plan.',
     record('One fault of the plan, over all runs.', {

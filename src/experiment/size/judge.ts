@@ -19,6 +19,7 @@ import { isIdle } from '../../analysis/run-record.js';
 import { boundVerdict } from '../../analysis/stats/bound.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import type { Tail } from '../../analysis/stats/pooled-quantile.js';
+import { shareVerdict } from '../../analysis/stats/share-interval.js';
 import type { Duration } from '../../kernel/time.js';
 import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
@@ -27,6 +28,7 @@ import { metricWord } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { besideOf } from '../aggregate/bounded.js';
+import { createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
@@ -35,6 +37,7 @@ import type { BoundFigure } from './figure.js';
 import { type Busiest, busiest } from './load.js';
 import { createOthers } from './others.js';
 import type { Told } from './search.js';
+import { durationForShares, withAdvice } from './shares.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
 export interface JudgeOptions {
@@ -61,6 +64,8 @@ export interface Judged extends Busiest {
   readonly caution: string | undefined;
   /** Recommended duration, if runs end before queues are in a steady state. */
   readonly longer: Duration | undefined;
+  /** Recommended duration, if all runs together have too few operations for a bound on a share. */
+  readonly longerForShares?: Duration | undefined;
 }
 
 export interface SizeJudge {
@@ -96,6 +101,11 @@ export function createSizeJudge(
   const bounded = scenario.expect.filter(isBounded);
   const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
   const broken: string[] = [];
+  const shares = createShares(bounds.filter((bound) => !isAbsolute(bound)));
+  const shareOf = (bound: Bound) =>
+    isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
+  const perCheck = 1 - (1 - confidence) / checks.length;
+  let events = 0;
   let runs = 0;
   let last: Judged | undefined;
 
@@ -113,11 +123,14 @@ export function createSizeJudge(
     // The value is within the bound, but too many operations were not answered.
     if (pooled.verdict === 'invalid' && holds(bound, pooled.value))
       return { ...plain, verdict: 'fails', observed: pooled.observed };
-    if (known === undefined) {
+    const share = shareOf(bound);
+    if (known === undefined && share === undefined) {
       const observed = `${pooled.observed}; too few operations in all runs to say how sure`;
       return { ...plain, verdict: 'undecided', observed };
     }
-    const estimate = surenessOf(bound, pooled.value, known, beyond[i]!);
+    const estimate = share
+      ? shareVerdict(share, { comparison: bound.comparison, limit: bound.bound }, confidence, perCheck)
+      : surenessOf(bound, pooled.value, known!, beyond[i]!);
     const tests = checks.length * (estimate.favours === 'fails' ? bounded.length : 1);
     const sureness =
       estimate.sureness === undefined ? null : Math.max(0.5, 1 - tests * (1 - estimate.sureness));
@@ -138,10 +151,10 @@ export function createSizeJudge(
       return boundVerdict(known, { comparison, limit: bound.bound }, { confidence, estimate: value });
     // p99 < x means that less than 1 % of values exceed x; their number in each run shows the variance, including
     // bursts.
-    const shares = all.flatMap(({ above, count }) => (count === 0 ? [] : [above / count]));
+    const ratios = all.flatMap(({ above, count }) => (count === 0 ? [] : [above / count]));
     const [above, count] = all.reduce(([a, c], tail) => [a + tail.above, c + tail.count], [0, 0]);
     return boundVerdict(
-      shares,
+      ratios,
       { comparison, limit: 1 - metric.quantile },
       { confidence, estimate: above / count },
     );
@@ -161,10 +174,17 @@ export function createSizeJudge(
     const verdict =
       growing || violated !== undefined ? 'fails' : together(seen.map((figure) => figure.verdict));
     const longer = verdict === 'fails' ? undefined : longerRuns(scenario, runs, steadiness);
+    const isShort = verdict === 'undecided' && broken.length === 0 && longer === undefined;
+    const samples = bounds.map((bound, i) =>
+      isShort && figures[i]!.verdict === 'undecided' ? shareOf(bound) : undefined,
+    );
+    const extent = { ...scenario, runs, events, isSteady: isSteady(steadiness) };
     return {
       verdict: (broken.length > 0 && violated === undefined) || longer !== undefined ? 'undecided' : verdict,
       bounds: seen.map((figure) => {
         if (growing) return whileGrowing(figure, found);
+        const sample = samples[bounds.indexOf(figure.bound as Bound)];
+        if (sample !== undefined) return withAdvice(figure, sample, extent, perCheck);
         return longer === undefined ? figure : whileSettling(figure, longer);
       }),
       runs,
@@ -174,6 +194,7 @@ export function createSizeJudge(
       unevaluated: others.unevaluated(),
       caution: broken[0],
       longer,
+      longerForShares: durationForShares(bounds, samples, extent),
     };
   };
   const take = (outcome: RunOutcome): boolean => {
@@ -191,6 +212,8 @@ export function createSizeJudge(
     others.add(summary);
     runs += 1;
     tails.add(summary.metrics);
+    shares.add(summary.metrics);
+    events += summary.events;
     for (const [i, bound] of bounds.entries()) {
       const times = timesOf(summary.metrics, bound);
       beyond[i]!.push({ above: countAbove(times, bound.bound), count: countOf(times) });
