@@ -3,6 +3,8 @@
  * Needs psql, and PGHOST etc. of a scratch database with a superuser; uses the table `foretell_test`.
  *
  *     node test/record-postgresql.mjs 40 > test/models/transactions/postgresql.txt
+ *
+ * With `missing` after the number, the statements also name rows that do not exist, and insert ids that may exist.
  */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -32,6 +34,15 @@ function statement(connection) {
   const row = `where id = ${pick([1, 2])}`;
   const rows = `where value ${pick(['>', '<'])} ${pick([15, 25])}`;
   const value = pick([5, 18, 28]);
+  if (process.argv[3] === 'missing') {
+    const id = pick([1, 3, 3, 4]);
+    return pick([
+      `select * from t where id = ${id}`,
+      `select * from t where id = ${id} for update`,
+      `update t set value = ${value} where id = ${id}`,
+      `insert into t values (${id}, ${value})`,
+    ]);
+  }
   return pick([
     `select * from t ${row}`,
     `select * from t ${row}`,

@@ -20,6 +20,7 @@ import {
   watchConsumers,
 } from './queue/channels.js';
 import { journalSynced } from './queue/journal.js';
+import { forgetEffects } from './queue/ledger.js';
 import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
@@ -52,6 +53,7 @@ export const queue: Model<Broker> = {
   traits: [enqueues(true), broker({ commands: COMMANDS, subscriptions: subscriptionsOf, held })],
   selectors: leaderSelectors(({ term }: State) => term),
   init: (_durable, ctx) => start(ctx),
+  before: forgetEffects,
   after: proceed,
   on: {
     request: onRequest,

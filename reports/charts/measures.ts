@@ -15,16 +15,19 @@ export const measures: Chart = {
   howToRead: () =>
     'A curve shows which share of the figures lies at or below each value: the further left, the smaller. Dots are shares, with the 95 % confidence interval over the runs.',
   needs: 'measures of a model, or too few figures of them',
-  applies: (data) => data.measures.some((row) => row.quantile !== null || row.unit === 'ratio'),
+  applies: (data) => data.measures.some((row) => isOnCurve(row) || row.unit === 'ratio'),
   spec,
 };
+
+/** A curve ends at the share of the work that finished. */
+const isOnCurve = ({ quantile, value }: MeasureRow): boolean => quantile !== null && value !== null;
 
 function spec(data: ReportData): Spec {
   const names = [...new Set(data.measures.map((row) => row.measure))];
   const all = names.map((name) => data.measures.filter((row) => row.measure === name));
   const panels = all.flatMap((rows) => {
     if (rows[0]!.unit === 'ratio') return [shares(rows)];
-    const curve = rows.filter((row) => row.quantile !== null);
+    const curve = rows.filter(isOnCurve);
     return curve.length === 0 ? [] : [distribution(curve)];
   });
   return runFrame(
@@ -52,7 +55,12 @@ function distribution(rows: readonly MeasureRow[]): Spec {
       x: {
         field: 'value',
         type: 'quantitative',
-        scale: { type: 'log', domain: logDomain(rows.map((row) => row.value)), nice: false, clamp: true },
+        scale: {
+          type: 'log',
+          domain: logDomain(rows.flatMap((row) => row.value ?? [])),
+          nice: false,
+          clamp: true,
+        },
         axis: { title, tickCount: 10, format: '~g' },
       },
       y: { ...shareAxis('share at or below'), field: 'share' },
@@ -78,7 +86,13 @@ function shares(rows: readonly MeasureRow[]): Spec {
 function finding(rows: readonly MeasureRow[]): string | false {
   const { measure, unit } = rows[0]!;
   const typical = rows.filter(({ quantile }) => quantile === (unit === 'ratio' ? null : 0.5)).slice(0, 8);
-  const parts = typical.map(({ of, value }) => `${of} ${quantity(value, unit)}`).join(', ');
+  const parts = typical
+    .map(({ of, value, figures, unfinished }) => {
+      const lost =
+        unfinished === undefined ? '' : ` (${quantity(unfinished / figures, 'ratio')} never finished)`;
+      return `${of} ${value === null ? 'none' : quantity(value, unit)}${lost}`;
+    })
+    .join(', ');
   return typical.length > 0 && `${capital(unit === 'ratio' ? measure : `median ${measure}`)}: ${parts}.`;
 }
 

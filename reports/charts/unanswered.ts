@@ -26,7 +26,7 @@ export function latencyOf(
   if (row === undefined) return undefined;
   const { value, missing, at_least_ms } = row;
   if (value !== null) return { latency_ms: value };
-  if (missing !== 'timeout' && missing !== 'not answered') return undefined;
+  if (missing !== 'timeout' && missing !== 'not answered' && missing !== 'not finished') return undefined;
   return { latency_ms: at_least_ms ?? 0, missing };
 }
 

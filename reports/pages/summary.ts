@@ -99,6 +99,7 @@ function operations(rows: readonly Row[]): Block[] {
         ...figures.map(measuredCell),
         counts.map((count) => (count == null ? '–' : number(count))).join(' / '),
       ],
+      ...successful(figures).map((cells) => [SUCCESSFUL, ...cells, '']),
       ...(theory ? [['in theory', ...figures.map(theoryCell), '']] : []),
     ];
   });
@@ -120,6 +121,18 @@ function operations(rows: readonly Row[]): Block[] {
       'pages',
     ),
   ];
+}
+
+const SUCCESSFUL = 'successful only';
+
+/** A line with the percentiles of the successful work, below those that do not exist; none if there are no such. */
+function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> | undefined)[]): string[][] {
+  if (rows.every((row) => row?.successful_ms === undefined)) return [];
+  const cells = rows.map((row) => {
+    if (row?.successful_ms !== undefined) return figureText(row.successful_ms, 'ms');
+    return row?.at_least_ms === undefined ? '' : 'too few';
+  });
+  return [cells];
 }
 
 /** How long clients waited for the error of operations without an answer. */
@@ -256,11 +269,17 @@ function measured(measures: readonly MeasureRow[]): Block[] {
   const some = MEASURE_QUANTILES.filter((q) => means.some((mean) => at(mean, q) !== undefined));
   const names = [...new Set(means.map(({ measure }) => measure))];
   const grouped = names.flatMap((name) => means.filter(({ measure }) => measure === name));
-  const rows = grouped.map((mean) => [
-    ...[mean.measure, mean.of, measuredCell(mean)],
-    ...some.map((q) => measuredCell(at(mean, q))),
-    number(mean.figures),
-  ]);
+  const rows = grouped.flatMap((mean) => {
+    const { measure, of, value, figures, unfinished = 0 } = mean;
+    const quantiles = some.map((q) => at(mean, q));
+    const line = (first: Cell) => [measure, of, first, ...quantiles.map(measuredCell), number(figures)];
+    if (unfinished === 0 || value === null) return [line(measuredCell(mean))];
+    const [cells = some.map(() => '')] = successful(quantiles);
+    return [
+      line({ text: 'not finished' }),
+      [SUCCESSFUL, of, measuredCell(mean), ...cells, number(figures - unfinished)],
+    ];
+  });
   const columns = [
     'Measured by the models',
     left('Group', 10),
@@ -268,7 +287,12 @@ function measured(measures: readonly MeasureRow[]): Block[] {
     ...some.map((q) => right(quantileName(q))),
     right('Figures', 0),
   ];
-  return capped(table(columns, rows));
+  const notes = grouped.flatMap(({ measure, of, figures, unfinished }) =>
+    unfinished === undefined
+      ? []
+      : note(`${of}, ${measure}: ${number(unfinished)} of ${number(figures)} never finished.`),
+  );
+  return [...capped(table(columns, rows)), ...notes];
 }
 
 /** Counters by node group, and events. */

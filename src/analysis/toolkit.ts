@@ -22,6 +22,7 @@ export {
   type Flow,
   fateOf,
   firstOk,
+  isGivenUp,
   type MessageHistory,
   type Moment,
   type Onward,

@@ -43,6 +43,7 @@ import { resolve } from '../sim/world/selector.js';
 import { createTrace, type Trace } from '../sim/world/trace.js';
 import { World } from '../sim/world/world.js';
 import { seedAt } from './seeds.js';
+import { auditConservation } from './simulate/conservation.js';
 import { type Needs, needsOf } from './simulate/needs.js';
 import { compileParams } from './simulate/params.js';
 import { awaitAnswers, createLooking } from './simulate/run-to-end.js';
@@ -124,7 +125,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   world.stations.endMeasuring();
   awaitAnswers(scenario, { looking, clients, stations });
   const contents = looking.finish();
-  for (const { monitor } of world.groups.values()) monitor?.ended?.();
+  for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
   const metrics = stations.metrics();
   return {
     record: {
@@ -139,7 +140,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       series: world.series,
       counters,
       measures: world.figures.records(),
-      violations: [...world.violations, ...audited(world, audits)],
+      violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),
       orders: [...world.orders.values()],

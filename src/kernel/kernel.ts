@@ -73,6 +73,8 @@ export class Kernel {
   private readonly handlers = objectList<EventHandler>();
   private readonly stories = objectList<EventStory | undefined>();
   private readonly timers = objectList<Timer>();
+  /** By handler: number of events that were posted beyond the end of virtual time. */
+  private readonly beyond = new Map<number, number>();
   private seq = 0;
   private stopping = false;
 
@@ -117,8 +119,8 @@ export class Kernel {
 
   /** Like `schedule`, but without a handle, which would cost an allocation. */
   post(at: Instant, handler: number, a: number, b: number, payload: unknown): void {
-    if (at > END_OF_TIME) return;
-    this.place(at, handler, a, b, payload);
+    if (at > END_OF_TIME) this.beyond.set(handler, (this.beyond.get(handler) ?? 0) + 1);
+    else this.place(at, handler, a, b, payload);
   }
 
   /** Like `post` for the present instant, in the same order, but skips the queue if no other event comes first. */
@@ -230,6 +232,17 @@ export class Kernel {
   /** Number of queue entries: pending events, armed timers, and cancelled entries that are still in the queue. */
   get pending(): number {
     return this.queue.size + (this.nextWhat === CANCELLED ? 0 : 1);
+  }
+
+  /** Number of events that were posted for this handler and have not run. Searches all slots. */
+  pendingOf(handler: number): number {
+    const { slots } = this;
+    let count = (this.beyond.get(handler) ?? 0) + (this.nextWhat === handler ? 1 : 0);
+    for (const slot of slots) if (slot.what === handler) count++;
+    // A free slot still has the handler of its last event.
+    for (let free = this.free; free >= 0; free = slots[free]!.nextFree)
+      if (slots[free]!.what === handler) count--;
+    return count;
   }
 
   /** Whether the timer fires now. If it was moved to a later time, adds an entry for that. */

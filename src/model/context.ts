@@ -179,6 +179,7 @@ export interface Context<T extends ModelTypes> {
   count(name: string, by?: number): void;
   /**
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
+   * The duration of work that will never finish is `Infinity`; it counts as slower than any bound.
    */
   measure(measure: MeasuresOf<T>, value: number | boolean, options?: FigureOptions): void;
   /** Reports an event on a channel. Does nothing unless an expectation or a chart needs the channel. */

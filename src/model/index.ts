@@ -49,7 +49,7 @@ export type {
   Router,
 } from './model.js';
 export { defineModel, OWN_QUEUE } from './model.js';
-export type { Monitor, Violation, Watched } from './monitor.js';
+export type { Balance, Monitor, Violation, Watched } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {
   Caller,
@@ -85,7 +85,7 @@ export {
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
-export type { Access, Buffered, Condition, MicroOp } from './transaction.js';
+export type { Access, Buffered, Condition, MicroOp, ScanPurpose } from './transaction.js';
 export {
   completed,
   holds,

@@ -14,6 +14,17 @@ export interface Violation<Rule extends string = string> {
   readonly explanation: string;
 }
 
+/** An account of work. The run fails unless `entered` is the sum of the other numbers. */
+export interface Balance {
+  /** What is counted, in the plural. */
+  readonly of: string;
+  readonly entered: number;
+  /** By outcome, such as `dropped`. */
+  readonly ended: Readonly<Record<string, number>>;
+  /** Must be counted where the work waits, not computed from the other numbers. */
+  readonly pending: number;
+}
+
 /** The group that a monitor observes. */
 export interface Watched<T extends ModelTypes> {
   readonly members: readonly NodeId[];
@@ -39,5 +50,7 @@ export interface Monitor<T extends ModelTypes> {
   /** Called when a node crashes. */
   crashed?(node: NodeId, now: Instant): void;
   /** Called at the end of the run, for measures that need the whole run. */
-  ended?(): void;
+  ended?(now: Instant): void;
+  /** Called at the end of the run, for the audit of the work that the group keeps, such as the messages of a broker. */
+  balances?(): readonly Balance[];
 }

@@ -10,13 +10,17 @@ import type { Ask } from './message.js';
 /**
  * `r` reads; `r-for-update` reads and locks as a write does; `w` sets a register; `append` adds to a list. `add` adds
  * to the number that it overwrites, as `SET v = v + 5`. `w+` adds to the number that this transaction saw last, as an
- * application does. `scan` reads a row, or the gap in its place, for a predicate; only scripts send it.
+ * application does. `scan` reads a row, or the gap in its place, for a predicate; only scripts send it, and
+ * its value may be a {@link ScanPurpose}, which a store is free to ignore.
  */
 export type Access = readonly [
   f: 'r' | 'scan' | 'r-for-update' | 'w' | 'append' | 'add' | 'w+',
   key: number,
   value: Json,
 ];
+
+/** `update`: an `r-for-update` follows if the row exists. `insert`: one follows if it does not. */
+export type ScanPurpose = 'update' | 'insert';
 
 /** A bound on the sum of what the transaction saw last of these keys. If it does not hold, the answer is `ctx.no`. */
 export type Condition = readonly [f: 'at-least' | 'at-most', keys: readonly number[], bound: number];

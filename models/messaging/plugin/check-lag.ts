@@ -1,7 +1,20 @@
-/** Checks the lag of a simulated run. A message that still waits counts with its age. */
+/**
+ * Checks the lag of a simulated run. A message that still waits counts with its age, and one that will never be
+ * acknowledged as slower than any bound.
+ */
 
-import type { Wait } from '../../../src/analysis/toolkit.js';
-import { formatBeside, formatDuration, overAt, tellWait, waitsOf } from '../../../src/analysis/toolkit.js';
+import type { Flow, Wait } from '../../../src/analysis/toolkit.js';
+import {
+  fateOf,
+  firstOk,
+  formatBeside,
+  formatCount,
+  formatDuration,
+  isGivenUp,
+  overAt,
+  tellWait,
+  waitsOf,
+} from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant } from '../../../src/model/index.js';
 import type { Judgement } from '../../../src/plugin.js';
 import { greatest, judgedNothing, judgement } from '../../../src/plugin.js';
@@ -32,13 +45,26 @@ export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Ins
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
   const waits = flows
-    .flatMap(({ messages }) => waitsOf(messages))
+    .flatMap((flow) => [...waitsOf(flow.messages), ...missingOf(flow, endedAt)])
     .filter((wait) => wait.to >= warmUp && !(outsideFaults && metFault(wait)));
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
+  const givenUp = waits.filter(({ message, to }) => to >= since && to < Infinity && isGivenUp(message));
+  const unfinished = givenUp.filter(({ message }) => !asked.unlessDropped || fateOf(message) === 'missing');
+  if (unfinished.length > 0) {
+    const acknowledged = waits.filter(({ message, to }) => to >= since && fateOf(message) === 'acknowledged');
+    return neverAcknowledged(
+      unfinished,
+      greatest(acknowledged.map(lagOf), (lag) => lag),
+      waits.length,
+      record,
+    );
+  }
   const longest = greatest(waits, lagOf);
   if (longest === undefined) return judgedNothing('no confirmed message waited in that time');
   const value = lagOf(longest);
-  const observed = `longest lag ${formatBeside(value, limit, formatDuration)}`;
+  const excused =
+    givenUp.length === 0 ? '' : `; ${formatCount(givenUp.length, 'message')} never acknowledged`;
+  const observed = `longest lag ${formatBeside(value, limit, formatDuration)}${excused}`;
   if (value < limit || (inclusive && value === limit))
     return waits.some(({ to }) => to < Infinity)
       ? judgement('valid', observed, waits.length, { value })
@@ -50,5 +76,32 @@ export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Ins
     reason,
     at,
     steps: stepsOf([longest.message], record),
+  });
+}
+
+/** Confirmed messages that left no trace. They are lost by the end, unless a node that is down may hold them. */
+const missingOf = ({ messages, down }: Flow, endedAt: Instant): readonly Wait[] =>
+  messages.flatMap((message) => {
+    const from = firstOk(message.publishes)?.sent.at;
+    const isMissing = from !== undefined && message.dead === undefined && fateOf(message) === 'missing';
+    return isMissing ? { message, from, to: down === undefined ? endedAt : Infinity } : [];
+  });
+
+/** `successful`: the longest lag of an acknowledged message, if there is one. */
+function neverAcknowledged(
+  unfinished: readonly Wait[],
+  successful: Duration | undefined,
+  judged: number,
+  record: DeliveryRecord,
+): Judgement {
+  const first = greatest(unfinished, ({ to }) => -to)!;
+  const beside =
+    successful === undefined ? '' : `; longest lag of the successful ones: ${formatDuration(successful)}`;
+  const observed = `${formatCount(unfinished.length)} of ${formatCount(judged, 'message')} never acknowledged${beside}`;
+  return judgement('invalid', observed, judged, {
+    value: Infinity,
+    reason: `${observed}. The first: ${tellWait(first, settingOf(record))}`,
+    at: first.to,
+    steps: stepsOf([first.message], record),
   });
 }

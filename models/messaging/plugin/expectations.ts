@@ -63,7 +63,7 @@ export const DELIVERY_CLAIMS = [
   claim(
     'no-duplicates',
     [],
-    'The consumers process no message twice: two deliveries never both change another group, or, without such calls, are both acknowledged.',
+    'The consumers process no message twice: two deliveries never both change another group, or, without such calls, are both acknowledged. Within one delivery, no retry without an idempotency key repeats a change.',
   ),
   claim('duplicates-flagged', [], 'A message that the broker delivers again has the flag redelivered.'),
   claim(
@@ -77,13 +77,14 @@ export const lag: ClaimWord<Lag> = {
   ...SHARED,
   name: 'lag',
   about:
-    'The longest time from a publish to its acknowledgement. May be followed by outside faults, by within 1min (counts from that long after the last fault), and by from db (counts from the write to db). Hunts ignore it.',
+    'The longest time from a publish to its acknowledgement. A message that was dropped, lost or dead-lettered exceeds any bound; with unless dropped, only a lost one does. May be followed by outside faults, by within 1min (counts from that long after the last fault), and by from db (counts from the write to db). Hunts ignore it.',
   example: 'lag(billing) < 5s',
   read: (subject) =>
     wholeGroup(subject, SUBJECT) ??
     andThen(readLimit(subject.rest), (limit) =>
-      andThen(readClauses(subject.rest, ['from GROUP', 'outside faults', 'within DURATION']), (read) =>
-        ok({ kind: 'lag', text: subject.text, group: subject.of, ...limit, ...read }),
+      andThen(
+        readClauses(subject.rest, ['from GROUP', 'outside faults', 'unless dropped', 'within DURATION']),
+        (read) => ok({ kind: 'lag', text: subject.text, group: subject.of, ...limit, ...read }),
       ),
     ),
   judge: (asked, { record, scenario }) => judgeLag(asked, record, scenario.warmUp),

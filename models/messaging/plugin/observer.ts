@@ -86,23 +86,34 @@ class Deliveries implements Observation<readonly Flow[]> {
     const delivered = isDelivery ? this.entry(sender.group, request, meant, meant) : undefined;
     const isEffect = parent?.isDelivery === true && !READS.includes(f);
     if (isEffect) parent.transfer.effects ??= [];
+    const transfer: Seen['transfer'] = {
+      from: sender.name,
+      to: receiver.name,
+      sent: this.now(),
+      receipts: 0,
+      answered: undefined,
+      status: undefined,
+      error: undefined,
+      redelivered: delivery?.redelivered === true,
+      effects: undefined,
+    };
+    const name = `${receiver.group.name}.${f}`;
+    const changes = !isDelivery && !isInternal && parent?.cause !== undefined && !READS.includes(f);
     const seen = put(this.open, id, {
-      transfer: {
-        from: sender.name,
-        to: receiver.name,
-        sent: this.now(),
-        receipts: 0,
-        answered: undefined,
-        status: undefined,
-        error: undefined,
-        redelivered: delivery?.redelivered === true,
-        effects: undefined,
-      },
+      transfer,
       receiver,
       incarnation: -1,
       origin: delivered?.origin ?? parent?.origin ?? meant,
       isDelivery,
-      effect: isEffect ? { name: `${receiver.group.name}.${f}`, of: parent.transfer.effects! } : undefined,
+      effect: isEffect ? { name, of: parent.transfer.effects! } : undefined,
+      cause: isDelivery ? { delivery: transfer } : parent?.cause,
+      attempt: changes
+        ? {
+            name,
+            call: `${sender.group.name} ${name} ${meant}`,
+            key: `${request.session} ${request.sequence}`,
+          }
+        : undefined,
     });
     delivered?.deliveries.push(seen.transfer);
     if (!isInternal && this.isPublish(receiver.group, f))
@@ -120,6 +131,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     transfer.status = status;
     transfer.error = error;
     if (status === 'ok' && effect?.of.includes(effect.name) === false) effect.of.push(effect.name);
+    if (status === 'ok') noteRepeat(seen);
   }
 
   private isPublish(group: Group, f: string): boolean {
@@ -138,4 +150,16 @@ class Deliveries implements Observation<readonly Flow[]> {
   private now(): Moment {
     return { at: this.run.now(), position: this.position++ };
   }
+}
+
+/** Lists a change twice if two attempts of one call have succeeded, and the callee could not recognise the second. */
+function noteRepeat({ cause, attempt }: Seen): void {
+  if (cause === undefined || attempt === undefined) return;
+  const { name, call, key } = attempt;
+  cause.succeeded ??= new Map();
+  if ((cause.succeeded.get(call) ?? put(cause.succeeded, call, key)) === key) return;
+  cause.delivery.effects ??= [];
+  const { effects } = cause.delivery;
+  if (!effects.includes(name)) effects.push(name);
+  effects.push(name);
 }

@@ -2,9 +2,10 @@
 
 import type { NodeId } from '../../../src/model/index.js';
 import { delivering, dropped } from '../api.js';
+import { countEffect } from './ledger.js';
 import type { Deliver, Effect, Letter } from './machine/commands.js';
 import { apply } from './machine.js';
-import { measureAge, measureLength } from './measures.js';
+import { measureAge, measureLength, measureUnfinished } from './measures.js';
 import type { Ctx, Entry, Publish, State } from './types.js';
 
 export const FULL = 'the queue is full';
@@ -15,6 +16,8 @@ export function applyEntry(state: State, { command, at }: Entry, ctx: Ctx): read
   if (command.kind === 'tick') state.tickAt = Infinity;
   if (command.kind === 'settle' && state.unsettled.size > 0) state.unsettled.delete(command.receipt.tag);
   for (const effect of effects) {
+    state.applied.push(effect);
+    countEffect(state.queue, effect);
     if (effect.kind === 'channel') state.changed.add(effect.consumer);
     else if (effect.kind === 'dropped')
       ctx.emit(dropped, { id: effect.letter.id, why: effect.why, subscription: effect.subscription });
@@ -40,10 +43,13 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
   for (const effect of effects) {
     const { kind } = effect;
     if (kind === 'deliver' || kind === 'channel') continue;
-    ctx.count(kind);
+    if (kind !== 'discarded') ctx.count(kind);
     if (kind === 'acked') measureAge(ctx, 'done', state.queue, effect.letter, entry.at);
-    else if (kind === 'published') measureLength(ctx, state.queue);
-    else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
+    else if (kind === 'discarded') measureUnfinished(ctx, state.queue, effect.letter, effect.wasDelivered);
+    else if (kind === 'published') {
+      measureLength(ctx, state.queue);
+      state.confirmed.push(effect.letter);
+    } else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
     else if (kind === 'deduplicated') ctx.sometimes('a repeated publish is recognised');
     else if (kind === 'refused') isRefused = true;
   }

@@ -4,12 +4,14 @@ import {
   duration,
   type Instant,
   type Monitor,
+  type NodeId,
   share,
   type Watched,
 } from '../../../src/model/index.js';
+import { balancesOf, Ledger, lettersIn } from './ledger.js';
 import type { Letter } from './machine/commands.js';
 import { lengthOf, type Queue } from './machine/state.js';
-import type { Broker } from './types.js';
+import type { Broker, State } from './types.js';
 
 export const measures = {
   done: duration('time from publishing to the acknowledgement'),
@@ -27,9 +29,17 @@ export function measureAge(
   letter: Letter,
   now: Instant,
 ): void {
-  const { measured } = queue.setup.params;
+  const { measured, ack } = queue.setup.params;
+  if (name === 'done' && ack === 'auto') return;
   if (measured.length === 0 || measured.includes(letter.f))
     to.measure(name, Math.max(0, now - letter.publishedAt));
+}
+
+/** A message will never be acknowledged. A queue without consumers is not meant to deliver any. */
+export function measureUnfinished(to: Recorder, queue: Queue, letter: Letter, wasDelivered: boolean): void {
+  if (queue.setup.seats.size === 0) return;
+  measureAge(to, 'done', queue, letter, Infinity);
+  if (!wasDelivered) measureAge(to, 'wait', queue, letter, Infinity);
 }
 
 export function measureLength(to: Recorder, queue: Queue): void {
@@ -38,23 +48,42 @@ export function measureLength(to: Recorder, queue: Queue): void {
   to.measure('length', length);
 }
 
-/** Messages that are left at the end count with their age, or a queue that stands still would look fast. */
+/**
+ * Messages that are left at the end count with their age, or a queue that stands still would look fast. Lost messages
+ * count as never finished.
+ */
 export function monitor(group: Watched<Broker>): Monitor<Broker> {
+  const ledger = new Ledger();
+  /** The last state of each node, also of one that is down. */
+  const states = new Map<NodeId, State>();
   let queue: Queue | undefined;
-  let end = 0;
   return {
-    after(_node, state, now) {
+    after(node, state) {
       if (state.role === 'leader') queue = state.queue;
-      end = now;
+      if (states.get(node) !== state) states.set(node, state);
+      ledger.read(state);
       return undefined;
     },
-    ended() {
+    ended(now) {
       if (queue === undefined || queue.setup.seats.size === 0) return;
       for (const { items } of queue.subscriptions)
         for (const { letter, deliveries } of items.values()) {
-          measureAge(group, 'done', queue, letter, end);
-          if (deliveries === 0) measureAge(group, 'wait', queue, letter, end);
+          measureAge(group, 'done', queue, letter, now);
+          if (deliveries === 0) measureAge(group, 'wait', queue, letter, now);
         }
+      const replicas = Array.from(states.values(), (state) => state.queue);
+      for (const { index } of queue.subscriptions) {
+        const missing = ledger.missingFrom(queue, index);
+        if (missing.length === 0) continue;
+        // A message that another replica holds may still be delivered.
+        const elsewhere = lettersIn(replicas, index);
+        for (const [letter, { wasDelivered }] of missing) {
+          const end = elsewhere.has(letter) ? now : Infinity;
+          measureAge(group, 'done', queue, letter, end);
+          if (!wasDelivered) measureAge(group, 'wait', queue, letter, end);
+        }
+      }
     },
+    balances: () => [...states.values()].flatMap((state) => balancesOf(state.queue)),
   };
 }

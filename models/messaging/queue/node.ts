@@ -56,6 +56,8 @@ export function start(ctx: Ctx): State {
     tickAt: Infinity,
     deadTarget: params.deadLetters[0],
     deadOverdue: 0,
+    applied: [],
+    confirmed: [],
     orphans: [],
     deaf: new Set(),
   };

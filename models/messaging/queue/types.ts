@@ -105,6 +105,11 @@ export interface State {
   deadTarget: NodeId | undefined;
   deadOverdue: number;
 
+  // For the monitor.
+  /** The effects that the current event has applied, and the messages that it has confirmed. */
+  readonly applied: Effect[];
+  readonly confirmed: Letter[];
+
   // For `defect`.
   /** Publishes that were being stored when this node lost the lead. */
   orphans: Entry[];

@@ -59,6 +59,8 @@ export interface Level {
   readonly firstWins: boolean;
   /** Whether scans lock absent rows too, which prevents phantoms. */
   readonly locksGaps: boolean;
+  /** Whether a write by key locks the row as it looks for it. Otherwise it locks only a row that it has found. */
+  readonly locksAhead: boolean;
   readonly isSsi: boolean;
 }
 
@@ -79,6 +81,7 @@ export function levelOf({ isolation, conflicts }: Settings): Level {
     defersLocks: reads === 'validated' || (reads === 'snapshot' && conflicts === 'first-committer-wins'),
     firstWins: reads === 'snapshot' && conflicts !== 'ignored',
     locksGaps: isolation === 'two-phase-locking',
+    locksAhead: reads === 'locked' || reads === 'dirty' || (reads === 'snapshot' && conflicts === 'ignored'),
     isSsi: isolation === 'serializable-snapshot',
   };
 }

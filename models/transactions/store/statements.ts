@@ -1,5 +1,5 @@
 /** Reads and writes at a shard under each level (Berenson et al. 1995, §2.3 and §4.2), and their check at the commit. */
-import { type Access, isWrite, type Json, valueAfter } from '../../../src/model/index.js';
+import { type Access, isWrite, type Json, type ScanPurpose, valueAfter } from '../../../src/model/index.js';
 import { continued, open, refuse } from './branch.js';
 import { latest, versionAt } from './data.js';
 import { onSuspect } from './deadlocks.js';
@@ -33,7 +33,8 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
   const { id, step, op } = branch.statement;
   const key = op[1];
   const lock = lockFor(leader, op);
-  if (lock === 'exclusive' && isSecondWriter(leader, branch, key, ctx)) {
+  const checksKey = purposeOf(op) === 'insert' && !leader.level.defersLocks;
+  if (lock === 'exclusive' && !checksKey && isSecondWriter(leader, branch, key, ctx)) {
     refuse(leader, id, CONCURRENT_UPDATE, ctx);
     return;
   }
@@ -46,7 +47,7 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
     if (lock !== 'outcome') ctx.after(ctx.params.deadlockTimeout, { kind: 'suspect', id, step });
     return;
   }
-  const current = op[0] === 'w' ? null : read(leader, branch, key, lock === 'exclusive');
+  const current = op[0] === 'w' ? null : read(leader, branch, key, lock === 'exclusive' || checksKey);
   if (current === undefined || (leader.level.reads === 'snapshot' && branch.snapshot < leader.snapshotMin)) {
     refuse(leader, id, TOO_OLD, ctx);
     return;
@@ -68,11 +69,19 @@ export const writes = ({ level }: Leader, op: Access): boolean =>
 function lockFor(leader: Leader, op: Access): Wait['wants'] {
   const { level, data } = leader;
   if (isWrite(op) || op[0] === 'r-for-update') return level.defersLocks ? 'outcome' : 'exclusive';
-  if (level.reads !== 'locked') return 'outcome';
+  const purpose = purposeOf(op);
+  // The check for a duplicate key waits for a writer, but not for a row that is only locked.
+  if (purpose === 'insert' && !level.locksAhead && !level.defersLocks)
+    return writerOf(leader, op[1]) === undefined ? 'outcome' : 'exclusive';
+  const locksAhead = purpose !== null && level.locksAhead;
+  if (level.reads !== 'locked' && !locksAhead) return 'outcome';
   const isGap =
     op[0] === 'scan' && latest(data, op[1]).value === null && writerOf(leader, op[1]) === undefined;
-  return isGap && !level.locksGaps ? 'outcome' : 'shared';
+  if (isGap && !level.locksGaps && level.reads !== 'snapshot') return 'outcome';
+  return locksAhead ? 'exclusive' : 'shared';
 }
+
+const purposeOf = (op: Access) => (op[0] === 'scan' ? (op[2] as ScanPurpose | null) : null);
 
 /** Whether the key's writer may commit into the snapshot (Du et al., "Clock-SI", 2013), or has committed elsewhere. */
 function needsOutcome(leader: Leader, { snapshot }: Branch, key: Json): boolean {

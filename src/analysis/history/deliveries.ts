@@ -21,7 +21,10 @@ export interface Transfer {
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect' | undefined;
   readonly error: string | undefined;
   readonly redelivered: boolean;
-  /** The changes that a consumer made for it, such as `db.write`; `undefined` if it attempted none. */
+  /**
+   * The changes that a consumer made for it, such as `db.write`; `undefined` if it attempted none. A change is listed
+   * again for each retry that repeated it.
+   */
   readonly effects: readonly string[] | undefined;
 }
 
@@ -95,6 +98,12 @@ export interface Wait {
   readonly message: MessageHistory;
   readonly from: Instant;
   readonly to: Instant;
+}
+
+/** Whether the message will never be acknowledged: it was dropped, rejected or lost, or is a dead letter. */
+export function isGivenUp(message: MessageHistory): boolean {
+  const fate = fateOf(message);
+  return fate !== 'acknowledged' && fate !== 'held';
 }
 
 /** The waits of confirmed messages. Missing ones have none, because the time of a loss is unknown. */

@@ -232,6 +232,14 @@ export function quantileBucket(histogram: Histogram, q: number): Bucket | undefi
   return bucketAtRank(histogram, Math.max(1, rank));
 }
 
+/** Like {@link quantileOf}, among the finite values only. */
+export function finiteQuantileOf(histogram: Histogram, q: number): number | undefined {
+  const count = finiteCountOf(histogram);
+  if (count * Math.min(q, 1 - q) < BEYOND_MIN * (1 - 8 * Number.EPSILON)) return undefined;
+  const { low, high } = bucketAtRank(histogram, Math.ceil(q * count * (1 - 2 * Number.EPSILON)));
+  return (low + high) / 2;
+}
+
 /** The bucket of infinite values. */
 const ENDLESS: Bucket = { low: Infinity, high: Infinity };
 

@@ -10,6 +10,7 @@ import {
   type Bucket,
   countOf,
   finiteCountOf,
+  finiteQuantileOf,
   type Histogram,
   maxOf,
   meanOf,
@@ -51,6 +52,8 @@ export type Measure =
       readonly why: 'timeout' | 'not answered';
       /** Share of all operations that were answered. */
       readonly answered: number;
+      /** The same quantile of the answered operations, in ns; `undefined` if they are too few. */
+      readonly successful: Duration | undefined;
     }
   /** There are operations, but too few for this quantity. */
   | { readonly kind: 'too few'; readonly judged: number; readonly reason: string }
@@ -173,6 +176,7 @@ function unanswered({ timedOut, patience, latency }: Latencies, quantile: number
     atLeast: timedOut > 0 ? patience : (maxOf(latency) ?? 0),
     why: quantile * total <= answered + timedOut ? 'timeout' : 'not answered',
     answered: answered / total,
+    successful: finiteQuantileOf(latency, quantile),
   };
 }
 

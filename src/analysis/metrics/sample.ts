@@ -5,6 +5,7 @@
  * be negative or fractions.
  */
 import { highWord } from '../../kernel/math/bits.js';
+import { BEYOND_MIN } from './histogram.js';
 
 export const EXACT_MAX = 100_000;
 
@@ -19,6 +20,8 @@ export interface Sample {
   readonly values: readonly number[];
   /** The values after the first {@link EXACT_MAX} of a run. */
   readonly bins?: readonly Bin[];
+  /** Number of values that were `Infinity`: work that never finished. They rank above all others. */
+  readonly unfinished?: number;
 }
 
 export function addToBins(bins: Map<number, Bin>, value: number): void {
@@ -35,31 +38,43 @@ export function addToBins(bins: Map<number, Bin>, value: number): void {
 export const pooled = (samples: readonly Sample[]): Sample => ({
   values: samples.flatMap(({ values }) => values),
   bins: samples.flatMap(({ bins = [] }) => bins),
+  unfinished: samples.reduce((total, { unfinished = 0 }) => total + unfinished, 0),
 });
 
-export const sorted = ({ values, bins = [] }: Sample): Sample => ({
+export const sorted = ({ values, bins = [], unfinished = 0 }: Sample): Sample => ({
   values: values.toSorted((a, b) => a - b),
   bins: bins.toSorted((a, b) => a.max - b.max),
+  unfinished,
 });
 
-export const divided = ({ values, bins = [] }: Sample, by: number): Sample => ({
+export const divided = ({ values, bins = [], unfinished = 0 }: Sample, by: number): Sample => ({
   values: values.map((value) => value / by),
   bins: bins.map(({ count, sum, max }) => ({ count, sum: sum / by, max: max / by })),
+  unfinished,
 });
 
-export const sizeOf = ({ values, bins = [] }: Sample): number =>
-  bins.reduce((size, { count }) => size + count, values.length);
+/** The sample without the work that never finished. */
+export const finishedOf = (sample: Sample): Sample => ({ ...sample, unfinished: 0 });
 
+/** Includes the work that never finished. */
+export const sizeOf = ({ values, bins = [], unfinished = 0 }: Sample): number =>
+  bins.reduce((size, { count }) => size + count, values.length + unfinished);
+
+/** The mean of the finished work; `NaN` if there is none. */
 export function sampleMean(sample: Sample): number {
   const exact = sample.values.reduce((total, value) => total + value, 0);
-  return (sample.bins ?? []).reduce((total, { sum }) => total + sum, exact) / sizeOf(sample);
+  return (sample.bins ?? []).reduce((total, { sum }) => total + sum, exact) / sizeOf(finishedOf(sample));
 }
 
-/** The smallest value that is at least as large as a share `q` of a {@link sorted} sample. */
+/**
+ * The smallest value that is at least as large as a share `q` of a {@link sorted} sample; `Infinity` if that is work
+ * that never finished.
+ */
 export function orderStatistic(ascending: Sample, q: number): number {
   const { values, bins = [] } = ascending;
   // The rank among the exact values and the bins that have not been passed.
   let rank = Math.max(1, Math.ceil(q * sizeOf(ascending)));
+  if (rank > sizeOf(finishedOf(ascending))) return Infinity;
   const isAmongExact = (limit: number) => rank <= 0 || (rank <= values.length && values[rank - 1]! <= limit);
   for (const { count, max } of bins) {
     if (isAmongExact(max)) break;
@@ -67,4 +82,22 @@ export function orderStatistic(ascending: Sample, q: number): number {
     if (isAmongExact(max)) return max;
   }
   return values[rank - 1]!;
+}
+
+/**
+ * Whether the quantile `q` falls on work that never finished. With too few values for an estimate, that is certain only
+ * if there is much of such work.
+ */
+export function isUnfinished(sample: Sample, q: number): boolean {
+  const [size, { unfinished = 0 }] = [sizeOf(sample), sample];
+  const isCertain = q === 1 || unfinished >= BEYOND_MIN || size * Math.min(q, 1 - q) >= BEYOND_MIN;
+  return unfinished > 0 && isCertain && Math.ceil(q * size) > size - unfinished;
+}
+
+/** The quantile `q` of the finished work in a {@link sorted} sample; `undefined` if there is too little of it. */
+export function finishedQuantile(ascending: Sample, q: number): number | undefined {
+  const finished = finishedOf(ascending);
+  const size = sizeOf(finished);
+  const isEnough = q === 1 ? size > 0 : size * Math.min(q, 1 - q) >= BEYOND_MIN;
+  return isEnough ? orderStatistic(finished, q) : undefined;
 }

@@ -29,8 +29,8 @@ import { yearly } from './yearly.js';
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
   missing: oneOf(
-    'Why there is no value although there were operations. too few: not enough operations. too short: the runs are too short for an estimate of the long-run value. growing: a backlog grows, and the figure with it. no mean: the distribution is so heavy-tailed that an average grows with the length of the run. timeout, not answered: the percentile is that of an operation without an answer.',
-    ['too few', 'too short', 'growing', 'no mean', 'timeout', 'not answered'],
+    'Why there is no value although there were operations. too few: not enough operations. too short: the runs are too short for an estimate of the long-run value. growing: a backlog grows, and the figure with it. no mean: the distribution is so heavy-tailed that an average grows with the length of the run. timeout, not answered: the percentile is that of an operation without an answer. not finished: it is that of work that never finished, such as an expired message.',
+    ['too few', 'too short', 'growing', 'no mean', 'timeout', 'not answered', 'not finished'],
   ).exactOptional(),
   at_least_ms: number('Lower bound of a percentile that falls on an unanswered operation.').exactOptional(),
   answered: number(
@@ -64,6 +64,10 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
   ...circumstances,
   after_ms: number('For a point of a curve over time: time since the event.').exactOptional(),
   measured: text('For a measure of a model: its name in the model.').exactOptional(),
+  successful_ms: number(
+    'For a percentile that falls on unanswered or unfinished work: the same percentile of the successful work only.',
+  ).exactOptional(),
+  unfinished: count('For a measure of a model: how much work never finished, over all runs.').exactOptional(),
 });
 
 export const judged = record('A condition under judge, which does not affect the verdict, over all runs.', {
@@ -134,8 +138,8 @@ export type Finding = JudgedResult['finding'];
 export type SteadinessResult = TypeOf<typeof steadiness>;
 /** Why a figure has no value, although there were operations. */
 export type NoValue = NonNullable<Row['missing']>;
-/** Why a percentile has no value: the operation timed out, or was refused or failed. */
-export type Unanswered = Extract<NoValue, 'timeout' | 'not answered'>;
+/** Why a percentile has no value: the operation timed out, was refused or failed, or the work never finished. */
+export type Unanswered = Extract<NoValue, 'timeout' | 'not answered' | 'not finished'>;
 
 /** Data for the report. Details are those of one run. The datasets of families are further keys. */
 export interface ReportData {
@@ -208,7 +212,7 @@ export interface ReportData {
 }
 
 /** The models' own measures, by quantile over all runs; shares have one row without a quantile. */
-export interface MeasureRow {
+export interface MeasureRow extends Pick<Row, 'missing' | 'at_least_ms' | 'successful_ms' | 'unfinished'> {
   readonly of: string;
   /** Key in the model's `measures`. */
   readonly key: string;
@@ -216,7 +220,8 @@ export interface MeasureRow {
   readonly measure: string;
   readonly unit: 'ms' | 'ratio' | 'count';
   readonly quantile: number | null;
-  readonly value: number;
+  /** `null` if it falls on work that never finished. A mean is that of the finished work. */
+  readonly value: number | null;
   readonly ciLow: number | null;
   readonly ciHigh: number | null;
   /** Number of values. */

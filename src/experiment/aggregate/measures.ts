@@ -6,6 +6,8 @@
 
 import {
   divided,
+  finishedQuantile,
+  isUnfinished,
   orderStatistic,
   pooled,
   type Sample,
@@ -38,45 +40,69 @@ export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
     const some = perRun.filter(({ values }) => values.length > 0);
     const row = (quantile: number | null, take: (sample: Sample) => number, each = some): MeasureRow => {
       const value = take(all);
-      const interval = some.length === runs.length ? sectionedInterval(value, each.map(take)) : undefined;
+      const values = each.map(take);
+      const isComplete = some.length === runs.length && [value, ...values].every(Number.isFinite);
+      const interval = isComplete ? sectionedInterval(value, values) : undefined;
       return {
         of,
         key,
         measure,
         unit,
         quantile,
-        value,
+        ...valueOf(all, quantile, value),
         ciLow: interval ? Math.max(0, interval.low) : null,
         ciHigh: interval ? Math.min(unit === 'ratio' ? 1 : Infinity, interval.high) : null,
         figures: size,
         ...after,
       };
     };
-    const quantiles = unit === 'ratio' ? [] : CURVE.filter((q) => size * Math.min(q, 1 - q) >= BEYOND);
+    const isShown = (q: number) =>
+      isUnfinished(all, q) ? TABLE.includes(q) : size * Math.min(q, 1 - q) >= BEYOND;
+    const quantiles = unit === 'ratio' ? [] : CURVE.filter(isShown);
     const whole = { ...row(null, sampleMean), ...(theory === undefined ? {} : { theory }) };
     const ascending = quantiles.length === 0 ? [] : some.map(sorted);
     return [whole, ...quantiles.map((q) => row(q, (values) => orderStatistic(values, q), ascending))];
   });
 }
 
+/** The value of a row, or the reason why it has none. */
+function valueOf(ascending: Sample, quantile: number | null, value: number) {
+  const { unfinished = 0 } = ascending;
+  if (unfinished === 0) return { value };
+  if (Number.isFinite(value)) return { value, unfinished };
+  const successful = quantile === null ? undefined : finishedQuantile(ascending, quantile);
+  return {
+    value: null,
+    missing: 'not finished' as const,
+    at_least_ms: finishedQuantile(ascending, 1) ?? 0,
+    ...(successful !== undefined && { successful_ms: successful }),
+    unfinished,
+  };
+}
+
 /** Selects the rows that the table of figures shows. */
 export function tableRows(measures: readonly MeasureRow[], runs: number): readonly Row[] {
   return measures
     .filter(({ quantile }) => quantile === null || TABLE.includes(quantile))
-    .map(({ of, key, measure, unit, quantile, value, ciLow, ciHigh, theory, after_ms }) => ({
-      metric: measure,
-      of,
-      operation: 'all',
-      ...(quantile !== null && { quantile }),
-      value,
-      unit,
-      ciLow,
-      ciHigh,
-      runs,
-      ...(theory !== undefined && { theory }),
-      measured: key,
-      ...(after_ms !== undefined && { after_ms }),
-    }));
+    .map(
+      ({ of, key, measure, unit, quantile, value, ciLow, ciHigh, theory, after_ms, figures, ...rest }) => ({
+        metric: measure,
+        of,
+        operation: 'all',
+        ...(quantile !== null && { quantile }),
+        value,
+        unit,
+        ciLow,
+        ciHigh,
+        runs,
+        ...(theory !== undefined && { theory }),
+        measured: key,
+        ...(after_ms !== undefined && { after_ms }),
+        ...rest,
+        ...(quantile === null &&
+          rest.unfinished !== undefined && { answered: 1 - rest.unfinished / figures }),
+      }),
+    );
 }
 
 /** The largest value of all runs, as quantile 1, of each measure whose maximum has a bound. */
@@ -96,7 +122,7 @@ export function maximumRows(
     ({ of, key, measure, unit, perRun, after }) => {
       const all = sorted(pooled(perRun));
       const row = { of, key, measure, unit, quantile: 1, ciLow: null, ciHigh: null, figures: sizeOf(all) };
-      return row.figures === 0 ? [] : [{ ...row, value: orderStatistic(all, 1), ...after }];
+      return row.figures === 0 ? [] : [{ ...row, ...valueOf(all, 1, orderStatistic(all, 1)), ...after }];
     },
   );
 }

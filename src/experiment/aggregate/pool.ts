@@ -59,7 +59,7 @@ function poolMeasured(bound: Measured, heard: readonly Heard[], { measures }: Al
   const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
   const around = (estimate: number) => {
     if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
-    return sectionedInterval(estimate, values);
+    return values.includes(Infinity) ? undefined : sectionedInterval(estimate, values);
   };
   const figures = figuresIn(bound, measures.flat());
   return poolFigure(bound.text, judgeMeasured(bound, figures, around), heard);

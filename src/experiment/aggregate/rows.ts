@@ -48,7 +48,9 @@ export function rowsOf(estimates: readonly Estimate[], runs: readonly RunFigures
     const row = { ...name, value, unit: figure.unit, ciLow, ciHigh, runs: runs.length };
     if (missing !== undefined) {
       const least = 'atLeast' in missing ? { at_least_ms: missing.atLeast / NS_PER_MS } : {};
-      return [{ ...row, missing: missing.why, ...least }];
+      const successful = 'successful' in missing ? missing.successful : undefined;
+      const beside = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
+      return [{ ...row, missing: missing.why, ...least, ...beside }];
     }
     const answered = shares.get(operationOf(figure.what)) ?? 1;
     const partly = (metric.kind === 'mean' || metric.kind === 'max') && station === undefined && answered < 1;

@@ -7,6 +7,7 @@ import { type Judgement, judgedNothing, judgement } from '../../analysis/check/j
 import {
   formatBeside,
   formatCount,
+  formatDuration,
   formatMissing,
   formatQuantile,
   formatRatio,
@@ -40,9 +41,10 @@ export interface Bound extends Compared {
 }
 
 type Measured = Extract<Measure, { kind: 'measured' }>;
+type Unanswered = Extract<Measure, { kind: 'unanswered' }>;
 
 /** Minimum share of answered operations for a mean or maximum to be meaningful. */
-const ANSWERED_MIN = 0.99;
+export const ANSWERED_MIN = 0.99;
 
 /**
  * Judges a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
@@ -73,7 +75,7 @@ export function judgeBound(
       why === 'timeout'
         ? formatMissing({ missing: why, at_least_ms: atLeast / 1e6 })
         : noQuantile(bound.metric);
-    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(judged)} answered`;
+    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(judged)} answered${successfulText(bound.metric, measured)}`;
     const reason = `${why === 'timeout' ? 'observed' : 'there is'} ${observed}`;
     const value = Infinity;
     return holds(bound, value)
@@ -101,6 +103,13 @@ function noQuantile(metric: Metric): string {
   invariant(metric.kind === 'quantile', 'only a percentile can be that of an operation without an answer');
   const beyond = Number((100 * (1 - metric.quantile)).toPrecision(6));
   return `no ${formatQuantile(metric.quantile)}, as more than ${beyond} % failed`;
+}
+
+/** The same percentile of the successful requests, which is what most dashboards show. */
+function successfulText(metric: Metric, { answered, successful }: Unanswered): string {
+  if (metric.kind !== 'quantile' || answered === 0) return '';
+  const value = successful === undefined ? 'too few' : formatDuration(successful);
+  return `; ${formatQuantile(metric.quantile)} of the successful ones: ${value}`;
 }
 
 function describe(

@@ -14,6 +14,9 @@ import {
   formatRatio,
 } from '../../analysis/format.js';
 import {
+  finishedOf,
+  finishedQuantile,
+  isUnfinished,
   orderStatistic,
   pooled,
   type Sample,
@@ -23,6 +26,7 @@ import {
 } from '../../analysis/metrics/sample.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
+import { ANSWERED_MIN } from './bound.js';
 import type { Compared } from './holds.js';
 import { holds } from './holds.js';
 import type { FigureMetric } from './metrics.js';
@@ -55,6 +59,11 @@ export function judgeMeasured(
   const { group, measure, metric, unit, bound } = expectation;
   const count = sizeOf(figures);
   if (count === 0) return judgedNothing(`${group}.${measure} was never measured`);
+  const missing = whyMissing(expectation, figures);
+  if (missing !== undefined)
+    return holds(expectation, Infinity)
+      ? judgement('valid', missing, count, { value: Infinity })
+      : judgement('invalid', missing, count, { value: Infinity, reason: `there is ${missing}` });
   if (metric.kind === 'quantile' && count * Math.min(metric.quantile, 1 - metric.quantile) < BEYOND_MIN) {
     const reason = `too few figures (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
     return judgement('unknown', reason, count, { reason });
@@ -66,10 +75,30 @@ export function judgeMeasured(
   const others = isNotNegative ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
   const figure = formatBeside(value, bound, format);
   const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
-  const observed = `${figure}${spread} (${formatCount(count, 'figure')})`;
+  const observed = `${figure}${spread} (${formatCount(count, 'figure')}${unfinishedText(figures)})`;
   return holds(expectation, value)
     ? judgement('valid', observed, count, { value })
     : judgement('invalid', observed, count, { value, reason: `observed ${observed}` });
+}
+
+const unfinishedText = ({ unfinished = 0 }: Sample): string =>
+  unfinished === 0 ? '' : `, of which ${formatCount(unfinished)} never finished`;
+
+/**
+ * Explains a statistic that does not exist because work never finished. A mean needs the same share of finished work as
+ * that of latencies.
+ */
+function whyMissing({ metric, unit }: Measured, figures: Sample): string | undefined {
+  const { unfinished = 0 } = figures;
+  const [count, finished] = [sizeOf(figures), sizeOf(finishedOf(figures))];
+  const quantile = metric.kind === 'quantile' ? metric.quantile : 1;
+  if (metric.kind === 'mean' ? finished / count >= ANSWERED_MIN : !isUnfinished(figures, quantile))
+    return undefined;
+  const name = metric.kind === 'quantile' ? formatQuantile(quantile) : metric.kind;
+  const why = `no ${name}, as ${formatCount(unfinished)} of ${formatCount(count)} never finished`;
+  if (finished === 0) return why;
+  const value = metric.kind === 'mean' ? sampleMean(figures) : finishedQuantile(sorted(figures), quantile);
+  return `${why}; ${name} of the successful ones: ${value === undefined ? 'too few' : FORMATS[unit](value)}`;
 }
 
 function figureOf(metric: Measured['metric'], figures: Sample): number {

@@ -11,10 +11,11 @@ import type { Ask, Message, NodeId, Reply } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import { after } from './balance.js';
 import { Attempt, add, type Edge, firstOf, Operation, remove, underWay } from './edge.js';
-import { type Engine, nothing, TIMEOUT } from './engine.js';
+import { type Engine, nothing, type Step, TIMEOUT } from './engine.js';
 import { joined, wasAsked } from './fallback.js';
 import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
+import { Ledger } from './ledger.js';
 import type { CallsPort } from './port.js';
 import type { Answer, Question } from './question.js';
 import { choose, oneWayRequest, requestOf } from './request.js';
@@ -33,6 +34,7 @@ export const BEGUN = 'call begun';
 
 export class Calls implements Engine {
   private readonly waiting = new Waiting();
+  readonly ledger = new Ledger(this.waiting);
   private readonly kernel: Kernel;
   private nextId = 1;
   private readonly timeouts: Timeouts;
@@ -56,6 +58,7 @@ export class Calls implements Engine {
         ? question.until
         : Math.min(question.until, this.inTime(edge, policy.deadline));
     const operation = new Operation(edge, policy, question, until, answered);
+    this.ledger.began++;
     this.port.spans?.callBegan(operation);
     edge.budget?.began();
     this.attempt(operation);
@@ -91,6 +94,7 @@ export class Calls implements Engine {
 
   /** The caller is no longer interested in the operation. */
   abandon(operation: Operation): void {
+    this.ledger.abandon(operation);
     this.port.spans?.callEnded(operation);
     operation.over = true;
     for (const attempt of underWay(operation)) this.withdraw(attempt);
@@ -99,6 +103,7 @@ export class Calls implements Engine {
   /** The caller has crashed: drops its operations without notifying it. */
   crash(edges: Iterable<Edge>): void {
     for (const edge of edges) edge.alive = false;
+    this.ledger.crash();
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
   }
 
@@ -137,6 +142,7 @@ export class Calls implements Engine {
     const isTooDeep = operation.question.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why === undefined) return;
+    this.ledger.paused.add(operation);
     this.port.spans?.attemptRefused(operation, why);
     this.later(operation.edge, 0, this.ended.bind(this, operation, nothing('fail', why), 'unsent'));
   }
@@ -152,6 +158,7 @@ export class Calls implements Engine {
       return edge.pool!.adapt ? `over the limit for ${edge.group}` : `no connection to ${edge.group} is free`;
     }
     this.port.spans?.attemptBegan(attempt);
+    if (place === 'waits') this.ledger.paused.add(operation);
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
     else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
@@ -198,6 +205,7 @@ export class Calls implements Engine {
     this.waiting.remove(attempt);
     balancer.ended?.(attempt.to, undefined, this.kernel.now);
     if (news !== undefined) balancer.learned?.(news);
+    this.ledger.paused.add(attempt.operation);
     this.timeouts.arm(attempt);
     if (++attempt.hops > HOPS_MAX) return;
     // A corrupted reply may name a node that does not exist or is not a server.
@@ -352,6 +360,7 @@ export class Calls implements Engine {
   }
 
   private finish(operation: Operation, answer: Answer): void {
+    this.ledger.finish(operation);
     this.port.spans?.callEnded(operation, answer);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
@@ -384,9 +393,4 @@ export class Calls implements Engine {
   private run(edge: Edge, go: () => void): void {
     if (edge.alive) this.port.run(edge.asker, go);
   }
-}
-
-interface Step {
-  readonly edge: Edge;
-  readonly go: () => void;
 }

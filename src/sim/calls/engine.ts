@@ -3,11 +3,13 @@ import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import type { Edge, Operation } from './edge.js';
+import type { Ledger } from './ledger.js';
 import type { CallsPort } from './port.js';
 import type { Answer } from './question.js';
 
 export interface Engine {
   readonly port: CallsPort;
+  readonly ledger: Ledger;
   /** Counts the next attempt, and starts it as soon as the edge's gates allow. */
   attempt(operation: Operation): void;
   /** Starts an attempt now; fails it if that is impossible. */
@@ -23,6 +25,12 @@ export interface Engine {
   inTime(edge: Edge, duration: Duration): Instant;
   later(edge: Edge, duration: Duration, go: () => void): void;
   laterAt(edge: Edge, at: Instant, go: () => void): void;
+}
+
+/** The payload of an event of {@link Engine.later}. */
+export interface Step {
+  readonly edge: Edge;
+  readonly go: () => void;
 }
 
 /** The texts of the errors with the codes `timeout` and `refused`. */

@@ -28,6 +28,7 @@ export function passGates(engine: Engine, operation: Operation): void {
   };
   if (edge.pace === undefined) go();
   else edge.pace.enter({ isWanted, go, reject }, (pause, wake) => engine.later(edge, pause, wake));
+  if (isHeld || operation.last === undefined) engine.ledger.paused.add(operation);
   if (!isHeld) return;
   // A timeout outside the breaker runs while the call waits for a probe.
   const timeout = policy.breaker.kind === 'none' || policy.breaker.timeouts ? Infinity : policy.timeout;

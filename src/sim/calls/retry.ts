@@ -41,6 +41,7 @@ function hedgeAtOnce(engine: Engine, operation: Operation, answer: Answer, most:
   else if (hedges < most && mayAdd(engine, operation)) {
     countHedge(engine, operation);
     retries.scheduled++;
+    engine.ledger.paused.add(operation);
     engine.laterAt(edge, Math.min(until, engine.inTime(edge, pause)), () => {
       retries.scheduled--;
       if (!operation.over && !retries.givenUp) engine.start(operation);
@@ -73,6 +74,7 @@ function again(engine: Engine, operation: Operation, answer: Answer, cause: Caus
       engine.attempt(operation);
     }
   };
+  if (pause > 0) engine.ledger.paused.add(operation);
   if (pause === 0) retry();
   else engine.laterAt(edge, Math.min(at, until), retry);
   return true;

@@ -15,6 +15,7 @@ import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
 import type { Ask } from '../../model/message.js';
+import type { Balance } from '../../model/monitor.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge, Operation } from '../calls/edge.js';
 import { joinTokens } from '../calls/identity.js';
@@ -48,6 +49,8 @@ export interface Clients {
    * them ends.
    */
   close(ended: () => void): number;
+  /** For the audit of conservation. */
+  balance(): Balance;
   /** The group's results, at the end of the run. */
   record(): ClientRecord;
 }
@@ -66,6 +69,7 @@ export function addClients(
   driver.start();
   return {
     close: (ended) => driver.close(ended),
+    balance: () => driver.balance(),
     record() {
       recorder.end(world.kernel.now);
       return recorder.record();
@@ -95,6 +99,7 @@ class Driver {
   private awaitedBelow = 0;
   private awaited: () => void = nothing;
   private asked = 0;
+  private ended = 0;
   private readonly event: { readonly arrive: number; readonly think: number };
   private readonly thinkTime: () => Duration;
   /** In an open loop: when somebody asks next, and who. */
@@ -136,6 +141,16 @@ class Driver {
     this.awaitedBelow = this.asked + 1;
     this.awaited = ended;
     return this.underWay;
+  }
+
+  balance(): Balance {
+    const ended = { 'completed, rejected or timed out': this.ended };
+    return {
+      of: `operations of ${this.group.name}`,
+      entered: this.asked,
+      ended,
+      pending: this.recorder.pending(),
+    };
   }
 
   start(): void {
@@ -248,6 +263,7 @@ class Driver {
 
   /** Ends an operation. Its session continues only if the outcome is known. */
   private finish(client: number, session: Session, known: boolean): void {
+    this.ended++;
     if (known) this.sessions.release(client, session);
     if (!this.isClosed) return;
     const { kernel } = this.world;

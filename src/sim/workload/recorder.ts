@@ -8,7 +8,7 @@
 import type { Operation, Outcome, Told } from '../../analysis/history/history.js';
 import type { Observed } from '../../analysis/metrics/metrics.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
-import { objectList } from '../../kernel/collect.js';
+import { objectList, sumOf } from '../../kernel/collect.js';
 import type { Digest } from '../../kernel/digest.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
@@ -28,6 +28,8 @@ export interface Recorder {
     error: string | undefined,
     code?: ErrorCode,
   ): void;
+  /** Number of operations in progress. Searches the records. */
+  pending(): number;
   /** The run is over: operations in progress stay open. */
   end(now: Instant): void;
   record(): ClientRecord;
@@ -91,6 +93,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       if (code !== undefined) operation.code = code;
       digestAnswer(digest, told, value);
     },
+    pending: () => sumOf(operations, ({ completedAt }) => (completedAt === undefined ? 1 : 0)),
     end() {}, // operations without a completion stay open
     record: () => ({ name, operations }),
   };
@@ -148,6 +151,10 @@ export class PassingRecorder implements Recorder {
     this.free = place;
     if (told === 'ok') this.watch.ok(place.f, place.intendedAt, now);
     else this.watch.other(observed(place, told, now, node, error, code), now);
+  }
+
+  pending(): number {
+    return sumOf(this.places, ({ open }) => (open ? 1 : 0));
   }
 
   end(now: Instant): void {

@@ -8,10 +8,12 @@
 import type { Told } from '../../analysis/history/history.js';
 import { STATEMENT } from '../../analysis/history/transaction.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
+import { sumOf } from '../../kernel/collect.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Ask } from '../../model/message.js';
+import type { Balance } from '../../model/monitor.js';
 import { type Access, TXN } from '../../model/transaction.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge } from '../calls/edge.js';
@@ -50,6 +52,7 @@ export class ScriptedClients implements Clients {
   private readonly edge: Edge;
   private readonly silence: number;
   private started = 0;
+  private completed = 0;
   /** Shared by all connections, so that snapshots follow the order of the script. */
   private tokens: Tokens | undefined;
 
@@ -75,6 +78,16 @@ export class ScriptedClients implements Clients {
 
   close(): number {
     return 0;
+  }
+
+  balance(): Balance {
+    const pending = sumOf([...this.connections.values()], ({ queue }) => queue.length);
+    return {
+      of: 'statements of a script',
+      entered: this.started,
+      ended: { completed: this.completed },
+      pending,
+    };
   }
 
   record(): ClientRecord {
@@ -124,6 +137,7 @@ export class ScriptedClients implements Clients {
     const next = queue[0]?.next(answer!);
     if (next?.done === true) {
       queue.shift();
+      this.completed++;
       this.resume(connection);
       return;
     }

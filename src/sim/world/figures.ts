@@ -10,6 +10,7 @@ import type { Timing } from './meters.js';
 interface Measure extends MeasureRecord {
   readonly values: number[];
   bins?: readonly Bin[];
+  unfinished?: number;
   theory?: number;
 }
 
@@ -46,8 +47,10 @@ export class Figures {
       const { clock, step, warmUp, duration } = this.timing!;
       if (clock.now >= duration) return;
       const window = declared.windows[Math.floor(clock.now / step)]!;
-      window.count++;
-      window.sum += figure;
+      if (figure !== Infinity) {
+        window.count++;
+        window.sum += figure;
+      }
       if (clock.now < warmUp) return;
     }
     if (options === undefined) {
@@ -61,14 +64,15 @@ export class Figures {
   }
 
   private add(measure: Measure, value: number): void {
-    if (measure.values.length === EXACT_MAX) addToBins(this.bins.get(measure)!, value);
+    if (value === Infinity) measure.unfinished = (measure.unfinished ?? 0) + 1;
+    else if (measure.values.length === EXACT_MAX) addToBins(this.bins.get(measure)!, value);
     else if (measure.values.push(value) === EXACT_MAX) this.bins.set(measure, new Map());
   }
 
   private pointOf(measure: Measure, after: number): Measure {
     const points = this.points.get(measure) ?? new Map<number, Measure>();
     this.points.set(measure, points);
-    const point = points.get(after) ?? { ...measure, values: [], after };
+    const point = points.get(after) ?? { ...measure, values: [], unfinished: 0, after };
     points.set(after, point);
     return point;
   }

@@ -7,12 +7,13 @@
  */
 
 import { cached } from '../../kernel/cached.js';
-import { copyOf, objectList } from '../../kernel/collect.js';
+import { copyOf, objectList, sumOf } from '../../kernel/collect.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Link } from '../../language/links/link.js';
 import type { Message, NodeId } from '../../model/message.js';
+import type { Balance } from '../../model/monitor.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
@@ -107,6 +108,10 @@ export class Network {
   readonly overrides = objectList<Override>();
   /** Number of messages sent so far. */
   sent = 0;
+  /** Number of messages that have reached a node; the handler `deliver` counts them. */
+  delivered = 0;
+  private duplicated = 0;
+  private dropped = 0;
   private readonly senders = objectList<Sender | undefined>();
   private readonly linkFree = new Map<number, Instant>();
   private readonly lastArrival = new Map<number, Instant>();
@@ -131,6 +136,13 @@ export class Network {
     } else this.pass(from, to, message);
   }
 
+  /** A retransmission on a connection counts as another message. */
+  balance(): Balance {
+    const { sent, duplicated, delivered, dropped, rules, port } = this;
+    const pending = port.kernel.pendingOf(port.deliver) + sumOf(rules, ({ held }) => held.length);
+    return { of: 'network messages', entered: sent + duplicated, ended: { delivered, dropped }, pending };
+  }
+
   private pass(from: NodeId, to: NodeId, message: Message): void {
     for (let i = 0; i < this.rules.length; i++) {
       const rule = this.rules[i]!;
@@ -144,8 +156,10 @@ export class Network {
   /** Whether a rule has dropped or held this message of a node to itself. */
   blocksOwn(node: NodeId, message: Message): boolean {
     const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
-    if (rule !== undefined) this.block(rule, node, node, message);
-    return rule !== undefined;
+    if (rule === undefined) return false;
+    this.sent++;
+    this.block(rule, node, node, message);
+    return true;
   }
 
   /** Sends over a connection: in order, unaltered and once. Returns whether it is on its way, or the rule that holds it. */
@@ -154,6 +168,7 @@ export class Network {
     for (const rule of this.rules) {
       if (!rule.blocks(from, to, message)) continue;
       rule.touched++;
+      this.dropped++;
       this.port.trace?.(from, to, message, undefined, rule.action === 'hold' ? 'held' : 'partition');
       return rule.action === 'hold' && rule;
     }
@@ -161,6 +176,7 @@ export class Network {
     const sender = this.senders[from] ?? this.addSender(from);
     const loss = link.loss + (1 - link.loss) * link.corrupt;
     if (mayBeLost && loss > 0 && sender.loses(loss)) {
+      this.dropped++;
       this.port.trace?.(from, to, message, undefined, 'loss');
       return false;
     }
@@ -185,7 +201,7 @@ export class Network {
     if (holds) {
       rule.held.push({ from, to, message });
       if (rule.held.length > MAX_HELD) this.port.giveUp(`a fault held more than ${MAX_HELD} messages`);
-    }
+    } else this.dropped++;
     this.port.trace?.(from, to, message, undefined, holds ? 'held' : 'partition');
   }
 
@@ -195,6 +211,7 @@ export class Network {
     const sender = this.senders[from] ?? this.addSender(from);
     const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
     if (link.loss > 0 && sender.loses(link.loss)) {
+      this.dropped++;
       port.trace?.(from, to, message, undefined, 'loss');
       return;
     }
@@ -216,6 +233,7 @@ export class Network {
     let carried = message;
     if (link.corrupt > 0 && sender.corrupt() < link.corrupt) {
       if (link.checksum) {
+        this.dropped++;
         port.trace?.(from, to, message, undefined, 'corrupt');
         return;
       }
@@ -227,6 +245,7 @@ export class Network {
     for (const override of this.overrides)
       if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
     if (twice) {
+      this.duplicated++;
       const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
       this.carry(link, from, to, carried, another);
     }

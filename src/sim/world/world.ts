@@ -96,7 +96,10 @@ export class World implements WorldCore {
     const { kernel, nodes } = this;
     // A crash cancels a node's own events, so they carry its incarnation.
     this.event = {
-      deliver: kernel.handler((to, from, message) => this.deliver(nodes[to]!, from, message as Message)),
+      deliver: kernel.handler((to, from, message) => {
+        this.network.delivered++;
+        this.deliver(nodes[to]!, from, message as Message);
+      }),
       self: kernel.handler((id, incarnation, message) => {
         const node = nodes[id]!;
         if (node.incarnation !== incarnation) return;

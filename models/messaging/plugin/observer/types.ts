@@ -24,4 +24,14 @@ export interface Seen {
   readonly isDelivery: boolean;
   /** If a consumer sent it to change something: its name, and the effects of that delivery. */
   readonly effect: { readonly name: string; readonly of: string[] } | undefined;
+  /** The delivery that caused it, through any number of services; of a delivery, that one. */
+  readonly cause: Cause | undefined;
+  /** If it was sent to change something for a delivery: the call that it is an attempt of, and its idempotency key. */
+  readonly attempt: { readonly name: string; readonly call: string; readonly key: string } | undefined;
+}
+
+export interface Cause {
+  readonly delivery: Seen['transfer'];
+  /** By call: the idempotency key of its first successful attempt. */
+  succeeded?: Map<string, string>;
 }

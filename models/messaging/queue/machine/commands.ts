@@ -68,8 +68,16 @@ export type Death = keyof typeof DEATHS;
 
 export type Effect =
   | Deliver
-  | { readonly kind: 'published' | 'deduplicated' | 'refused' | Death }
-  | { readonly kind: 'acked'; readonly letter: Letter }
+  | { readonly kind: 'deduplicated' | 'refused' | Death }
+  | { readonly kind: 'published'; readonly letter: Letter }
+  | { readonly kind: 'acked'; readonly letter: Letter; readonly subscription: number }
+  /** A subscription has given up a message that it had accepted. It is also `dropped` or `dead-lettered`. */
+  | {
+      readonly kind: 'discarded';
+      readonly letter: Letter;
+      readonly subscription: number;
+      readonly wasDelivered: boolean;
+    }
   | { readonly kind: 'dropped'; readonly letter: Letter; readonly subscription: number; readonly why: string }
   | { readonly kind: 'dead-lettered'; readonly number: number }
   | { readonly kind: 'channel'; readonly consumer: NodeId };

@@ -78,7 +78,7 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
     else if (verdict === 'reject') kill(queue, item, 'rejected');
     else if (verdict === 'ack') {
       finish(queue, item);
-      queue.effects.push({ kind: 'acked', letter: item.letter });
+      queue.effects.push({ kind: 'acked', letter: item.letter, subscription: item.subscription });
     }
   }
   if (consumer?.unanswered.delete(receipt.tag)) {

@@ -106,8 +106,15 @@ export function finish(queue: Queue, item: Item): void {
   }
 }
 
-export function kill(queue: Queue, item: Item, death: Death): void {
+/** Deletes an item that was not acknowledged. */
+export function discard(queue: Queue, item: Item): void {
+  const { letter, subscription, deliveries } = item;
   finish(queue, item);
+  queue.effects.push({ kind: 'discarded', letter, subscription, wasDelivered: deliveries > 0 });
+}
+
+export function kill(queue: Queue, item: Item, death: Death): void {
+  discard(queue, item);
   deadLetter(queue, item.letter, item.subscription, death);
 }
 

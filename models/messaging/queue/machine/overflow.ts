@@ -1,6 +1,6 @@
 /** `drop-head`, after a publish and after messages have come back. */
 import { dispatch } from './dispatch.js';
-import { deadLetter, finish } from './items.js';
+import { deadLetter, discard } from './items.js';
 import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
 
 /**
@@ -19,7 +19,7 @@ export function dropHeads(queue: Queue, subscription: Subscription): void {
   const dropped: Item[] = [];
   while (lengthOf(queue, subscription) > maxLength) {
     dropped.push(headOf(queue, subscription));
-    finish(queue, dropped.at(-1)!);
+    discard(queue, dropped.at(-1)!);
   }
   if (softLimit) dropped.reverse();
   for (const { letter } of dropped) deadLetter(queue, letter, subscription.index, 'overflowed');

@@ -3,7 +3,7 @@ import type { Json } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
 import type { Letter } from './commands.js';
 import { dispatch } from './dispatch.js';
-import { add, deadLetter, finish } from './items.js';
+import { add, deadLetter, discard } from './items.js';
 import { dropHeads } from './overflow.js';
 import { lengthOf, type Queue, type Subscription } from './state.js';
 
@@ -29,8 +29,8 @@ export function publish(queue: Queue, letter: Letter, body?: Letter): void {
     queue.seenInOrder.push(id);
   }
   queue.dice ^= letter.id ^ (letter.id / 2 ** 32);
-  effects.push({ kind: 'published' });
   const stored = body === undefined ? letter : { ...letter, id: body.id, f: body.f, value: body.value };
+  effects.push({ kind: 'published', letter: stored });
   for (const subscription of subscriptions) store(queue, subscription, stored);
 }
 
@@ -50,6 +50,7 @@ function idOf({ setup }: Queue, { id, key, value }: Letter): Json {
 function store(queue: Queue, subscription: Subscription, letter: Letter): void {
   const { overflow, maxLength } = queue.setup.params;
   if (overflow === 'drop-new' && lengthOf(queue, subscription) >= maxLength) {
+    queue.effects.push({ kind: 'discarded', letter, subscription: subscription.index, wasDelivered: false });
     deadLetter(queue, letter, subscription.index, 'overflowed');
     return;
   }
@@ -68,7 +69,7 @@ export function purge(queue: Queue, subscription: Subscription): void {
       subscription: index,
       why: 'the queue was purged',
     });
-    finish(queue, ready[0]!);
+    discard(queue, ready[0]!);
   }
   dispatch(queue, subscription);
 }

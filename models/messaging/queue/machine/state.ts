@@ -71,6 +71,10 @@ export interface Subscription extends Ranked {
   returned: number;
   checkedAt: Instant;
   isOverLimit: boolean;
+  /** For the audit: messages so far, counted from the effects of commands. */
+  accepted: number;
+  acknowledged: number;
+  discarded: number;
 }
 
 export interface Queue {
@@ -114,6 +118,9 @@ export const emptyQueue = (setup: Setup): Queue => ({
     returned: 0,
     checkedAt: -Infinity,
     isOverLimit: false,
+    accepted: 0,
+    acknowledged: 0,
+    discarded: 0,
   })),
   consumers: new Map(),
   timers: [],

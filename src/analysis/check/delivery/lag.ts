@@ -1,7 +1,10 @@
-/** Lag: the time from the publish of a message to its acknowledgement. A message that still waits counts with its age. */
+/**
+ * Lag: the time from the publish of a message to its acknowledgement. A message that still waits counts with its age,
+ * and one that the broker has given up as slower than any bound.
+ */
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';
-import { type Wait, waitsOf } from '../../history/deliveries.js';
+import { fateOf, isGivenUp, type Wait, waitsOf } from '../../history/deliveries.js';
 import { type DeliveryChecker, faultSentence, nameOf, type Setting } from './checker.js';
 
 /** The checker for a recorded history that ends at `end`. The limit itself is allowed. */
@@ -11,7 +14,7 @@ export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
   check(messages, setting) {
     const waits = waitsOf(messages);
     const violations = waits
-      .filter(({ from, to }) => Math.min(to, end) - from > limit)
+      .filter(({ message, from, to }) => isGivenUp(message) || Math.min(to, end) - from > limit)
       .map((wait) => ({
         messages: [wait.message],
         moment: wait.message.publishes[0]!.sent,
@@ -22,10 +25,18 @@ export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
   },
 });
 
-export function tellWait({ message, from, to }: Wait, setting: Setting): string {
+export function tellWait(wait: Wait, setting: Setting): string {
+  const { message, from } = wait;
   const { publishes, deliveries } = message;
   const nodes = [...publishes, ...deliveries].map((each) => each.to);
   const fault = setting.fault(publishes[0]!.sent, deliveries.at(-1)?.answered, nodes);
-  const end = to === Infinity ? 'still waited at the end' : `waited until ${formatInstant(to)}`;
-  return `${nameOf(message)} was published at ${formatInstant(from)} and ${end}.${faultSentence(fault)}`;
+  return `${nameOf(message)} was published at ${formatInstant(from)} and ${endOf(wait)}.${faultSentence(fault)}`;
+}
+
+function endOf({ message, to }: Wait): string {
+  const { dead, dropped } = message;
+  if (to === Infinity) return 'still waited at the end';
+  if (fateOf(message) === 'acknowledged') return `waited until ${formatInstant(to)}`;
+  if (dead !== undefined) return `became a dead letter at ${formatInstant(to)}`;
+  return dropped === undefined ? 'was lost' : `was dropped at ${formatInstant(to)}: ${dropped.why}`;
 }

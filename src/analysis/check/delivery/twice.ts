@@ -9,6 +9,8 @@ interface Repeat {
   readonly second: Transfer;
   /** Continues the sentence about the second. */
   readonly detail?: string;
+  /** The change that a retry repeated within one delivery. */
+  readonly retried?: string;
 }
 
 export const atMostOnce: DeliveryChecker = {
@@ -35,6 +37,7 @@ export const noDuplicates: DeliveryChecker = {
       const done = new Map<string, Transfer>();
       for (const second of received)
         for (const effect of effectsOf(second)) {
+          if (done.get(effect) === second) return { first: second, second, retried: effect };
           const first = second.receipts > 1 && second.effects === undefined ? second : done.get(effect);
           if (first !== undefined) return { first, second, detail: `, and both led to ${effect}` };
           done.set(effect, second);
@@ -86,6 +89,8 @@ function repeats(
 function explain(message: MessageHistory, repeat: Repeat, setting: Setting): string {
   const { first, second, detail = '' } = repeat;
   const once = `${nameOf(message)} was sent to ${first.to} ${setting.when(first.sent)}`;
+  if (repeat.retried !== undefined)
+    return `${once}, and a retry without an idempotency key repeated ${repeat.retried}.`;
   if (first === second) return `${once}, and the network duplicated it.`;
   return `${once} and again to ${second.to} ${setting.when(second.sent)}${detail}. ${causeOf(message, repeat, setting)}`;
 }

@@ -5,7 +5,7 @@
  * statement that wrote it. So the checker for lists knows which write each read saw, even if values repeat.
  */
 import type { Json } from '../../../../kernel/json.js';
-import type { Access } from '../../../../model/transaction.js';
+import type { Access, ScanPurpose } from '../../../../model/transaction.js';
 import { printRows } from '../script.js';
 import { matches, type Query, type Where } from './sql.js';
 
@@ -22,9 +22,11 @@ const versionsOf = (row: Json | undefined) => (row ?? []) as readonly string[];
 const valueIn = (version: string | undefined): number | undefined =>
   version === undefined || version.startsWith('deleted') ? undefined : Number.parseInt(version, 10);
 
+const exists = (row: Json): boolean => valueIn(versionsOf(row).at(-1)) !== undefined;
+
 /**
  * Yields each micro-operation and gets its result; adds to `steps`; returns the effect. `ids`: all rows that can exist.
- * As in PostgreSQL, a write finds its rows, then locks each and checks the condition again.
+ * As in PostgreSQL, a write finds its rows, then locks each and checks the condition again. It locks no missing row.
  */
 export function* runQuery(
   query: Query,
@@ -39,26 +41,41 @@ export function* runQuery(
   }
   if (query.verb === 'insert') {
     for (const [id, value] of query.rows) {
-      if (valueIn(versionsOf(yield ['r-for-update', id, null]).at(-1)) !== undefined) return DUPLICATE;
+      if (exists(yield ['scan', id, 'insert' satisfies ScanPurpose])) return DUPLICATE;
+      if (exists(yield ['r-for-update', id, null])) return DUPLICATE;
       yield* write(id, value);
     }
     return 'done';
   }
   const { where } = query;
   const rows = new Map<number, number>();
-  function* read(f: Access[0], id: number, isShown: boolean): Generator<Access, void, Json> {
-    const row = yield [f, id, null];
-    const value = valueIn(versionsOf(row).at(-1));
+  /** The number of versions that each row had when it was found. */
+  const found = new Map<number, number>();
+  function* read(
+    f: Access[0],
+    id: number,
+    isShown: boolean,
+    purpose: ScanPurpose | null = null,
+  ): Generator<Access, void, Json> {
+    const all = versionsOf(yield [f, id, purpose]);
+    // A row that was deleted during the wait for its lock is gone, even if its id has been inserted again.
+    const deleted = all.findIndex(
+      (each, i) => i >= (found.get(id) ?? Infinity) && valueIn(each) === undefined,
+    );
+    const row = deleted < 0 ? all : all.slice(0, deleted + 1);
+    found.set(id, row.length);
+    const value = valueIn(row.at(-1));
     if (matches(where, id, value)) rows.set(id, value!);
     else rows.delete(id);
     if (isShown || !rows.has(id)) steps.push({ op: [rows.has(id) ? 'r' : 'scan', id, row], where });
   }
   const locks = query.verb !== 'select' || query.forUpdate;
   const range = where?.column === 'id' ? ids.filter((id) => matches(where, id, 0)) : ids;
-  const scans = !locks || where?.column !== 'id';
-  if (scans) for (const id of range) yield* read('scan', id, !locks);
+  // A statement takes the snapshot even if no row can match, so it scans an id that no row has.
+  if (range.length === 0) yield ['scan', ids.at(-1)! + 1, null];
+  for (const id of range) yield* read('scan', id, !locks, locks && where?.column === 'id' ? 'update' : null);
   if (locks)
-    for (const id of scans ? [...rows.keys()] : range) {
+    for (const id of [...rows.keys()]) {
       yield* read('r-for-update', id, query.verb === 'select');
       if (!rows.has(id) || query.verb === 'select') continue;
       yield* write(id, query.verb === 'delete' ? 'deleted' : query.value + (query.adds ? rows.get(id)! : 0));

@@ -1,0 +1,70 @@
+/** Accounts for every message: within one replica for the audit, and across crashes and replicas to find lost ones. */
+import type { Balance } from '../../../src/model/index.js';
+import type { Effect, Letter } from './machine/commands.js';
+import type { Queue } from './machine/state.js';
+import type { State } from './types.js';
+
+export function countEffect({ subscriptions, setup }: Queue, effect: Effect): void {
+  if (effect.kind === 'published') for (const subscription of subscriptions) subscription.accepted++;
+  else if (effect.kind === 'discarded') subscriptions[effect.subscription]!.discarded++;
+  else if (effect.kind === 'acked' || (effect.kind === 'deliver' && setup.params.ack === 'auto'))
+    subscriptions[effect.subscription]!.acknowledged++;
+}
+
+export const balancesOf = ({ subscriptions }: Queue): readonly Balance[] =>
+  subscriptions.map(({ index, accepted, acknowledged, discarded, items }) => ({
+    of: `messages of subscription ${index + 1}`,
+    entered: accepted,
+    ended: { acknowledged, 'dropped or dead': discarded },
+    pending: items.size,
+  }));
+
+export function forgetEffects({ applied, confirmed }: State): void {
+  while (applied.length > 0) applied.pop();
+  while (confirmed.length > 0) confirmed.pop();
+}
+
+interface Progress {
+  isConfirmed: boolean;
+  wasDelivered: boolean;
+}
+
+/** The messages that some replica has stored and none has removed on purpose. Replicas and disks share the letters. */
+export class Ledger {
+  /** By subscription. */
+  private open: readonly Map<Letter, Progress>[] = [];
+
+  /** Reads what a node did in one event. */
+  read({ queue, applied, confirmed }: State): void {
+    if (this.open.length === 0) this.open = queue.subscriptions.map(() => new Map());
+    for (const effect of applied) {
+      const { kind } = effect;
+      if (kind === 'published') {
+        for (const open of this.open)
+          if (!open.has(effect.letter)) open.set(effect.letter, { isConfirmed: false, wasDelivered: false });
+      } else if (kind === 'deliver' && queue.setup.params.ack !== 'auto') {
+        const progress = this.open[effect.subscription]!.get(effect.letter);
+        if (progress !== undefined) progress.wasDelivered = true;
+      } else if (kind === 'acked' || kind === 'discarded' || kind === 'deliver')
+        this.open[effect.subscription]!.delete(effect.letter);
+    }
+    for (const letter of confirmed)
+      for (const open of this.open) {
+        const progress = open.get(letter);
+        if (progress !== undefined) progress.isConfirmed = true;
+      }
+  }
+
+  /** The confirmed messages of a subscription that this replica should hold, but does not. */
+  missingFrom(queue: Queue, subscription: number): readonly (readonly [Letter, Progress])[] {
+    const held = lettersIn([queue], subscription);
+    return [...this.open[subscription]!].filter(
+      ([letter, { isConfirmed }]) => isConfirmed && !held.has(letter),
+    );
+  }
+}
+
+export function lettersIn(replicas: readonly Queue[], subscription: number): ReadonlySet<Letter> {
+  const items = replicas.flatMap(({ subscriptions }) => [...subscriptions[subscription]!.items.values()]);
+  return new Set(items.map(({ letter }) => letter));
+}

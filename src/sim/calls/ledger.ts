@@ -1,0 +1,49 @@
+/** Counts calls for the audit of conservation. A call in progress must wait for a reply, or be known to be paused. */
+import type { Balance } from '../../model/monitor.js';
+import type { Operation } from './edge.js';
+import type { Waiting } from './waiting.js';
+
+export class Ledger {
+  began = 0;
+  private answered = 0;
+  private abandoned = 0;
+  private crashed = 0;
+  /** Calls in progress that have had to wait for something else: a retry, a redirect, a pool or a gate. */
+  readonly paused = new Set<Operation>();
+
+  constructor(private readonly waiting: Waiting) {}
+
+  /** The caller gets the outcome of the call: a response, an error or a timeout. */
+  finish(operation: Operation): void {
+    this.answered++;
+    if (this.paused.size > 0) this.paused.delete(operation);
+  }
+
+  abandon(operation: Operation): void {
+    if (!operation.over && operation.edge.alive) this.abandoned++;
+    this.paused.delete(operation);
+  }
+
+  /** Ends the calls of the callers that have just crashed, before their attempts are removed. */
+  crash(): void {
+    for (const operation of this.pending()) {
+      if (operation.edge.alive) continue;
+      this.crashed++;
+      this.paused.delete(operation);
+    }
+  }
+
+  balance(): Balance {
+    const { began, answered, abandoned, crashed } = this;
+    const ended = { 'completed, rejected or timed out': answered, abandoned, 'lost in a crash': crashed };
+    return { of: 'calls', entered: began, ended, pending: this.pending().size };
+  }
+
+  private pending(): ReadonlySet<Operation> {
+    const pending = new Set<Operation>();
+    for (const operation of [...this.waiting.all().map((attempt) => attempt.operation), ...this.paused])
+      for (let each: Operation | undefined = operation; each !== undefined; each = each.insteadOf)
+        if (!each.over) pending.add(each);
+    return pending;
+  }
+}
