@@ -123,7 +123,8 @@ function operations(rows: readonly Row[]): Block[] {
   ];
 }
 
-const SUCCESSFUL = 'successful only';
+const SUCCESSFUL: Cell = { text: 'successful only', brief: 'successful' };
+const NOT_FINISHED: Cell = { text: 'not finished', brief: 'none' };
 
 /** A line with the percentiles of the successful work, below those that do not exist; none if there are no such. */
 function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> | undefined)[]): string[][] {
@@ -272,13 +273,16 @@ function measured(measures: readonly MeasureRow[]): Block[] {
   const rows = grouped.flatMap((mean) => {
     const { measure, of, value, figures, unfinished = 0 } = mean;
     const quantiles = some.map((q) => at(mean, q));
-    const line = (first: Cell) => [measure, of, first, ...quantiles.map(measuredCell), number(figures)];
+    const line = (first: Cell) => [
+      measure,
+      of,
+      first,
+      ...quantiles.map((row) => (row?.value === null ? NOT_FINISHED : measuredCell(row))),
+      number(figures),
+    ];
     if (unfinished === 0 || value === null) return [line(measuredCell(mean))];
     const [cells = some.map(() => '')] = successful(quantiles);
-    return [
-      line({ text: 'not finished' }),
-      [SUCCESSFUL, of, measuredCell(mean), ...cells, number(figures - unfinished)],
-    ];
+    return [line(NOT_FINISHED), [SUCCESSFUL, of, measuredCell(mean), ...cells, number(figures - unfinished)]];
   });
   const columns = [
     'Measured by the models',

@@ -25,7 +25,7 @@ clients:
   bug: { target: orders, arrivals: 'trace([5s])', operations: { poison: 100% } }
 expect:
   - at-least-once(orders)
-  - lag(billing) < 8s
+  - lag(billing) < 8s unless dropped
 report: [backlog, deliveries]
 sweep:
   design:

@@ -70,7 +70,7 @@ test('a message that a broker forgets fails the audit', () => {
       queue.after!(state, ctx);
     },
   };
-  expect(problems({}, new Map(models).set(queue.name, forgetful))).toEqual([
+  expect(problems({ faults: '[]' }, new Map(models).set(queue.name, forgetful))).toEqual([
     unbalanced('messages of subscription 1'),
   ]);
 });

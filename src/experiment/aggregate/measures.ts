@@ -49,7 +49,7 @@ export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
         measure,
         unit,
         quantile,
-        ...valueOf(all, quantile, value),
+        ...valueOrReason(all, quantile, value),
         ciLow: interval ? Math.max(0, interval.low) : null,
         ciHigh: interval ? Math.min(unit === 'ratio' ? 1 : Infinity, interval.high) : null,
         figures: size,
@@ -66,7 +66,7 @@ export function measureRows(runs: readonly Measured[]): readonly MeasureRow[] {
 }
 
 /** The value of a row, or the reason why it has none. */
-function valueOf(ascending: Sample, quantile: number | null, value: number) {
+function valueOrReason(ascending: Sample, quantile: number | null, value: number) {
   const { unfinished = 0 } = ascending;
   if (unfinished === 0) return { value };
   if (Number.isFinite(value)) return { value, unfinished };
@@ -122,7 +122,9 @@ export function maximumRows(
     ({ of, key, measure, unit, perRun, after }) => {
       const all = sorted(pooled(perRun));
       const row = { of, key, measure, unit, quantile: 1, ciLow: null, ciHigh: null, figures: sizeOf(all) };
-      return row.figures === 0 ? [] : [{ ...row, ...valueOf(all, 1, orderStatistic(all, 1)), ...after }];
+      return row.figures === 0
+        ? []
+        : [{ ...row, ...valueOrReason(all, 1, orderStatistic(all, 1)), ...after }];
     },
   );
 }

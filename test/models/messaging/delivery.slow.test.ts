@@ -253,5 +253,5 @@ test('a queue without priorities expires the dead letters of a priority queue on
     'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
     ...FOR_GOOD,
   };
-  expect(told(FILE, 'lag(parked) < 210ms', settings)).toMatch(/^valid: longest lag 20\d ms/);
+  expect(told(FILE, 'lag(parked) < 210ms unless dropped', settings)).toMatch(/^valid: longest lag 20\d ms/);
 });

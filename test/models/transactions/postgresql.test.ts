@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { differences } from './scripted.js';
 
-const scripts = readFileSync(
-  process.env.RECORDED ?? new URL('postgresql.txt', import.meta.url),
-  'utf8',
-).split('\n\n');
+const FILES = ['postgresql.txt', 'postgresql-missing-rows.txt'].map((name) => new URL(name, import.meta.url));
+const scripts = (process.env.RECORDED === undefined ? FILES : [process.env.RECORDED]).flatMap((file) =>
+  readFileSync(file, 'utf8').split('\n\n'),
+);
 const at = (level: string) => scripts.filter((script) => script.startsWith(`-- ${level}`));
 
 /** The guide names these two differences. */
