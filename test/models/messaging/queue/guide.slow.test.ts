@@ -23,7 +23,7 @@ test('the examples are valid, and print and write their deliveries', () => {
 });
 
 test.each([
-  ['poison-message', 'nodes.orders.params.maxDeliveries', 'unlimited', 'max(orders.done) < 20s'],
+  ['poison-message', 'nodes.orders.params.maxDeliveries', 'unlimited', 'lag(billing) < 20s unless dropped'],
   ['prefetch', 'nodes.jobs.params.prefetch', '50', 'lag(jobs) < 2.4s'],
   ['killed-workers', 'nodes.jobs.params.ack', 'auto', 'at-least-once(jobs)'],
   ['killed-workers', 'nodes.jobs.params.like', 'bullmq', 'lag(jobs) < 30s'],
