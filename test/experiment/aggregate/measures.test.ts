@@ -53,8 +53,8 @@ describe('intervals', () => {
   test('hold the value, and there are none of one run or where a run measured nothing', () => {
     const two = measureRows([[duration(upTo(40))], [duration(upTo(60))]]);
     const median = at(two, 0.5)!;
-    expect(median.ciLow!).toBeLessThan(median.value);
-    expect(median.ciHigh!).toBeGreaterThan(median.value);
+    expect(median.ciLow!).toBeLessThan(median.value!);
+    expect(median.ciHigh!).toBeGreaterThan(median.value!);
     for (const runs of [[[duration(upTo(40))]], [[duration(upTo(40))], [duration([])]]])
       for (const row of measureRows(runs)) expect(row).toMatchObject({ ciLow: null, ciHigh: null });
   });
