@@ -71,7 +71,7 @@ function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): P
     if (isUniform(sample)) return undefined;
     if (sample !== undefined && (extent.isSteady || heard.length > 1)) return shareInterval(sample);
     if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
-    return sectionedInterval(estimate, values);
+    return values.includes(Infinity) ? undefined : sectionedInterval(estimate, values);
   };
   const figures = figuresIn(bound, measures.flat());
   const judged = withEnough(bound, judgeMeasured(bound, figures, around), sample, extent, 'value');

@@ -7,12 +7,13 @@
  */
 
 import { cached } from '../../kernel/cached.js';
-import { copyOf, objectList, put } from '../../kernel/collect.js';
+import { copyOf, objectList, put, sumOf } from '../../kernel/collect.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Link } from '../../language/links/link.js';
 import type { Message, NodeId } from '../../model/message.js';
+import type { Balance } from '../../model/monitor.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
@@ -113,6 +114,10 @@ export class Network {
   readonly overrides = objectList<Override>();
   /** Number of messages sent so far. */
   sent = 0;
+  /** Number of messages that have reached a node; the handler `deliver` counts them. */
+  delivered = 0;
+  private duplicated = 0;
+  private dropped = 0;
   private readonly senders = objectList<Sender | undefined>();
   private readonly limited = new Map<number, { freeAt: Instant; readonly meter: LinkMeter }>();
   private readonly lastArrival = new Map<number, Instant>();
@@ -137,6 +142,13 @@ export class Network {
     } else this.pass(from, to, message);
   }
 
+  /** A retransmission on a connection counts as another message. */
+  balance(): Balance {
+    const { sent, duplicated, delivered, dropped, rules, port } = this;
+    const pending = port.kernel.pendingOf(port.deliver) + sumOf(rules, ({ held }) => held.length);
+    return { of: 'network messages', entered: sent + duplicated, ended: { delivered, dropped }, pending };
+  }
+
   private pass(from: NodeId, to: NodeId, message: Message): void {
     for (let i = 0; i < this.rules.length; i++) {
       const rule = this.rules[i]!;
@@ -150,8 +162,10 @@ export class Network {
   /** Whether a rule has dropped or held this message of a node to itself. */
   blocksOwn(node: NodeId, message: Message): boolean {
     const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
-    if (rule !== undefined) this.block(rule, node, node, message);
-    return rule !== undefined;
+    if (rule === undefined) return false;
+    this.sent++;
+    this.block(rule, node, node, message);
+    return true;
   }
 
   /** Sends over a connection: in order, unaltered and once. Returns whether it is on its way, or the rule that holds it. */
@@ -160,6 +174,7 @@ export class Network {
     for (const rule of this.rules) {
       if (!rule.blocks(from, to, message)) continue;
       rule.touched++;
+      this.dropped++;
       this.port.trace?.(from, to, message, undefined, rule.action === 'hold' ? 'held' : 'partition');
       return rule.action === 'hold' && rule;
     }
@@ -167,6 +182,7 @@ export class Network {
     const sender = this.senders[from] ?? this.addSender(from);
     const loss = link.loss + (1 - link.loss) * link.corrupt;
     if (mayBeLost && loss > 0 && sender.loses(loss)) {
+      this.dropped++;
       this.port.trace?.(from, to, message, undefined, 'loss');
       return false;
     }
@@ -191,7 +207,7 @@ export class Network {
     if (holds) {
       rule.held.push({ from, to, message });
       if (rule.held.length > MAX_HELD) this.port.giveUp(`a fault held more than ${MAX_HELD} messages`);
-    }
+    } else this.dropped++;
     this.port.trace?.(from, to, message, undefined, holds ? 'held' : 'partition');
   }
 
@@ -201,6 +217,7 @@ export class Network {
     const sender = this.senders[from] ?? this.addSender(from);
     const latency = link.fixed >= 0 ? link.fixed : sender.latency(link.latency);
     if (link.loss > 0 && sender.loses(link.loss)) {
+      this.dropped++;
       port.trace?.(from, to, message, undefined, 'loss');
       return;
     }
@@ -222,6 +239,7 @@ export class Network {
     let carried = message;
     if (link.corrupt > 0 && sender.corrupt() < link.corrupt) {
       if (link.checksum) {
+        this.dropped++;
         port.trace?.(from, to, message, undefined, 'corrupt');
         return;
       }
@@ -233,6 +251,7 @@ export class Network {
     for (const override of this.overrides)
       if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
     if (twice) {
+      this.duplicated++;
       const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
       this.carry(link, from, to, carried, another);
     }
