@@ -58,6 +58,7 @@ export type { FaultWord } from './sim/faults/fault.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { callFor, readCallee } from './sim/steps/callee.js';
 export { nothing } from './sim/steps/execution.js';
+export { allSteps, groupsAsked } from './sim/steps/parts.js';
 export { stepsIn } from './sim/steps/shared-syntax.js';
 export type { Step, StepWord } from './sim/steps/step.js';
 export type { ClientGroup } from './sim/workload/client-group.js';

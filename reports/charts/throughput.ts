@@ -12,7 +12,7 @@ import { number, seconds } from './words.js';
 const PANELS_MAX = 6;
 
 /** Outcomes in legends. `no` is an answer. */
-const TOLD = { ok: 'answered', fail: 'refused or failed', info: 'timed out: outcome unknown' } as const;
+const TOLD = { ok: 'answered', fail: 'refused or failed', info: 'outcome unknown' } as const;
 const KINDS = ['ok', 'fail', 'info'] as const;
 
 type Window = ReportData['throughputOverTime'][number];

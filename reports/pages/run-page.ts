@@ -141,6 +141,7 @@ function failure({ result, detail }: ReportData): Block[] {
   );
   return [
     { kind: 'heading', text: `${wrong}: ${story.title}`, id: 'failure' },
+    ...(result.verdict === 'invalid' && result.cause ? [paragraph(result.cause.text)] : []),
     ...(story.context === '' ? [] : [paragraph(story.context)]),
     // On a terminal, the reasons of an invalid run contain it.
     ...(result.verdict === 'invalid'

@@ -78,6 +78,8 @@ export interface FaultRecord {
   readonly doneAt?: Instant;
   /** Whether the run ended before the fault began. */
   readonly notReached?: true;
+  /** Set after runs without it have shown that it is not the cause of the failure. Explanations must not blame it. */
+  readonly incidental?: true;
   /** Lasting effects after its end. */
   readonly left?: Leftovers;
 }

@@ -12,10 +12,11 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
 import { CURVE_QUANTILES } from './aggregate/figures.js';
 import { createAggregate } from './aggregate.js';
+import { createCauseFinder, withCause } from './cause.js';
 import { reportWithDatasets } from './datasets.js';
 import { type Span, secondHalf, windowRows } from './detail/window.js';
 import { detailOf } from './detail.js';
-import { simulateAndFollow } from './follow.js';
+import { focusOf, simulateAndFollow } from './follow.js';
 import { cutShort } from './interrupted.js';
 import type { FinishedRun, RunOptions, RunOutcome } from './run-one.js';
 import type { Models, Simulated } from './simulate.js';
@@ -51,8 +52,13 @@ export interface Collector {
   readonly done: number;
   /** Number of runs that were not lost. */
   readonly finished: number;
-  /** The result of the runs so far; at least one must have finished. `interrupted`: there should have been more. */
-  conclude(interrupted?: boolean): Experiment;
+  /**
+   * The result of the runs so far; at least one must have finished.
+   *
+   * @param interrupted there should have been more runs
+   * @param findsCause whether to repeat the shown run with fewer faults; by default unless interrupted
+   */
+  conclude(interrupted?: boolean, findsCause?: boolean): Experiment;
 }
 
 /** Data of a run in case the report shows it. */
@@ -74,9 +80,11 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         scenario,
         models,
         { seed, queue, shuffleTies, ...(trace && { trace }) },
-        options.follow,
+        // The story supplies the symptom if no expectation fails.
+        options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
       ),
     );
+  const explain = createCauseFinder(scenario, models, { queue, shuffleTies });
   /** The run that the last conclusion showed; the next often shows it again. */
   let repeated: ReturnType<typeof repeat> | undefined;
   return {
@@ -96,20 +104,34 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       kept.set(seed, { summary: { judgements, judged, digest }, span });
       aggregate.add(summary);
     },
-    conclude(interrupted = false) {
+    conclude(interrupted = false, findsCause = !interrupted) {
       const all = { ...aggregate.result(), ...(settings.length > 0 && { settings }) };
       const aggregated = interrupted ? cutShort(all, done, seeds.length) : all;
       const { seed, why } = aggregate.runToShow();
       const { summary } = kept.get(seed)!;
       if (repeated?.again.record.seed !== seed) repeated = repeat(seed);
       const { again, shown } = repeated;
-      const { record, system, traces } = again;
-      const result = { ...aggregated, ...(system && { system }) };
+      const { record, traces } = again;
       if (record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
+      const explained = findsCause
+        ? explain({ ...again, judgements: summary.judgements }, aggregated)
+        : undefined;
+      const system =
+        options.follow &&
+        again.retell?.({
+          ...focusOf(scenario, aggregated.expectations, record),
+          tested: explained?.tested(),
+        });
+      const result = {
+        ...(explained ? withCause(aggregated, summary.judgements, explained) : aggregated),
+        ...(system && { system }),
+      };
       const window = shown && again.trace && windowRows(shown, again.trace, again.names, nodes);
-      const { judgements, judged } = summary;
+      const { judgements, judged } = { ...summary, ...explained };
       const flags = { shuffleTies, settings };
-      const detail = detailOf(scenario, record, { file, flags, why, judgements, judged, result, window });
+      // Without a failure, the report explains a judged claim, whose cause was not tested.
+      const marked = explained && result.verdict === 'invalid' ? explained.record : record;
+      const detail = detailOf(scenario, marked, { file, flags, why, judgements, judged, result, window });
       const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
       return { result, report, record, traces };
     },

@@ -1,6 +1,10 @@
 /** Runs that are followed span by span, to show them as a system. */
+import type { RunRecord } from '../analysis/run-record.js';
+import type { Verdict } from '../analysis/verdict.js';
+import { groupOf } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Follow, type Followed, Spans } from '../sim/spans/index.js';
+import type { Focus } from '../sim/spans/story/relevance.js';
 import { isSystem } from './is-system.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 
@@ -19,4 +23,17 @@ export function simulateAndFollow(
     spans: (world) => (observer = new Spans(world, scenario, follow)),
   });
   return { ...run, ...observer!.conclude(run.record) };
+}
+
+/** What the verdicts on the scenario's expectations mean for the story of a run. */
+export function focusOf(
+  { expect, nodes }: Scenario,
+  verdicts: readonly { readonly verdict: Verdict }[],
+  { violations }: Pick<RunRecord, 'violations'>,
+): Focus {
+  const failed = expect.filter((_, i) => verdicts[i]!.verdict !== 'valid');
+  return {
+    allHold: expect.length > 0 && failed.length === 0 && violations.length === 0,
+    isAboutNodes: failed.some((each) => nodes.some(({ name }) => name === groupOf(each))),
+  };
 }

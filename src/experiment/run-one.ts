@@ -10,7 +10,7 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
 import { type Span, spanToShow } from './detail/window.js';
-import { simulateAndFollow } from './follow.js';
+import { focusOf, simulateAndFollow } from './follow.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { type Cases, drawScenario } from './hunt/draw.js';
 import type { SimulateOptions } from './simulate.js';
@@ -89,7 +89,7 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a run counts');
-  const { record, system } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
+  const { record, retell } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const summary = summarise(
     scenario,
     record,
@@ -101,6 +101,6 @@ export function runOne(
     seed,
     summary,
     span: spanToShow(record, [...summary.judgements, ...summary.judged]),
-    ...(system && { system }),
+    ...(retell && { system: retell(focusOf(scenario, summary.judgements, record)) }),
   };
 }

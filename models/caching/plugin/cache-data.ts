@@ -10,8 +10,8 @@ import {
   windowsOf,
 } from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
-import type { RunRecord, Scenario } from '../../../src/plugin.js';
-import { defineDataset, greatest, groupsAskedBy, sumOf } from '../../../src/plugin.js';
+import type { NodeGroup, RunRecord, Scenario } from '../../../src/plugin.js';
+import { allSteps, defineDataset, greatest, groupsAsked, groupsAskedBy, sumOf } from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
 
 /** What is kept of each run. */
@@ -53,7 +53,8 @@ function cacheOverTime(
     ({ windows }) => sumOf(windows, ({ latency }) => countOf(latency)),
   )!;
   const own = measures.filter(({ group }) => group === hit.group);
-  const store = storeOf(scenario, merged, new Set(measures.map(({ group }) => group)));
+  const caches = new Set(measures.flatMap(({ key, group }) => (key === hit.key ? group : [])));
+  const store = storeOf(scenario, merged, hit.group, caches);
   const { step, duration } = merged;
   const windows = hit.windows!.map((_, i) => {
     const total = (key: string, what: 'count' | 'sum') =>
@@ -86,12 +87,25 @@ function cacheOverTime(
   };
 }
 
-/** The fullest station of the groups that call no other and are no caches. */
-function storeOf({ nodes }: Scenario, { stations }: Metrics, caches: ReadonlySet<string>) {
-  const stores = nodes.filter((group) => !caches.has(group.name) && groupsAskedBy(group).length === 0);
-  const own = [...stations.values()].filter(({ group }) => stores.some(({ name }) => name === group));
-  return greatest(own, ({ areas }) => areas.present);
+/** The fullest station of the nearest group that is called after a miss, has a station, and is no cache. */
+function storeOf({ nodes }: Scenario, { stations }: Metrics, cache: string, caches: ReadonlySet<string>) {
+  const calledBy = (name: string) => nodes.filter((group) => group.name === name).flatMap(groupsAskedBy);
+  const readers = nodes.filter((group) => groupsAskedBy(group).includes(cache));
+  const called = new Set([...calledBy(cache), ...readers.flatMap(calledIfMissing)]);
+  // The loop also visits the groups that it adds.
+  for (const name of called) {
+    const own = caches.has(name) ? [] : [...stations.values()].filter(({ group }) => group === name);
+    if (own.length > 0) return greatest(own, ({ areas }) => areas.present);
+    for (const next of calledBy(name)) called.add(next);
+  }
+  return undefined;
 }
+
+const calledIfMissing = ({ params }: NodeGroup): readonly string[] =>
+  Object.values(params)
+    .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []))
+    .flatMap(({ steps }) => [...allSteps(steps)])
+    .flatMap((step) => (step.kind === 'if missing' ? groupsAsked([step]) : []));
 
 function seenBy(of: string, window: Tally | undefined) {
   if (window === undefined || countOf(window.latency) === 0)

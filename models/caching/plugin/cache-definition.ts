@@ -8,7 +8,7 @@ export const cacheOverTime = record(
   {
     cache: text('Node group of the cache.'),
     clients: text('The busiest client group.'),
-    store: text('The busiest node group that calls no other, if it has a queue.').exactOptional(),
+    store: text('The node group that is called after a miss, if it has a queue.').exactOptional(),
     storeServers: numberOrNull('Requests that the store can serve at once; null without a limit.'),
     storePeak: numberOrNull('Requests at the store in the fullest window of a run, as a mean over the runs.'),
     warmUp_s: number('End of the warm-up.'),

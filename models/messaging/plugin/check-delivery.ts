@@ -150,6 +150,7 @@ export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
 function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
   const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
   const during = faults
+    .filter((each) => !each.incidental)
     .filter((each) => each.touched > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
     // A fault of other nodes counts only if it had begun.
     .filter((each) => hits(each) || each.from <= from.at)

@@ -57,14 +57,17 @@ export function arranged(
   const longest = slowest?.hops[0];
   const box = (name: string, texts: readonly (string | false)[]) => {
     const isFirst = first !== undefined && name === (calls ? edgeName(calls) : first.at);
-    const fault = story.find(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
+    const faults = story.filter(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
+    const fault = faults.find(({ incidental }) => !incidental) ?? faults[0];
     const lines = [
       ...texts,
       longest?.at === name && `${percent(longest.mean_ms / slowest!.mean_ms)} of tail latency`,
       fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`,
       isFirst && `gave first, at ${seconds(first.time_s, 2)}`,
     ].filter((text) => text !== false);
-    const isAffected = fault !== undefined || story.some(({ at, kind }) => at === name && kind !== 'load');
+    const isAffected =
+      (fault !== undefined && !fault.incidental) ||
+      story.some(({ at, kind, incidental }) => at === name && kind !== 'load' && !incidental);
     return {
       name,
       lines,

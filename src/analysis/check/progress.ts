@@ -33,7 +33,7 @@ export function judgeProgress(
   const from = witnesses.reduce((least, { intendedAt }) => Math.min(least, intendedAt!), Infinity);
   const to = after.reduce((latest, each) => Math.max(latest, told(each)), 0);
   const left = Math.max(0, to - from);
-  const longest = findOutages(asked, record.endedAt, 'start-up too')
+  const longest = findOutages(asked, record.endedAt, 0)
     .map((outage): Outage => ({ from: Math.max(outage.from, healing.at), to: Math.min(outage.to, to) }))
     .reduce<Outage>((most, each) => (each.to - each.from > most.to - most.from ? each : most), {
       from,

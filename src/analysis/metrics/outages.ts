@@ -10,13 +10,13 @@
  *   answer or gives up. An outage continues between two failed attempts.
  * - An operation is ignored if one that started later was answered before it: it may have been lost alone while others
  *   were served.
- * - Before the first answer there is no outage, only start-up. If there is no answer at all, the outage lasts from the
- *   first operation to the end.
+ * - The time before the first answer is start-up, and counts only from the first fault on. If there is no answer at all,
+ *   the outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { isAnswered, type Operation } from '../history/history.js';
-import type { RunRecord } from '../run-record.js';
+import { isIdle, type RunRecord } from '../run-record.js';
 
 export interface Outage {
   readonly from: Instant;
@@ -46,16 +46,20 @@ const RARE_DOUBLINGS = 7;
 
 /** Outages of each client group in a run: first of all operations, then by name in order of first appearance. */
 export function outagesOf(
-  record: Pick<RunRecord, 'clients' | 'endedAt'>,
+  record: Pick<RunRecord, 'clients' | 'endedAt' | 'faults'>,
   { warmUp, duration }: { readonly warmUp: Instant; readonly duration: Instant },
 ): readonly Outages[] {
-  const { endedAt } = record;
+  const { endedAt, faults } = record;
+  const struck = faults.reduce(
+    (first, fault) => (isIdle(fault) ? first : Math.min(first, fault.from)),
+    Infinity,
+  );
   return record.clients.flatMap(({ name: client, operations }) => {
     const names = [...new Set(operations.map(({ f }) => f))];
     return [undefined, ...names].map((operation): Outages => {
       const own = operation === undefined ? operations : operations.filter(({ f }) => f === operation);
       const asked = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
-      const outages = findOutages(own, endedAt)
+      const outages = findOutages(own, endedAt, struck)
         .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))
         .filter(({ from, to }) => from < to);
       return { client, operation, outages: asked ? outages : undefined, operations: own };
@@ -68,11 +72,11 @@ export function longestOutage({ outages }: Pick<Outages, 'outages'>): Duration |
   return outages?.reduce((max, each) => Math.max(max, lengthOf(each)), 0);
 }
 
-/** All outages of these operations, sorted by time; optionally with the wait for the first answer. */
+/** All outages of these operations, sorted by time. The wait for the first answer counts from `startUpUntil` on. */
 export function findOutages(
   operations: readonly Operation[],
   endedAt: Instant,
-  startUp?: 'start-up too',
+  startUpUntil: Instant = Infinity,
 ): readonly Outage[] {
   const from = Float64Array.from(operations, (operation) => startOf(operation));
   const to = Float64Array.from(operations, (operation) => endOf(operation, endedAt));
@@ -82,7 +86,7 @@ export function findOutages(
   let last = -1;
   let overtaken = -1;
   let next = 0;
-  const upTo = (end: Instant) => {
+  const upTo = (end: Instant, earliest = last) => {
     while (next < witnesses.length) {
       const i = witnesses[next]!;
       // Both have been overtaken for good, because the time of answers only increases.
@@ -90,11 +94,11 @@ export function findOutages(
       next++;
     }
     const first = next < witnesses.length ? from[witnesses[next]!]! : end;
-    const start = Math.max(first, last);
+    const start = Math.max(first, earliest);
     if (start < end) outages.push({ from: start, to: end });
   };
   for (const i of answers) {
-    if (last >= 0 || startUp !== undefined) upTo(to[i]!);
+    upTo(to[i]!, last < 0 ? startUpUntil : last);
     last = to[i]!;
     overtaken = Math.max(overtaken, from[i]!);
   }

@@ -6,6 +6,7 @@
  */
 
 import type { Json } from '../../kernel/json.js';
+import { cause } from './cause.js';
 import {
   count,
   digest,
@@ -117,6 +118,7 @@ export const result = record('What foretell run and replay print.', {
       idleSeeds: texts('Seeds of the runs in which it had no effect.'),
     }),
   ),
+  cause: cause.exactOptional(),
   yearly: yearly.exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   system: system.exactOptional(),

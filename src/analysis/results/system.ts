@@ -1,5 +1,16 @@
 /** What one run tells about a system: figures of edges and nodes, critical paths, single operations, and the story. */
-import { count, list, number, numberOrNull, oneOf, record, type TypeOf, text, texts } from './definition.js';
+import {
+  count,
+  flag,
+  list,
+  number,
+  numberOrNull,
+  oneOf,
+  record,
+  type TypeOf,
+  text,
+  texts,
+} from './definition.js';
 
 const part = oneOf(
   'queue: waiting at a node. pool: waiting for a connection. backoff: a pause before an attempt. silence: waiting for an answer that no node works on.',
@@ -16,7 +27,9 @@ const figures = {
   rate_per_s: number(
     'Calls of an edge, without the retries of its policy; requests that reach a node, with them.',
   ),
-  failed: number('Share that failed or got no answer, 0..1. Cancelled ones are not failures.'),
+  failed: number(
+    'Share that failed or got no answer, 0..1. Those that were cancelled, or still in progress at the end, are not failures.',
+  ),
   degraded: number('Share that was answered by a fallback, here or further down.'),
   errors: list(
     'The most frequent errors first.',
@@ -131,12 +144,13 @@ const event = record('An event.', {
   time_s: number('When it began; a state is dated to about 1/240 of the run.'),
   until_s: number('When it ended, for a state that ended before the run did.').exactOptional(),
   kind: oneOf(
-    'slow: the work of a node. full: a resource or pool. failing: the attempts of an edge. unanswered, degraded, delayed: the operations of clients.',
+    'slow: the work of a node. full: a resource or pool. backlog: work that waits at a resource of a model. failing: the attempts of an edge. unanswered, degraded, delayed: the operations of clients.',
     [
       'fault',
       'load',
       'slow',
       'full',
+      'backlog',
       'failing',
       'retries',
       'breaker',
@@ -150,6 +164,9 @@ const event = record('An event.', {
   ),
   at: text('The group or edge; the nodes of a fault.'),
   text: text('In words.'),
+  incidental: flag(
+    'Present if it does not explain the symptom: a fault that is not the cause, or a resource that is merely busy.',
+  ).exactOptional(),
 });
 
 export const system = record(

@@ -53,20 +53,25 @@ function valuesAt(series: readonly SeriesPoint[], at: Instant): readonly SeriesP
 function faultSentences(faults: readonly FaultRecord[], at: Instant, node: string | undefined): string {
   if (faults.length === 0) return '';
   const struck = faults.filter(({ from, nodes, touched }) => from <= at && (nodes.length > 0 || touched > 0));
-  const active = struck.filter(({ to }) => at <= to);
+  const active = struck
+    .filter(({ to }) => at <= to)
+    .sort((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false));
   const left = aftermath(faults, at, node);
   if (active.length > 0) {
-    const shown = active.slice(0, FAULTS_TOLD_MAX).map((fault) => `${fault.text}${hit(fault, node)}`);
+    const shown = active.slice(0, FAULTS_TOLD_MAX).map((fault) => named(fault, node));
     const more = active.length - shown.length;
     return `Active then: ${shown.join('; ')}${more > 0 ? `; and ${more} more` : ''}.${left === '' ? '' : ` ${left}`}`;
   }
   const before = struck.toSorted((a, b) => b.to - a.to)[0];
   if (before === undefined) return 'No fault had struck yet.';
-  const last = `${before.text}${hit(before, node)}`;
+  const last = named(before, node);
   const over = `${before.from === before.to ? 'had struck' : 'had ended'} at ${formatInstant(before.to)}`;
   if (left !== '') return `${left} The last fault, ${last}, ${over}.`;
   return `No fault was active then; the last one, ${last}, ${over}.`;
 }
+
+const named = (fault: FaultRecord, node: string | undefined): string =>
+  `${fault.text}${fault.incidental ? ' (not the cause)' : hit(fault, node)}`;
 
 /** Whether a fault affects the node concerned, or else which nodes it affects. */
 function hit({ nodes }: FaultRecord, node: string | undefined): string {

@@ -35,6 +35,8 @@ export interface Fault extends When {
   readonly action: FaultAction;
   /** Mean time between its occurrences in ns, if that is too long to repeat it within a run. */
   readonly every?: number;
+  /** Number of earlier faults with the same time and action in the plan from which others were removed. */
+  readonly alikeBefore?: number;
 }
 
 /** Whether it is in effect for the whole run. */

@@ -77,11 +77,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
 /** Each fault with its stream, named by its time and action, so that it does not depend on other faults in the plan. */
 function planned(world: World, faults: readonly Fault[]): Planned[] {
   return mapped(faults, (fault, i) => {
-    const draw = onFirstUse(() => {
-      const name = nameOf(fault);
-      const alike = faults.slice(0, i).filter((other) => other.at === fault.at && nameOf(other) === name);
-      return world.stream(`faults/${name}/${alike.length}`);
-    });
+    const draw = onFirstUse(() => world.stream(`faults/${nameOf(fault)}/${alikeBefore(faults, i)}`));
     return {
       fault,
       draw,
@@ -92,6 +88,17 @@ function planned(world: World, faults: readonly Fault[]): Planned[] {
       syncedAt: 0,
     };
   });
+}
+
+/** The plan without the faults at these indices. The others keep their random streams. */
+export const withoutFaults = (faults: readonly Fault[], removed: ReadonlySet<number>): readonly Fault[] =>
+  faults.flatMap((fault, i) => (removed.has(i) ? [] : { ...fault, alikeBefore: alikeBefore(faults, i) }));
+
+function alikeBefore(faults: readonly Fault[], i: number): number {
+  const fault = faults[i]!;
+  const name = nameOf(fault);
+  const isAlike = (other: Fault) => other.at === fault.at && nameOf(other) === name;
+  return fault.alikeBefore ?? faults.slice(0, i).filter(isAlike).length;
 }
 
 function nameOf({ at, action }: Fault): string {

@@ -179,7 +179,7 @@ export class CallSpans implements CallObserver {
     if (!isMeasured(this.ledger.period, span.from)) return;
     counts.attempts++;
     if (sent) counts.sent++;
-    counts.failed += failed;
+    if (!record.calls.isInProgress(span, this.now, this.ledger.period)) counts.failed += failed;
   }
 
   private endCall(operation: Operation, outcome: Outcome, error?: string): void {
@@ -199,7 +199,7 @@ export class CallSpans implements CallObserver {
   private countCall(span: Span, { calls }: EdgeRecord): void {
     if (isMeasured(this.ledger.period, span.from) && !isHandshake(span)) {
       calls.began++;
-      calls.add(span, timesOf(span));
+      if (!calls.isInProgress(span, this.now, this.ledger.period)) calls.add(span, timesOf(span));
     }
     if (span.parent === undefined && span.node.group.model === undefined) this.operations.add(span);
   }

@@ -1,7 +1,8 @@
 /** The few sentences that sum up a system's run. */
 
 import { formatDuration, formatRatio } from '../../analysis/format.js';
-import { firstToGive, OF_CLIENTS } from '../../analysis/results/first-to-give.js';
+import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
+import { firstOf, firstToGive, OF_CLIENTS } from '../../analysis/results/first-to-give.js';
 import type { CriticalPath, StoryEvent, System } from '../../analysis/results/system.js';
 import { greatest } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
@@ -11,25 +12,38 @@ const HURT_MAX = 2;
 /** A smaller share of abandoned work is not mentioned. */
 const ABANDONED_MIN = 0.1;
 
-export function findingsOf({
-  story,
-  paths,
-  nodes,
-}: Pick<System, 'story' | 'paths' | 'nodes'>): readonly string[] {
+/** `cause`: the tested cause in words, which replaces the line about the fault. */
+export function findingsOf(
+  { story, paths, nodes }: Pick<System, 'story' | 'paths' | 'nodes'>,
+  meters: readonly ResourceMetrics[],
+  cause: string | undefined,
+): readonly string[] {
   const of = (...kinds: StoryEvent['kind'][]) => story.filter(({ kind }) => kinds.includes(kind));
   const first = firstToGive(story);
   const triggers = of('fault', 'load');
-  const struck = triggers.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? triggers[0];
-  const worst = OF_CLIENTS.flatMap((kind) => of(kind)).slice(0, HURT_MAX);
-  const consequences = [of('full')[0], of('breaker')[0], ...worst];
+  const suspects = triggers.filter(({ incidental }) => !incidental);
+  const struck = suspects.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? suspects[0];
+  const hurt = OF_CLIENTS.flatMap((kind) => of(kind));
+  const worst = hurt
+    .toSorted((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false))
+    .slice(0, HURT_MAX);
+  const isAwaited = (place: string) => paths.some(({ hops }) => hops.some(({ at }) => at === place));
+  // A resource that fills after the trigger shows how the trouble spreads, even if nothing fails.
+  const filled =
+    firstOf(story, ['full']) ??
+    of('full').find(({ at, time_s }) => hurt.length > 0 && isAwaited(at) && time_s > (struck?.time_s ?? 0));
+  const backlog = firstOf(story, ['backlog']) ?? of('backlog')[0];
+  const consequences = [filled, backlog, firstOf(story, ['breaker']), ...worst];
   const wasteful = greatest(nodes, (node) => node.abandoned * node.working_ms * node.rate_per_s);
   const whole = paths.filter(({ operation }) => operation === 'all');
   const clients = [...new Set(whole.map(({ client }) => client))].slice(0, CLIENTS_MAX);
   const when = ({ time_s }: StoryEvent) => `${Number(time_s.toFixed(2))} s`;
   return [
+    cause,
     struck &&
+      (cause === undefined || struck.kind === 'load') &&
       `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
-    first ? `First to give, at ${when(first)}: ${first.text}` : busiest(nodes),
+    first ? `First to give, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
     ...story
       .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
@@ -48,13 +62,15 @@ export function findingsOf({
 }
 
 /** The resource that is closest to running out, on any single node. */
-function busiest(groups: System['nodes']): string | undefined {
+function busiest(groups: System['nodes'], meters: readonly ResourceMetrics[]): string | undefined {
   const nodes = groups.flatMap((group) => (group.count > 1 ? group.members : [group]));
   const all = nodes.flatMap(({ name: at, resources }) => resources.map((each) => ({ ...each, at })));
-  const most = greatest(all, ({ utilisation }) => utilisation);
-  return (
-    most && `The busiest resource of a node: ${most.name} of ${most.at}, ${formatRatio(most.utilisation, 2)}.`
-  );
+  const metered = meters.flatMap((meter) => {
+    const utilisation = utilisationOf(meter);
+    return utilisation === undefined ? [] : { name: meter.name, at: meter.group, utilisation };
+  });
+  const most = greatest([...all, ...metered], ({ utilisation }) => utilisation);
+  return most && `The busiest resource: ${most.name} at ${most.at}, ${formatRatio(most.utilisation, 2)}.`;
 }
 
 function pathText({ client, among, mean_ms, hops: [longest] }: CriticalPath): string {

@@ -4,6 +4,7 @@
  * The spans of an operation are added up when it ends, and then dropped, except for a bounded number of examples.
  */
 
+import { windowStep } from '../../analysis/metrics/windows.js';
 import type { OperationTrace, System } from '../../analysis/results/system.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
@@ -19,6 +20,7 @@ import { Jobs } from './jobs.js';
 import { Ledger } from './ledger.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
 import { Sample } from './sample.js';
+import type { Focus } from './story/relevance.js';
 import { triggersOf } from './story/triggers.js';
 import { storyOf } from './story.js';
 import { prune, traceOf } from './trace.js';
@@ -29,6 +31,8 @@ export type Follow = 'system' | 'spans';
 
 export interface Followed {
   readonly system: System;
+  /** The same system, with the story and the findings told in view of verdicts and tested causes. */
+  retell(focus: Focus): System;
   /** With `spans`: the operations that `system` shows, then an even sample of all. */
   readonly traces: readonly OperationTrace[] | undefined;
 }
@@ -75,7 +79,12 @@ export class Spans implements Observer {
   }
 
   /** Called once, after the run. */
-  conclude({ seed, faults, endedAt }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt'>): Followed {
+  conclude({
+    seed,
+    faults,
+    endedAt,
+    meters,
+  }: Pick<RunRecord, 'seed' | 'faults' | 'endedAt' | 'meters'>): Followed {
     const { scenario, ledger, world, sample } = this;
     this.calls.close();
     this.requests.close();
@@ -95,15 +104,19 @@ export class Spans implements Observer {
     const traces = exported?.map((span) => traceOf(span, chosen.get(span) ?? [], endedAt));
     const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
     const seen = {
-      story: storyOf({ edges, groups, clients }, triggersOf(scenario.clients, faults, end), {
-        warmUp: scenario.warmUp,
-        duration: end,
-      }),
       edges: edges.map((edge) => edgeFigures(edge, time)),
       nodes: groups.map((group) => nodeFigures(group, membersOf(group.name), time)),
       paths: clients.flatMap(pathsOf),
       traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),
     };
-    return { system: { seed, findings: findingsOf(seen), ...seen }, traces };
+    const awaited = new Set(seen.paths.flatMap(({ hops }) => hops.map(({ at }) => at)));
+    const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
+    const retell = (focus: Focus): System => {
+      const { tested } = focus;
+      const triggers = triggersOf(scenario.clients, tested?.faults ?? faults, end, tested?.isConclusive);
+      const story = storyOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, focus);
+      return { seed, findings: findingsOf({ ...seen, story }, meters, tested?.text), story, ...seen };
+    };
+    return { system: retell({}), retell, traces };
   }
 }

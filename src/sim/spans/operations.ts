@@ -13,13 +13,11 @@ import {
   isMeasured,
   type Period,
   type Series,
+  STUCK,
   windowAt,
 } from './series.js';
 import { causeOf, hasFailed, type Span } from './span.js';
 import { prune } from './trace.js';
-
-/** An operation that outlasts the run, and takes this share of its duration, counts in the last window. */
-const STUCK = 0.05;
 
 /** The operations of one client group with one name. */
 export interface OperationRecord {
@@ -59,6 +57,7 @@ export class Operations {
     const failed = hasFailed(span);
     const degraded = span.outcome === 'degraded';
     const measured = isMeasured(period, span.from);
+    // A stuck operation that outlasts the run counts in the last window.
     const isStuck = measured && took > STUCK * period.duration;
     const at = isStuck ? Math.min(span.to, period.duration - 1) : span.to;
     // A run that is stopped early cuts off healthy operations too.

@@ -2,6 +2,8 @@
 import type { Instant } from '../../kernel/time.js';
 
 export const WINDOWS = 240;
+/** Work that takes more than this share of the run's duration may be stuck. */
+export const STUCK = 0.05;
 /** Maximum number of different keys that are counted, because errors are free text. */
 const KEYS_MAX = 200;
 

@@ -2,9 +2,9 @@
 
 import { createHistogram, quantileOf, recordBeyond, recordValue } from '../../analysis/metrics/histogram.js';
 import type { Figures } from '../../analysis/results/system.js';
-import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
-import { addBounded, addCause, ratio, type Window } from './series.js';
+import { addBounded, addCause, type Period, ratio, STUCK, type Window } from './series.js';
 import { hasFailed, type Span } from './span.js';
 
 const ERRORS_MAX = 5;
@@ -43,6 +43,8 @@ export class Tally {
   private ended = 0;
   private failed = 0;
   private degraded = 0;
+  /** The duration of the slowest that was answered. */
+  private longest = 0;
   private readonly errors = new Map<string, number>();
   private readonly latency = createHistogram();
 
@@ -60,7 +62,20 @@ export class Tally {
       this.failed++;
       addBounded(this.errors, span.error!, 1);
       recordBeyond(this.latency);
-    } else if (span.outcome !== 'cancelled') recordValue(this.latency, Math.round(span.to - span.from));
+    } else if (span.outcome !== 'cancelled') {
+      recordValue(this.latency, Math.round(span.to - span.from));
+      this.longest = Math.max(this.longest, span.to - span.from);
+    }
+  }
+
+  /**
+   * Whether the end of the run, at `now`, has cut off a span that could still succeed. One that has taken far longer than
+   * any that was answered is stuck, and counts as failed.
+   */
+  isInProgress({ outcome, from, to }: Span, now: Instant, { duration }: Period): boolean {
+    return (
+      outcome === 'unfinished' && to === now && to - from <= Math.max(2 * this.longest, STUCK * duration)
+    );
   }
 
   /** `time`: the measured time, ns. */

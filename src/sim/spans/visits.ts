@@ -194,6 +194,7 @@ export class Visits implements RequestObserver {
       addValue(group.abandoned, at, Number(abandoned));
     }
     if (!isMeasured(ledger.period, visit.from)) return;
+    if (group.visits.isInProgress(visit, this.world.kernel.now, ledger.period)) return;
     group.visits.add(visit, times, abandoned);
     ledger.member(visit.node)?.add(visit, times, abandoned);
   }

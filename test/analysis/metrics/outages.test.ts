@@ -9,6 +9,8 @@ import {
   type Outages,
   outagesOf,
 } from '../../../src/analysis/metrics/outages.js';
+import type { FaultRecord } from '../../../src/analysis/run-record.js';
+import { fault } from '../../experiment/runs.js';
 import { type Brief, MS, operation, operations } from '../operations.js';
 
 const END = 1000 * MS;
@@ -22,7 +24,7 @@ const told = (outages: Outages) => ({
 const all = (briefs: readonly Brief[], warmUp = 0) =>
   told(
     outagesOf(
-      { clients: [{ name: 'app', operations: briefs.map(operation) }], endedAt: END },
+      { clients: [{ name: 'app', operations: briefs.map(operation) }], endedAt: END, faults: [] },
       { warmUp, duration: END },
     )[0]!,
   );
@@ -147,6 +149,19 @@ describe('of a run', () => {
     expect(all([]).longest).toBeUndefined();
   });
 
+  test('the time before the first answer counts from the first fault that has an effect', () => {
+    const briefs = steady(100, (i) => (i < 60 ? { outcome: 'fail' } : {}));
+    const longest = (...faults: FaultRecord[]) =>
+      longestOutage(
+        outagesOf(
+          { clients: [{ name: 'app', operations: briefs.map(operation) }], endedAt: END, faults },
+          { warmUp: 0, duration: END },
+        )[0]!,
+      )! / MS;
+    expect([0, 100, 700].map((at) => longest(fault(1, { from: at * MS })))).toEqual([601, 501, 1]);
+    expect([longest(), longest(fault(0, { from: 0 }))]).toEqual([1, 1]);
+  });
+
   test('is told for all operations and for each: others may be answered meanwhile', () => {
     const briefs = steady(1000, (i) => ({
       f: i % 2 === 0 ? 'read' : 'write',
@@ -154,7 +169,7 @@ describe('of a run', () => {
     }));
     const client = { name: 'app', operations: briefs.map(operation) };
     const [whole, read, write] = outagesOf(
-      { clients: [client], endedAt: END },
+      { clients: [client], endedAt: END, faults: [] },
       { warmUp: 0, duration: END },
     ).map(told);
     expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS, notable: [] });

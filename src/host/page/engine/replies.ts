@@ -52,7 +52,7 @@ export function* replies(request: Asked): Replies {
   if (request.task === 'runs') return yield* runs(request, scenario, longest);
   const experiment = experimentOf(request, start, [start.seed], []);
   experiment.add(runOne(start, MODELS, start.seed));
-  yield figuresOf('glimpse', start, experiment.conclude().report);
+  yield figuresOf('glimpse', start, experiment.conclude(false, false).report);
 }
 
 /** The scenario up to the time of its first events, without expectations. */
@@ -80,7 +80,7 @@ function* runs(request: Asked, asked: Scenario, longest: number, settings?: read
     const { done } = experiment;
     const isDue = done === least || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
-    const { report } = experiment.conclude();
+    const { report } = experiment.conclude(false, done >= least);
     yield figuresOf(
       settings || done > least ? 'refined' : done < least ? 'partial' : 'complete',
       scenario,

@@ -7,6 +7,7 @@ import {
   formatRate,
   formatRatio,
 } from '../../../analysis/format.js';
+import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import type { StoryEvent } from '../../../analysis/results/system.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
@@ -14,10 +15,16 @@ import type { Gauge } from '../gauge.js';
 import type { EdgeRecord, GroupRecord } from '../ledger.js';
 import type { ClientRecord } from '../operations.js';
 import type { Series } from '../series.js';
+import { nameOf, ratesOf } from './backlogs.js';
 import type { Detector } from './detector.js';
 import { type Episode, summaryOf } from './episodes.js';
 
-export type Symptom = Pick<StoryEvent, 'kind' | 'at' | 'text'> & Pick<Episode, 'from' | 'to'>;
+export interface Symptom
+  extends Pick<StoryEvent, 'kind' | 'at' | 'text' | 'incidental'>,
+    Pick<Episode, 'from' | 'to'> {
+  /** The text for a resource that is busy but does not fail. */
+  readonly mildText?: string;
+}
 
 const percent = (share: number) => formatRatio(share, 2);
 
@@ -29,7 +36,14 @@ const told = (
 ): Symptom[] =>
   episodes.map((episode) => ({ kind, at, text: text(episode), from: episode.from, to: episode.to }));
 
-export function groupSymptoms(group: GroupRecord, detector: Detector): Symptom[] {
+/** `queue`: the queue from which the group gets its requests, if there is one. */
+export function groupSymptoms(
+  group: GroupRecord,
+  detector: Detector,
+  queue: ResourceMetrics | undefined,
+): Symptom[] {
+  const inFront =
+    queue === undefined ? '' : ` In front of ${group.name} is ${nameOf(queue)}. ${ratesOf(queue)}`;
   const { name, working, resources } = group;
   return [
     ...told(
@@ -39,7 +53,7 @@ export function groupSymptoms(group: GroupRecord, detector: Detector): Symptom[]
       (episode) => `The work of ${name} takes ${longer(working, episode, detector)}.`,
     ),
     ...[...groupedBy(resources, (gauge) => gauge.name).values()].flatMap((gauges) =>
-      filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector)),
+      filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector) + inFront),
     ),
   ];
 }
@@ -96,7 +110,7 @@ function filled(
   why: (episode: Episode, nodes: number) => string,
 ) {
   const each = gauges.map((gauge) => ({ gauge, episodes: detector.full(gauge) }));
-  return told('full', at, detector.merged(each.flatMap(({ episodes }) => episodes)), (episode) => {
+  const text = (episode: Episode, verb: string) => {
     const hit = each
       .filter(({ episodes }) => episodes.some(({ from, to }) => from < episode.to && to > episode.from))
       .map(({ gauge }) => ({ gauge, ...summaryOf(gauge.full, episode) }))
@@ -120,8 +134,19 @@ function filled(
     const what =
       gauge.size === 0
         ? `Requests queue at ${at}${where}`
-        : `The ${gauge.name} of ${at} run out${where}: ${all} in use`;
+        : `The ${gauge.name} of ${at} ${verb}${where}: ${all} in use`;
     return `${what} ${percent(mean)} of the time${queue}.${why(growing, hit.length)}`;
+  };
+  return detector.merged(each.flatMap(({ episodes }) => episodes)).map((episode): Symptom => {
+    const { from, to } = episode;
+    return {
+      kind: 'full',
+      at,
+      from,
+      to,
+      text: text(episode, 'run out'),
+      mildText: text(episode, 'are busy'),
+    };
   });
 }
 

@@ -12,6 +12,8 @@ export interface Trigger {
   readonly from: Instant;
   /** At or after the end of the run if it lasts. */
   readonly to: Instant;
+  /** Of a fault: whether it caused the symptom, if runs with fewer faults have tested that. */
+  readonly isCause?: boolean;
 }
 
 /** In order of time. */
@@ -19,16 +21,18 @@ export function triggersOf(
   clients: readonly ClientGroup[],
   faults: readonly FaultRecord[],
   end: Instant,
+  isTested = false,
 ): readonly Trigger[] {
   const struck = faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
     .map(
-      ({ text, nodes, from, to }): Trigger => ({
+      ({ text, nodes, from, to, incidental }): Trigger => ({
         kind: 'fault',
         at: nodes.join(', '),
         text: `Fault: ${text}.${nodes.length === 1 && text.includes('(') && !text.includes(nodes[0]!) ? ` It hit ${nodes[0]} at ${formatInstant(from)}.` : ''}`,
         from,
         to,
+        ...(isTested && { isCause: !incidental }),
       }),
     );
   const joining = clients

@@ -1,0 +1,189 @@
+/**
+ * Tests which faults caused the symptom of a run, by repeating the run with the same seed and fewer faults.
+ *
+ * Every fault has its own random stream, so the remaining faults hit the same nodes unless the state of the system differs.
+ */
+import type { Judgement } from '../analysis/check/judgement.js';
+import { linearizableObject } from '../analysis/check/linearizable-object.js';
+import { formatCount } from '../analysis/format.js';
+import type { Cause } from '../analysis/results/cause.js';
+import { groupRepeated } from '../analysis/results/repeated.js';
+import type { Result } from '../analysis/results/result.js';
+import type { RunRecord } from '../analysis/run-record.js';
+import { firstFew } from '../kernel/text.js';
+import { isFigure } from '../scenario/expectations/index.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { withoutFaults } from '../sim/faults/schedule.js';
+import type { Followed } from '../sim/spans/index.js';
+import type { Tested } from '../sim/spans/story/relevance.js';
+import { type Suspects, smallestRemoval } from './cause/search.js';
+import { type Findings, ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { simulateAndFollow } from './follow.js';
+import { isSystem } from './is-system.js';
+import type { RunOptions } from './run-one.js';
+import type { Models } from './simulate.js';
+import { summarise } from './summary.js';
+import { troubleOf } from './trouble.js';
+
+/** In a longer plan, the occurrences of a repeated fault are removed together. */
+const SEPARATE_MAX = 6;
+const NAMED_MAX = 4;
+
+/** The run that the report shows. */
+export interface ShownRun extends Partial<Pick<Followed, 'system'>> {
+  readonly record: RunRecord;
+  readonly judgements: readonly Judgement[];
+}
+
+/** The cause, and the run as it must be explained in view of it. */
+export interface Explained {
+  readonly cause: Cause;
+  /** With the faults marked that are not the cause. */
+  readonly record: RunRecord;
+  /** The same verdicts, with reasons that do not blame those faults. */
+  readonly judgements: readonly Judgement[];
+  /** For the story. Takes one more run at the first call. */
+  tested(): Tested;
+}
+
+/** Returns a function that explains a run; `undefined` without faults or a symptom. It remembers its last answer. */
+export function createCauseFinder(scenario: Scenario, models: Models, options: RunOptions) {
+  const hasStory = isSystem(scenario, models);
+  let last: Explained | undefined;
+  return (run: ShownRun, result: Result): Explained | undefined => {
+    if (scenario.faults.length === 0) return undefined;
+    const { record, judgements, system } = run;
+    const story = () => (hasStory ? (system?.story ?? []) : []);
+    const symptom = symptomOf(scenario.expect, result, { record, story, judgement: (i) => judgements[i]! });
+    if (symptom === undefined) return undefined;
+    if (last?.cause.seed !== record.seed || last.cause.symptom !== symptom.text)
+      last = explain({ scenario, models, options }, run, symptom);
+    return last;
+  };
+}
+
+interface Setup {
+  readonly scenario: Scenario;
+  readonly models: Models;
+  readonly options: RunOptions;
+}
+
+function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
+  const { faults, expect } = setup.scenario;
+  const indexed = faults.map(({ text }, index) => ({ text, index }));
+  const suspects =
+    faults.length > SEPARATE_MAX
+      ? groupRepeated(indexed)
+      : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
+  const indicesOf = (some: Suspects) =>
+    new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
+  const isOfStory = symptom.kind === 'story';
+  const trial = (removed: Suspects, follow: boolean) =>
+    trialOf(setup, run.record, indicesOf(removed), follow);
+  const claims = expect.flatMap((each, i) =>
+    !isFigure(each) && run.judgements[i]!.verdict === 'invalid' ? i : [],
+  );
+  /** By removed suspects: the failed claims that still fail. Whole records are too large to keep. */
+  const failing = new Map<string, readonly number[]>();
+  const { removed, alternatives, complete } = smallestRemoval(suspects.length, (some) => {
+    const seen = trial(some, isOfStory);
+    failing.set(
+      some.join(),
+      claims.filter((i) => ofExpectation(expect[i]!, i, run.judgements[i]!).isIn(seen)),
+    );
+    if (symptom.isIn(seen)) return false;
+    return seen.record.stopped === undefined ? true : undefined;
+  });
+  const textsOf = (some: Suspects) => some.map((i) => suspects[i]!.text);
+  const found = {
+    seed: run.record.seed,
+    symptom: symptom.text,
+    faults: textsOf(removed),
+    alternatives: textsOf(alternatives),
+    complete,
+    runs: failing.size,
+  };
+  const cause = { ...found, text: describe(found, symptom) };
+  const absent = removed.length > 0 ? removed : suspects.map((_, i) => i);
+  const blamed = indicesOf([...removed, ...alternatives]);
+  const marked = run.record.faults.map((fault, i) =>
+    complete && !blamed.has(i) ? { ...fault, incidental: true as const } : fault,
+  );
+  const record = { ...run.record, faults: marked };
+  // Another failed claim has the same cause if it comes and goes with the symptom.
+  const still = failing.get(absent.join())!;
+  const isAlike = (i: number) => claims.includes(i) && still.includes(i) === (removed.length === 0);
+  const again = judgementsOf(setup, record);
+  const isMarked = marked.some(({ incidental }) => incidental);
+  let without: Tested['without'] | undefined;
+  return {
+    cause,
+    record,
+    judgements: run.judgements.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
+    tested() {
+      // Without any fault, a run shows only what began before the first one, so that run is not needed.
+      without ??= removed.length === suspects.length || !complete ? [] : trial(absent, true).story();
+      return { faults: marked, isConclusive: complete, without, ...(isOfStory && { text: cause.text }) };
+    },
+  };
+}
+
+/** Repeats the run without some faults. Its story is told against the same calm period as the original's. */
+function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>, follow: boolean): Findings {
+  const { models, options } = setup;
+  const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
+  const { seed, faults } = original;
+  const { record, retell } = simulateAndFollow(
+    scenario,
+    models,
+    { ...options, seed },
+    follow ? 'system' : undefined,
+  );
+  return {
+    record,
+    judgement: judgementsOf({ ...setup, scenario }, record),
+    story: () => retell?.({ tested: { faults, isConclusive: false, without: [] } }).story ?? [],
+  };
+}
+
+/** Judges single expectations on demand. */
+function judgementsOf({ scenario, models, options }: Setup, record: RunRecord): Findings['judgement'] {
+  const trouble = troubleOf(scenario, record, models, options);
+  const known: Judgement[] = [];
+  return (i) => {
+    const alone = { ...scenario, expect: [scenario.expect[i]!], judge: [] };
+    known[i] ??= summarise(alone, record, linearizableObject, trouble).judgements[0]!;
+    return known[i];
+  };
+}
+
+function describe(
+  { seed, faults, alternatives, complete, runs }: Omit<Cause, 'text'>,
+  symptom: Symptom,
+): string {
+  const named = (texts: readonly string[]) => firstFew(texts, NAMED_MAX);
+  if (faults.length === 0)
+    return complete
+      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'story' ? 'the symptom' : 'this failure'} also occurs without faults.`
+      : `The cause is unknown: with seed ${seed}, the run without faults was stopped before its end.`;
+  const them = faults.length === 1 ? 'it' : 'them';
+  const others =
+    alternatives.length === 0
+      ? ''
+      : ` Removing ${alternatives.length === 1 ? '' : 'any one of '}${named(alternatives)} has the same effect.`;
+  const cut = complete
+    ? ''
+    : ` The search was cut short after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
+  return `Cause: ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
+}
+
+/** The result with the cause, and with the reasons of the shown run replaced by those that respect it. */
+export function withCause(result: Result, before: readonly Judgement[], explained: Explained): Result {
+  const reasons = result.reasons.map((text) => {
+    const i = before.findIndex(({ reason }) => reason !== undefined && text.endsWith(reason));
+    return i < 0
+      ? text
+      : text.slice(0, text.length - before[i]!.reason!.length) + explained.judgements[i]!.reason;
+  });
+  return { ...result, reasons, cause: explained.cause };
+}

@@ -1,0 +1,105 @@
+/** The symptom whose cause is searched for: a failed expectation, a broken invariant, or else an event of the story. */
+import type { Judgement } from '../../analysis/check/judgement.js';
+import { firstOf, OF_CLIENTS } from '../../analysis/results/first-to-give.js';
+import type { Result } from '../../analysis/results/result.js';
+import type { StoryEvent } from '../../analysis/results/system.js';
+import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
+import { holds } from '../../scenario/expectations/holds.js';
+import { type Expectation, isFigure } from '../../scenario/expectations/index.js';
+
+/** What a run shows. Judgements and stories take time, so they are computed on demand. */
+export interface Findings {
+  readonly record: Pick<RunRecord, 'violations' | 'stopped'>;
+  /** Of the expectation with that index. */
+  judgement(index: number): Judgement;
+  story(): readonly StoryEvent[];
+}
+
+export interface Symptom {
+  readonly kind: 'expectation' | 'invariant' | 'story';
+  readonly text: string;
+  /** What the absence of the symptom means, to follow "without this fault, ". */
+  readonly absent: string;
+  isIn(run: Findings): boolean;
+}
+
+/** The symptom that the report explains first; `undefined` if the run has none. */
+export function symptomOf(
+  expectations: readonly Expectation[],
+  result: Pick<Result, 'expectations' | 'verdict'>,
+  run: Findings,
+): Symptom | undefined {
+  const failed = (ofFigures: boolean) =>
+    expectations
+      .map((expectation, i) => ofExpectation(expectation, i, run.judgement(i)))
+      .filter(
+        (_, i) => result.expectations[i]!.verdict === 'invalid' && isFigure(expectations[i]!) === ofFigures,
+      )
+      .find((symptom) => symptom.isIn(run));
+  const violations = result.verdict === 'invalid' ? run.record.violations : [];
+  return (
+    // After an exception, all other failures of the run are its consequences.
+    ofViolation(violations.find(({ rule }) => rule === 'no-exception')) ??
+    failed(false) ??
+    ofViolation(violations[0]) ??
+    failed(true) ??
+    ofStory(run.story())
+  );
+}
+
+/** The failure of an expectation, whose judgement in the original run is given. */
+export const ofExpectation = (expectation: Expectation, index: number, original: Judgement): Symptom => ({
+  kind: 'expectation',
+  text: expectation.text,
+  absent: `${expectation.text} does not fail`,
+  isIn(run) {
+    const { verdict, judged, value } = run.judgement(index);
+    // An expectation about faults has nothing to judge without them, which is not the same failure.
+    if (verdict === 'invalid') return judged > 0 || original.judged === 0;
+    // One run may be too small a sample for a verdict that all runs together support.
+    return (
+      verdict === 'unknown' && isFigure(expectation) && value !== undefined && !holds(expectation, value)
+    );
+  },
+});
+
+function ofViolation(violation: ViolationRecord | undefined): Symptom | undefined {
+  if (violation === undefined) return undefined;
+  const text = `${violation.group}.${violation.rule}`;
+  return {
+    kind: 'invariant',
+    text,
+    absent: `${text} is not broken`,
+    isIn: ({ record }) =>
+      record.violations.some(({ group, rule }) => group === violation.group && rule === violation.rule),
+  };
+}
+
+/** The worst kinds first. */
+const SYMPTOMS: readonly StoryEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
+
+const ABSENT: Partial<Record<StoryEvent['kind'], (at: string) => string>> = {
+  unanswered: (at) => `the operations of ${at} do not fail then`,
+  degraded: (at) => `the operations of ${at} get no fallback then`,
+  delayed: (at) => `the operations of ${at} are not slow then`,
+  backlog: (at) => `${at} has no backlog then`,
+  breaker: (at) => `the breaker ${at} is not open then`,
+  failing: (at) => `the attempts ${at} do not fail then`,
+};
+
+/** The worst event that begins after the first fault. */
+function ofStory(story: readonly StoryEvent[]): Symptom | undefined {
+  const struck = story.findIndex(({ kind }) => kind === 'fault');
+  const later = struck < 0 ? [] : story.slice(struck);
+  const [event] = SYMPTOMS.flatMap((kind) => firstOf(later, [kind]) ?? []);
+  if (event === undefined) return undefined;
+  const { kind, at, text, time_s: from, until_s: until = Infinity } = event;
+  // An event that was there before the first fault is another one, even if it lasts.
+  const isSame = (other: StoryEvent) =>
+    other.kind === kind &&
+    other.at === at &&
+    other.time_s >= later[0]!.time_s &&
+    other.time_s < until &&
+    (other.until_s ?? Infinity) > from;
+  return { kind: 'story', text, absent: ABSENT[kind]!(at), isIn: (run) => run.story().some(isSame) };
+}

@@ -1,0 +1,85 @@
+/** Backlogs at the resources that models report with `ctx.meter`, such as the queue of a broker. */
+import { formatCount, formatRate } from '../../../analysis/format.js';
+import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import { type Period, ratio } from '../series.js';
+
+/** A shorter queue is no backlog; nor is one that holds less than a second of the offered work. */
+const LENGTH_MIN = 10;
+/** A backlog that no trigger explains must last until the end, and for this share of the run. */
+const STANDING_MIN = 0.25;
+/** A backlog is over after this many windows without it. */
+const QUIET = 2;
+
+export interface Backlog {
+  readonly text: string;
+  readonly from: Instant;
+  /** `Infinity` if it lasts to the end. */
+  readonly to: Instant;
+}
+
+/**
+ * @param step the length of the resource's windows
+ * @param triggers faults and peaks in order of time
+ */
+export function backlogsOf(
+  resource: ResourceMetrics,
+  step: Duration,
+  { duration: end }: Period,
+  triggers: readonly { readonly from: Instant; readonly to: Instant }[],
+): readonly Backlog[] {
+  const lengths = resource.windows
+    .slice(0, Math.ceil(end / step))
+    .map(({ waiting }, i) => waiting / Math.min(step, end - i * step));
+  const least = Math.max(LENGTH_MIN, ratio(resource.offered * SECOND, resource.time));
+  const struck = triggers[0]?.from ?? end;
+  const above = (threshold: number) =>
+    rangesAbove(lengths, threshold).map(({ first, last }) => ({
+      from: first * step,
+      to: last === lengths.length - 1 ? Infinity : (last + 1) * step,
+      peak: Math.max(...lengths.slice(first, last + 1)),
+    }));
+  const standing = above(least).filter(({ from, to }) => to === Infinity && from <= (1 - STANDING_MIN) * end);
+  const usual = Math.max(0, ...lengths.slice(0, Math.floor(struck / step)));
+  const triggered = above(Math.max(least, 2 * usual)).flatMap((backlog) => {
+    const trigger = triggers.findLast(
+      ({ from, to }) => from < backlog.from + step && backlog.from < to + QUIET * step,
+    );
+    return trigger === undefined ? [] : { ...backlog, from: Math.max(backlog.from, trigger.from) };
+  });
+  const isOld = standing.some(({ from }) => from + step <= struck);
+  const ended = triggered.filter(({ to }) => to <= (standing[0]?.from ?? Infinity));
+  const all = isOld
+    ? standing
+    : triggered.some(({ to }) => to === Infinity)
+      ? triggered
+      : [...ended, ...standing];
+  return all.map(({ from, to, peak }) => {
+    const left = to === Infinity ? `, and ${formatCount(Math.round(lengths.at(-1)!))} at the end` : '';
+    const size = `up to ${formatCount(Math.round(peak))} waiting${left}`;
+    return {
+      from,
+      to,
+      text: `A backlog builds up at ${nameOf(resource)}, with ${size}. ${ratesOf(resource)}`,
+    };
+  });
+}
+
+export const nameOf = ({ name, group }: ResourceMetrics): string => `the ${name} of ${group}`;
+
+export function ratesOf({ offered, completed, time }: ResourceMetrics): string {
+  const rate = (count: number) => formatRate(ratio(count * SECOND, time));
+  return `Over the run, ${rate(offered)} are offered to it and ${rate(completed)} are completed.`;
+}
+
+/** Indices of windows, both included. */
+function rangesAbove(lengths: readonly number[], threshold: number) {
+  const ranges: { readonly first: number; last: number }[] = [];
+  lengths.forEach((length, i) => {
+    if (length <= threshold) return;
+    const open = ranges.at(-1);
+    if (open !== undefined && i - open.last <= QUIET) open.last = i;
+    else ranges.push({ first: i, last: i });
+  });
+  return ranges;
+}

@@ -1,0 +1,149 @@
+/** The cause of a symptom is tested by runs with fewer faults, and nothing in the report contradicts it. */
+import { describe, expect, test } from 'vitest';
+import { firstToGive } from '../../../src/analysis/results/first-to-give.js';
+import { createExperiment } from '../../../src/experiment/experiment.js';
+import { runOne } from '../../../src/experiment/run-one.js';
+import { simulate } from '../../../src/experiment/simulate.js';
+import { withoutFaults } from '../../../src/sim/faults/schedule.js';
+import type { Follow } from '../../../src/sim/spans/index.js';
+import { scenarioWith, service } from '../../sim/spans/followed.js';
+import { models } from '../../support/small-scenario.js';
+
+function experimentOf(parts: Parameters<typeof scenarioWith>, follow?: Follow) {
+  const scenario = scenarioWith(...parts);
+  const experiment = createExperiment(scenario, models, {
+    seeds: ['1'],
+    version: '0',
+    file: 'a.yaml',
+    follow,
+  });
+  experiment.add(runOne(scenario, models, '1'));
+  return experiment;
+}
+
+const NODES = {
+  a: service(['call extra', { 'if failed': ['wait 1ms'] }, 'call db'], { calls: { db: { timeout: '1s' } } }),
+  db: service(['wait 1ms']),
+  extra: service(['wait 1ms']),
+  spare: service(['wait 1ms']),
+};
+const HARMFUL = { at: '4s', for: '3s', pause: 'db' };
+/** The first makes an edge fail after the harmful fault begins, but before its first timeout. */
+const HARMLESS = [
+  { at: '4200ms', for: '500ms', fail: 'extra' },
+  { at: '4500ms', for: '1s', crash: 'spare' },
+];
+const CAUSE = ['pause db at 4s for 3s'];
+const run = (rest: object, follow?: Follow) =>
+  experimentOf([NODES, { arrivals: 'constant(50/s)' }, rest], follow).conclude().result;
+
+describe('the cause', () => {
+  const faults = [HARMFUL, ...HARMLESS];
+
+  test('of a failed expectation is the harmful fault, with and without a report', () => {
+    const rest = { faults, expect: ['availability(users) > 95%'] };
+    const [plain, { cause, system }] = [run(rest), run(rest, 'system')];
+    expect(cause).toMatchObject({ faults: CAUSE, symptom: 'availability(users) > 95%', complete: true });
+    expect([plain.cause, plain.system]).toEqual([cause, undefined]);
+    expect(system!.findings[0]).toContain(CAUSE[0]);
+    expect(system!.story).toContainEqual(expect.objectContaining({ at: 'a → extra', incidental: true }));
+    expect(firstToGive(system!.story)!.at).toBe('a → db');
+  });
+
+  test('is that of the symptom in the story if no expectation fails', () => {
+    const { cause, system } = run({ faults }, 'system');
+    expect(cause).toMatchObject({
+      faults: CAUSE,
+      symptom: expect.stringContaining('operations of users fail'),
+    });
+    expect(system!.findings[0]).toBe(cause!.text);
+    expect(run({ faults }).cause).toEqual(cause);
+  });
+
+  test('is no fault if the expectation fails without faults', () => {
+    const { cause, system } = run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
+    expect(cause).toMatchObject({ faults: [], complete: true, runs: 1 });
+    expect(system!.findings.join()).not.toMatch(/Fault:|First to give/);
+  });
+
+  test('is found for an expectation that has nothing to judge without faults', () => {
+    expect(run({ faults, expect: ['availability(users) > 95% during faults'] }).cause!.faults).toEqual(CAUSE);
+  });
+
+  test('is a repeated fault as a whole in a long plan', () => {
+    const repeated = { at: '1s', for: '200ms', every: '1s', crash: 'db' };
+    const { cause } = run({ faults: [repeated, ...HARMLESS], expect: ['availability(users) > 95%'] });
+    expect(cause!.faults).toEqual(['crash db for 200ms, 9 times from 1s on']);
+  });
+
+  test('is left out without faults, and without a symptom', () => {
+    expect(run({ expect: ['p50(users) < 1ms'] }).cause).toBeUndefined();
+    expect(run({ faults: HARMLESS.slice(1), expect: ['p50(users) < 1s'] }).cause).toBeUndefined();
+  });
+
+  test('is searched for once for repeated conclusions, and not after an interruption', () => {
+    const experiment = experimentOf([NODES, {}, { faults }]);
+    expect(experiment.conclude(true).result.cause).toBeUndefined();
+    expect(experiment.conclude().result.cause!.faults).toEqual(CAUSE);
+    expect(experiment.conclude().result.cause).toBe(experiment.conclude().result.cause);
+  });
+});
+
+test('the explanation of a late message does not blame a harmless fault of the broker', () => {
+  const nodes = {
+    a: { model: 'messaging/queue', params: { consumers: 'worker' } },
+    worker: service(['call db']),
+    db: service(['wait 1ms']),
+  };
+  const faults = [
+    { at: '2s', for: '5s', slow: 'a', by: 1.1 },
+    { at: '3s', for: '3s', pause: 'db' },
+  ];
+  const rest = { faults, expect: ['lag(worker) < 1s'] };
+  const experiment = experimentOf([nodes, { operations: { job: '100%' }, history: true }, rest]);
+  expect(experiment.conclude(false, false).result.reasons[0]).toContain('likely cause: slow a');
+  const { result, report } = experiment.conclude();
+  expect(result.cause!.faults).toEqual(['pause db at 3s for 3s']);
+  expect(result.reasons[0]).not.toContain('slow a');
+  expect(report.detail.failure!.explanation).not.toContain('slow a');
+  expect(report.detail.failure!.context).toMatch(/slow a[^;]*\(not the cause\)/);
+});
+
+test('removing a fault does not change the node that an identical one hits', () => {
+  const faults = ['1s', '2s'].map((length) => ({ at: '1s', for: length, slow: 'random(a)', by: 2 }));
+  const scenario = scenarioWith({ a: service(['wait 1ms'], { count: 50 }) }, {}, { faults });
+  const hit = (plan: typeof scenario.faults) =>
+    simulate({ ...scenario, faults: plan }, models, { seed: '1' }).record.faults.at(-1)!.nodes;
+  expect(hit(withoutFaults(scenario.faults, new Set([0])))).toEqual(hit(scenario.faults));
+  expect(hit(scenario.faults.slice(1))).not.toEqual(hit(scenario.faults));
+});
+
+describe('a busy resource', () => {
+  const first = (...parts: Parameters<typeof scenarioWith>) =>
+    firstToGive(experimentOf(parts, 'system').conclude().result.system!.story);
+
+  test('gives first only if an expectation fails', () => {
+    const nodes = { a: service(['call b']), b: service(['wait 99ms'], {}, { threads: 1 }) };
+    expect(first(nodes, {}, { expect: ['availability(users) > 50%'] })).toBeUndefined();
+    expect(first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toMatchObject({ kind: 'full', at: 'b' });
+  });
+
+  const nodes = {
+    a: service(['call db', 'publish jobs']),
+    db: service(['wait 1ms']),
+    jobs: { model: 'messaging/queue', params: { consumers: 'worker' } },
+    worker: service(['wait 99ms'], {}, { threads: 1 }),
+  };
+
+  test('is not blamed for the latency of clients that do not wait for it', () => {
+    expect(first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toBeUndefined();
+    const lag = first(nodes, {}, { warmUp: '2s', expect: ['lag(worker) < 50ms'] });
+    expect(lag).toMatchObject({ at: 'worker', time_s: 2 });
+  });
+
+  test('is not blamed for what a later fault causes', () => {
+    const faults = [{ at: '6s', for: '1s', crash: 'db' }];
+    const expectations = ['availability(users) > 99%', 'max(jobs.done) < 50ms'];
+    expect(first(nodes, {}, { faults, expect: expectations })!.at).toBe('a → db');
+  });
+});
