@@ -28,11 +28,12 @@ export function findingsOf(
     .toSorted((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false))
     .slice(0, HURT_MAX);
   const isAwaited = (place: string) => paths.some(({ hops }) => hops.some(({ at }) => at === place));
-  // A resource that fills after the trigger shows how the trouble spreads, even if nothing fails.
-  const filled =
-    firstOf(story, ['full']) ??
-    of('full').find(({ at, time_s }) => hurt.length > 0 && isAwaited(at) && time_s > (struck?.time_s ?? 0));
   const backlog = firstOf(story, ['backlog']) ?? of('backlog')[0];
+  // A busy resource explains a backlog, or what clients see after the trigger, even if no expectation fails.
+  const explains = ({ at, time_s }: StoryEvent) =>
+    (backlog !== undefined && !backlog.incidental) ||
+    (hurt.length > 0 && isAwaited(at) && time_s > (struck?.time_s ?? 0));
+  const filled = firstOf(story, ['full']) ?? of('full').find(explains);
   const consequences = [filled, backlog, firstOf(story, ['breaker']), ...worst];
   const wasteful = greatest(nodes, (node) => node.abandoned * node.working_ms * node.rate_per_s);
   const whole = paths.filter(({ operation }) => operation === 'all');

@@ -5,7 +5,7 @@ import type { System } from '../../../src/analysis/results/system.js';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
 import { effort } from '../../support/effort.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
-import { followed, service, station, users } from './followed.js';
+import { edgeTo, followed, service, station, users } from './followed.js';
 
 const shipped = (name: string, settings: Settings = {}) =>
   simulateAndFollow(scenarioOf(`services/${name}.yaml`, settings), models, { seed: '1' }, 'system').system!;
@@ -131,4 +131,44 @@ test.each([
   );
   expect(firstToGive(story)).toMatchObject({ kind: 'failing', at });
   expect(story.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
+});
+
+test('a system is back to normal when its last operation is answered and no more arrive', () => {
+  const calls = { b: { attempts: 'unlimited', backoff: 'constant(200ms)' } };
+  const nodes = { a: service(['call b'], { calls }), b: service(['wait 1ms']) };
+  const last = (client: object, fault: object) =>
+    followed(
+      nodes,
+      { timeout: '30s', ...client },
+      { duration: '20s', faults: [{ at: '4s', fail: 'b', ...fault }] },
+    ).story.at(-1)!;
+  const ended = last({ until: '6s' }, { for: '4s' });
+  expect(ended).toMatchObject({ kind: 'recovered', text: expect.stringContaining('no traffic') });
+  expect(ended.time_s).toBeCloseTo(8.2, 0);
+  expect(last({ until: '6s' }, {}).kind).toBe('not recovered');
+});
+
+test('without a tested cause, a fault of an unused group is not named', () => {
+  const nodes = {
+    a: service(['call b'], { calls: { b: { timeout: '1s' } } }),
+    b: service(['wait 1ms']),
+    spare: service(['wait 1ms']),
+  };
+  const faults = [
+    { at: '4s', for: '3s', pause: 'b' },
+    { at: '4500ms', for: '1s', crash: 'spare' },
+  ];
+  expect(followed(nodes, {}, { faults }).findings[0]).toContain('pause b');
+});
+
+test('a call in progress at the end is not a failure, but one that is stuck is', () => {
+  const nodes = {
+    a: { model: 'messaging/queue', params: { consumers: 'b' } },
+    b: service(['call c'], { calls: { c: { timeout: '1min' } } }),
+    c: service(['wait 1s']),
+  };
+  const edge = (faults: object[]) =>
+    edgeTo(followed(nodes, { operations: { job: '100%' }, arrivals: 'constant(2/s)' }, { faults }), 'c');
+  expect(edge([])).toMatchObject({ failed: 0, attemptsFailed: 0, errors: [] });
+  expect(edge([{ at: '5s', pause: 'c' }]).failed).toBeGreaterThan(0);
 });

@@ -1,0 +1,84 @@
+/** The story tells of backlogs and of the busiest resource in any model that reports them with `ctx.meter`. */
+import { expect, test } from 'vitest';
+import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { parseScenario } from '../../../src/host/builtin.js';
+import { defineModel, nodes } from '../../../src/model/index.js';
+import { models as builtin } from '../../support/small-scenario.js';
+import { service, users } from './followed.js';
+
+/** Answers at once, and passes each request on to `b`, one at a time, until it succeeds. */
+const spool = defineModel({
+  name: 'test/spool',
+  about: 'A queue in front of another group.',
+  source: 'this test',
+  leavesOut: 'durability',
+  params: { next: nodes('the consumers') },
+  init: () => ({ waiting: 0, isSending: false }),
+  on: {
+    *request(state, request, ctx) {
+      const [queue, sender] = [ctx.meter({ name: 'spool' }), ctx.meter({ name: 'sender', capacity: 1 })];
+      queue.offered();
+      queue.queued(++state.waiting);
+      ctx.ok(request);
+      if (state.isSending) return;
+      state.isSending = true;
+      sender.inUse(1);
+      while (state.waiting > 0) {
+        const { ok } = yield* ctx.call(ctx.params.next, { f: 'read' });
+        if (!ok) continue;
+        queue.completed();
+        queue.queued(--state.waiting);
+      }
+      state.isSending = false;
+      sender.inUse(0);
+    },
+  },
+});
+
+/** Ten requests a second for 30 s; a message takes 1 ms. */
+function told(work: string, faults: object[] = []) {
+  const models = new Map([...builtin, [spool.name, spool]]);
+  const file = {
+    duration: '30s',
+    network: { latency: '1ms' },
+    nodes: {
+      a: { model: spool.name, params: { next: 'b' } },
+      b: service([`wait ${work}`], {}, { threads: 1 }),
+    },
+    clients: { users: users() },
+    faults,
+  };
+  const parsed = parseScenario(JSON.stringify(file), { file: 'a.yaml', models, readFile: () => undefined });
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  const { story, findings } = simulateAndFollow(parsed.scenario, models, { seed: '1' }, 'system').system!;
+  return { story, findings, backlogs: story.filter(({ kind }) => kind === 'backlog') };
+}
+
+const PAUSE = [{ at: '5s', for: '5s', pause: 'b' }];
+
+test('a backlog that stays after its fault means that the system is not back to normal', () => {
+  const { story, backlogs } = told('98ms', PAUSE);
+  expect(backlogs).toMatchObject([{ at: 'a', text: expect.stringMatching(/spool of a.* at the end/) }]);
+  expect(story.at(-1)!.kind).toBe('not recovered');
+});
+
+test('the system is back to normal when the backlog has drained', () => {
+  // 50 requests wait at 10 s, and 10 more a second are completed than are offered.
+  const { story, backlogs } = told('48ms', PAUSE);
+  expect(Math.abs(backlogs[0]!.until_s! - 14)).toBeLessThanOrEqual(1);
+  expect(story.find(({ kind }) => kind === 'recovered')!.time_s).toBe(backlogs[0]!.until_s);
+});
+
+test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
+  const { story, backlogs } = told('198ms');
+  expect(backlogs).toHaveLength(1);
+  expect(story.find(({ kind }) => kind === 'full')!.text).toMatch(
+    /arrive at [45]\.\d+\/s.*spool of a.* (9\.9\d|10\.0)\/s are offered to it and [45]\.\d+\/s are completed/,
+  );
+});
+
+test('a queue that keeps up has no backlog, and a meter can be the busiest resource', () => {
+  const { story, findings } = told('48ms');
+  expect(story).toEqual([]);
+  expect(findings[0]).toBe('The busiest resource: sender at a, 50 %.');
+});
