@@ -19,7 +19,7 @@ const spool = defineModel({
       const [queue, sender] = [ctx.meter({ name: 'spool' }), ctx.meter({ name: 'sender', capacity: 1 })];
       queue.offered();
       queue.queued(++state.waiting);
-      ctx.ok(request);
+      ctx.ok(request, null);
       if (state.isSending) return;
       state.isSending = true;
       sender.inUse(1);
