@@ -63,10 +63,10 @@ test('a backlog that stays after its fault means that the system is not back to 
 });
 
 test('the system is back to normal when the backlog has drained', () => {
-  // 50 requests wait at 10 s, and 10 more a second are completed than are offered.
+  // 50 requests wait at 10 s, and 10 fewer each second: 10 are left at 14 s, and none at 15 s.
   const { story, backlogs } = told('48ms', PAUSE);
   expect(Math.abs(backlogs[0]!.until_s! - 14)).toBeLessThanOrEqual(1);
-  expect(story.find(({ kind }) => kind === 'recovered')!.time_s).toBe(backlogs[0]!.until_s);
+  expect(Math.abs(story.find(({ kind }) => kind === 'recovered')!.time_s - 15)).toBeLessThanOrEqual(1);
 });
 
 test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
