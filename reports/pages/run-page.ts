@@ -156,6 +156,7 @@ function failure(story: Failure, rows: readonly OperationRow[], isDemanded: bool
   );
   return [
     { kind: 'heading', text: `${wrong}: ${story.title}`, id },
+    ...(result.verdict === 'invalid' && result.cause ? [paragraph(result.cause.text)] : []),
     ...(story.context === '' ? [] : [paragraph(story.context)]),
     // On a terminal, the reasons of an invalid run contain it.
     ...(isDemanded ? only('pages', [paragraph(story.explanation)]) : [paragraph(story.explanation)]),
