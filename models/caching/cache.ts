@@ -22,7 +22,7 @@ import {
 } from '../kit/partitioners/index.js';
 import { serveAside } from './cache/aside.js';
 import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
-import { checkPatterns, patternParams, rule } from './cache/params.js';
+import { appliesWhen, checkPatterns, patternParams, rule } from './cache/params.js';
 import { answerPeer } from './cache/replicas.js';
 import { type Caching, createState, isRead } from './cache/state.js';
 
@@ -58,6 +58,7 @@ export const cache: Model<Server> = {
     'snapshots on disk; changes of members: the keys of a node that is down go to their replicas only; sizes that ' +
     'differ by key; the bound of the partitioner bounded, which is a plain ring here',
   params,
+  appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkPatterns(p, groupsOf),
     rule(p.partitioner === 'none' && p.replicas > 1, 'replicas', '1, or a partitioner'),

@@ -25,6 +25,12 @@ export const httpProxy: Model<HttpProxy> = {
     'the repeated fetches of Squid and Varnish on a reused connection that breaks',
   params,
   like: DEFAULTS_LIKE,
+  appliesWhen: {
+    lockTimeout: { collapse: [true] },
+    lockAge: { collapse: [true] },
+    lockPoll: { collapse: [true] },
+    rush: { collapse: [true] },
+  },
   checkParams,
   measures: {
     hit: overTime(share('reads answered from the cache without waiting')),

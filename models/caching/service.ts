@@ -2,7 +2,7 @@
 import type { Model } from '../../src/model/index.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
 import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
-import { checkPatterns, patternParams, rule } from './cache/params.js';
+import { appliesWhen, checkPatterns, patternParams, rule } from './cache/params.js';
 import { answerPeer } from './cache/replicas.js';
 import { type Caching, createState } from './cache/state.js';
 
@@ -19,6 +19,7 @@ export const cachingService: Model<CachingService> = {
   ...common,
   leavesOut: 'the time of a lookup; garbage collection; sizes that differ by key',
   params,
+  appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkService(p),
     ...checkPatterns(p, groupsOf),

@@ -29,6 +29,7 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
   params,
   measures,
   rules: RULES,
+  appliesWhen: { uncertainty: { clock: ['true-time'] } },
   init(durable, ctx) {
     const last = durable as Event | undefined;
     if (last !== undefined) ctx.sometimes('a node goes on from its last stamp');

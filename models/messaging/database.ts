@@ -18,6 +18,14 @@ export const database: Model<Database> = {
   operations: OPERATIONS,
   countMax: 1,
   params,
+  appliesWhen: {
+    pollEvery: { outbox: ['poll'] },
+    captureDelay: { outbox: ['cdc'] },
+    checkpointEvery: { outbox: ['cdc'] },
+    batch: { outbox: ['poll', 'cdc'] },
+    retryDelay: { outbox: ['poll', 'cdc'] },
+    inboxSize: { inbox: [true] },
+  },
   checkParams: ({ outbox, to, ...times }) => [
     ...(['pollEvery', 'checkpointEvery', 'retryDelay'] as const).map(
       (param) => times[param] === 0 && { param, problem: 'more than 0s' },

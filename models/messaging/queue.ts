@@ -23,7 +23,7 @@ import { journalSynced } from './queue/journal.js';
 import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
-import { checkParams, params } from './queue/params.js';
+import { appliesWhen, checkParams, params } from './queue/params.js';
 import { onStatus, peerCrashed, watchPeers } from './queue/peers.js';
 import { PROGRAMS } from './queue/programs.js';
 import { propose } from './queue/propose.js';
@@ -44,6 +44,7 @@ export const queue: Model<Broker> = {
     'priorities of consumers, replay of acknowledged messages, clean shutdowns; the guide lists differences from each real broker',
   params,
   like: PROGRAMS,
+  appliesWhen,
   checkParams,
   measures,
   monitor,

@@ -32,6 +32,13 @@ export const hotKeys: Model<HotKeys> = {
   params,
   measures,
   rules: RULES,
+  appliesWhen: {
+    points: { algorithm: ['ring'] },
+    copies: { mitigation: ['split', 'copy'] },
+    waitForCopies: { mitigation: ['copy'] },
+    cleanReads: { mitigation: ['copy'] },
+    ttl: { mitigation: ['near-cache'] },
+  },
   checkParams: ({ shards, cleanReads, waitForCopies }) => [
     shards.length === 0 && { param: 'shards', problem: 'a node group of model partitioning/shard' },
     cleanReads &&

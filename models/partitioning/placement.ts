@@ -19,6 +19,10 @@ import { monitor } from './placement/monitor.js';
 import { looksExpected, movedExpected, standardErrorExpected } from './placement/theory.js';
 import { type Ctx, measures, type Placement, params, RULES } from './placement/types.js';
 
+const ON_RING = ['ring', 'bounded', 'ketama'];
+/** Each ring is built several times in a run. */
+const POINTS_MAX = 2_000_000;
+
 export const placement: Model<Placement> = {
   name: 'partitioning/placement',
   about:
@@ -31,7 +35,19 @@ export const placement: Model<Placement> = {
   params,
   measures,
   rules: RULES,
+  appliesWhen: {
+    points: { algorithm: ON_RING },
+    probes: { algorithm: ['multi-probe'] },
+    tableSize: { algorithm: ['maglev'] },
+    above: { algorithm: ['bounded'] },
+    cached: { figures: ['all', 'cache'] },
+  },
   checkParams: ({ algorithm, points, tableSize, members }) => [
+    ON_RING.some((each) => each === algorithm) &&
+      points * members > POINTS_MAX && {
+        param: 'points',
+        problem: `at most ${POINTS_MAX} points of all members together`,
+      },
     algorithm === 'ketama' &&
       points < 4 && { param: 'points', problem: 'at least 4 for ketama, which has four points to a hash' },
     algorithm === 'maglev' &&

@@ -25,6 +25,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
     'rows: shards (such as queueing/station) only take time and answer; transactions between row and index',
   params,
   measures,
+  appliesWhen: { rows: { index: ['global'] } },
   checkParams: ({ shards }) => [
     shards.length === 0 && { param: 'shards', problem: 'at least one node group' },
   ],

@@ -70,6 +70,7 @@ export const shard: Model<Shard> = {
   measures: { hit: share('reads served from memory') },
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'] }),
   resources: ({ servers, queueLimit }) => ({ servers: { servers, queueLimit } }),
+  appliesWhen: { remembered: { memory: { above: 0 } } },
   init: (_durable, { params }) => ({ cells: new Map(), memory: createMemory(params.memory) }),
   on: {
     request({ memory }, request, ctx) {

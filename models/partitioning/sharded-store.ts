@@ -53,6 +53,7 @@ export const shardedStore: Model<ShardedStore> = {
   params,
   measures,
   rules: RULES,
+  appliesWhen: { points: { partitioner: ['ring', 'bounded', 'ketama'] } },
   checkParams: ({ moveRate, heartbeat, goneAfter }) => [
     moveRate <= 0 && { param: 'moveRate', problem: 'more than 0: copies would never end' },
     goneAfter < 2 * heartbeat && {

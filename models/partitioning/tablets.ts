@@ -34,6 +34,7 @@ export const tablets: Model<Tablets> = {
   params,
   measures,
   rules: RULES,
+  appliesWhen: { prefixes: { keyedBy: ['prefix'] } },
   checkParams: ({ servers, splitAbove, mergeBelow }) => [
     servers.length === 0 && { param: 'servers', problem: 'at least one node group' },
     mergeBelow * 2 > splitAbove && {

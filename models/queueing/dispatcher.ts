@@ -14,7 +14,7 @@ const params = {
     'how a server is chosen: random; in turn; the one with the fewest requests of this dispatcher; the one with ' +
       'the fewest of d drawn at random; or copies to d drawn at random, of which the first answer counts',
   ),
-  choices: count(2, 'd: number of servers drawn (power-of-d and redundant)', { min: 1 }),
+  choices: count(2, 'd: number of servers drawn (power-of-d and redundant)', { min: 1, max: 10_000 }),
   cancel: choice(
     ['never', 'on-start', 'on-completion'],
     'on-completion',
@@ -36,6 +36,7 @@ export const dispatcher = defineModel({
     'itself takes no time; the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links ' +
     'prevents it)',
   params,
+  appliesWhen: { choices: { policy: ['power-of-d', 'redundant'] }, cancel: { policy: ['redundant'] } },
   checkParams: ({ servers, policy, choices }) => [
     servers.length === 0 && { param: 'servers', problem: 'at least one node group' },
     policy === 'redundant' &&

@@ -8,7 +8,7 @@ import { type Context, choice, count, delay, type Model, names, nodes } from '..
 
 const params = {
   interarrival: delay('exponential(2ms)', 'time between two arrivals'),
-  batch: count(1, 'number of customers at each arrival', { min: 1 }),
+  batch: count(1, 'number of customers at each arrival', { min: 1, max: 100_000 }),
   targets: nodes('groups to which customers go'),
   route: choice(['random', 'round-robin'], 'random', 'how the node for each customer is chosen'),
   operations: names('operations of the customers, all equally likely; request if none is named'),

@@ -27,6 +27,12 @@ export const station: Model<Station> = {
     'have balked or lost patience do not come back; a copy that has gone on to the next station cannot be ' +
     'cancelled; finite populations (use clients with arrivals: closed(think=…))',
   params,
+  appliesWhen: {
+    balkLength: { balking: ['at-length'] },
+    balkShare: { balking: ['at-length'] },
+    retryAfter: { retries: { above: 0 } },
+    retries: { queueLimit: 'limited' },
+  },
   checkParams: (given) => checkOverload(given, given.queueLimit),
   resources: ({ servers, queueLimit, discipline, contention, crosstalk, ...rest }) => ({
     servers: {

@@ -42,8 +42,15 @@ export const leaderFollower: Model<LeaderFollower> = {
   params,
   measures,
   rules: RULES,
-  checkParams: ({ heartbeat, laggardAfter }) => [
-    heartbeat >= laggardAfter && { param: 'heartbeat', problem: 'must be shorter than laggardAfter' },
+  appliesWhen: {
+    acks: { replication: ['semi-sync'] },
+    laggardAfter: { replication: ['sync'] },
+    timeout: { detector: ['timeout'] },
+    threshold: { detector: ['phi'] },
+  },
+  checkParams: ({ replication, heartbeat, laggardAfter }) => [
+    replication === 'sync' &&
+      heartbeat >= laggardAfter && { param: 'heartbeat', problem: 'must be shorter than laggardAfter' },
   ],
   init(durable, ctx) {
     const state = createState(durable as Durable | undefined, ctx);

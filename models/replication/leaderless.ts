@@ -43,6 +43,7 @@ export const leaderless: Model<Leaderless> = {
   params,
   measures,
   rules: RULES,
+  appliesWhen: { context: { versions: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
   checkParams: ({ replicas, r, w, patience, timeout, sloppy, hintedHandoff }) => [
     replicas > 0 && r > replicas && { param: 'r', problem: `must be at most replicas (${replicas})` },
     replicas > 0 && w > replicas && { param: 'w', problem: `must be at most replicas (${replicas})` },

@@ -57,6 +57,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
   params,
   measures,
   rules: RULES,
+  appliesWhen: { stamps: { conflicts: ['lww'] }, elements: { object: ['set', 'list-append'] } },
   checkParams: ({ conflicts, object, delivery }) => [
     conflicts === 'crdt' &&
       delivery === 'fifo' &&

@@ -46,6 +46,7 @@ export const gateway: Model<Gateway> = {
     'X-Forwarded-For: behind a proxy, the proxy is the client and the tenant',
   params,
   like: DEFAULTS_LIKE,
+  appliesWhen: { storeTimeout: { store: 'named' } },
   checkParams,
   measures: { unchecked: share('requests for which the store gave no answer') },
   resources: (given) => ({ ...(holds(given) && { queue: OWN_QUEUE }) }),
@@ -100,9 +101,7 @@ function* askStore(state: State, request: Request, ctx: Ctx): Process {
   const { store, onStoreFailure } = ctx.params;
   const ask = { f: 'throttle', key: keyOf(request, ctx), value: state.rule };
   const result = yield* ctx.call(store, ask, state.toStore);
-  const told = result.ok && !result.degraded ? (result.value as Decision | null) : undefined;
-  if (told !== undefined && told?.allowed === undefined)
-    throw new Error(`the store ${groupOf(store[0]!, ctx)} must have the model traffic/limiter-store`);
+  const told = result.ok && !result.degraded ? (result.value as Decision) : undefined;
   ctx.measure('unchecked', told === undefined);
   if (told !== undefined || onStoreFailure === 'local')
     yield* obey(state, request, told ?? decide(state, request, ctx), ctx) ?? [];

@@ -9,6 +9,7 @@ export const limiterStore = defineModel({
     'The store of a traffic/gateway: counts for all its nodes. Several nodes divide the keys among them.',
   source: 'the command CL.THROTTLE of redis-cell',
   leavesOut: 'replicas, persistence (a crash resets all counters), eviction; a repeated request counts again',
+  operations: { throttle: 'decides on one request of a gateway, whose rule is the value' },
   params: { service: delay('50us', 'time for one decision') },
   resources: () => ({ threads: { servers: 1, queueLimit: Infinity } }),
   init: () => new Map<string, Limiter>(),

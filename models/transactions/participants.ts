@@ -6,7 +6,7 @@ import { sagaRole } from './api.js';
 import { decide, LOCKED, undo } from './participants/actions.js';
 import { recover, report, rowOf, write } from './participants/storage.js';
 import { type Ctx, type Participant, params, type State } from './participants/types.js';
-import { EVENT, passOn, publish, sagaIn } from './saga/events.js';
+import { EVENT, passOn, publish, sagaIn, takesEvents } from './saga/events.js';
 import { memberFor, next, type Saga } from './saga/flow.js';
 
 const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>): Model<Participant> => ({
@@ -17,6 +17,8 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>)
     'replication (several nodes divide the keys), deposits and restocking, a queue for semantic locks, row locks during a local transaction',
   operations: { read: 'how much has been taken from the key, also by sagas that have not ended' },
   params,
+  appliesWhen: { lateConfirm: { expiresAfter: 'limited' } },
+  traits: [...(own.traits ?? []), takesEvents(true)],
   measures: {
     held: duration('time until a step is final or undone'),
     unfinished: share('reads that met an unfinished saga'),

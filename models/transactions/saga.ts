@@ -1,16 +1,24 @@
 /** Sagas: each request runs local transactions at several participants, and compensates them if one is refused. */
 
-import { duration, type Model, type NodeId, share } from '../../src/model/index.js';
+import { duration, type Model, type NamedGroup, type NodeId, share } from '../../src/model/index.js';
 import { emptyJournal, sync, synced, whenDurable } from '../kit/journal.js';
 import { sagaRole } from './api.js';
 import { drive, recover, save } from './saga/drive.js';
-import { passOn, sagaIn } from './saga/events.js';
+import { EVENT, passOn, sagaIn, takesEvents } from './saga/events.js';
 import { answer, groupOf, order } from './saga/orders.js';
 import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.js';
 
 /** Whether its first step has been acknowledged, and its outcome is open. */
 const isUndecided = ({ saga: { version, action, hasEnded } }: Entry): boolean =>
   !hasEnded && (version > 0 || action === 'none');
+
+/** An orchestrator can call any service. In a choreography, each step must send the next event. */
+function isParticipant({ model, operations }: NamedGroup, style: string): boolean {
+  if (model === undefined || takesEvents.of(model)) return true;
+  return style === 'orchestrated'
+    ? (operations?.includes('do') ?? true)
+    : model.operations?.[EVENT] !== undefined;
+}
 
 export const saga: Model<Coordinator> = {
   name: 'transactions/saga',
@@ -20,13 +28,25 @@ export const saga: Model<Coordinator> = {
   leavesOut:
     'parallel steps, branches, failover (the sagas of a crashed node wait for its restart), truncation of the log',
   params,
-  checkParams: ({ steps, pivot }) => [
+  appliesWhen: { events: { style: ['choreographed'] }, patience: { style: ['orchestrated'] } },
+  checkParams: ({ steps, pivot, style }, groupsOf) => [
     steps.length === 0 && {
       param: 'steps',
       problem: 'at least one node group, as in steps: [stock, ledger]',
     },
     new Set(steps).size < steps.length && { param: 'steps', problem: 'each node group once' },
     !pivot.every((node) => steps.includes(node)) && { param: 'pivot', problem: 'one of the steps' },
+    ...groupsOf('steps').map(
+      (group) =>
+        !isParticipant(group, style) && {
+          param: 'steps' as const,
+          problem: `participants such as transactions/task; ${group.name} has no operation ${style === 'orchestrated' ? 'do' : EVENT}`,
+        },
+    ),
+    groupsOf('events').some(({ model, isQueue }) => model !== undefined && !isQueue) && {
+      param: 'events',
+      problem: 'a queue, such as messaging/queue',
+    },
   ],
   measures: {
     compensated: share('sagas that were compensated'),

@@ -4,7 +4,9 @@
  * Only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues. Otherwise there
  * are no predictions. Families add their own.
  */
+
 import type { ReportData, Row } from '../analysis/results/result.js';
+import { SERVERS_MAX } from '../analysis/stats/theory.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from './simulate.js';
 import type { StatedQueue } from './steadiness/station.js';
@@ -56,7 +58,8 @@ function ofQueues(scenario: Scenario, models: Models, quantiles: readonly number
   const stations = stationsOf(scenario, models);
   const flows = flowsOf(scenario, models, stations);
   const loads = statedQueues(stations, flows?.kind === 'open' ? flows.flows : undefined);
-  if (goesByClients(scenario, stations)) return { ...NO_THEORY, loads };
+  const isTooLarge = stations.some(({ servers }) => servers > SERVERS_MAX && servers < Infinity);
+  if (isTooLarge || goesByClients(scenario, stations)) return { ...NO_THEORY, loads };
   const theory =
     behindFront(scenario, models, stations, quantiles) ??
     (flows && ofStations(scenario, stations, flows, quantiles));

@@ -14,6 +14,10 @@ import { readCall, type Word } from './word.js';
 
 export interface Variant extends Word {
   readonly arguments: ArgumentSpecs;
+  /** Changes the defaults that would override a written argument. */
+  fit?(data: object, isWritten: (name: string) => boolean): object;
+  /** Finds arguments that cannot work together. */
+  check?(data: object): { readonly expected: string; readonly hint: string } | undefined;
 }
 
 /** Parses one of the variants. `what` names them in messages: `a backoff`. */
@@ -35,10 +39,16 @@ export function readVariant<T extends { readonly kind: string }>(
   });
 }
 
-function readData(call: Call, { name: kind, arguments: specs, example }: Variant): Read<object> {
+function readData(call: Call, word: Variant): Read<object> {
+  const { name: kind, arguments: specs, example } = word;
   const [name, spec] = Object.entries(specs)[0] ?? [];
   if (name === undefined || spec?.is !== 'counts')
-    return andThen(readArguments(call, specs, example), (values) => ok({ kind, ...values }));
+    return andThen(readArguments(call, specs, example), (values) => {
+      const written = call.args.map((argument, i) => argument.name ?? Object.keys(specs)[i]);
+      const data = word.fit?.({ kind, ...values }, (key) => written.includes(key)) ?? { kind, ...values };
+      const problem = word.check?.(data);
+      return problem === undefined ? ok(data) : fail(call, problem.expected, show(call), problem.hint);
+    });
   if (call.args.length === 0) return fail(call, example, show(call));
   const list: Expression = { kind: 'list', items: call.args.map(({ value }) => value), offset: call.offset };
   return andThen(readValue(list, spec, { name }), (counts) => ok({ kind, [name]: counts }));
@@ -48,13 +58,29 @@ function readData(call: Call, { name: kind, arguments: specs, example }: Variant
 export function printVariant(data: { readonly kind: string }, variants: readonly Variant[]): string {
   const word = variants.find(({ name }) => name === data.kind)!;
   const parts: string[] = [];
+  const needed = neededArguments(data, word);
   let inPlace = true;
   for (const [key, spec] of Object.entries(word.arguments)) {
     const value = (data as unknown as Readonly<Record<string, Json>>)[key]!;
-    if (spec.byDefault !== undefined && isDefault(value, spec)) inPlace = false;
+    if (!needed.has(key)) inPlace = false;
     else parts.push(`${inPlace && parts.length < 2 ? '' : `${key}=`}${printArgument(value, spec)}`);
   }
   return parts.length === 0 ? word.name : `${word.name}(${parts.join(', ')})`;
+}
+
+/** The arguments that must be written to get this data. */
+function neededArguments(data: object, word: Variant): ReadonlySet<string> {
+  const values = data as Readonly<Record<string, Json>>;
+  const specs = Object.entries(word.arguments);
+  const needed = new Set(
+    specs.flatMap(([key, spec]) => (spec.byDefault !== undefined && isDefault(values[key], spec) ? [] : key)),
+  );
+  for (let before = -1; word.fit !== undefined && needed.size > before; ) {
+    before = needed.size;
+    const fitted = word.fit(data, (key) => needed.has(key)) as typeof values;
+    for (const [key] of specs) if (fitted[key] !== values[key]) needed.add(key);
+  }
+  return needed;
 }
 
 /** An absent argument has its default. */
@@ -89,14 +115,17 @@ export function durationsIn(
 export const plainerVariants = <T extends { readonly kind: string }>(
   data: T,
   variants: readonly Variant[],
-): readonly T[] =>
-  Object.entries(variants.find(({ name }) => name === data.kind)!.arguments).flatMap(([key, spec]) => {
+): readonly T[] => {
+  const word = variants.find(({ name }) => name === data.kind)!;
+  const plainer = Object.entries(word.arguments).flatMap(([key, spec]) => {
     const { byDefault: text } = spec;
     if (text === undefined || isDefault((data as unknown as Readonly<Record<string, Json>>)[key]!, spec))
       return [];
     const read = readDefault(spec);
     return read.ok ? [{ ...data, [key]: read.value }] : [];
   });
+  return plainer.filter((each) => word.check?.(each) === undefined);
+};
 
 /** The variant with these values as the defaults of its arguments. */
 export function defaultingTo(word: Variant, values: object): Variant {

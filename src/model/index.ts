@@ -52,6 +52,7 @@ export { defineModel, OWN_QUEUE } from './model.js';
 export type { Monitor, Violation, Watched } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {
+  AppliesWhen,
   Caller,
   Draw,
   DrawByOperation,

@@ -61,6 +61,8 @@ export interface Request extends Message, Ask {
   readonly until?: Instant | undefined;
   /** Whether it may be cancelled, and when: see `Cancel`. */
   readonly revocable?: 'on-answer' | 'on-start' | undefined;
+  /** Whether its sender sent no idempotency key, so that a proxy has none to pass on. */
+  readonly keyless?: true | undefined;
   /** Whether the network delivers it twice: refusing one copy then says nothing about the other. */
   readonly twice?: true | undefined;
 }

@@ -11,7 +11,7 @@ import type { TraitValue } from './extensions.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
-import type { MeasureSpec, ParamsSpec } from './params.js';
+import type { AppliesWhen, MeasureSpec, ParamsSpec } from './params.js';
 import type { Process } from './process.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
@@ -130,6 +130,10 @@ export interface NamedGroup {
   readonly isOwn: boolean;
   /** Whether its model has the trait `enqueues`. */
   readonly isQueue: boolean;
+  /** The operations that its model declares or that the file has steps for; `undefined` if it accepts any. */
+  readonly operations?: readonly string[] | undefined;
+  /** Its model, for traits; `undefined` if unknown. */
+  readonly model?: Pick<AnyModel, 'name' | 'operations' | 'traits'> | undefined;
 }
 
 /** Mishaps of nodes and messages that some protocols do not tolerate. */
@@ -194,6 +198,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly params: P;
   /** Other defaults, in scenario notation, by the value of the parameter `like`: those of a real program. */
   readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
+  /** When parameters have an effect, as in `{ beta: { stampede: ['xfetch'] } }`. Writing one that has none is an error. */
+  readonly appliesWhen?: AppliesWhen<NoInfer<P>>;
   /** Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. */
   readonly checkParams?: (
     params: ParamsOf<P>,

@@ -50,6 +50,21 @@ export type ParamSpec =
     }
   | { readonly kind: 'steps'; readonly default: string; readonly doc: string };
 
+/**
+ * A condition on a parameter: it has one of these values, it is a number `above` this one, it is not `unlimited`
+ * (`limited`), or it is a list of node groups that is not empty (`named`).
+ */
+export type ParamCondition = readonly (string | boolean)[] | { readonly above: number } | 'limited' | 'named';
+
+/** Conditions by parameter, which must all hold. */
+export type ParamConditions<P> = { readonly [K in keyof P]?: ParamCondition };
+
+/** For parameters that have an effect only with other settings: their conditions, or a list of alternative ones. */
+export type AppliesWhen<P> = { readonly [K in keyof P]?: ParamConditions<P> | readonly ParamConditions<P>[] };
+
+/** The maximum of a count that states no other. */
+export const COUNT_MAX = 1_000_000_000;
+
 /** Why the value of a {@link list} is invalid. */
 export interface ListProblem {
   readonly expected: string;
@@ -109,7 +124,7 @@ export interface Limit {
 /** A measure: how often something is true, as in `share('reads answered from the cache')`. */
 export const share = (doc: string): MeasureSpec => ({ kind: 'share', doc });
 
-/** Range of a count. */
+/** Range of a count; by default from 0 to {@link COUNT_MAX}. State a lower `max` if memory or time grows with it. */
 export interface Range extends Limit {
   readonly min?: number;
   readonly max?: number;
@@ -166,7 +181,9 @@ export function count(
   range?: Range,
 ): { readonly kind: 'count'; readonly default: number | 'unlimited'; readonly doc: string } & Range;
 export function count(first: number | string, doc?: string, range: Range = {}): object {
-  return doc === undefined ? { kind: 'count', doc: first } : { kind: 'count', default: first, doc, ...range };
+  return doc === undefined
+    ? { kind: 'count', doc: first }
+    : { kind: 'count', default: first, doc, max: COUNT_MAX, ...range };
 }
 
 /** A list of whole numbers from 0, such as `[5, 1, 1]`; default empty. */

@@ -153,7 +153,6 @@ const clientFields = (outside: Outside) => ({
     field({
       is: 'count',
       min: 0,
-      max: Infinity,
       unlimited: true,
       about: 'How often an aborted transaction is started again, after the backoff and within the deadline.',
     }),
@@ -200,7 +199,6 @@ const clientFields = (outside: Outside) => ({
     field({
       is: 'count',
       min: 1,
-      max: Infinity,
       unlimited: true,
       about: 'Operations after which the group stops.',
     }),
@@ -298,4 +296,6 @@ export type AllFields = ReturnType<typeof allFields>;
 /** Context of parsing a file, with its fields. */
 export interface ScenarioContext extends ParseContext {
   readonly fields: AllFields;
+  /** The paths that settings, the sweep or the hunt change. */
+  readonly varied: readonly string[];
 }

@@ -22,6 +22,7 @@ import { NOTHING_OUTSIDE, type OwnWords, type WordKind } from '../language/outsi
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
+import { COUNT_MAX } from '../model/params.js';
 import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
@@ -340,8 +341,7 @@ function paramSchema(spec: ParamSpec): Schema {
       return { ...common, anyOf: [distribution, { ...namedValues, ...byOperation }] };
     }
     case 'count': {
-      const maximum = spec.max === undefined ? {} : { maximum: spec.max };
-      return orUnlimited({ type: 'integer', minimum: spec.min ?? 0, ...maximum });
+      return orUnlimited({ type: 'integer', minimum: spec.min ?? 0, maximum: spec.max ?? COUNT_MAX });
     }
     case 'flag':
       return { ...common, type: 'boolean' };

@@ -26,6 +26,7 @@ import { allFields, type ScenarioContext } from './fields.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
 import { readNetwork } from './read/network.js';
+import { variedPaths } from './read/no-effect.js';
 import { readClients, readNodes, sketchGroups } from './read/nodes.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { reportUnsent } from './read/unsent.js';
@@ -81,7 +82,7 @@ export function parseScenario(
   const { root, problems, placed } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
   const found: PathProblem[] = [];
-  const context = { ...createParseContext(outside, found), fields };
+  const context = { ...createParseContext(outside, found), fields, varied: variedPaths(root, settings) };
   const scenario = readScenario(context, root, options);
   const sound = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.

@@ -1,9 +1,9 @@
 /**
  * Prints a scenario as YAML that parses back to the same scenario.
  *
- * Used by `new`, shrinking and replay. States every parameter except those that are `unlimited` by default, and other
- * values only where they differ from the defaults. Values with commas are quoted inside braces, as other YAML tools
- * need.
+ * Used by `new`, shrinking and replay. States every parameter except those that are `unlimited` by default or
+ * have no effect, and other values only where they differ from the defaults. Values with commas are quoted inside
+ * braces, as other YAML tools need.
  */
 
 import { Document, isMap, isSeq, type Node, Scalar, visit } from 'yaml';
@@ -15,7 +15,9 @@ import { LINK_DEFAULTS, type Link, printLink } from '../language/links/link.js';
 import { durationNotation, notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec } from '../model/params.js';
+import type { Policy } from '../model/policy.js';
 import { CLIENT_DEFAULTS } from '../sim/calls/defaults.js';
+import { type Usage, unusedIn } from '../sim/calls/no-effect.js';
 import { printPolicy } from '../sim/calls/policy.js';
 import { printNodes } from '../sim/faults/fault.js';
 import type { Fault } from '../sim/faults/index.js';
@@ -24,6 +26,9 @@ import { OTHER, printSteps } from '../sim/steps/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
+import { unusedParams } from './applies-when.js';
+import { type CountOf, usageByClients, usageByNodes } from './policy-usage.js';
+import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 
@@ -33,6 +38,7 @@ type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree 
 /** Prints a scenario. `models` provide the units of parameters. */
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
   const { duration, network } = scenario;
+  const countOf = (name: string) => scenario.nodes.find((group) => group.name === name)?.count;
   const tree: Tree = {
     plugins: unlessEmpty(scenario.plugins),
     name: scenario.name,
@@ -42,12 +48,16 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     seed: scenario.seed,
     runs: scenario.runs,
     maxEvents: unless(scenario.maxEvents, 100_000_000),
-    nodes: Object.fromEntries(scenario.nodes.map((group) => [group.name, nodeTree(group, models)])),
+    nodes: Object.fromEntries(scenario.nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
     network: unlessEmpty({
       ...besideDefaults(network),
       links: unlessEmpty(network.links.map(ruleTree)),
     }),
-    clients: unlessEmpty(Object.fromEntries(scenario.clients.map((g) => [g.name, clientTree(g, duration)]))),
+    clients: unlessEmpty(
+      Object.fromEntries(
+        scenario.clients.map((g) => [g.name, clientTree(inEffect(g, usageByClients(g, countOf)), duration)]),
+      ),
+    ),
     faults: unlessEmpty(scenario.faults.map(faultTree)),
     expect: unlessEmpty(scenario.expect.map(({ text }) => text)),
     judge: unlessEmpty(scenario.judge.map(({ text }) => text)),
@@ -105,9 +115,19 @@ const unlessEmpty = (tree: { readonly [key: string]: Tree } | readonly Tree[]): 
 
 const amount = (value: number): string | number => (value === Infinity ? 'unlimited' : value);
 
-function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): Tree {
-  const spec: Readonly<Record<string, ParamSpec>> = models.get(group.model)?.params ?? {};
+/** The policy without the properties that have no effect, which the parser would reject. */
+function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
+  return { ...policy, ...Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined])) };
+}
+
+function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Tree {
+  const model = models.get(group.model);
+  const spec: Readonly<Record<string, ParamSpec>> = model?.params ?? {};
+  const unused = model?.appliesWhen
+    ? unusedParams(model, { ...defaultSettings(model), ...group.params })
+    : [];
   const params = Object.entries(group.params)
+    .filter(([name]) => !unused.some(({ param }) => param === name))
     .filter(
       ([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited' || 'like' in spec,
     )
@@ -118,7 +138,10 @@ function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>): Tree
     params: unlessEmpty(Object.fromEntries(params)),
     calls: unlessEmpty(
       Object.fromEntries(
-        Object.entries(group.calls).map(([callee, policy]) => [callee, printPolicy(policy)]),
+        Object.entries(group.calls).map(([callee, policy]) => [
+          callee,
+          printPolicy(inEffect(policy, usageByNodes(group, callee, countOf))),
+        ]),
       ),
     ),
     clock: unlessEmpty({

@@ -2,7 +2,7 @@
 import type { Ask, CallResult, Handler, Model, NodeId, Process, Request } from '../../../src/model/index.js';
 import { applyChange, fill } from './entries.js';
 import { measures } from './params.js';
-import { fetch, readThrough } from './read.js';
+import { fetch, readThrough, shared } from './read.js';
 import { type Caching, type Ctx, isRead, nameOf, type State } from './state.js';
 import { flush, invalidate, write } from './write.js';
 
@@ -30,7 +30,7 @@ export const handlers: Handlers = {
   copy: (state, { name, item, lease }, ctx) => fill(state, name, item, lease, ctx),
   flush: (state, { name }, ctx) => flush(state, name, ctx),
   *refresh(state, { ask, name }, ctx) {
-    yield* fetch(state, ask, name, ctx);
+    yield* shared(state, name, () => fetch(state, ask, name, ctx), ctx);
   },
 };
 

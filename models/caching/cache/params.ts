@@ -1,5 +1,6 @@
 /** The parameters and measures that a cache server and a cache in a service share. */
 import {
+  type AppliesWhen,
   choice,
   count,
   delay,
@@ -112,9 +113,6 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
       'versions',
       'the node group that stores the versions',
     ),
-    rule(!isVersioned && p.versions.length > 0, 'versions', 'nothing, or invalidation: versioned-keys'),
-    rule(p.invalidation !== 'event' && p.eventDelay() > 0, 'eventDelay', '0s, or invalidation: event'),
-    rule(p.invalidation !== 'event' && p.eventLoss > 0, 'eventLoss', '0%, or invalidation: event'),
     rule(!hasDeletes && p.holdOff > 0, 'holdOff', '0s, or invalidation: sync or event'),
     rule(
       p.ttl === Infinity && p.stampede === 'xfetch',
@@ -130,3 +128,13 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
     rule(p.flushAfter === 0, 'flushAfter', 'a time above 0, such as 100ms'),
   ];
 }
+
+export const appliesWhen: AppliesWhen<typeof patternParams> = {
+  flushAfter: { writes: ['behind'] },
+  eventDelay: { invalidation: ['event'] },
+  eventLoss: { invalidation: ['event'] },
+  versions: { invalidation: ['versioned-keys'] },
+  lockRetry: { stampede: ['lock'] },
+  lockTimeout: { stampede: ['lock'] },
+  beta: { stampede: ['xfetch'] },
+};

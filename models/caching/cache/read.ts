@@ -36,10 +36,7 @@ export function* readThrough(state: State, ask: Ask, request: Request, ctx: Ctx)
     measureRead(ctx, false, true);
     return fetch(state, ask, name, ctx);
   };
-  // With leases, a read does not join a fetch that began before an invalidation.
-  const { result, took } = yield* ctx.params.stampede === 'single-flight'
-    ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work)
-    : work();
+  const { result, took } = yield* shared(state, name, work, ctx);
   if (!fetches) {
     measureRead(ctx, false, false);
     if (result.ok) ctx.emit(cacheHits, { request, value: result.value, age: 0, took });
@@ -47,6 +44,10 @@ export function* readThrough(state: State, ask: Ask, request: Request, ctx: Ctx)
   ctx.measure('wait', ctx.monotonicClock() - began);
   return result;
 }
+
+/** With single flight, joins the fetch in progress, unless leases show that it began before an invalidation. */
+export const shared = (state: State, name: Json, work: () => Process<Item>, ctx: Ctx): Process<Item> =>
+  ctx.params.stampede === 'single-flight' ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work) : work();
 
 /** The cached answer, perhaps after a wait for a lock; `undefined` if the caller must fetch. */
 export function* lookUp(
@@ -96,7 +97,8 @@ export function* fetch(state: State, ask: Ask, name: Json, ctx: Ctx): Process<It
 function tryLock({ locks }: State, name: Json, ctx: Ctx): boolean {
   const now = ctx.monotonicClock();
   if (now < (locks.get(name) ?? 0)) return false;
-  locks.set(name, now + ctx.params.lockTimeout);
+  // Without `stampede: lock`, only a refresh takes the lock, and holds it until its fetch ends.
+  locks.set(name, ctx.params.stampede === 'lock' ? now + ctx.params.lockTimeout : Infinity);
   return true;
 }
 

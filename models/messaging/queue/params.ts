@@ -1,5 +1,6 @@
 /** The parameters of a queue. */
 import {
+  type AppliesWhen,
   choice,
   count,
   counts,
@@ -251,3 +252,12 @@ export function checkParams(
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
   ];
 }
+
+export const appliesWhen: AppliesWhen<typeof params> = {
+  retryDelayMax: { retryDelay: { above: 0 } },
+  checkEvery: { onTimeout: ['disconnect', 'stall'] },
+  maxStalls: { onTimeout: ['stall'] },
+  deduplicateBy: { deduplicate: { above: 0 } },
+  overflow: { maxLength: 'limited' },
+  retryDeadLetters: { deadLetters: 'named' },
+};

@@ -20,6 +20,7 @@ export const params = {
   ),
   rows: count(0, 'rows that a query fetches after reading a global index; 0 if the index covers the query', {
     min: 0,
+    max: 10_000,
   }),
   slowAfter: duration('10ms', 'an answer that takes longer counts as slow'),
 };

@@ -18,19 +18,24 @@ export const params = {
     'ring',
     'How slots are assigned to members',
   ),
-  points: count(100, 'Points of each member on a ring (partitioners ring and bounded)', { min: 1 }),
+  points: count(100, 'Points of each member on a ring (partitioners ring and bounded)', {
+    min: 1,
+    max: 10_000,
+  }),
   slots: count(64, 'Slots, into which keys are partitioned; a slot is owned and moved as a whole', {
     min: 1,
+    max: 16_384,
   }),
   members: count(
     0,
     'Number of nodes that hold keys at the start, not counting the first, which is the coordinator; the others are spare. 0: all',
+    { max: 10_000 },
   ),
   replicas: count(1, 'Number of nodes that hold each slot, if there are as many', { min: 1 }),
   zones: count(
     1,
     'Number of zones; nodes are assigned to them in turn, and the holders of a slot are in different zones if possible',
-    { min: 1 },
+    { min: 1, max: 1000 },
   ),
   moveRate: bandwidth('1MiB/s', 'Bandwidth at which a node sends copies of its slots to new holders'),
   chunk: count(16, 'Keys and sessions in one message of a move', { min: 1 }),

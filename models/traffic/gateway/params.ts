@@ -1,5 +1,13 @@
 /** The parameters of a gateway. */
-import { choice, count, duration, flag, nodes, type ParamsOf } from '../../../src/model/index.js';
+import {
+  choice,
+  count,
+  duration,
+  flag,
+  type NamedGroup,
+  nodes,
+  type ParamsOf,
+} from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
 import { isWindow } from './rule.js';
 
@@ -54,7 +62,7 @@ export type Params = ParamsOf<typeof params>;
 export const holds = ({ algorithm }: Params): boolean =>
   algorithm === 'leaky-bucket' || algorithm === 'limit-req';
 
-export function checkParams(p: Params) {
+export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   return [
     rule(p.servers.length === 0, 'servers', 'at least one node group'),
@@ -67,6 +75,11 @@ export function checkParams(p: Params) {
       p.countRefused && !isWindow(p.algorithm),
       'countRefused',
       `false, because ${p.algorithm} has no window`,
+    ),
+    rule(
+      groupsOf('store').some(({ model }) => model !== undefined && model.operations?.throttle === undefined),
+      'store',
+      'a group whose model has the operation throttle, such as traffic/limiter-store',
     ),
     rule(p.onStoreFailure !== 'open' && p.store.length === 0, 'onStoreFailure', 'a store beside it'),
   ];

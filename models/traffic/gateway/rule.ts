@@ -16,9 +16,12 @@ export const timeFor = (
   ctx: Pick<Context<ModelTypes>, 'wallClock' | 'monotonicClock'>,
 ): number => (isAligned(algorithm) ? ctx.wallClock() : ctx.monotonicClock());
 
-/** The share of node `place` (from 0) of `nodes`. Whole numbers add up to the rule's, but each node has at least 1. */
+/** The share of node `place` (from 0) of `nodes`. The limits add up to the rule's rate; a burst is at least 1. */
 export function shareOf(rule: Rule, place: number, nodes: number): Rule {
   const whole = (all: number) => all && Math.max(1, Math.floor((all + place) / nodes));
   const limit = isWindow(rule.algorithm) ? whole(rule.limit) : rule.limit / nodes;
-  return { ...rule, limit, burst: whole(rule.burst), delay: whole(rule.delay) };
+  // A window cannot allow less than one request, so it becomes longer instead.
+  const isStretched = isWindow(rule.algorithm) && rule.limit < nodes;
+  const period = isStretched ? Math.ceil((rule.period * nodes) / rule.limit) : rule.period;
+  return { ...rule, period, limit, burst: whole(rule.burst), delay: whole(rule.delay) };
 }

@@ -1,5 +1,6 @@
 /** The parameters of the load balancer, and the defaults of the programs that it can behave like. */
 import {
+  type AppliesWhen,
   choice,
   count,
   counts,
@@ -57,7 +58,10 @@ export const params = {
     'round-robin',
     'how a server is picked',
   ),
-  choices: count(2, 'd: number of servers drawn (power-of-d; like HAProxy also random)', { min: 1 }),
+  choices: count(2, 'd: number of servers drawn (power-of-d; like HAProxy also random)', {
+    min: 1,
+    max: 10_000,
+  }),
   decay: duration('10s', 'time constant of the moving average of latency (least-time)'),
   hashBy: choice(['key', 'client'], 'key', 'what is hashed (hash, consistent-hash)'),
   loadBound: count('unlimited', 'most requests at a server, in percent of its fair share (consistent-hash)', {
@@ -112,7 +116,10 @@ export const params = {
   redispatch: flag(true, 'whether a retry goes to another server'),
   retryResets: flag(true, 'whether a request is retried when its server crashes'),
   retryTimeouts: flag(false, 'whether a request is retried after a timeout'),
-  retryErrors: flag(false, 'whether a request is retried when the server answers with an error'),
+  retryErrors: flag(
+    false,
+    'whether a request is retried when the server answers with an error other than 400 or 429',
+  ),
   resend: choice(['idempotent', 'all'], 'idempotent', 'operations that may be retried once they were sent'),
   idempotent: names('idempotent operations besides reads (like nginx also head, put and delete)'),
 
@@ -249,3 +256,23 @@ export function spreadOf(p: SettingsOf<typeof params>) {
   if (p.balance === 'round-robin') return { kind: 'in turn' } as const;
   return p.balance === 'random' ? ({ kind: 'random' } as const) : undefined;
 }
+
+export const appliesWhen: AppliesWhen<typeof params> = {
+  choices: [{ balance: ['power-of-d'] }, { balance: ['random'], like: [HAPROXY] }],
+  decay: { balance: ['least-time'] },
+  hashBy: { balance: ['hash', 'consistent-hash'] },
+  keepAliveRequests: { per: ['connection'] },
+  keepAliveTimeout: { per: ['connection', 'cookie'] },
+  backups: { backup: 'named' },
+  retryResets: { attempts: { above: 1 } },
+  retryTimeouts: { attempts: { above: 1 } },
+  retryErrors: { attempts: { above: 1 } },
+  resend: { attempts: { above: 1 } },
+  idempotent: { attempts: { above: 1 } },
+  checkInterval: { check: ['connect', 'request'] },
+  checkTimeout: { check: ['connect', 'request'] },
+  fall: { check: ['connect', 'request'] },
+  rise: { check: ['connect', 'request'] },
+  failTimeout: { maxFails: { above: 0 }, like: ['none', NGINX] },
+  maxEjected: { maxFails: { above: 0 }, like: ['none'] },
+};

@@ -62,7 +62,7 @@ function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Fai
     unsent === undefined ? yield* ctx.relay(request, server.id, state.policies.request) : UNSENT[unsent];
   const failure = unsent ?? failureOf(result);
   const mayHaveHappened = job.result?.ok === false && job.result.status === 'unknown';
-  if (failure === undefined || !mayHaveHappened) job.result = result;
+  if (result.ok || result.status === 'no' || !mayHaveHappened) job.result = result;
   state.levels[server.level]!.picker.attemptEnded?.(server, ctx.monotonicClock() - began);
   if (failure === undefined || failure === 'error') {
     if (connections === 'keep-alive') server.idleConnections++;
@@ -92,6 +92,8 @@ function* connect(state: State, server: Server, ctx: Ctx): Process<keyof typeof 
 
 function failureOf(result: Relayed): Failure | undefined {
   if (result.ok || result.status === 'no') return undefined;
+  // A 400 or 429 is the response of a healthy server.
+  if (result.failure?.kind === 'permanent' || result.failure?.kind === 'throttled') return undefined;
   // The network duplicated the request, and the server may have got the other copy.
   if (result.broken === 'refused' && result.status === 'unknown') return 'reset';
   return result.broken ?? 'error';

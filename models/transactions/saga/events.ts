@@ -1,6 +1,7 @@
 /** The events of a choreography: each carries the state of its saga, and is sent until it is acknowledged. */
 import {
   type Context,
+  defineTrait,
   delay,
   MILLISECOND,
   type ModelTypes,
@@ -10,6 +11,9 @@ import {
 import { actorOf, type Saga } from './flow.js';
 
 export const EVENT = 'event';
+
+/** Marks the participants of this family. They know all steps of a saga, and its events. */
+export const takesEvents = defineTrait<true>('transactions/takes-events');
 
 export const retryParams = {
   retryAfter: delay('uniform(25ms, 75ms)', 'Pause before a step, a compensation or an event is sent again'),

@@ -61,8 +61,9 @@ function queueOf(station: TheoryStation, rate: number, flows: readonly Flow[]): 
       first += share * moments.mean;
       second += share * moments.square;
     }
-  const service = first / weights;
-  const ofServices = second / weights / (service * service) - 1;
+  // Nothing may be sent to the station, and its service may take no time.
+  const service = weights === 0 ? 0 : first / weights;
+  const ofServices = service === 0 ? 0 : second / weights / (service * service) - 1;
   // Customers with limited patience leave, which makes room for others.
   const patient = patience === undefined ? Infinity : mean(patience);
   const impatient = rate * patient + servers;

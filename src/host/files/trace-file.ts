@@ -1,8 +1,10 @@
 /** Opens cache traces, compressed or not, for `foretell cache` and for `keys: trace(…)`. */
+
 import { closeSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../../kernel/thrown.js';
 import { type Excerpt, packKeys } from '../../language/keys/trace.js';
 import type { Stated } from '../traces/columns.js';
+import { KeyNumbers } from '../traces/key-numbers.js';
 import { readTrace, type Trace } from '../traces/trace.js';
 import type { Decompressors } from './decompress.js';
 import { reason } from './read-write.js';
@@ -13,20 +15,25 @@ interface Opening extends Stated {
   readonly decompressors: Decompressors | undefined;
   /** How to name the columns. */
   readonly hint: string;
+  /** Receives the texts of the keys that are not whole numbers. */
+  readonly texts?: Map<number, string>;
   /** Called with the number of the file's bytes that were read so far. */
   readonly onRead?: (bytes: number) => void;
 }
 
 /** `-` is the standard input. Reading throws {@link UsageError} if the file cannot be read. */
 export const openTrace = (path: string, opening: Opening): Trace =>
-  readTrace(path, contentOf(path, opening), opening, opening.hint);
+  readTrace(path, contentOf(path, opening), opening, opening.hint, new KeyNumbers(opening.texts));
 
 /** The keys of a trace's first requests, as a scenario holds them. Throws {@link UsageError} for a broken line among them. */
 export function readKeys(
   { path, requests, column }: Excerpt,
   decompressors: Decompressors | undefined,
 ): string {
+  const texts = new Map<number, string>();
+  const nameOf = (key: number) => texts.get(key) ?? String(key);
   const trace = openTrace(path, {
+    texts,
     columns: column === 0 ? undefined : { key: [column] },
     decompressors,
     hint: 'name the column of the keys, as in trace("file.csv", column=2)',
@@ -34,9 +41,9 @@ export function readKeys(
   const keys: number[] = [];
   for (const batch of trace)
     for (const key of batch.keys.subarray(0, batch.length))
-      if (keys.push(key) === requests) return packKeys(keys);
+      if (keys.push(key) === requests) return packKeys(keys, nameOf);
   if (trace.broken !== undefined) throw new UsageError(trace.broken.message);
-  return packKeys(keys);
+  return packKeys(keys, nameOf);
 }
 
 function* contentOf(path: string, { decompressors, onRead }: Opening): Generator<Uint8Array> {

@@ -8,6 +8,8 @@ const NAMES = {
   size: ['size', 'objsize', 'objectsize', 'valuesize', 'sizebytes', 'bytes'],
   operation: ['operation', 'op', 'command', 'method'],
   ttl: ['ttl'],
+  /** In CacheLib's traces, a line stands for this many equal requests. */
+  count: ['opcount'],
 };
 
 export type Role = keyof typeof NAMES;

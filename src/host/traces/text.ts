@@ -11,6 +11,7 @@ const WRITES =
   /^(w|write|set(ex|nx)?|put|post|patch|add|insert|update|replace|cas|append|prepend|incr|decr|2a)$/i;
 const DELETES = /^(d|del|delete|remove|unlink|purge)$/i;
 const OPERATIONS_MAX = 1000;
+const REPEATS_MAX = 1_000_000;
 
 export class TextParser implements Parser {
   readonly format: Format;
@@ -23,6 +24,8 @@ export class TextParser implements Parser {
   private readonly bounds: Int32Array;
   /** Operations by a hash of their name. */
   private readonly operations = new Map<number, number>();
+  /** Requests that the current line has given so far. */
+  private repeated = 0;
   /** The field that was selected last. */
   private from = 0;
   private to = 0;
@@ -70,6 +73,8 @@ export class TextParser implements Parser {
           `expected ${layout.fields} fields, found ${fields}: ${shown(bytes, start, end)}`,
         );
       this.add(bytes, into);
+      // The line is parsed again for each repetition, because the batch may become full in between.
+      if (this.columns.count !== undefined && this.repeats(bytes, this.columns.count[0]!)) return start;
     }
     this.done++;
     return end + 1;
@@ -90,6 +95,15 @@ export class TextParser implements Parser {
     }
     if (ttl !== undefined) into.ttls[i] = this.whole(bytes, ttl[0]!, 'a TTL in seconds', true);
     into.length++;
+  }
+
+  /** Whether the line stands for further requests. An empty count, or 0, is one request. */
+  private repeats(bytes: Uint8Array, column: number): boolean {
+    const what = `a count of at most ${REPEATS_MAX}`;
+    const count = this.whole(bytes, column, what, true);
+    if (count > REPEATS_MAX) throw this.broken(bytes, what, column);
+    this.repeated = this.repeated + 1 < count ? this.repeated + 1 : 0;
+    return this.repeated > 0;
   }
 
   /** Selects a field without its spaces and quotes. Returns whether anything is left. */

@@ -24,8 +24,13 @@ export interface Trace extends Iterable<Requests> {
  * @param chunks may throw {@link BrokenTrace}, and may use a chunk's memory again for the next one
  * @param hint how to name the columns, for the error if they are unknown
  */
-export function readTrace(name: string, chunks: Iterable<Uint8Array>, stated: Stated, hint: string): Trace {
-  const numbers = new KeyNumbers();
+export function readTrace(
+  name: string,
+  chunks: Iterable<Uint8Array>,
+  stated: Stated,
+  hint: string,
+  numbers = new KeyNumbers(),
+): Trace {
   const batch = new Requests();
   let parser: Parser | undefined;
   let broken: Trace['broken'];

@@ -13,8 +13,10 @@ import type { KeyChoice } from './key-choice.js';
 export interface TraceKeys {
   readonly kind: 'trace';
   readonly count: number;
-  /** Keys, numbered by their first use, with commas. A string is cheap to copy and to compare. */
+  /** The numbers of the keys, with commas. A string is cheap to copy and to compare. */
   readonly sequence: string;
+  /** The name of each number, as a JSON list; absent if the numbers are final. See {@link numberedTogether}. */
+  readonly names?: string;
 }
 
 export interface Excerpt {
@@ -26,12 +28,14 @@ export interface Excerpt {
 }
 
 const REQUESTS_MAX = 5_000_000;
+/** Whole numbers in a list are the keys themselves. Printed scenarios rely on that. */
+const NUMBER = /^(0|[1-9]\d{0,6})$/;
 const EXAMPLE = 'trace("requests.csv")';
 
 export const trace: KeyChoice<TraceKeys> = {
   name: 'trace',
   about:
-    'The keys of a trace in its order, and then from its start again: a file in any format of foretell cache, or a list such as [a, b, a]. first=100000 takes only so many requests; column=2 says where the keys are.',
+    'The keys of a trace in its order, and then from its start again: a file in any format of foretell cache, or a list such as [a, b, a]. Equal names are the same key in the traces of all client groups. first=100000 takes only so many requests; column=2 says where the keys are.',
   example: EXAMPLE,
   read: (call, { readFile }) =>
     andThen(bind(call, ['file', 'first', 'column'], 1, EXAMPLE), (given) => {
@@ -51,15 +55,14 @@ export const trace: KeyChoice<TraceKeys> = {
       return key;
     };
   },
-  first: ({ sequence }, operations) => unpack(packKeys(sequence.split(',', operations))).keys,
+  first: ({ sequence }, operations) => numbered(sequence.split(',', operations).map(Number)),
 };
 
 function keysOf(file: Expression, most: number, column: number, readFile: ReadFile): Read<TraceKeys> {
   if (file.kind === 'call') return fail(file, `a file, as in ${EXAMPLE}`, show(file));
+  const listed = file.kind === 'list' ? file.items.slice(0, most).map(nameOf) : [];
   const packed =
-    file.kind === 'list'
-      ? packKeys(file.items.slice(0, most).map(show))
-      : readFile(`${file.text}?requests=${most}&column=${column}`);
+    file.kind === 'list' ? packKeys(listed) : readFile(`${file.text}?requests=${most}&column=${column}`);
   if (packed === undefined)
     return fail(file, 'a file that can be read', show(file), 'the path is relative to the scenario file');
   const { requests, keys } = unpack(packed);
@@ -70,7 +73,37 @@ function keysOf(file: Expression, most: number, column: number, readFile: ReadFi
       'more',
       `write trace(${show(file)}, first=${REQUESTS_MAX})`,
     );
-  return requests > 0 ? ok(keys) : fail(file, 'at least one request', 'none');
+  if (requests === 0) return fail(file, 'at least one request', 'none');
+  const isNumbered = file.kind === 'list' && listed.every((name) => NUMBER.test(name));
+  return ok(isNumbered ? numbered(listed.map(Number)) : keys);
+}
+
+const nameOf = (item: Expression): string => (item.kind === 'quoted' ? item.text : show(item));
+
+const numbered = (keys: readonly number[]): TraceKeys => ({
+  kind: 'trace',
+  count: keys.reduce((a, b) => Math.max(a, b)) + 1,
+  sequence: keys.join(),
+});
+
+/** The traces of one scenario with their final numbers: equal names get the same number, and other names another. */
+export function numberedTogether(traces: readonly TraceKeys[]): readonly TraceKeys[] {
+  if (traces.length === 1) return traces.map(({ kind, count, sequence }) => ({ kind, count, sequence }));
+  const taken = new Set(
+    traces.flatMap(({ names, sequence }) => (names === undefined ? sequence.split(',') : [])),
+  );
+  const numbers = new Map([...taken].map((name) => [name, Number(name)]));
+  let next = 0;
+  const numberOf = (name: string): number => {
+    while (taken.has(String(next))) next++;
+    if (!numbers.has(name)) numbers.set(name, next++);
+    return numbers.get(name)!;
+  };
+  return traces.map((each) => {
+    if (each.names === undefined) return each;
+    const own = (JSON.parse(each.names) as string[]).map(numberOf);
+    return numbered(each.sequence.split(',').map((key) => own[Number(key)]!));
+  });
 }
 
 /** The excerpt that a name asks for; `undefined` for an ordinary path. */
@@ -79,14 +112,18 @@ export function excerptOf(name: string): Excerpt | undefined {
   return path === undefined ? undefined : { path, requests: Number(requests), column: Number(column) };
 }
 
-/** The text of an excerpt: the number of requests, the number of keys and the sequence, as in `3 2 0,1,0`. */
-export function packKeys(keys: readonly unknown[]): string {
-  const numbers = new Map<unknown, number>();
+/**
+ * The text of an excerpt: the number of requests, the number of keys, the sequence of the keys numbered by their first
+ * use, and their names, as in `3 2 0,1,0 ["a","b"]`.
+ */
+export function packKeys<K>(keys: readonly K[], name: (key: K) => string = String): string {
+  const numbers = new Map<K, number>();
   const sequence = keys.map((key) => numbers.get(key) ?? numbers.set(key, numbers.size).size - 1);
-  return `${keys.length} ${numbers.size} ${sequence.join()}`;
+  return `${keys.length} ${numbers.size} ${sequence.join()} ${JSON.stringify([...numbers.keys()].map(name))}`;
 }
 
 function unpack(packed: string): { readonly requests: number; readonly keys: TraceKeys } {
-  const [requests, count, sequence = ''] = packed.split(' ');
-  return { requests: Number(requests), keys: { kind: 'trace', count: Number(count), sequence } };
+  const [requests, count, sequence = ''] = packed.split(' ', 3);
+  const names = packed.slice(packed.indexOf('['));
+  return { requests: Number(requests), keys: { kind: 'trace', count: Number(count), sequence, names } };
 }

@@ -11,18 +11,21 @@ import {
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { policyOf } from '../../sim/calls/defaults.js';
+import { type Usage, unusedIn } from '../../sim/calls/no-effect.js';
 import { fieldsLike } from '../../sim/calls/policy.js';
 import { programOf, withProgram } from '../../sim/calls/programs.js';
 import { type Groups, namesOf } from '../../sim/declared-groups.js';
 import type { ScenarioContext } from '../fields.js';
+import { usageByNodes } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
+import { reportNoEffect } from './no-effect.js';
 
 export function readCalls(
   context: ScenarioContext,
   node: Node | undefined,
   path: string,
   groups: Groups,
-  own: string,
+  own: Pick<NodeGroup, 'name' | 'model' | 'params'>,
 ): NodeGroup['calls'] {
   if (node === undefined) return {};
   const known = namesOf(groups, 'nodes');
@@ -37,11 +40,13 @@ export function readCalls(
         // Does not suggest the group itself.
         hint: didYouMean(
           key,
-          known.filter((name) => name !== own),
+          known.filter((name) => name !== own.name),
         ),
       });
     const section = readFields(context, value, at, fieldsFor(value, context.fields.call), keyOffset);
     checkPolicy(context, section, at, groups, key);
+    const usage = usageByNodes(own, key, (name) => groups.get(name)?.count);
+    reportUnused(context, section, at, usage, [`nodes.${key}.count`]);
     calls[key] = withProgram(policyOf(section.values));
   }
   return calls;
@@ -86,4 +91,22 @@ export function checkPolicy(
     received: 'by-key',
     hint: 'a model has a router for that, such as partitioning/sharded-store',
   });
+}
+
+/** Reports the written properties that cannot take effect. `others`: further paths on which that depends. */
+export function reportUnused(
+  context: ScenarioContext,
+  { values, node }: Section<ScenarioContext['fields']['call']>,
+  path: string,
+  usage: Usage,
+  others: readonly string[],
+): void {
+  // An invalid value was reported already, and its default says nothing.
+  if ((['attempts', 'like'] as const).some((key) => node(key) && !(key in values))) return;
+  const forRetries = ['attempts', 'like', 'hedge', 'restarts'].map((key) => join(path, key));
+  for (const { key, ...why } of unusedIn(withProgram(policyOf(values)), usage))
+    reportNoEffect(context, node(key), join(path, key), {
+      ...why,
+      causes: key === 'eject' ? others : forRetries,
+    });
 }

@@ -5,21 +5,23 @@
  */
 
 import type { Entry, Node } from '../../language/document.js';
+import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
 import { entriesOf, isNull, join, quoted, readFields, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
 import { TXN } from '../../model/transaction.js';
-import { CLIENT_DEFAULTS, policyOf } from '../../sim/calls/defaults.js';
+import { CLIENT_DEFAULTS, policyOf, withTimeoutOfDeadline } from '../../sim/calls/defaults.js';
 import { withProgram } from '../../sim/calls/programs.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import { namesOf } from '../../sim/declared-groups.js';
 import { checkSteps, type OperationSteps, OTHER } from '../../sim/steps/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { AllFields, ScenarioContext } from '../fields.js';
+import { usageByClients } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
-import { checkPolicy, fieldsFor, readCalls } from './calls.js';
+import { checkPolicy, fieldsFor, readCalls, reportUnused } from './calls.js';
 import { readObject } from './operations.js';
 import { readParams } from './params.js';
 import { checkScript, withScript } from './script.js';
@@ -176,7 +178,8 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
       entry.key,
       at,
     );
-    const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, entry.key);
+    const caller = { name: entry.key, model: section.values.model ?? '', params: params ?? {} };
+    const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
     const { offset, drift } = clock.values;
     const { sync, onCrash } = disk.values;
     const { model: name, count } = section.values;
@@ -220,7 +223,7 @@ export function readClients(
   sketch: Sketch,
   duration: number | undefined,
 ): readonly ClientGroup[] {
-  return sketch.clients.flatMap(({ entry, section, path, operations, transactions }) => {
+  const clients = sketch.clients.flatMap(({ entry, section, path, operations, transactions }) => {
     const { values, node } = section;
     const target = node('target');
     const targets = namesOf(sketch.groups, 'nodes');
@@ -238,6 +241,8 @@ export function readClients(
       sketch.groups.get(values.target ?? ''),
     );
     checkPolicy(context, section, path, sketch.groups, values.target);
+    const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
+    reportUnused(context, section, path, usage, [`nodes.${values.target}.count`, join(path, 'target')]);
     const object =
       operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
     checkScript(context, section, path, sketch.groups);
@@ -252,6 +257,9 @@ export function readClients(
     };
     return isComplete(complete) ? [asClientGroup(complete)] : [];
   });
+  const traced = clients.filter(({ keys }) => keys.kind === 'trace');
+  const traces = numberedTogether(traced.map(({ keys }) => keys as TraceKeys));
+  return clients.map((group) => ({ ...group, keys: traces[traced.indexOf(group)] ?? group.keys }));
 }
 
 /** Checks that the target accepts all operations, if it lists them. */
@@ -329,7 +337,7 @@ function asClientGroup(draft: ClientGroup): ClientGroup {
   const { from, until, maxInFlight, maxOperations, history, transactions, restarts = 0 } = draft;
   return {
     ...{ name, count, target, arrivals, operations, keys, object, ...CLIENT_DEFAULTS },
-    ...withProgram(policyOf(draft)),
+    ...withTimeoutOfDeadline(withProgram(policyOf(draft))),
     ...{ priority, from, until, maxInFlight, maxOperations, history },
     ...(transactions && { transactions, restarts }),
     ...(draft.script && { script: draft.script }),

@@ -18,10 +18,13 @@ import {
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { enqueues } from '../../model/extensions.js';
-import type { AnyModel } from '../../model/model.js';
-import type { Draw, ParamSpec, ParamsSpec } from '../../model/params.js';
+import type { AnyModel, NamedGroup } from '../../model/model.js';
+import { COUNT_MAX, type Draw, type ParamSpec, type ParamsSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
+import { unusedParams } from '../applies-when.js';
+import type { ScenarioContext } from '../fields.js';
 import type { ParamSetting } from '../scenario.js';
+import { reportNoEffect } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 
 type Setting =
@@ -39,7 +42,7 @@ type ValueSpec = Exclude<ParamSpec, SectionSpec>;
 
 /** Reads `params`; `undefined` after an error. `own` is the name and `at` the position of the group. */
 export function readParams(
-  context: ParseContext,
+  context: ScenarioContext,
   node: Node | undefined,
   path: string,
   model: AnyModel,
@@ -74,11 +77,18 @@ export function readParams(
   if (!sound) return undefined;
   const named = [...groups.values()].map((group) => ({
     ...group,
-    isQueue: enqueues.of(group.model) === true,
+    known: { isQueue: enqueues.of(group.model) === true, operations: group.operations, model: group.model },
   }));
   const problems = settingProblems(model, settings, own, named);
   reportProblems(context, problems, given, path, at);
-  return problems.length === 0 ? settings : undefined;
+  if (problems.length > 0) return undefined;
+  for (const { param, needs, causes } of unusedParams(model, settings))
+    reportNoEffect(context, given.get(param)?.value, join(path, param), {
+      needs,
+      hint: `set that, or remove ${param}`,
+      causes: [...causes, 'like'].map((name) => join(path, name)),
+    });
+  return settings;
 }
 
 /** `nginx@1.22` for `nginx`; any other word stays. */
@@ -102,14 +112,16 @@ export function settingProblems(
   model: AnyModel,
   settings: Settings,
   own: string,
-  groups: readonly (Pick<Group, 'name' | 'count'> & { readonly isQueue?: boolean })[],
+  groups: readonly (Pick<Group, 'name' | 'count'> & {
+    readonly known?: Omit<NamedGroup, 'name' | 'count' | 'isOwn'>;
+  })[],
 ): readonly ParamProblem[] {
   const groupsOf = (param: string) => {
     const setting = settings[param];
     const names = typeof setting === 'object' && 'nodes' in setting ? setting.nodes : [];
     return groups
       .filter(({ name }) => names.includes(name))
-      .map(({ name, count, isQueue = false }) => ({ name, count, isOwn: name === own, isQueue }));
+      .map(({ name, count, known }) => ({ name, count, isOwn: name === own, isQueue: false, ...known }));
   };
   return (model.checkParams?.(visible(settings), groupsOf) ?? []).filter((found) => found !== false);
 }
@@ -171,13 +183,16 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
       return read.ok ? { ok: true, value: { distribution: read.value } } : read;
     }
     case 'count': {
-      const { min = 0, max = Number.MAX_SAFE_INTEGER } = spec;
-      const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
+      const { min = 0, max = COUNT_MAX } = spec;
+      const range =
+        max === COUNT_MAX && !(Number(given) > max) ? `of at least ${min}` : `from ${min} to ${max}`;
       const fits = Number.isSafeInteger(given) && Number(given) >= min && Number(given) <= max;
       return fits ? { ok: true, value: Number(given) } : wrong(`a whole number ${range}`);
     }
     case 'counts': {
       const counts = given === '' ? [] : [given].flat();
+      if (counts.some((each) => Number(each) > COUNT_MAX))
+        return wrong(`whole numbers of at most ${COUNT_MAX}`);
       const fits = counts.every((each) => Number.isSafeInteger(each) && Number(each) >= 0);
       return fits
         ? { ok: true, value: { counts: counts.map(Number) } }

@@ -13,6 +13,10 @@ const base = { is: 'duration', positive: true } as const;
 const cap = { is: 'duration', byDefault: '30s', unlimited: true, positive: true } as const;
 const growing = { base, cap, factor: { is: 'number', byDefault: '2' } } as const;
 
+/** The default cap does not cut a longer base. */
+const fit = (data: Pick<Growth, 'base' | 'cap'>, isWritten: (name: 'cap') => boolean) =>
+  isWritten('cap') ? data : { ...data, cap: Math.max(data.cap, data.base) };
+
 export const BACKOFFS: readonly Variant[] = [
   { name: 'none', about: 'Retries at once.', example: 'none', arguments: {} },
   {
@@ -32,6 +36,7 @@ export const BACKOFFS: readonly Variant[] = [
     about:
       'Multiplies the pause by factor with each retry, up to cap. Clients that failed together also retry together, unless there is a random part: jitter is a share in both directions, extra a share on top, noise a time on top.',
     example: 'exponential(10ms, 2s)',
+    fit,
     arguments: {
       ...growing,
       jitter: { is: 'ratio', byDefault: '0%' },
@@ -44,6 +49,7 @@ export const BACKOFFS: readonly Variant[] = [
     about:
       'A random pause between zero and the exponential one, rounded down to a multiple of step. throttled is the base after throttling.',
     example: 'full-jitter(10ms, 2s)',
+    fit,
     arguments: {
       ...growing,
       throttled: { ...base, or: 'same', byDefault: 'same' },
@@ -54,12 +60,14 @@ export const BACKOFFS: readonly Variant[] = [
     name: 'equal-jitter',
     about: 'Half of the exponential pause plus a random part of the other half.',
     example: 'equal-jitter(10ms, 2s)',
+    fit,
     arguments: growing,
   },
   {
     name: 'decorrelated',
     about: 'A random pause between base and three times the previous one, up to cap.',
     example: 'decorrelated(10ms, 2s)',
+    fit,
     arguments: { base, cap },
   },
   {
@@ -67,6 +75,7 @@ export const BACKOFFS: readonly Variant[] = [
     about:
       'Retries at random points of an exponential curve, so that their rate has no peaks. Polly and cockatiel call this decorrelated jitter.',
     example: 'smooth-jitter(128ms)',
+    fit,
     arguments: growing,
   },
 ];

@@ -77,7 +77,7 @@ export const BALANCES: readonly Variant[] = [
     name: 'choices',
     about: 'Of this many random members, the one with the fewest pending requests of this caller.',
     example: 'choices(2)',
-    arguments: { of: { is: 'count', byDefault: '2', positive: true } },
+    arguments: { of: { is: 'count', byDefault: '2', positive: true, max: 10_000 } },
   },
   {
     name: 'latency',

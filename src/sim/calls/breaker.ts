@@ -8,7 +8,9 @@
 import type { Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Breaker as BreakerData } from '../../model/policy.js';
-import { createWindow } from './breaker/windows.js';
+import { callsMin, createWindow } from './breaker/windows.js';
+
+type Share = Extract<BreakerData, { readonly kind: 'share' }>;
 
 const habits = {
   open: { is: 'duration', byDefault: '30s', positive: true },
@@ -34,7 +36,7 @@ export const BREAKERS: readonly Variant[] = [
   },
   {
     name: 'share',
-    about: `Opens when this share of the last calls, or of those within a time, failed, if there were at least min. min=auto is last, or 5 / share calls per second of within. window=rolling counts as opossum does, rejected calls included, and window=sampled as cockatiel does; both open only above the share. The other arguments are those of failures.`,
+    about: `Opens when this share of the last calls, or of those within a time, failed, if there were at least min. Unless it is written, last is unlimited with within, and otherwise at least min; unless it is written, min is at most last. min=auto is last, or 5 / share calls per second of within. window=rolling counts as opossum does, rejected calls included, and window=sampled as cockatiel does; both open only above the share. The other arguments are those of failures.`,
     example: 'share(50%, last=20, open=10s)',
     arguments: {
       share: { is: 'ratio', positive: true },
@@ -43,10 +45,36 @@ export const BREAKERS: readonly Variant[] = [
       min: { is: 'count', or: 'auto', byDefault: '10', positive: true },
       ...habits,
       window: { is: 'name', options: ['exact', 'rolling', 'sampled'], byDefault: 'exact' },
-      buckets: { is: 'count', byDefault: '10', positive: true },
+      buckets: { is: 'count', byDefault: '10', positive: true, max: 10_000 },
     },
+    fit: fitShare,
+    check: checkShare,
   },
 ];
+
+function fitShare(data: Share, isWritten: (name: keyof Share) => boolean): Share {
+  let { last, min } = data;
+  if (!isWritten('last')) last = data.within < Infinity ? Infinity : Math.max(last, min === 'auto' ? 0 : min);
+  if (!isWritten('min') && min !== 'auto') min = Math.min(min, last);
+  return { ...data, last, min };
+}
+
+function checkShare(data: Share) {
+  const { share, last, within, window = 'exact', buckets = 10 } = data;
+  const never = (hint: string) => ({ expected: 'a breaker that can open', hint });
+  const min = callsMin(data);
+  if (window !== 'exact' && within < Infinity && last < Infinity)
+    return {
+      expected: 'either last or within',
+      hint: `window=${window} counts by time, so last has no effect`,
+    };
+  if (window !== 'rolling' && buckets !== 10)
+    return { expected: 'buckets only with window=rolling', hint: 'remove buckets' };
+  if (min === Infinity) return never('min=auto needs a limited last or within');
+  if (min > last) return never(`it needs ${Math.ceil(min)} calls (min), but keeps only the last ${last}`);
+  if (window !== 'exact' && share >= 1) return never(`window=${window} opens only above the share`);
+  return undefined;
+}
 
 /** Number of state changes so far, to ignore attempts that began in an earlier state. */
 export type Period = number;

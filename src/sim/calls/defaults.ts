@@ -29,6 +29,13 @@ export const POLICY_DEFAULTS: Policy = {
 /** Clients keep using the member that answers them. */
 export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 'sticky' } };
 
+/** The policy with its deadline as the timeout, if the default timeout would end its only attempt earlier. */
+export function withTimeoutOfDeadline(policy: Partial<Policy>): Partial<Policy> {
+  const { timeout, deadline = 0, attempts } = policy;
+  const isCut = timeout === undefined && attempts === undefined && deadline > POLICY_DEFAULTS.timeout;
+  return isCut && deadline < Infinity ? { ...policy, timeout: deadline } : policy;
+}
+
 const KEYS = Object.keys(POLICY_DEFAULTS) as readonly (keyof Policy)[];
 
 /** The fields of a policy among other values, without undefined ones. */

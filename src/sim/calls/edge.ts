@@ -16,7 +16,7 @@ import type { Pauses } from './backoff.js';
 import { type Balancer, createBalancer } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
 import { type Budget, createBudget } from './budget.js';
-import { POLICY_DEFAULTS } from './defaults.js';
+import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
 import { hashOf, type Tokens } from './identity.js';
@@ -207,6 +207,6 @@ export function underWay({ last }: Operation): readonly Attempt[] {
 
 /** Without a spread, which gives each policy its own hidden class and so makes every access slow. */
 const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): Policy =>
-  Object.assign({}, POLICY_DEFAULTS, given && withProgram(given), stated);
+  Object.assign({}, POLICY_DEFAULTS, withTimeoutOfDeadline({ ...(given && withProgram(given)), ...stated }));
 
 const withDefaults = cached((stated: Partial<Policy>) => complete(undefined, stated));

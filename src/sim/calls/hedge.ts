@@ -7,7 +7,7 @@ import type { Duration } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Hedge as HedgeData } from '../../model/policy.js';
 
-const most = { is: 'count', byDefault: '1', positive: true } as const;
+const most = { is: 'count', byDefault: '1', positive: true, max: 10_000 } as const;
 
 export const HEDGES: readonly Variant[] = [
   { name: 'none', about: 'No second request.', example: 'none', arguments: {} },

@@ -102,7 +102,8 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
       is: 'duration',
       positive: true,
       unlimited: true,
-      about: 'Timeout of one attempt, including redirects.',
+      about:
+        'Timeout of one attempt, including redirects. Beside a longer deadline and no attempts, the default is that deadline.',
     }),
     print: time,
     times: itself,
@@ -131,7 +132,6 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     field: field({
       is: 'count',
       min: 1,
-      max: Infinity,
       unlimited: true,
       about: 'Limit on the number of attempts, including the first.',
     }),
@@ -175,7 +175,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     field: field({
       is: 'flag',
       about:
-        'All attempts carry the id of their operation, so that a store applies it once. Without it each attempt is an operation of its own.',
+        'All attempts carry the id of their operation, so that a store applies it once. Without it each attempt is an operation of its own, and so is each retry of a proxy.',
     }),
     print: same,
   },

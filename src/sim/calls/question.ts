@@ -15,6 +15,8 @@ export interface Question extends Identity {
   readonly depth: number;
   /** The deadline, by the caller's clock; may be `Infinity`. */
   readonly until: Instant;
+  /** For a request that a proxy passes on: whether it came with an idempotency key. */
+  readonly cameWithKey?: boolean | undefined;
 }
 
 /**

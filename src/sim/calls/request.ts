@@ -52,9 +52,10 @@ export function requestOf(
   policy: Policy,
   left: Duration | undefined,
 ): Request {
-  const { session, sequence, dice } = policy.idempotencyKeys === false ? stepOf(question, id, 0) : question;
+  const keyless = !sendsKey(question, policy);
+  const { session, sequence, dice } = keyless ? stepOf(question, id, 0) : question;
   const { ask, tokens, priority, parent, depth } = question;
-  return withMeta(ask, {
+  const request = withMeta(ask, {
     // A handshake has a kind of its own, so that it reaches no handler.
     kind: (ask === CONNECT ? HANDSHAKE : 'request') as 'request',
     from: asker,
@@ -64,7 +65,7 @@ export function requestOf(
     value: ask.value,
     session,
     sequence,
-    dice,
+    dice: question.cameWithKey === undefined ? dice : question.dice,
     tokens,
     priority,
     parent,
@@ -73,7 +74,12 @@ export function requestOf(
     until: undefined,
     revocable: policy.cancel === 'never' ? undefined : policy.cancel,
   });
+  return keyless ? Object.assign(request, { keyless }) : request;
 }
+
+/** A proxy adds no key, and its client library removes none. `idempotencyKeys: false` without a library does. */
+const sendsKey = ({ cameWithKey }: Question, { idempotencyKeys, like }: Policy): boolean =>
+  cameWithKey === undefined ? idempotencyKeys : cameWithKey && (idempotencyKeys || like !== 'none');
 
 /** The only request of a session, whose sender waits for no answer. Has the fields of others, in the same order. */
 export const oneWayRequest = ({ asker }: Edge, ask: Ask, id: number, session: number): Request =>

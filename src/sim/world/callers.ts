@@ -95,7 +95,7 @@ export class Callers {
     answered: (answer: Answer) => void,
   ): Operation {
     const edge = this.edge(node, to, policy);
-    const question = this.question(ask, identity, request);
+    const question = this.question(node, edge, ask, identity, request);
     return this.calls.ask(
       edge,
       question,
@@ -112,7 +112,14 @@ export class Callers {
   }
 
   /** The request with its identity, and the data inherited from the request that caused it. */
-  private question(ask: Ask, { session, sequence, dice }: Identity, request: Request | undefined): Question {
+  private question(
+    node: Node,
+    edge: Edge,
+    ask: Ask,
+    identity: Identity,
+    request: Request | undefined,
+  ): Question {
+    const { session, sequence, dice } = identity;
     const seen = request === undefined || this.seen.size === 0 ? undefined : this.seen.get(request.id);
     return {
       ask,
@@ -124,13 +131,19 @@ export class Callers {
       parent: request?.id,
       depth: request === undefined ? 0 : (request.depth ?? 0) + 1,
       until: request?.until ?? Infinity,
+      // The members of one group recognise a request that they pass on to each other, with or without a key.
+      cameWithKey:
+        identity === request && request.from !== node.id
+          ? !request.keyless || edge.group === node.group.name
+          : undefined,
     };
   }
 
   /** Forwards a request unchanged, and answers it with the callee's answer. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
-    const question = this.question(request, request, request);
-    const operation = this.calls.ask(this.edge(node, to, policy), question, this.forwarded, policy);
+    const edge = this.edge(node, to, policy);
+    const question = this.question(node, edge, request, request, request);
+    const operation = this.calls.ask(edge, question, this.forwarded, policy);
     if (request.revocable !== undefined)
       this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }

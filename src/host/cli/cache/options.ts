@@ -2,7 +2,6 @@
 import { Command, Option } from 'commander';
 import { POLICIES, type PolicyName } from '../../../../models/kit/eviction/index.js';
 import { wrap } from '../../../../reports/pages/terminal-text.js';
-import { TIME_UNITS, type TimeUnit } from '../../../analysis/history/times.js';
 import { parseQuantity, type QuantityKind } from '../../../language/quantity.js';
 import { type Columns, ROLES, type Stated } from '../../traces/columns.js';
 import { FORMATS } from '../../traces/requests.js';
@@ -17,6 +16,9 @@ const PROGRAMS = ['redis', 'memcached'];
 const VERSIONS = ['redis@7.0', 'memcached@1.6'];
 const USUAL = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
 
+/** The units of times in traces. */
+export const NS = { s: 1e9, ms: 1e6, us: 1e3, ticks: 100, ns: 1 } as const;
+
 export interface CacheOptions extends OutputOptions, Stated {
   readonly trace: string;
   readonly policies: readonly PolicyName[];
@@ -29,7 +31,7 @@ export interface CacheOptions extends OutputOptions, Stated {
   readonly valueSize?: number;
   /** Requests per second. */
   readonly rate?: number;
-  readonly timeUnit?: TimeUnit;
+  readonly timeUnit?: keyof typeof NS;
   readonly ttl?: number;
   readonly jitter?: number;
   readonly admitAfter?: number;
@@ -94,8 +96,8 @@ export function readOptions(args: readonly string[]): CacheOptions {
       quantity('--rate <rate>', 'the pace of requests instead of the trace’s times', 'rate', '10000/s'),
     )
     .addOption(
-      new Option('--time-unit <unit>', 'unit of times (default: s; since 1970: by their size)').choices(
-        TIME_UNITS,
+      new Option('--time-unit <unit>', 'unit of times; a tick is 100 ns (default: by their size)').choices(
+        Object.keys(NS),
       ),
     )
     .option('--ttl <duration>', 'entries expire after this time', nanoseconds('--ttl'))

@@ -1,7 +1,6 @@
 /** The requests that `foretell cache` replays: from a file or generated, with the sizes and times that the options ask for. */
 import { existsSync } from 'node:fs';
 import { isatty } from 'node:tty';
-import type { TimeUnit } from '../../../analysis/history/times.js';
 import { createStreams } from '../../../kernel/random.js';
 import { type Keys, keyPicker, parseKeys } from '../../../language/keys/index.js';
 import { NOTHING_OUTSIDE } from '../../../language/outside.js';
@@ -10,7 +9,7 @@ import { openTrace } from '../../files/trace-file.js';
 import { BATCH, DELETE, Requests } from '../../traces/requests.js';
 import type { Trace } from '../../traces/trace.js';
 import { UsageError } from '../exit.js';
-import type { CacheOptions } from './options.js';
+import { type CacheOptions, NS } from './options.js';
 
 export interface Source {
   /** If the requests are generated. */
@@ -72,11 +71,15 @@ const generated = (keys: Keys, seed: string): Trace => ({
   },
 });
 
-const NS: Readonly<Record<TimeUnit, number>> = { s: 1e9, ms: 1e6, us: 1e3, ns: 1 };
+/** Windows counts ticks of 100 ns from 1601, and .NET from the year 1. As ns, these times would be before 1991. */
+const isInTicks = (time: number): boolean =>
+  (time >= 1.16e17 && time < 1.5e17) || (time >= 6.2e17 && time < 6.6e17);
 
 /** A larger time than any in seconds counts from 1970 in a smaller unit. */
-const unitOf = (time: number): TimeUnit =>
-  time < 1e11 ? 's' : time < 1e14 ? 'ms' : time < 1e17 ? 'us' : 'ns';
+function unitOf(time: number): keyof typeof NS {
+  if (isInTicks(time)) return 'ticks';
+  return time < 1e11 ? 's' : time < 1e14 ? 'ms' : time < 1e17 ? 'us' : 'ns';
+}
 
 /** One reading of a source. Its batches are never empty, and have times in ns from the first request. */
 export class Pass implements Iterable<Requests> {

@@ -5,6 +5,7 @@ import { type Block, facts, paragraph } from '../../../../reports/pages/page.js'
 import { writeTerminal } from '../../../../reports/pages/terminal.js';
 import type { ModelDescription } from '../../../analysis/results/command-results.js';
 import type { AnyModel, ParamSpec } from '../../../model/index.js';
+import { COUNT_MAX } from '../../../model/params.js';
 import { wordsOf } from '../../../scenario/family.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
@@ -125,8 +126,7 @@ function kindOf(spec: ParamSpec): string {
     case 'choice':
       return spec.options.join(' | ');
     case 'count': {
-      const bounds = spec.min === undefined && spec.max === undefined;
-      return `count${bounds ? '' : `, ${spec.min ?? 0} to ${spec.max ?? 'any'}`}${orUnlimited}`;
+      return `count, ${spec.min ?? 0} to ${spec.max ?? COUNT_MAX}${orUnlimited}`;
     }
     case 'delays':
       return 'delay, or a section of delays by operation, with other for the rest';

@@ -23,9 +23,8 @@ const SAMPLED_BUCKETS_MIN = 5;
 
 export function createWindow(data: Exclude<Breaker, { readonly kind: 'none' }>): Window {
   if (data.kind === 'failures') return inRow(data.inRow);
-  const { share, last, within, window } = data;
-  const auto = within === Infinity ? last : (FAILURES_PER_S * within) / SECOND / share;
-  const settings = { ...data, min: data.min === 'auto' ? auto : data.min };
+  const { within, window } = data;
+  const settings = { ...data, min: callsMin(data) };
   if (window === 'rolling') return rolling(settings);
   if (window !== 'sampled') return recent(settings);
   const counted = within === Infinity ? recent(settings) : sampled(settings);
@@ -37,6 +36,12 @@ export function createWindow(data: Exclude<Breaker, { readonly kind: 'none' }>):
       counted.add(true, now);
     },
   };
+}
+
+/** The number of calls below which the breaker stays closed. */
+export function callsMin({ min, share, last, within }: Extract<Breaker, { readonly kind: 'share' }>): number {
+  if (min !== 'auto') return min;
+  return within === Infinity ? last : (FAILURES_PER_S * within) / SECOND / share;
 }
 
 function inRow(most: number): Window {

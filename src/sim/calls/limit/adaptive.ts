@@ -10,12 +10,27 @@ const whole = (byDefault: number) => ({ is: 'count', byDefault: String(byDefault
 const ratio = (byDefault: string) => ({ is: 'ratio', byDefault, positive: true }) as const;
 const range = (min: number, max: number) => ({ initial: whole(20), min: whole(min), max: whole(max) });
 
+type Range = Pick<AdaptiveLimit, 'initial' | 'min' | 'max'>;
+
+/** The default ends of the range give way to written values. */
+function fit(data: Range, isWritten: (name: keyof Range) => boolean): Range {
+  const written = (['initial', 'min', 'max'] as const).filter(isWritten).map((name) => data[name]);
+  // A written max at or below the default min would leave no room to adapt.
+  const least = isWritten('max') && data.max <= data.min ? 1 : Math.min(data.min, ...written);
+  return {
+    ...data,
+    min: isWritten('min') ? data.min : least,
+    max: isWritten('max') ? data.max : Math.max(data.max, ...written),
+  };
+}
+
 export const ADAPTIVE_LIMITS: readonly Variant[] = [
   {
     name: 'aimd',
     about:
       'An adaptive limit: calls above it fail at once. It grows by 1 with each answer while half of it is in use. It falls to the share keep with each failure, and each answer slower than slow. It is raised to min, then cut to max.',
     example: 'aimd(min=2, slow=100ms)',
+    fit,
     arguments: {
       ...range(20, 200),
       keep: ratio('90%'),
@@ -27,6 +42,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
     about:
       'An adaptive limit that estimates the callee’s queue from the latency and the least latency seen. It grows below alpha waiting calls and falls above beta, both times log10 of the limit. The least latency is forgotten after at most probe times limit answers.',
     example: 'vegas(max=100)',
+    fit,
     arguments: {
       ...range(1, 1000),
       alpha: whole(3),
@@ -40,6 +56,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
     about:
       'An adaptive limit that grows by headroom, and falls when the latency exceeds tolerance times its average over window calls. The share smoothing of each change is applied.',
     example: 'gradient(min=4)',
+    fit,
     arguments: {
       ...range(20, 200),
       tolerance: { is: 'number', byDefault: '1.5' },

@@ -1,0 +1,43 @@
+/** Evaluates the `appliesWhen` of a model: which of its parameters have no effect with the other settings. */
+import type { AnyModel } from '../model/model.js';
+import type { ParamCondition, ParamConditions, ParamsSpec } from '../model/params.js';
+import type { ParamSetting } from './scenario.js';
+
+export interface UnusedParam {
+  readonly param: string;
+  /** Its conditions in words. */
+  readonly needs: string;
+  /** The parameters in these conditions. */
+  readonly causes: readonly string[];
+}
+
+/** `settings` must be complete. */
+export function unusedParams(
+  { appliesWhen = {} }: AnyModel,
+  settings: Readonly<Record<string, ParamSetting>>,
+): readonly UnusedParam[] {
+  return Object.entries(appliesWhen).flatMap(([param, when]) => {
+    const alternatives = ([when].flat() as ParamConditions<ParamsSpec>[]).map(
+      (each) => Object.entries(each) as [string, ParamCondition][],
+    );
+    if (alternatives.some((all) => all.every(([name, condition]) => holds(condition, settings[name]!))))
+      return [];
+    const needs = alternatives.map((all) => all.map(inWords).join(' and ')).join(', or ');
+    return [{ param, needs, causes: alternatives.flat().map(([name]) => name) }];
+  });
+}
+
+function holds(condition: ParamCondition, setting: ParamSetting): boolean {
+  if (condition === 'limited') return setting !== Infinity;
+  if (condition === 'named')
+    return typeof setting === 'object' && 'nodes' in setting && setting.nodes.length > 0;
+  return 'above' in condition
+    ? Number(setting) > condition.above
+    : condition.some((each) => each === setting);
+}
+
+function inWords([name, condition]: readonly [string, ParamCondition]): string {
+  if (condition === 'limited') return `a limited ${name}`;
+  if (condition === 'named') return `a node group in ${name}`;
+  return 'above' in condition ? `${name} above ${condition.above}` : `${name}: ${condition.join(' or ')}`;
+}

@@ -1,0 +1,50 @@
+/**
+ * Reports a written setting that has no effect because of other settings.
+ *
+ * It is no mistake if an experiment changes one of those: a sweep over `attempts: [1, 3]` needs its `backoff` for one
+ * of the points only.
+ */
+import type { Node } from '../../language/document.js';
+import { isNull, received } from '../../language/section.js';
+import { settingsOf } from '../alternatives.js';
+import type { ScenarioContext } from '../fields.js';
+import type { Setting } from '../settings.js';
+
+export interface NoEffect {
+  /** What it needs, such as `stampede: xfetch`. */
+  readonly needs: string;
+  readonly hint: string;
+  /** Paths of the settings that could give it an effect. */
+  readonly causes: readonly string[];
+}
+
+/** Does nothing if `node` is absent or empty, because defaults are never reported. */
+export function reportNoEffect(
+  context: ScenarioContext,
+  node: Node | undefined,
+  path: string,
+  { needs, hint, causes }: NoEffect,
+): void {
+  if (node === undefined || isNull(node)) return;
+  // A value that replaces both the setting and its cause is judged like a file.
+  const isVaried = context.varied.some(
+    (varied) => !contains(varied, path) && causes.some((cause) => contains(varied, cause)),
+  );
+  if (isVaried) return;
+  const expected = `${needs}, without which it has no effect`;
+  context.report(node, path, { expected, received: received(node), hint });
+}
+
+const contains = (outer: string, path: string): boolean => path === outer || path.startsWith(`${outer}.`);
+
+/** The paths of the settings, and those that `sweep`, its alternatives and `hunt.vary` list. */
+export function variedPaths(root: Node, settings: readonly Setting[]): readonly string[] {
+  const below = (entries: ReturnType<typeof settingsOf>, name: string) =>
+    entries.flatMap(({ key, value }) => (key === name ? settingsOf(value) : []));
+  const sweep = below(settingsOf(root), 'sweep');
+  const alternatives = sweep
+    .flatMap(({ value }) => settingsOf(value))
+    .flatMap(({ value }) => settingsOf(value));
+  const listed = [...sweep, ...alternatives, ...below(below(settingsOf(root), 'hunt'), 'vary')];
+  return [...settings.map(({ path }) => path), ...listed.map(({ key }) => key)];
+}

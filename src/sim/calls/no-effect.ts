@@ -1,0 +1,57 @@
+/** Finds the properties of a call policy that cannot take effect. */
+import type { Eject, Policy } from '../../model/policy.js';
+
+/** What is known about the calls besides their policy. */
+export interface Usage {
+  /** Number of nodes that are called; `Infinity` if unknown. */
+  readonly members: number;
+  /** Whether the caller may repeat calls although the policy has one attempt. */
+  readonly repeats: boolean;
+}
+
+export interface Unused {
+  readonly key: 'backoff' | 'budget' | 'pushback' | 'eject';
+  readonly needs: string;
+  readonly hint: string;
+}
+
+export function unusedIn(policy: Partial<Policy>, { members, repeats }: Usage): readonly Unused[] {
+  const { attempts = 1, backoff, budget, pushback, hedge, eject } = policy;
+  const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
+  const forRetries = [
+    backoff !== undefined && backoff.kind !== 'none' && ('backoff' as const),
+    budget !== undefined && budget.kind !== 'none' && ('budget' as const),
+    pushback !== undefined && pushback.kind !== 'ignore' && !hedgesOnFailure && ('pushback' as const),
+  ].filter((key) => key !== false);
+  const needs = 'more than one attempt';
+  const unused: Unused[] = (attempts > 1 || repeats ? [] : forRetries).map((key) => ({
+    key,
+    needs,
+    hint: `write attempts: 3, for example, or remove ${key}`,
+  }));
+  const ejection = eject && whyNeverEjects(eject, members);
+  return ejection === undefined ? unused : [...unused, { key: 'eject', ...ejection }];
+}
+
+function whyNeverEjects(eject: Eject, members: number): Omit<Unused, 'key'> | undefined {
+  if (eject.kind === 'none') return undefined;
+  if (eject.members > members)
+    return {
+      needs: `a group of at least ${eject.members} nodes (the argument members)`,
+      hint: `the group has ${members}; add members=${members} to the arguments`,
+    };
+  if (eject.most === 0)
+    return { needs: 'most above 0%', hint: 'most is the share of the nodes that may be out' };
+  if (eject.kind === 'share')
+    return eject.share < 1
+      ? undefined
+      : { needs: 'a share below 100%', hint: 'a node is ejected only above the share' };
+  // Samuelson's inequality: none of n values is more than sqrt(n - 1) standard deviations from their mean.
+  const most = Math.sqrt(members - 1);
+  return eject.deviations < most
+    ? undefined
+    : {
+        needs: `fewer than ${most.toFixed(2)} standard deviations`,
+        hint: `none of ${members} nodes can be further from their mean; use share(…) for a small group`,
+      };
+}
