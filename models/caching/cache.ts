@@ -46,6 +46,7 @@ const params = {
 };
 
 interface Server extends Caching {
+  countMax: 1000;
   params: typeof params;
   resources: 'threads';
 }

@@ -33,6 +33,7 @@ export const raft: Model<Raft> = {
     '100,000 sessions are remembered. A record lost in the middle of the log is noticed and ends the log ' +
     'there, but is not repaired before the node votes again. Processors are never busy: only messages and disks take time.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   measures,
   rules: RULES,

@@ -42,6 +42,7 @@ export const queue: Model<Broker> = {
   leavesOut:
     'routing by pattern, sizes of messages, its own CPU time and flow control towards consumers, transactions, ' +
     'priorities of consumers, replay of acknowledged messages, clean shutdowns; the guide lists differences from each real broker',
+  countMax: 1000,
   params,
   like: PROGRAMS,
   appliesWhen,

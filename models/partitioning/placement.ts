@@ -21,7 +21,7 @@ import { type Ctx, measures, type Placement, params, RULES } from './placement/t
 
 const ON_RING = ['ring', 'bounded', 'ketama'];
 /** Each ring is built several times in a run. */
-const POINTS_MAX = 2_000_000;
+const POINTS_MAX = 1_000_000;
 
 export const placement: Model<Placement> = {
   name: 'partitioning/placement',
@@ -32,6 +32,7 @@ export const placement: Model<Placement> = {
     'partition); a cache in front: Fan et al., Small Cache, Big Effect, SoCC 2011',
   leavesOut:
     'time, popularity of keys, zones, and weights except for one that doubles; see foretell partition',
+  countMax: 100,
   params,
   measures,
   rules: RULES,

@@ -50,6 +50,7 @@ export const shardedStore: Model<ShardedStore> = {
     'split nor merge, and all have the same weight. A node sends one copy at a time. Logs are kept whole and ' +
     'never snapshot.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   measures,
   rules: RULES,

@@ -31,6 +31,7 @@ export const chain: Model<Chain> = {
     'and tail: any node forwards the request. CRAQ keeps no multiple versions: a node applies what the tail has. ' +
     'Links that reorder messages slow it down: a message that arrives too early is sent again a heartbeat later.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   rules: RULES,
   checkParams: ({ heartbeat, lease }) => [

@@ -39,6 +39,7 @@ export const leaderFollower: Model<LeaderFollower> = {
     'it comes back, and so interrupts a leader that others still hear. The first node leads at the start. An ' +
     'asynchronous leader that is cut off goes on acknowledging until it hears of its successor.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   measures,
   rules: RULES,

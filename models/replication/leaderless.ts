@@ -40,6 +40,7 @@ export const leaderless: Model<Leaderless> = {
     write: 'sets it',
     delete: 'removes it',
   },
+  countMax: 1000,
   params,
   measures,
   rules: RULES,

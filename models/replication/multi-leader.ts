@@ -54,6 +54,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
     append: 'of a list: adds an element at its end',
     insert: 'of a list: adds an element somewhere',
   },
+  countMax: 1000,
   params,
   measures,
   rules: RULES,

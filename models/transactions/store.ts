@@ -41,6 +41,7 @@ export const store: Model<Store> = {
     'too, and aborts are logged. Participants in doubt do not ask each other. A transaction that its own condition rolls ' +
     'back is not validated.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   checkParams: ({ isolation, conflicts, resendAfter, heartbeat, timeout }) => [
     isolation === 'serializable-snapshot' &&

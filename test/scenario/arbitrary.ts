@@ -236,6 +236,8 @@ const habits = {
   full: fc.boolean(),
 };
 
+const few = fc.integer({ min: 1, max: 10_000 });
+
 /** Any policy that can be written down. */
 const policy: fc.Arbitrary<Policy> = fc.record(
   {
@@ -247,7 +249,11 @@ const policy: fc.Arbitrary<Policy> = fc.record(
     timeout: positive,
     deadline: fc.oneof(positive, fc.constant(Infinity)),
     passDeadline: fc.boolean(),
-    attempts: fc.oneof(count, fc.constant(Infinity)),
+    // With one attempt, a backoff or a budget cannot be written.
+    attempts: fc.oneof(
+      count.map((retries) => retries + 1),
+      fc.constant(Infinity),
+    ),
     retry: fc.constantFrom('any', 'safe', 'failed'),
     backoff: fc.oneof(
       none,
@@ -270,23 +276,32 @@ const policy: fc.Arbitrary<Policy> = fc.record(
     ),
     hedge: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('after'), delay: ns, most: count, onFailure: fc.constant(false) }),
-      fc.record({ kind: fc.constant('percentile'), quantile: part, last: count, most: count }),
+      fc.record({ kind: fc.constant('after'), delay: ns, most: few, onFailure: fc.constant(false) }),
+      fc.record({ kind: fc.constant('percentile'), quantile: part, last: count, most: few }),
     ),
     cancel: fc.constantFrom('never', 'on-answer', 'on-start'),
     breaker: fc.oneof(
       none,
       fc.record({ kind: fc.constant('failures'), inRow: count, ...habits }),
-      fc.record({
-        kind: fc.constant('share'),
-        share: part,
-        last: count,
-        within: positive,
-        min: count,
-        window: fc.constantFrom('exact', 'rolling', 'sampled'),
-        buckets: count,
-        ...habits,
-      }),
+      fc
+        .record({
+          kind: fc.constant('share'),
+          share: part,
+          last: fc.oneof(count, fc.constant(100)),
+          within: positive,
+          min: fc.oneof(count, fc.constant(10)),
+          window: fc.constantFrom('exact', 'rolling', 'sampled'),
+          buckets: few,
+          ...habits,
+        })
+        // Only breakers that can open.
+        .map((each) => ({
+          ...each,
+          ...(each.window === 'exact'
+            ? { min: Math.min(each.min, each.last) }
+            : { last: Infinity, share: Math.min(each.share, 0.99) }),
+          ...(each.window !== 'rolling' && { buckets: 10 }),
+        })),
     ),
     limit: fc.oneof(
       none,
@@ -297,7 +312,7 @@ const policy: fc.Arbitrary<Policy> = fc.record(
         kind: fc.constantFrom('sticky', 'pinned', 'random', 'round-robin', 'fewest-requests', 'hash'),
       }),
       fc.record({ kind: fc.constant('weighted'), weights: fc.array(count, { minLength: 1, maxLength: 4 }) }),
-      fc.record({ kind: fc.constant('choices'), of: count }),
+      fc.record({ kind: fc.constant('choices'), of: few }),
       fc.record({ kind: fc.constant('latency'), decay: positive }),
     ),
     fallback: fc.oneof(

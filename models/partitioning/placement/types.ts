@@ -10,13 +10,13 @@ export const params = {
     'how keys are assigned to members',
   ),
   hash: choice(Object.keys(HASHES) as HashName[], 'murmur3-128', 'hash function of keys and members'),
-  members: count(10, 'number of members, all with the same weight', { min: 2, max: 10_000 }),
+  members: count(10, 'number of members, all with the same weight', { min: 2, max: 2000 }),
   keys: count(10_000, 'number of keys, which differ from run to run', { min: 1, max: 1_000_000 }),
   points: count(100, 'virtual nodes of each member (ring, bounded; ketama: a multiple of 4)', {
     min: 1,
     max: 10_000,
   }),
-  probes: count(21, 'probes for each key (multi-probe)', { min: 1, max: 1000 }),
+  probes: count(21, 'probes for each key (multi-probe)', { min: 1, max: 200 }),
   tableSize: count(65_537, 'entries of the table, a prime number (maglev)', { min: 2, max: 10_000_000 }),
   cached: count(0, 'size of a cache in front of the members, in keys (figures: cache)', { min: 0 }),
   figures: choice(

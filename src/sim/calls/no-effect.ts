@@ -17,10 +17,11 @@ export interface Unused {
 
 export function unusedIn(policy: Partial<Policy>, { members, repeats }: Usage): readonly Unused[] {
   const { attempts = 1, backoff, budget, pushback, hedge, eject } = policy;
+  // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
   const forRetries = [
     backoff !== undefined && backoff.kind !== 'none' && ('backoff' as const),
-    budget !== undefined && budget.kind !== 'none' && ('budget' as const),
+    budget !== undefined && budget.kind !== 'none' && !hedgesOnFailure && ('budget' as const),
     pushback !== undefined && pushback.kind !== 'ignore' && !hedgesOnFailure && ('pushback' as const),
   ].filter((key) => key !== false);
   const needs = 'more than one attempt';

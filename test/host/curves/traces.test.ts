@@ -1,6 +1,9 @@
 /** Every format of traces gives the same requests, however its bytes are cut, and a broken one names its line. */
+
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import type { CacheOptions } from '../../../src/host/cli/cache/options.js';
+import { Pass } from '../../../src/host/cli/cache/source.js';
 import { loadDecompressors } from '../../../src/host/files/decompress.js';
 import type { Stated } from '../../../src/host/traces/columns.js';
 import { mix } from '../../../src/host/traces/key-map.js';
@@ -127,4 +130,22 @@ describe.each([
     bytes[bytes.length - 3]! ^= 1;
     expect(read(decompress(cut(bytes, 1000))).broken).toContain('damaged');
   });
+});
+
+test('op_count repeats a line, also across the end of a batch', () => {
+  const { keys, broken } = read(cut(`key,op,op_count\n11,GET,${BATCH + 1}\n12,GET,2\n13,GET,1\n`, 7));
+  expect([keys.length, keys.slice(BATCH), broken]).toEqual([BATCH + 4, [11, 12, 12, 13], undefined]);
+  expect(read(cut('key,op_count\n11,10000000000\n', 7)).broken).toMatch(/t:2: expected a count of at most/);
+});
+
+test.each([
+  ['Windows ticks', 130_000_000_000_000_000n, 600_000_000n],
+  ['.NET ticks', 638_000_000_000_000_000n, 600_000_000n],
+  ['ns since 1970', 1_700_000_000_000_000_000n, 60_000_000_000n],
+])('a minute in %s is a minute', (_, start, minute) => {
+  const text = `${start},7\n${start + minute},7\n`;
+  const source = { isPipe: false, limit: Infinity, open: () => readTrace('t', cut(text, 99), {}, '') };
+  const pass = new Pass(source, {} as CacheOptions);
+  expect([...pass]).toHaveLength(1);
+  expect(pass.elapsed / 1e9).toBeCloseTo(60, 3);
 });

@@ -112,5 +112,5 @@ test.each([
   ['algorithm: fixed-window, burst: 3', /has no burst/],
   ['delay: 3', /holds no request/],
   ['onStoreFailure: closed', /a store beside it/],
-  ['store: api', /must have the model traffic\/limiter-store/],
+  ['store: api', /has the operation throttle/],
 ])('%s is an error', (params, error) => expect(() => send(params, [0])).toThrow(error));
