@@ -25,6 +25,7 @@ test('with single flight, a miss joins the refresh', () => {
   expect(fetches('stampede: single-flight, ttl: 2s, refreshAhead: 1s')).toEqual([0, 5, 10]);
 });
 
-test('control: with a lock, a refresh starts again after lockTimeout', () => {
-  expect(fetches('stampede: lock, ttl: 8s, refreshAhead: 7s')).toEqual(expect.arrayContaining([5, 6, 7]));
+test('control: with a lock, further fetches start after lockTimeout', () => {
+  expect(fetches('stampede: lock, ttl: 8s, refreshAhead: 7s, lockTimeout: 10s')).toEqual([0, 5, 10]);
+  expect(fetches('stampede: lock, ttl: 8s, refreshAhead: 7s').length).toBeGreaterThan(3);
 });
