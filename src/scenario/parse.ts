@@ -82,7 +82,11 @@ export function parseScenario(
   const { root, problems, placed } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
   const found: PathProblem[] = [];
-  const context = { ...createParseContext(outside, found), fields, varied: variedPaths(root, settings) };
+  const context = {
+    ...createParseContext(outside, found),
+    fields,
+    varied: variedPaths(document.root, settings).concat(variedPaths(root, [])),
+  };
   const scenario = readScenario(context, root, options);
   const sound = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.

@@ -5,7 +5,10 @@ import { simulate } from '../../src/experiment/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const stores = builtinModels.flatMap(({ name, operations }) => (operations === undefined ? [] : [name]));
+/** Only a gateway can send the operation of a limiter's store; see `traffic/`. */
+const stores = builtinModels.flatMap(({ name, operations }) =>
+  operations === undefined || 'throttle' in operations ? [] : [name],
+);
 
 /** The objects of which a store keeps one kind in each run. */
 const OBJECTS: Readonly<Record<string, readonly string[]>> = {
@@ -20,7 +23,7 @@ function does(model: string, f: string, object?: string): boolean {
   const params = object === undefined ? '' : `params: { object: ${object} }`;
   const text = `
 duration: 2s
-nodes: { db: { model: ${model}, count: ${models.get(model)!.countMax ?? 3}, ${params} } }
+nodes: { db: { model: ${model}, count: ${Math.min(3, models.get(model)!.countMax ?? 3)}, ${params} } }
 clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% }, attempts: 3 } }`;
   const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));

@@ -100,7 +100,7 @@ test.each([
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
     'each version for a message',
   ],
-  [{ params: { eventLoss: '1%' } }, 'or invalidation: event'],
+  [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
   [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],
   [{ params: { replicas: 2, warmFor: '1s', leases: true } }, '0s with leases'],
 ] as const)('%j is refused', (parts, problem) => {

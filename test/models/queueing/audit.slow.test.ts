@@ -40,6 +40,8 @@ const station = fc
   .map(
     (params) =>
       `{ ${Object.entries(params)
+        .filter(([name]) => name !== 'balkLength' || params.balking === 'at-length')
+        .filter(([name]) => name !== 'retries' || params.queueLimit !== 'unlimited')
         .map((pair) => pair.join(': '))
         .join(', ')} }`,
   );
@@ -48,7 +50,7 @@ const front = fc.oneof(
   wordOf('random', 'round-robin', 'least-outstanding', 'power-of-d', 'redundant').chain((policy) =>
     wordOf('never', 'on-start', 'on-completion').map(
       (cancel) =>
-        `queueing/dispatcher, params: { servers: [q], policy: ${policy}, cancel: ${cancel}, timeout: 20ms }`,
+        `queueing/dispatcher, params: { servers: [q], policy: ${policy}, ${policy === 'redundant' ? `cancel: ${cancel}, ` : ''}timeout: 20ms }`,
     ),
   ),
   fc

@@ -41,13 +41,18 @@ function behind(file: string, params: object, cancel = 'never') {
   tree.nodes.lb = {
     model: 'traffic/load-balancer',
     count: 2,
-    params: { servers: 'db', ...QUICK, ...params },
+    params: { servers: 'db', ...QUICK },
   };
   Object.assign(tree.clients.app, { target: 'lb', cancel });
   const parsed = parseScenario(JSON.stringify({ ...tree, maxEvents: 4e6 }), {
     file,
     models,
     readFile: () => undefined,
+    // As settings, like those of a hunt, the parameters may leave others without effect.
+    settings: Object.entries({ like: 'none', ...params }).map(([name, value]) => ({
+      path: `nodes.lb.params.${name}`,
+      value: String(value),
+    })),
   });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;

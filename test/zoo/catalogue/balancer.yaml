@@ -130,6 +130,6 @@ mutants:
     source: Herlihy and Wing 1990
     file: models/traffic/load-balancer/proxy.ts
     test: test/models/traffic/load-balancer.slow.test.ts
-    find: "failure === undefined || !mayHaveHappened"
+    find: "result.ok || result.status === 'no' || !mayHaveHappened"
     replace: "true"
     foundBy: ["stays unknown"]

@@ -4,8 +4,8 @@ mutants:
     source: 'Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), SOSP 2015, §3'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
-    find: this.question(request, request, request)
-    replace: 'this.question(request, { ...request, session: 1e9 + request.id }, request)'
+    find: this.question(node, edge, request, request, request)
+    replace: 'this.question(node, edge, request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
   - name: a service tells as failed what may have happened
     source: 'Herlihy and Wing 1990: what was not answered may have happened'

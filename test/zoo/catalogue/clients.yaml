@@ -11,8 +11,8 @@ mutants:
     source: Raft §8
     seen: 'jetcd 0.8.2 (Jepsen), etcd-io/etcd issue 18424'
     file: src/sim/calls/request.ts
-    find: 'policy.idempotencyKeys === false ?'
-    replace: 'policy !== undefined ?'
+    find: '= keyless ? stepOf'
+    replace: '= policy !== undefined ? stepOf'
     foundBy: [linearizable(app)]
   - name: an operation gets the answer of an earlier one of its session
     source: Raft §8

@@ -13,10 +13,13 @@ const file = (policy: string, faults = '') => `name: like
 duration: 20s
 nodes:
   web: { model: service, params: { operations: [ call api.get ] }, calls: { api: { ${policy} } } }
-  api: { model: service }
+  api: { model: service, count: 5 }
 clients:
   users: { target: web, arrivals: constant(1/s), operations: { get: 100% }, ${policy} }
 faults: [ ${faults} ]`;
+
+/** A backoff, a budget and pushback can be written only with retries. */
+const retrying = (words: string) => (/attempts|hedge/.test(words) ? words : `attempts: 3, ${words}`);
 
 function parse(text: string) {
   const parsed = parseScenario(text, { file: 'x', models, readFile: () => undefined });
@@ -29,7 +32,10 @@ test.each(PROGRAMS)(
   ({ name, options }) => {
     for (const words of ['', ...Object.values(options)]) {
       const scenario = parse(
-        file(`like: ${name}, ${words}`, '{ at: 1s, fail: api, as: throttled, retryAfter: 2s }'),
+        file(
+          `like: ${name}, ${words && retrying(words)}`,
+          '{ at: 1s, fail: api, as: throttled, retryAfter: 2s }',
+        ),
       );
       expect(parse(printScenario(scenario, models))).toEqual(scenario);
     }
@@ -38,7 +44,7 @@ test.each(PROGRAMS)(
 
 test.each(PROGRAMS)('$name: its words mean the same without like, as shrinking needs', ({ name, policy }) => {
   const words = Object.entries(printPolicy(policy)).map(([key, value]) => `${key}: ${value}`);
-  expect(parse(file(words.join(', '))).clients[0]).toMatchObject({ ...policy, like: 'none' });
+  expect(parse(file(retrying(words.join(', ')))).clients[0]).toMatchObject({ ...policy, like: 'none' });
   expect(printPolicy(parse(file(`like: ${name}`)).nodes[0]!.calls.api!)).toEqual({ like: name });
 });
 
