@@ -12,7 +12,7 @@ import { replay, times } from './replay.js';
 const file = (policy: string, faults = '') => `name: like
 duration: 20s
 nodes:
-  web: { model: service, params: { operations: [ call api.get ] }, calls: { api: { ${policy} } } }
+  web: { model: service, count: 5, params: { operations: [ call api.get ] }, calls: { api: { ${policy} } } }
   api: { model: service, count: 5 }
 clients:
   users: { target: web, arrivals: constant(1/s), operations: { get: 100% }, ${policy} }
