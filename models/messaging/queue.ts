@@ -24,7 +24,7 @@ import { forgetEffects } from './queue/ledger.js';
 import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
-import { checkParams, params } from './queue/params.js';
+import { appliesWhen, checkParams, params } from './queue/params.js';
 import { onStatus, peerCrashed, watchPeers } from './queue/peers.js';
 import { PROGRAMS } from './queue/programs.js';
 import { propose } from './queue/propose.js';
@@ -43,8 +43,10 @@ export const queue: Model<Broker> = {
   leavesOut:
     'routing by pattern, sizes of messages, its own CPU time and flow control towards consumers, transactions, ' +
     'priorities of consumers, replay of acknowledged messages, clean shutdowns; the guide lists differences from each real broker',
+  countMax: 1000,
   params,
   like: PROGRAMS,
+  appliesWhen,
   checkParams,
   measures,
   monitor,

@@ -50,9 +50,11 @@ export const shardedStore: Model<ShardedStore> = {
     'split nor merge, and all have the same weight. A node sends one copy at a time. Logs are kept whole and ' +
     'never snapshot.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   measures,
   rules: RULES,
+  appliesWhen: { points: { partitioner: ['ring', 'bounded', 'ketama'] } },
   checkParams: ({ moveRate, heartbeat, goneAfter }) => [
     moveRate <= 0 && { param: 'moveRate', problem: 'more than 0: copies would never end' },
     goneAfter < 2 * heartbeat && {

@@ -39,11 +39,19 @@ export const leaderFollower: Model<LeaderFollower> = {
     'it comes back, and so interrupts a leader that others still hear. The first node leads at the start. An ' +
     'asynchronous leader that is cut off goes on acknowledging until it hears of its successor.',
   operations: OPERATIONS,
+  countMax: 1000,
   params,
   measures,
   rules: RULES,
-  checkParams: ({ heartbeat, laggardAfter }) => [
-    heartbeat >= laggardAfter && { param: 'heartbeat', problem: 'must be shorter than laggardAfter' },
+  appliesWhen: {
+    acks: { replication: ['semi-sync'] },
+    laggardAfter: { replication: ['sync'] },
+    timeout: { detector: ['timeout'] },
+    threshold: { detector: ['phi'] },
+  },
+  checkParams: ({ replication, heartbeat, laggardAfter }) => [
+    replication === 'sync' &&
+      heartbeat >= laggardAfter && { param: 'heartbeat', problem: 'must be shorter than laggardAfter' },
   ],
   init(durable, ctx) {
     const state = createState(durable as Durable | undefined, ctx);

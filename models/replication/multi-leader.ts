@@ -54,9 +54,11 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
     append: 'of a list: adds an element at its end',
     insert: 'of a list: adds an element somewhere',
   },
+  countMax: 1000,
   params,
   measures,
   rules: RULES,
+  appliesWhen: { stamps: { conflicts: ['lww'] }, elements: { object: ['set', 'list-append'] } },
   checkParams: ({ conflicts, object, delivery }) => [
     conflicts === 'crdt' &&
       delivery === 'fifo' &&

@@ -158,7 +158,6 @@ const clientFields = (outside: Outside) => ({
     field({
       is: 'count',
       min: 0,
-      max: Infinity,
       unlimited: true,
       about: 'How often an aborted transaction is started again, after the backoff and within the deadline.',
     }),
@@ -205,7 +204,6 @@ const clientFields = (outside: Outside) => ({
     field({
       is: 'count',
       min: 1,
-      max: Infinity,
       unlimited: true,
       about: 'Operations after which the group stops.',
     }),
@@ -303,4 +301,6 @@ export type AllFields = ReturnType<typeof allFields>;
 /** Context of parsing a file, with its fields. */
 export interface ScenarioContext extends ParseContext {
   readonly fields: AllFields;
+  /** The paths that settings, the sweep or the hunt change. */
+  readonly varied: readonly string[];
 }
