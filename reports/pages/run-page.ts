@@ -130,8 +130,10 @@ function failures({ result, detail }: ReportData): Block[] {
   const failing = detail.operations.filter((row) => row.failing);
   const isDemanded = ({ expectation }: Failure) =>
     result.expectations.some(({ text }) => text === expectation);
+  const isInvalid = result.verdict === 'invalid';
+  const cause = isInvalid ? result.cause?.text : undefined;
   return [
-    ...(first === undefined ? [] : failure(first, failing, result.verdict === 'invalid', 'failure')),
+    ...(first === undefined ? [] : failure(first, failing, isInvalid, 'failure', cause)),
     ...only(
       'pages',
       violated.flatMap((each, i) => failure(each, each.rows, isDemanded(each), `failure-${i + 2}`)),
@@ -139,7 +141,13 @@ function failures({ result, detail }: ReportData): Block[] {
   ];
 }
 
-function failure(story: Failure, rows: readonly OperationRow[], isDemanded: boolean, id: string): Block[] {
+function failure(
+  story: Failure,
+  rows: readonly OperationRow[],
+  isDemanded: boolean,
+  id: string,
+  cause?: string,
+): Block[] {
   const wrong = isDemanded ? 'What went wrong' : 'What was violated';
   const operations = table(
     ['Client process', 'Operation', right('Asked'), right('Answered'), 'Answered by', 'Outcome'],
@@ -156,7 +164,7 @@ function failure(story: Failure, rows: readonly OperationRow[], isDemanded: bool
   );
   return [
     { kind: 'heading', text: `${wrong}: ${story.title}`, id },
-    ...(result.verdict === 'invalid' && result.cause ? [paragraph(result.cause.text)] : []),
+    ...(cause === undefined ? [] : [paragraph(cause)]),
     ...(story.context === '' ? [] : [paragraph(story.context)]),
     // On a terminal, the reasons of an invalid run contain it.
     ...(isDemanded ? only('pages', [paragraph(story.explanation)]) : [paragraph(story.explanation)]),

@@ -22,6 +22,7 @@ import { invariant } from '../kernel/invariant.js';
 import type { Expectation } from '../scenario/expectations/index.js';
 import { isFigure } from '../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../scenario/scenario.js';
+import { behindBacklog } from './aggregate/behind-backlog.js';
 import { boundedRows, metricResultOf } from './aggregate/bounded.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { extensionOf } from './aggregate/extension.js';
@@ -99,15 +100,17 @@ export function createAggregate(
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const pooled = scenario.expect.map((expectation, i) => {
       const perRun = runs.map(({ seed, judgements }): Heard => ({ seed, judgement: judgements[i]! }));
-      return poolExpectation(expectation, perRun, all);
+      return behindBacklog(
+        expectation,
+        poolExpectation(expectation, perRun, all),
+        steadiness.steadiness,
+        scenario,
+      );
     });
-    const { verdict, reasons } = outcomeOf(
-      scenario,
-      pooled,
-      runs,
-      lost,
-      [...backlogReasons(steadiness.steadiness, scenario), ...neverAnswered(scenario, pooled, merged)],
-    );
+    const { verdict, reasons } = outcomeOf(scenario, pooled, runs, lost, [
+      ...backlogReasons(steadiness.steadiness, scenario),
+      ...neverAnswered(scenario, pooled, merged),
+    ]);
     const rows = rowsOf(estimate(figures, runs, all), runs);
     const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
       const perRun = runs.map(({ judgements }) => judgements[i]!);

@@ -28,13 +28,13 @@ const printer: AnyModel = {
   params: { print: delay('100ms', 'time for a job') },
   init: (): State => ({ waiting: 0, isBusy: false }),
   on: {
-    request(state: State, request: never, ctx: Ctx) {
+    request(state: State, request, ctx: Ctx) {
       state.waiting++;
       ctx.meter(SPOOL).offered();
       ctx.ok(request, null);
       next(state, ctx);
     },
-    printed(state: State, _: never, ctx: Ctx) {
+    printed(state: State, _, ctx: Ctx) {
       state.isBusy = false;
       ctx.meter(SPOOL).completed();
       next(state, ctx);

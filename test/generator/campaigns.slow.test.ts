@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runLimit } from '../../src/experiment/limit/run.js';
-import { sloOf } from '../../src/experiment/limit/slo.js';
 import { runScenario } from '../../src/experiment/run-scenario.js';
-import { fixedOf } from '../../src/host/cli/sizing.js';
+import { fixedOf, requirementsOf } from '../../src/host/cli/sizing.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
 import { effort } from '../support/effort.js';
 import { runnerOf } from '../support/runner.js';
@@ -29,8 +28,9 @@ function sourceOf({ scenario }: System) {
 /** What `foretell limit` answers without options. */
 async function limitOf(system: System) {
   const source = sourceOf(system);
-  const asked = { slo: sloOf((await source.load()).scenario, true).slo, confidence: 0.95 };
-  const fixed = await fixedOf(source, asked);
+  const { slo, expected, unevaluated } = await requirementsOf(source, {});
+  const asked = { slo, unevaluated, confidence: 0.95 };
+  const fixed = await fixedOf(source, asked, expected);
   const { load, resources } = (await runLimit({ source, fixed, axis: undefined, asked }, runnerOf()))!.result;
   return { held: load?.held ?? 0, named: `${resources[0]?.group} ${resources[0]?.resource}` };
 }

@@ -183,8 +183,9 @@ export function createSizeJudge(
       verdict: (broken.length > 0 && violated === undefined) || longer !== undefined ? 'undecided' : verdict,
       bounds: seen.map((figure) => {
         if (growing) return whileGrowing(figure, found);
-        const sample = samples[bounds.indexOf(figure.bound as Bound)];
-        if (sample !== undefined) return withAdvice(figure, sample, extent, perCheck);
+        const at = bounds.findIndex((bound) => bound === figure.bound);
+        if (samples[at] !== undefined)
+          return withAdvice({ ...figure, bound: bounds[at]! }, samples[at], extent, perCheck);
         return longer === undefined ? figure : whileSettling(figure, longer);
       }),
       runs,

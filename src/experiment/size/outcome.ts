@@ -73,7 +73,8 @@ function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]):
   const failing = nextCheaper ?? tried.find(({ judged }) => judged.verdict === 'fails');
   const figures = failing?.judged.bounds ?? [];
   const violated = figures.findIndex(
-    ({ bound, verdict, value }) => verdict === 'fails' || (value !== null && !holds(boundedBy(bound)!, value)),
+    ({ bound, verdict, value }) =>
+      verdict === 'fails' || (value !== null && !holds(boundedBy(bound)!, value)),
   );
   return Math.max(0, violated < 0 ? figures.findIndex(({ verdict }) => verdict !== 'meets') : violated);
 }

@@ -37,7 +37,8 @@ export function requiredOf({ expect }: Scenario, search: Search): Required {
 function whyLeftOut(expectation: Expectation, { ofLoad, isAlwaysFaulty }: Search): string | undefined {
   if (isAlwaysFaulty && expectation.kind === 'bound' && expectation.during === 'outside faults')
     return 'with --surviving, a fault is always active';
-  if (limitsImprovement(expectation)) return 'it describes the design in the file, and a better one violates it';
+  if (limitsImprovement(expectation))
+    return 'it describes the design in the file, and a better one violates it';
   return ofLoad && describesLoad(expectation) ? 'it describes the load in the file' : undefined;
 }
 

@@ -55,7 +55,13 @@ test('every bound has a metric and a row, and only a failing expectation has a r
     metric: { name: 'lag(worker)', unit: 'ms', better: 'lower', bound: 50, maximum: true },
   });
   // The broker takes 1 ms to store a message.
-  expect(expectations.map(({ metric }) => metric && Math.round(metric.value!))).toEqual([101, 101, 1, 1, undefined]);
+  expect(expectations.map(({ metric }) => metric && Math.round(metric.value!))).toEqual([
+    101,
+    101,
+    1,
+    1,
+    undefined,
+  ]);
   expect(expectations[3]!.metric).toMatchObject({ better: 'higher', row: { metric: 'availability' } });
   expect(expectations.filter(({ reason }) => reason !== undefined)).toHaveLength(1);
   for (const { metric } of expectations.slice(0, 4)) {
@@ -93,7 +99,10 @@ test('size: a candidate that violates a correctness expectation fails', () => {
 });
 
 test('size: the answer names an expectation that has no verdict', () => {
-  const { said } = size(queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'), ...WORKERS);
+  const { said } = size(
+    queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'),
+    ...WORKERS,
+  );
   expect(said).toContain('Not evaluated: p50(users) > 1s: it describes the design');
   expect(said).toContain('Not evaluated: recovers(users) within 1s: no fault');
 });

@@ -1,0 +1,33 @@
+/** A time that depends on a growing backlog does not keep its bound, even if it has done so until the end of the runs. */
+import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
+import { type Expectation, groupOf } from '../../scenario/expectations/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { reachedFrom } from '../hunt/asks.js';
+import type { Steadiness } from '../steadiness.js';
+import type { Pooled } from './pool.js';
+
+/**
+ * Corrects the verdict on a model's measure or on a claim; `long-run.ts` does so for clients and stations. A claim
+ * about a group that feeds or drains the backlog fails. A measure of the same group is inconclusive, because the model
+ * does not declare whether it includes the wait in that queue.
+ */
+export function behindBacklog(
+  expectation: Expectation,
+  pooled: Pooled,
+  found: Steadiness,
+  { nodes }: Pick<Scenario, 'nodes'>,
+): Pooled {
+  if (found.kind !== 'growing' || expectation.kind === 'bound' || pooled.result.verdict !== 'valid')
+    return pooled;
+  const metric = boundedBy(expectation);
+  if (metric?.unit !== 'duration' || !isLowerBetter(metric)) return pooled;
+  const group = groupOf(expectation);
+  const isMeasure = expectation.kind === 'measured';
+  const isConnected = reachedFrom(nodes, group).has(found.of) || reachedFrom(nodes, found.of).has(group);
+  if (isMeasure ? group !== found.of : !isConnected) return pooled;
+  const { observed } = pooled.result;
+  return {
+    result: { ...pooled.result, verdict: isMeasure ? 'unknown' : 'invalid', observed: `${observed} so far` },
+    reason: `observed ${observed} so far, but the backlog of ${found.of} grows without end`,
+  };
+}
