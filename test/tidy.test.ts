@@ -24,7 +24,7 @@ const isPure = (path: string) =>
   isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
 /** They have outcomes in the order of seeds (`experiment/runs.ts`), so that waiting changes no result. */
 const WAITING =
-  /^src\/(experiment\/(runs|run-scenario|pilots|yearly|limit\/(overload|needs)|sensitivity\/(paired|size)|(sweep|compare|size|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;
+  /^src\/(experiment\/(runs|run-scenario|pilots|yearly|limit\/(overload|needs|metrics-after)|sensitivity\/(paired|size)|(sweep|compare|size|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;
 const isMath = (path: string) => /^src\/kernel\/math(\.ts|\/)/.test(path);
 
 /** The code without its comments, so that prose may name what code may not. */

@@ -5,8 +5,9 @@
  */
 
 import { formatCount, formatPlural } from '../../src/analysis/format.js';
+import type { DataTable } from '../../src/analysis/results/data-table.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
-import type { DataTable, Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
+import type { Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';

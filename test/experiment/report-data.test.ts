@@ -188,6 +188,7 @@ describe('the story of a failure', () => {
     const run = record('it/2', many(10), { violations: [violation()] });
     expect(reported(run, [linearizable], failingAt(3, 4)).detail.failure).toEqual({
       title: 'linearizable(app)',
+      expectation: 'linearizable(app)',
       explanation: 'a stale read',
       context: '',
       operations: [3, 4],

@@ -28,7 +28,7 @@ function sourceOf({ scenario }: System) {
 /** What `foretell limit` answers without options. */
 async function limitOf(system: System) {
   const source = sourceOf(system);
-  const { slo, expected, unevaluated } = await requirementsOf(source, {});
+  const { slo, expected, unevaluated } = await requirementsOf(source, { confidence: 0.95 });
   const asked = { slo, unevaluated, confidence: 0.95 };
   const fixed = await fixedOf(source, asked, expected);
   const { load, resources } = (await runLimit({ source, fixed, axis: undefined, asked }, runnerOf()))!.result;

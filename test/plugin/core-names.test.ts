@@ -26,7 +26,11 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/host/cli/check/tallies.ts': 'checkers for recorded histories',
 };
 
-const namesIn = (code: string) => NAMES.filter((name) => code.includes(`'${name}'`));
+/** Terms of the core that a family also uses as a name: any resource can have a backlog. */
+const GENERAL = ['backlog'];
+
+const namesIn = (code: string) =>
+  NAMES.filter((name) => !GENERAL.includes(name) && code.includes(`'${name}'`));
 
 test('no string in src or reports is the name of a part of a family', () => {
   const files = ['src', 'reports'].flatMap((folder) => filesIn(folder));

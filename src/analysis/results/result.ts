@@ -7,6 +7,7 @@
 
 import type { Json } from '../../kernel/json.js';
 import { cause } from './cause.js';
+import type { DataTable } from './data-table.js';
 import {
   count,
   digest,
@@ -390,14 +391,4 @@ export interface MessageRow {
   readonly received_s: number | null;
   /** `delivered`, or why not: `partition`, `loss`, `down`, `corrupt`. */
   readonly fate: string;
-}
-
-/** A table that a family adds to the report and to the terminal output. */
-export interface DataTable {
-  readonly title: string;
-  /** Anchor in the report. */
-  readonly id: string;
-  readonly columns: readonly { readonly title: string; readonly isNumeric?: true }[];
-  readonly rows: readonly (readonly string[])[];
-  readonly note: string;
 }

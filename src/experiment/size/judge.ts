@@ -24,6 +24,7 @@ import type { Duration } from '../../kernel/time.js';
 import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
+import type { Measured } from '../../scenario/expectations/measured.js';
 import { metricWord } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
@@ -102,8 +103,11 @@ export function createSizeJudge(
   const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
   const broken: string[] = [];
   const shares = createShares(bounds.filter((bound) => !isAbsolute(bound)));
-  const shareOf = (bound: Bound) =>
-    isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
+  const maybeShares = [...bounds, ...scenario.expect.filter((each) => each.kind === 'measured')];
+  const shareOf = (bound: Bound | Measured) => {
+    if (bound.kind === 'measured') return others.shareOf(bound, isSteady(steadiness));
+    return isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
+  };
   const perCheck = 1 - (1 - confidence) / checks.length;
   let events = 0;
   let runs = 0;
@@ -167,7 +171,7 @@ export function createSizeJudge(
   };
   const check = (): Judged => {
     const found = steadiness.steadiness;
-    const figures = [...bounds.map(figureOf), ...others.figures()];
+    const figures = [...bounds.map(figureOf), ...others.figures(isSteady(steadiness))];
     const seen = bounded.map((each) => figures.find(({ bound }) => bound === each)!);
     const violated = others.violated();
     const growing = found.kind === 'growing';
@@ -175,17 +179,17 @@ export function createSizeJudge(
       growing || violated !== undefined ? 'fails' : together(seen.map((figure) => figure.verdict));
     const longer = verdict === 'fails' ? undefined : longerRuns(scenario, runs, steadiness);
     const isShort = verdict === 'undecided' && broken.length === 0 && longer === undefined;
-    const samples = bounds.map((bound, i) =>
-      isShort && figures[i]!.verdict === 'undecided' ? shareOf(bound) : undefined,
+    const samples = maybeShares.map((bound) =>
+      isShort && seen[bounded.indexOf(bound)]!.verdict === 'undecided' ? shareOf(bound) : undefined,
     );
     const extent = { ...scenario, runs, events, isSteady: isSteady(steadiness) };
     return {
       verdict: (broken.length > 0 && violated === undefined) || longer !== undefined ? 'undecided' : verdict,
       bounds: seen.map((figure) => {
         if (growing) return whileGrowing(figure, found);
-        const at = bounds.findIndex((bound) => bound === figure.bound);
+        const at = maybeShares.findIndex(({ text }) => text === figure.bound.text);
         if (samples[at] !== undefined)
-          return withAdvice({ ...figure, bound: bounds[at]! }, samples[at], extent, perCheck);
+          return withAdvice({ ...figure, bound: maybeShares[at]! }, samples[at], extent, perCheck);
         return longer === undefined ? figure : whileSettling(figure, longer);
       }),
       runs,
@@ -195,7 +199,7 @@ export function createSizeJudge(
       unevaluated: others.unevaluated(),
       caution: broken[0],
       longer,
-      longerForShares: durationForShares(bounds, samples, extent),
+      longerForShares: durationForShares(maybeShares, samples, extent),
     };
   };
   const take = (outcome: RunOutcome): boolean => {

@@ -7,6 +7,7 @@ import type { Judgement } from '../../analysis/check/judgement.js';
 import { type Sample, sizeOf } from '../../analysis/metrics/sample.js';
 import { boundVerdict } from '../../analysis/stats/bound.js';
 import { mean } from '../../analysis/stats/interval.js';
+import { type ShareSample, shareVerdict } from '../../analysis/stats/share-interval.js';
 import { sumOf } from '../../kernel/collect.js';
 import { boundedBy, isBounded, UNITS, valueOverRuns } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -14,13 +15,16 @@ import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectat
 import type { Scenario } from '../../scenario/scenario.js';
 import { estimated } from '../aggregate/bounded.js';
 import { outcomeOf } from '../aggregate/reasons.js';
+import { isAbsolute, sampleOfMeasure } from '../aggregate/shares.js';
 import type { RunSummary } from '../summary.js';
 import type { BoundFigure } from './figure.js';
 
 export interface Others {
   add(run: RunSummary): void;
   /** The estimates of those that have a metric. */
-  figures(): readonly BoundFigure[];
+  figures(isSteady: boolean): readonly BoundFigure[];
+  /** The sample behind a bound on a measure that is a share. */
+  shareOf(bound: Measured, isSteady: boolean): ShareSample | undefined;
   /** Why an invariant or a claim without a metric is violated; `undefined` if none is. */
   violated(): string | undefined;
   /** The claims without a metric that had no verdict in some run, each with the reason. */
@@ -48,14 +52,22 @@ export function createOthers({ expect, judge }: Scenario, strictness: Strictness
       const at = all.findIndex(({ verdict }) => verdict === wanted);
       return at < 0 ? [] : `${claim.text}: ${all[at]!.reason ?? all[at]!.observed} (seed ${runs[at]!.seed})`;
     });
+  const shareOf: Others['shareOf'] = (bound, isSteady) => {
+    if (bound.unit !== 'ratio' || isAbsolute(bound)) return undefined;
+    return sampleOfMeasure(
+      runs.map(({ measures }) => figuresIn(bound, measures)),
+      isSteady,
+    );
+  };
   return {
+    shareOf,
     add({ seed, judgements, measures, violations }) {
       runs.push({ seed, judgements, violations, measures: hasMeasures ? measures : [] });
     },
-    figures: () =>
+    figures: (isSteady) =>
       bounded.map((each) =>
         each.kind === 'measured'
-          ? ofMeasure(each, judgementsOf(each), runs, strictness)
+          ? ofMeasure(each, judgementsOf(each), runs, shareOf(each, isSteady), strictness)
           : ofClaim(each, judgementsOf(each), strictness),
       ),
     violated() {
@@ -76,6 +88,7 @@ function ofMeasure(
   bound: Measured,
   judgements: readonly Judgement[],
   runs: readonly Run[],
+  share: ShareSample | undefined,
   strictness: Strictness,
 ): BoundFigure {
   const all = runs.flatMap(({ measures }) => measures);
@@ -85,6 +98,7 @@ function ofMeasure(
   const { metric } = bound;
   if (verdict === 'invalid' && (figure.value === null || metric.kind === 'max'))
     return { ...figure, verdict: 'fails' };
+  if (share !== undefined) return ofShare(figure, bound, share, strictness);
   const samples = runs.map(({ measures }) => figuresIn(bound, measures)).filter((each) => sizeOf(each) > 0);
   if (metric.kind !== 'quantile')
     return decided(figure, valuesOf(judgements), { limit: bound.bound, estimate: value! }, strictness);
@@ -94,6 +108,19 @@ function ofMeasure(
   const estimate = sumOf(samples, above) / sumOf(samples, sizeOf);
   const found = decided(figure, shares, { limit: 1 - metric.quantile, estimate }, strictness);
   return found.verdict === 'meets' && verdict === 'invalid' ? figure : found;
+}
+
+/** A share needs enough values, even if all runs agree. */
+function ofShare(
+  figure: BoundFigure,
+  bound: Measured,
+  share: ShareSample,
+  strictness: Strictness,
+): BoundFigure {
+  const { confidence, checks } = strictness;
+  const limit = { comparison: bound.comparison, limit: bound.bound };
+  const found = shareVerdict(share, limit, confidence, 1 - (1 - confidence) / checks);
+  return corrected({ ...figure, low: found.limits.low, high: found.limits.high }, found, strictness);
 }
 
 function countAbove({ values, bins = [] }: Sample, { comparison, bound }: Measured): number {
@@ -143,10 +170,18 @@ function decided(
   figure: BoundFigure,
   values: readonly number[],
   { limit, estimate }: { readonly limit: number; readonly estimate: number },
-  { confidence, checks, bounds }: Strictness,
+  strictness: Strictness,
 ): BoundFigure {
   const { comparison } = boundedBy(figure.bound)!;
-  const found = boundVerdict(values, { comparison, limit }, { confidence, estimate });
+  const { confidence } = strictness;
+  return corrected(figure, boundVerdict(values, { comparison, limit }, { confidence, estimate }), strictness);
+}
+
+function corrected(
+  figure: BoundFigure,
+  found: Pick<ReturnType<typeof boundVerdict>, 'favours' | 'sureness'>,
+  { confidence, checks, bounds }: Strictness,
+): BoundFigure {
   if (found.sureness === undefined || Number.isNaN(found.sureness)) return figure;
   const tests = checks * (found.favours === 'fails' ? bounds : 1);
   const sureness = Math.max(0.5, 1 - tests * (1 - found.sureness));

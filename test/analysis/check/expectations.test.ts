@@ -102,8 +102,8 @@ describe('bounds', () => {
     const per = (during: 'always' | 'outside faults' | 'during faults') =>
       judged(bound('', { kind: 'throughput' }, '>', 0, { during }), run).value!;
     expect(per('always')).toBe(500);
-    // One every 1.8 ms, each 1 ms long: the 222nd (399.6 ms) to the 333rd (599.4 ms) meet the fault's 0.2 s.
-    expect(per('during faults')).toBe(112 / 0.2);
+    // One every 1.8 ms, each 1 ms long: the 222nd (400.6 ms) to the 332nd (598.6 ms) are answered in the fault.
+    expect(per('during faults')).toBe(111 / 0.2);
     expect(per('outside faults') * 0.8 + per('during faults') * 0.2).toBeCloseTo(500, 9);
   });
 

@@ -13,7 +13,7 @@ nodes:
     model: service
     count: 2
     params: { operations: [ call stock, call payments ] }
-    calls: { payments: { timeout: 700ms, backoff: 'constant(30ms)', breaker: 'failures(5, open=4s)' } }
+    calls: { payments: { timeout: 700ms, attempts: 2, backoff: 'constant(30ms)', breaker: 'failures(5, open=4s)' } }
   stock: { model: service }
   payments: { model: service, params: { operations: [ call bank ] }, calls: { bank: { deadline: 600ms } } }
   bank: { model: service }

@@ -186,3 +186,19 @@ test('a witness stands under its own expectation', () => {
   expect(shown('What went wrong: p50(users)')).toBe(false);
   expect(shown('What was violated: read-your-writes(users)')).toBe(true);
 });
+
+test('size: a few values without a miss do not prove a hit ratio', () => {
+  const cached = `
+duration: 2s
+warmUp: 1s
+nodes:
+  cache: { model: caching/cache, params: { store: db } }
+  db: { model: service }
+clients:
+  users: { target: cache, arrivals: constant(50/s), keys: uniform(1), operations: { read: 100% } }
+faults: [ { at: 1s, pause: db, for: 1ms } ]
+`;
+  const verdictOf = (bound: string) =>
+    size(cached, '--vary', 'nodes.db.count=1..2', '--slo', `mean(cache.hit) > ${bound}`, ...FEW).code;
+  expect([verdictOf('90%'), verdictOf('99.99%')]).toEqual([0, 2]);
+});
