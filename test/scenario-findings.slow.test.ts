@@ -20,6 +20,8 @@ interface Finding {
   readonly at: Settings;
   readonly expect: readonly string[];
   readonly runs?: number;
+  /** The only reason against the design, if it is overloaded on purpose. */
+  readonly overload?: string;
 }
 
 const USERS = 'clients.users.arrivals';
@@ -66,6 +68,7 @@ const FINDINGS: readonly Finding[] = [
     says: 'batch jobs starve where people hardly notice',
     at: { 'clients.batch.arrivals': 'poisson(80/s)' },
     expect: ['p50(batch) > 5s', 'mean(server.wait.person) < 16ms', 'utilisation(server) > 99%'],
+    overload: 'the backlog of server grows without end: 110/s are offered, and 100/s are completed',
   },
   {
     file: 'queueing/priority.yaml',
@@ -119,9 +122,11 @@ const FINDINGS: readonly Finding[] = [
   },
 ];
 
-test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS }) => {
+test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, overload }) => {
   const { verdict, reasons } = pointOf(file, at, { runs, expect: expected });
-  expect({ verdict, reasons }).toEqual({ verdict: 'valid', reasons: [] });
+  expect({ verdict, reasons }).toEqual(
+    overload === undefined ? { verdict: 'valid', reasons: [] } : { verdict: 'invalid', reasons: [overload] },
+  );
 });
 
 test('a finding that is not so is not found', () => {

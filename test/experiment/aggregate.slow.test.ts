@@ -134,6 +134,7 @@ describe('expectations over runs', () => {
         text: 'linearizable(app)',
         verdict: 'invalid',
         observed: 'invalid in 1 of 3 runs',
+        reason: 'invalid in 1 of 3 runs (seed 2); seed 2: a stale read',
         judged: 303,
         seeds: ['2'],
       },

@@ -100,14 +100,17 @@ test('the power of two choices is a limit, and near for twenty servers', () => {
 
 test('who comes back is not dropped, and has waited since the first try', () => {
   const station = (retries: string) =>
-    `api: { model: queueing/station, params: { queueLimit: 0, retries: ${retries}, retryAfter: exponential(2ms), service: exponential(1ms) } }`;
-  const { rows } = results(parsed(file(station('unlimited'), 'api', 'poisson(500/s)')), 2).result;
+    `api: { model: queueing/station, params: { queueLimit: 0, ${retries}, service: exponential(1ms) } }`;
+  const { rows } = results(
+    parsed(file(station('retries: unlimited, retryAfter: exponential(2ms)'), 'api', 'poisson(500/s)')),
+    2,
+  ).result;
   const value = (metric: string) => rowIn(rows, metric, 'api')?.value;
   expect(value('dropped')).toBe(0);
   expect(value(NO_ROOM)).toBeGreaterThan(1000);
   // rho (rho + lambda / nu) / ((1 - rho) lambda) = 3 ms.
   expect(value('wait')).toBeGreaterThan(2.5);
-  const without = results(parsed(file(station('0'), 'api', 'poisson(500/s)')), 2).result.rows;
+  const without = results(parsed(file(station('retries: 0'), 'api', 'poisson(500/s)')), 2).result.rows;
   expect(rowIn(without, 'dropped', 'api')!.value).toBeCloseTo(1 / 3, 1);
   expect(rowIn(without, NO_ROOM, 'api')).toBeUndefined();
 });

@@ -194,7 +194,7 @@ export function createSizeJudge(
       }),
       runs,
       metrics: merged,
-      ...busiest(merged, growing),
+      ...busiest(scenario, merged, growing),
       violated,
       unevaluated: others.unevaluated(),
       caution: broken[0],

@@ -58,6 +58,7 @@ test('a valid scenario exits with 0 and writes what it names', () => {
     'expectations',
     'judged',
     'rows',
+    'resources',
     'steadiness',
     'faults',
     'files',

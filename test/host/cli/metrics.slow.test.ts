@@ -199,6 +199,6 @@ clients:
 faults: [ { at: 1s, pause: db, for: 1ms } ]
 `;
   const verdictOf = (bound: string) =>
-    size(cached, '--vary', 'nodes.db.count=1..2', '--slo', `mean(cache.hit) > ${bound}`, ...FEW).code;
+    size(cached, '--vary', 'nodes.db.count=1..2', '--slo', `mean(cache.hit) > ${bound}`, ...FEW).status;
   expect([verdictOf('90%'), verdictOf('99.99%')]).toEqual([0, 2]);
 });

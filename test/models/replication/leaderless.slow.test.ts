@@ -91,7 +91,7 @@ describe('answers', () => {
       .operations.filter(({ f }) => f === 'read')
       .map(({ output }) => output as number[]);
     expect(Math.max(...lists.map(({ length }) => length))).toBeGreaterThan(1);
-    const one = run({ ...settings, params: `${settings.params}, versions: lww` });
+    const one = run({ ...settings, params: 'r: 1, w: 1, versions: lww' });
     expect(one.operations.every(({ output }) => !Array.isArray(output) || output.length <= 1)).toBe(true);
   });
 });

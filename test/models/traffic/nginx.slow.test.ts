@@ -152,10 +152,9 @@ describe('failures', () => {
 
   test('an error counts as a failure only if it is retried', () => {
     expect(nginx('retryErrors: true', every(0.1, 4), { behave: () => 'error' }).paths).toBe('abc! c! ! !');
-    for (const params of ['retryErrors: true, attempts: 1', ''])
-      expect(nginx(params, every(0.1, 7), { behave: (server) => server === 'a' && 'error' }).paths).toBe(
-        'a! b c a! b c a!',
-      );
+    const setup: Setup = { behave: (server) => server === 'a' && 'error' };
+    expect(nginx('', every(0.1, 7), setup).paths).toBe('a! b c a! b c a!');
+    expect(() => nginx('retryErrors: true, attempts: 1', every(0.1, 7), setup)).toThrow('has no effect');
   });
 
   test.each([

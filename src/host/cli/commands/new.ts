@@ -42,10 +42,10 @@ runs: 3
 
 const specsOf = (model: AnyModel) => Object.entries(model.params as Readonly<Record<string, ParamSpec>>);
 
-/** Parameters with defaults, one line each. */
+/** Parameters with defaults, one line each. Leaves out those that have an effect only with other settings. */
 const paramLines = (model: AnyModel): readonly string[] =>
   specsOf(model)
-    .filter(([, spec]) => spec.default !== '')
+    .filter(([param, spec]) => spec.default !== '' && model.appliesWhen?.[param] === undefined)
     .map(([param, spec]) => `      ${param}: ${String(spec.default)}`);
 
 /** A scenario for a service or a queue that measures latency, with other nodes if the model needs them. */

@@ -55,9 +55,17 @@ test('every read is answered, whatever the parameters and responses', () => {
   const steps = fc.array(one('1', '3', '3', 'write', 'purge'), { minLength: 8, maxLength: 8 });
   const property = fc.property(params, response, response, steps, ([like, rest], first, second, asked) => {
     const requests = asked.map((what, i) => `${i / 2}: ${what}`).join('; ');
-    expect(play([`like: ${like}`, ...rest].join(), `0: ${first}; 2: ${second}`, requests)[1]).not.toMatch(
-      /timeout|NaN/,
-    );
+    const answersWith = (kept: readonly string[]): string => {
+      try {
+        return play([`like: ${like}`, ...kept].join(), `0: ${first}; 2: ${second}`, requests)[1]!;
+      } catch (error) {
+        // A setting without effect is refused, and the hint names it.
+        const effective = kept.filter((each) => !String(error).includes(`remove ${each.split(':')[0]}"`));
+        if (effective.length === kept.length) throw error;
+        return answersWith(effective);
+      }
+    };
+    expect(answersWith(rest)).not.toMatch(/timeout|NaN/);
   });
   fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
 });
