@@ -12,9 +12,15 @@ import { stationKey } from '../analysis/metrics/station.js';
 import { put } from '../kernel/collect.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { addBacklog, type BacklogSums, createBacklog, trendOf } from './steadiness/backlog.js';
+import {
+  addBacklog,
+  type BacklogSums,
+  createBacklog,
+  trendAmidChanges,
+  trendOf,
+} from './steadiness/backlog.js';
 import { watchClients } from './steadiness/clients.js';
-import { changeOf, examinedPeriod } from './steadiness/constant-load.js';
+import { changeOf, examinedPeriod, laterPart } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
 import {
@@ -118,7 +124,9 @@ export function watchSteadiness(
   const { duration, warmUp, clients } = scenario;
   const change = changeOf(scenario);
   const span = duration - warmUp;
-  const period = examinedPeriod(scenario);
+  const undisturbed = examinedPeriod(scenario);
+  const period = undisturbed ?? laterPart(scenario);
+  const trendIn = undisturbed === undefined ? trendAmidChanges : trendOf;
   const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
   const asked = watchClients(clients, loads);
@@ -137,7 +145,7 @@ export function watchSteadiness(
   const withTrend = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
       const [station, stated] = [stations.get(key), loads.get(sums.group)];
-      if (station === undefined) return trendOf(sums) === trend ? sums : [];
+      if (station === undefined) return trendIn(sums) === trend ? sums : [];
       if (isGrowing(station)) return trend === 'growing' && station.arrivals > 0 ? sums : [];
       const isKnown = stated?.bounded === true || stated?.load !== undefined || closed || station.dropped > 0;
       return trend === 'unclear' && !isKnown && trendOf(sums) !== 'none' ? sums : [];
@@ -191,7 +199,7 @@ export function watchSteadiness(
     const station = stations.get(stationKey(of, resource));
     const { changes } = station ?? sums;
     const [from, to] = [changes.first, changes.last].map((sum) => sum / Math.max(1, changes.runs));
-    const perSecond = (to! - from!) / ((period!.to - period!.from) / SECOND);
+    const perSecond = (to! - from!) / ((period.to - period.from) / SECOND);
     const rates = { offered: (offered * SECOND) / time, completed: (completed * SECOND) / time };
     const certain = station !== undefined && loads.get(of)?.load !== undefined;
     const busy = { servers: station?.servers ?? Infinity, allBusy: station !== undefined && isBusy(station) };
@@ -201,7 +209,6 @@ export function watchSteadiness(
   return {
     add(metrics) {
       runs += 1;
-      if (period === undefined) return;
       const windows = [Math.ceil(period.from / metrics.step), Math.floor(period.to / metrics.step)] as const;
       for (const resource of resourcesIn(metrics)) {
         const key = stationKey(resource.group, resource.name);
@@ -212,6 +219,7 @@ export function watchSteadiness(
           windows,
         );
       }
+      if (undisturbed === undefined) return;
       for (const [key, station] of metrics.stations) {
         const sums = stations.get(key) ?? createSums(station);
         stations.set(key, sums);

@@ -88,6 +88,20 @@ describe('a resource that completes 10 jobs a second', () => {
     expect(resultOf('profile(0s: 30/s, 10s: 30/s, 11s: 8/s)').verdict).toBe('valid');
   });
 
+  test.each([
+    ['a rising load', 'profile(0s: 15/s, 60s: 20/s)', ''],
+    ['a repeated fault', 'constant(15/s)', 'faults: [{ at: 1s, for: 1s, every: 5s, crash: spare }]'],
+  ])('does not pass if it falls behind during %s', (_, arrivals, more) => {
+    expect(resultOf(arrivals, more)).toMatchObject({
+      verdict: 'unknown',
+      reasons: [expect.stringContaining('may grow without end')],
+    });
+  });
+
+  test('passes a rising load that it keeps up with', () => {
+    expect(resultOf('profile(0s: 2/s, 60s: 9/s)').verdict).toBe('valid');
+  });
+
   test('is inconclusive if a backlog neither grows nor drains clearly', () => {
     const { verdict, reasons, steadiness } = resultOf(
       'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',

@@ -36,8 +36,11 @@ describe('MSER-5', () => {
     const scenario = settled(queueText({ arrivals: 'poisson(1300/s)', warmUp: 'mser-5' }));
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'late' });
     const { verdict, reasons } = results(scenario, 2).result;
-    expect(verdict).toBe('unknown');
-    expect(reasons[0]).toContain('a longer run is needed');
+    expect(verdict).toBe('invalid');
+    expect(reasons).toEqual([
+      expect.stringContaining('grows without end'),
+      expect.stringContaining('a longer run is needed'),
+    ]);
   });
 
   test('takes sojourn times where there are no clients', () => {

@@ -264,6 +264,7 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   keepAliveRequests: { per: ['connection'] },
   keepAliveTimeout: { per: ['connection', 'cookie'] },
   backups: { backup: 'named' },
+  queueLimit: { maxConnections: 'limited' },
   retryResets: { attempts: { above: 1 } },
   retryTimeouts: { attempts: { above: 1 } },
   retryErrors: { attempts: { above: 1 } },

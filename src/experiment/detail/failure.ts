@@ -56,15 +56,21 @@ export function failureOf(
     const title = `${group}.${rule} broken on ${node} at ${formatInstant(at)}`;
     return story(title, explanation, circumstances(record, at, node));
   }
+  const bound = result.expectations.find(({ verdict }) => verdict === 'invalid');
   const idle = record.faults.find(isIdle);
-  if (idle !== undefined)
+  if (bound === undefined && idle !== undefined)
     return story(
       `fault touched nothing: ${idle.text}`,
       `A fault that hits nothing tests nothing${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
     );
-  const bound = result.expectations.find(({ verdict }) => verdict === 'invalid');
   // The other reasons are explained from runs that show them.
-  if (bound === undefined) return story('clients never got an answer', result.reasons[0] ?? '');
+  if (bound === undefined) {
+    const grows = result.steadiness.kind === 'growing';
+    return story(
+      grows ? 'a backlog grows without end' : 'clients never got an answer',
+      result.reasons[0] ?? '',
+    );
+  }
   const alone = bound.seeds.length === 0 ? '' : ` Broken by these runs alone: ${seedList(bound.seeds)}.`;
   return {
     ...story(bound.text, `Observed ${bound.observed} over all runs.${alone}`),

@@ -89,7 +89,8 @@ function step(
   const figure = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'meets');
-  const told = missed.length > 0 ? missed : bounds;
+  const failed = missed.filter((each) => each.verdict === 'fails');
+  const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // A backlog that grows is why all of them fail.
   const all = figure.beside.missing === 'growing' ? [figure.observed] : told.map(textOf(bounds.length > 1));
   const observed = [

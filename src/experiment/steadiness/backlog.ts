@@ -59,3 +59,10 @@ export function trendOf({
   const drains = growthOf({ ...changes, sum: -changes.sum }) > GROWTH_MIN || last < first / LONGER;
   return !drains && within > LONGER * before + RISE_MIN * runs ? 'unclear' : 'none';
 }
+
+/** A resource that completes less than this share of the offered work has fallen behind. */
+const BEHIND = 0.9;
+
+/** The trend if load or faults change until the end. They may be the reason for a growth, so it is never certain. */
+export const trendAmidChanges = (sums: BacklogSums): 'unclear' | 'none' =>
+  trendOf(sums) === 'growing' && sums.completed < BEHIND * sums.offered ? 'unclear' : 'none';

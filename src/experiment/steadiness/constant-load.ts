@@ -28,6 +28,12 @@ const BEGINNING = 1 / 3;
 /** If a change lasts until after this share of the run, the rest is too short to detect growth. */
 const LATEST = 3 / 4;
 
+/** The part of a run after its beginning. */
+export const laterPart = ({ duration, warmUp }: Scenario) => ({
+  from: Math.max(warmUp, duration * BEGINNING),
+  to: duration,
+});
+
 /**
  * The part of a run in which the trend of a backlog is examined: after the last change, or else before the first fault.
  * `undefined` if both are too short.
@@ -37,7 +43,7 @@ export function examinedPeriod(
 ): { readonly from: Instant; readonly to: Instant } | undefined {
   const { duration, warmUp, faults } = scenario;
   const change = changeOf(scenario);
-  const from = Math.max(warmUp, duration * BEGINNING, change?.last ?? 0);
+  const from = Math.max(laterPart(scenario).from, change?.last ?? 0);
   if (change === undefined || from <= duration * LATEST) return { from, to: duration };
   if (changeOf({ ...scenario, faults: [] }) !== undefined) return undefined;
   const to = faults.reduce((first, { at }) => Math.min(first, at), duration);

@@ -32,7 +32,7 @@ export function openScenario(file: string): ScenarioFile {
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
   const prepared = new WeakMap<LoadedModels['families'], ReturnType<typeof prepare>>();
-  const plugins = pluginsOf(file, text);
+  const written = pluginsOf(file, text);
   let decompressors: Decompressors | undefined;
   const readFile = (path: string) => {
     if (!data.has(path)) data.set(path, readData(resolve(dirname(file), path), decompressors));
@@ -40,6 +40,8 @@ export function openScenario(file: string): ScenarioFile {
   };
   const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
     const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
+    const replaced = settings.findLast(({ path }) => path === 'plugins');
+    const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
     return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), plugins };
   };
   const knownModels = (modelFiles: ModelFiles) => {

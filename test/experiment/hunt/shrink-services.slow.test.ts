@@ -10,6 +10,7 @@ import { printScenario } from '../../../src/scenario/print.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../src/scenario/scenario.js';
 import { printSteps } from '../../../src/sim/steps/index.js';
+import { effective } from '../../support/effective.js';
 import { textOf } from '../../support/small-scenario.js';
 import { casesOf, drawn, models, read } from './systems.js';
 
@@ -113,7 +114,7 @@ test('every candidate is smaller and prints as a file that reads back', () => {
     expect(isSmaller(measureOf(scenario, defaults), measureOf(START, defaults))).toBe(true);
   const systems = candidates.filter((_, i) => i % 5 === 0);
   for (const { scenario } of systems)
-    expect(read(printScenario(scenario, models)).scenario).toEqual(scenario);
+    expect(effective(read(printScenario(scenario, models)).scenario, scenario)).toEqual(effective(scenario));
 });
 
 test('a smaller system that breaks a claim without any trouble is another failure', () => {

@@ -17,6 +17,7 @@ import type { Scenario } from '../../../src/scenario/scenario.js';
 import { faultText } from '../../../src/sim/faults/index.js';
 import { base, parsed, scenarios } from '../../scenario/arbitrary.js';
 import { models } from '../../scenario/models.js';
+import { effective } from '../../support/effective.js';
 import { effort } from '../../support/effort.js';
 
 const candidates = (scenario: Scenario, failedAt?: number): readonly Simpler[] =>
@@ -44,7 +45,7 @@ test('every candidate prints and reads back as the same scenario', () => {
       fc.pre(survivesPrinting(scenario));
       const simpler = candidates(scenario, Math.floor(scenario.duration * part));
       for (const { scenario: candidate } of some(simpler, 12, from))
-        expect(parsed(printScenario(candidate, models))).toEqual(candidate);
+        expect(effective(parsed(printScenario(candidate, models)), candidate)).toEqual(effective(candidate));
     }),
     { numRuns: effort(6, 20), seed: 1 },
   );
