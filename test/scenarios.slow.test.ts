@@ -43,6 +43,8 @@ const MORE: Readonly<Record<string, number>> = {
 const rate = (group: string, perS: number): Settings => ({
   [`clients.${group}.arrivals`]: `poisson(${perS}/s)`,
 });
+/** A queue that still fills at the end of a run counts as growing. */
+const SOON_FULL: Settings = { duration: '2s', warmUp: '1s', 'nodes.shard.params.queueLimit': '200' };
 /** Outside of campaigns, these run with fewer operations still: a few thousand decide what they expect. */
 const FEWER: Readonly<Record<string, Settings>> = {
   'capacity/ad-serving.yaml': { duration: '6s', warmUp: '1s' },
@@ -51,14 +53,16 @@ const FEWER: Readonly<Record<string, Settings>> = {
   'clocks/size.yaml': rate('app', 100),
   'consensus/raft-membership-change.yaml': { ...rate('app', 60), ...rate('anybody', 30) },
   'examples/distributions.yaml': { duration: '8s' },
-  'partitioning/celebrity-reads.yaml': { duration: '2s', warmUp: '1s' },
-  'partitioning/celebrity-writes.yaml': { duration: '2s', warmUp: '1s' },
+  'partitioning/celebrity-reads.yaml': SOON_FULL,
+  'partitioning/celebrity-writes.yaml': SOON_FULL,
   'queueing/tail-at-scale.yaml': { duration: '3s', 'clients.users.until': '1s' },
   'replication/quorum-price.yaml': { duration: '8s', 'clients.app.until': '6s' },
   'replication/quorum-visibility.yaml': { duration: '8s', 'clients.app.until': '6s' },
   'services/frontend.yaml': rate('visitors', 80),
   'services/lost-leader.yaml': rate('shoppers', 80),
 };
+/** The last points of these sweeps are overloaded on purpose, and nothing else fails there. */
+const OVERLOADED = ['queueing/priority.yaml'];
 /** Models that share a message or a record of a disk throw, and the queue must make no difference. */
 const STRICT = { queue: 'heap', freeze: true } as const;
 
@@ -83,7 +87,7 @@ describe.each(files)('%s', (file) => {
   });
 
   test('comes out as it says, and the same when run again', () => {
-    const expected = /EXPECTED: invalid/.test(text) ? 'invalid' : 'valid';
+    const expected = /EXPECTED: (invalid|unknown)/.exec(text)?.[1] ?? 'valid';
     const result = asWritten();
     expect({ verdict: result.verdict, reasons: expected === 'valid' ? result.reasons : [] }).toEqual({
       verdict: expected,
@@ -102,6 +106,10 @@ describe.each(files)('%s', (file) => {
     const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
     const { verdict, reasons } =
       isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
-    expect({ verdict, reasons }).toEqual({ verdict: 'valid', reasons: [] });
+    expect({ verdict, reasons }).toEqual(
+      OVERLOADED.includes(file) && settings === ends[1]
+        ? { verdict: 'invalid', reasons: [expect.stringContaining('grows without end')] }
+        : { verdict: 'valid', reasons: [] },
+    );
   });
 });

@@ -5,7 +5,7 @@
 # 129 ms; with FIFO both would wait 90 ms. The mean over all is 90 ms in both cases.
 #
 # From 70 batch jobs per second on the server is overloaded and batch jobs starve, but users wait at most for the job in
-# service: load * 10 ms / (1 - 0.3) <= 14.3 ms.
+# service: load * 10 ms / (1 - 0.3) <= 14.3 ms. Those points are invalid, because the backlog grows without end.
 #
 #     foretell sweep scenarios/queueing/priority.yaml
 #     foretell compare scenarios/queueing/priority.yaml --set nodes.server.params.discipline=fifo

@@ -68,7 +68,9 @@ export function shareSample(runs: readonly RunCounts[]): ShareSample {
 function effectiveOf({ part, count, effect, batches }: ShareSample, level: number): Effective {
   if (effect === 0) return { part, count, effective: count };
   const penalty = studentQuantile(level, batches - 1) / normalQuantile(level);
-  return { part, count, effective: count / Math.max(1, effect * penalty * penalty) };
+  // At worst, all events of the rarer kind were one burst.
+  const worst = Math.min(part, count - part) * (1 + BURSTS_UNSEEN);
+  return { part, count, effective: count / Math.max(1, Math.min(worst, effect * penalty * penalty)) };
 }
 
 /** The two-sided interval. */

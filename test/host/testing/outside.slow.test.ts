@@ -32,7 +32,7 @@ faults:
   - { at: 2s, for: 100ms, partition: isolate(store) }
 `,
   'bad.js': MODEL(''),
-  'files.slow.test.ts': `
+  'files.test.ts': `
 import { testScenario } from 'foretell/testing';
 testScenario('good.yaml', { runs: 2 });
 testScenario(new URL('bad.yaml', import.meta.url), { runs: 2, seed: 5 });

@@ -12,6 +12,10 @@ test.each([
   ['remedies', 'remedy', 'backpressure', 'availability(users) > 65%'],
 ])('%s with %s %s: %s', (file, path, variant, claim) => {
   const point = pointOf(`overload/${file}.yaml`, { [path]: variant }, { runs: 1, expect: [claim] });
-  expect(point).toMatchObject({ verdict: 'valid', reasons: [] });
+  // Without a limit the backlog grows too, which is a reason of its own.
+  const others = point.reasons.filter(
+    (reason) => variant !== 'no limit' || !reason.startsWith('the backlog of'),
+  );
+  expect([point.expectations[0]!.verdict, others]).toEqual(['valid', []]);
   expect(point.throughputOverTime!.length).toBeGreaterThan(15);
 });
