@@ -11,7 +11,11 @@ test.each([
   ['priority-shedding', 'queue', 'serves by priority', 'availability(checkout) < 85%'],
   ['remedies', 'remedy', 'backpressure', 'availability(users) > 65%'],
 ])('%s with %s %s: %s', (file, path, variant, claim) => {
-  const point = pointOf(`overload/${file}.yaml`, { [path]: variant }, { runs: 1, expect: [claim] });
+  const point = pointOf(
+    `overload/${file}.yaml`,
+    { [path]: variant },
+    { runs: variant === 'no limit' ? 20 : 1, expect: [claim] },
+  );
   // Without a limit the backlog grows too, which is a reason of its own.
   const others = point.reasons.filter(
     (reason) => variant !== 'no limit' || !reason.startsWith('the backlog of'),
