@@ -15,8 +15,8 @@ interface Opening extends Stated {
   readonly decompressors: Decompressors | undefined;
   /** How to name the columns. */
   readonly hint: string;
-  /** Receives the texts of the keys that are not whole numbers. */
-  readonly texts?: Map<number, string>;
+  /** Receives the UTF-8 bytes of the keys that are not whole numbers. */
+  readonly texts?: Map<number, Uint8Array>;
   /** Called with the number of the file's bytes that were read so far. */
   readonly onRead?: (bytes: number) => void;
 }
@@ -30,8 +30,9 @@ export function readKeys(
   { path, requests, column }: Excerpt,
   decompressors: Decompressors | undefined,
 ): string {
-  const texts = new Map<number, string>();
-  const nameOf = (key: number) => texts.get(key) ?? String(key);
+  const texts = new Map<number, Uint8Array>();
+  const utf8 = new TextDecoder();
+  const nameOf = (key: number) => (texts.has(key) ? utf8.decode(texts.get(key)) : String(key));
   const trace = openTrace(path, {
     texts,
     columns: column === 0 ? undefined : { key: [column] },

@@ -11,15 +11,14 @@ export const CHECKED_MAX = 6_000_000;
 
 const HIGH_BITS = 2 ** 21 - 1;
 const ZERO = 48;
-const UTF8 = new TextDecoder();
 
 export class KeyNumbers {
   /** Whether any key came too late for the table. */
   overflowed = false;
   private readonly checks = new KeyMap(1);
 
-  /** @param texts receives the text of each key that becomes a hash */
-  constructor(private readonly texts?: Map<number, string>) {}
+  /** @param texts receives the bytes of each key that becomes a hash */
+  constructor(private readonly texts?: Map<number, Uint8Array>) {}
 
   /** A 64-bit id, by its unsigned halves. The hash and `high` together determine `low`, so no two ids are merged. */
   ofId(low: number, high: number): number {
@@ -44,7 +43,7 @@ export class KeyNumbers {
       c = mix(c ^ b);
     }
     const key = this.ofHash(a, b, c);
-    if (this.texts?.has(key) === false) this.texts.set(key, UTF8.decode(bytes.subarray(from, to)));
+    if (this.texts?.has(key) === false) this.texts.set(key, Uint8Array.from(bytes.subarray(from, to)));
     return key;
   }
 
