@@ -7,20 +7,12 @@
  */
 
 import type { Metrics } from '../analysis/metrics/metrics.js';
-import { resourcesIn } from '../analysis/metrics/resource.js';
 import { stationKey } from '../analysis/metrics/station.js';
-import { put } from '../kernel/collect.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
-import {
-  addBacklog,
-  type BacklogSums,
-  createBacklog,
-  trendAmidChanges,
-  trendOf,
-} from './steadiness/backlog.js';
+import { addBacklogs, type BacklogSums, trendOf, windowsIn } from './steadiness/backlog.js';
 import { watchClients } from './steadiness/clients.js';
-import { changeOf, examinedPeriod, laterPart } from './steadiness/constant-load.js';
+import { changeOf, examinedPeriod, finalPeriods } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
 import {
@@ -43,8 +35,11 @@ export type Steadiness =
    * any.
    */
   | ({ readonly kind: 'growing'; readonly why: string | undefined } & Backlog)
-  /** A backlog has built up, and only runs of the duration `needs` may show whether it keeps growing. */
-  | ({ readonly kind: 'unclear'; readonly needs: Duration } & Backlog)
+  /**
+   * A backlog has built up, and only runs of the duration `needs` may show whether it keeps growing. `isChanging`: load or
+   * faults change until near the end of the run.
+   */
+  | ({ readonly kind: 'unclear'; readonly needs: Duration; readonly isChanging: boolean } & Backlog)
   /** Each run needs the duration `needs` for quantiles up to p99, because of the queue `slowest`. */
   | { readonly kind: 'too short'; readonly needs: Duration; readonly slowest: Queue }
   /** Load or system change by design, so the figures describe only these runs. */
@@ -125,8 +120,7 @@ export function watchSteadiness(
   const change = changeOf(scenario);
   const span = duration - warmUp;
   const undisturbed = examinedPeriod(scenario);
-  const period = undisturbed ?? laterPart(scenario);
-  const trendIn = undisturbed === undefined ? trendAmidChanges : trendOf;
+  const finals = finalPeriods(scenario).map((period) => ({ period, sums: new Map<string, BacklogSums>() }));
   const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
   const asked = watchClients(clients, loads);
@@ -145,18 +139,23 @@ export function watchSteadiness(
   const withTrend = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
       const [station, stated] = [stations.get(key), loads.get(sums.group)];
-      if (station === undefined) return trendIn(sums) === trend ? sums : [];
+      if (station === undefined) return trendOf(sums) === trend ? sums : [];
       if (isGrowing(station)) return trend === 'growing' && station.arrivals > 0 ? sums : [];
       const isKnown = stated?.bounded === true || stated?.load !== undefined || closed || station.dropped > 0;
       return trend === 'unclear' && !isKnown && trendOf(sums) !== 'none' ? sums : [];
     });
+  // The changes may be the reason for such a growth, so it is never certain.
+  const growingAtEnd = () =>
+    finals
+      .flatMap(({ sums }) => [...sums.values()])
+      .filter((sums) => trendOf(sums) !== 'none' && sums.changes.last > asking * sums.changes.runs);
   const closed = clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed');
   const memory = (each: StationSums): Memory => {
     const own = memoryOf(each, loads.get(each.group));
     return closed ? { ...own, correlation: Math.min(own.correlation, asked.round(runs * span)) } : own;
   };
   const spans = (many: number): Spans & { readonly slowest?: Queue } => {
-    if (withTrend('unclear').length > 0)
+    if (withTrend('unclear').length + growingAtEnd().length > 0)
       return { start: UNCLEAR_FACTOR * span, steady: UNCLEAR_FACTOR * span };
     if (change !== undefined) return NOTHING;
     const those = clients.length === 0 ? all() : clients.flatMap(({ name }) => stationsOf(name));
@@ -194,10 +193,11 @@ export function watchSteadiness(
     time,
     offered,
     completed,
+    period,
     ...sums
   }: BacklogSums): Backlog => {
     const station = stations.get(stationKey(of, resource));
-    const { changes } = station ?? sums;
+    const { changes } = period === undisturbed ? (station ?? sums) : sums;
     const [from, to] = [changes.first, changes.last].map((sum) => sum / Math.max(1, changes.runs));
     const perSecond = (to! - from!) / ((period.to - period.from) / SECOND);
     const rates = { offered: (offered * SECOND) / time, completed: (completed * SECOND) / time };
@@ -209,17 +209,10 @@ export function watchSteadiness(
   return {
     add(metrics) {
       runs += 1;
-      const windows = [Math.ceil(period.from / metrics.step), Math.floor(period.to / metrics.step)] as const;
-      for (const resource of resourcesIn(metrics)) {
-        const key = stationKey(resource.group, resource.name);
-        addBacklog(
-          backlogs.get(key) ?? put(backlogs, key, createBacklog(resource)),
-          resource,
-          metrics.step,
-          windows,
-        );
-      }
+      for (const { period, sums } of finals) addBacklogs(sums, metrics, period);
       if (undisturbed === undefined) return;
+      addBacklogs(backlogs, metrics, undisturbed);
+      const windows = windowsIn(undisturbed, metrics.step);
       for (const [key, station] of metrics.stations) {
         const sums = stations.get(key) ?? createSums(station);
         stations.set(key, sums);
@@ -233,9 +226,9 @@ export function watchSteadiness(
         const fastest = others.reduce((most, each) => (each.perSecond > most.perSecond ? each : most), first);
         return { kind: 'growing', why: change?.why, ...fastest };
       }
-      const [unclear] = withTrend('unclear').map(backlogOf);
-      if (unclear !== undefined)
-        return { kind: 'unclear', needs: roundUp(warmUp + UNCLEAR_FACTOR * span), ...unclear };
+      const [unclear] = [...withTrend('unclear'), ...growingAtEnd()].map(backlogOf);
+      const needs = roundUp(warmUp + UNCLEAR_FACTOR * span);
+      if (unclear !== undefined) return { kind: 'unclear', needs, isChanging: finals.length > 0, ...unclear };
       if (change !== undefined) return { kind: 'changing', why: change.why };
       const { steady: needed, slowest } = spans(runs);
       if (needed <= span || slowest === undefined) return { kind: 'steady' };

@@ -91,6 +91,13 @@ describe('a resource that completes 10 jobs a second', () => {
   test.each([
     ['a rising load', 'profile(0s: 15/s, 60s: 20/s)', ''],
     ['a repeated fault', 'constant(15/s)', 'faults: [{ at: 1s, for: 1s, every: 5s, crash: spare }]'],
+    [
+      'a repeated fault, by 3 %',
+      'constant(10.3/s)',
+      'faults: [{ at: 1s, for: 1s, every: 5s, crash: spare }]',
+    ],
+    ['the last third of a rising load', 'profile(0s: 2/s, 60s: 14/s)', ''],
+    ['a late permanent fault', 'constant(8/s)', 'faults: [{ at: 50s, clock: lp, drift: -40% }]'],
   ])('does not pass if it falls behind during %s', (_, arrivals, more) => {
     expect(resultOf(arrivals, more)).toMatchObject({
       verdict: 'unknown',

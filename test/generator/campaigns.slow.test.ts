@@ -43,6 +43,8 @@ test('limit is within 10 % of the capacity, names the bottleneck, and is not mor
     const { held, named } = await limitOf(system);
     const planted = `${bottleneck.group} ${bottleneck.resource}`;
     const line = `${title}: ${held}/s by ${named}; planted: ${capacity}/s by ${planted}`;
+    // A campaign takes minutes, and the test runner holds `console.log` back until a test yields.
+    if (effort(false, true)) process.stdout.write(`${line}\n`);
     if (Math.abs(held / capacity - 1) > 0.1 || named !== planted) misses.push(line);
     if (held > 1.02 * capacity) excesses.push(line);
   }

@@ -37,7 +37,7 @@ const overload = record('A peak of load, and the time after it. Figures are of a
   answered: numberOrNull('Share of the operations of the peak that were answered.'),
   p99: record('Their p99 latency.', { value: numberOrNull('In ms.'), ...circumstances }),
   after: oneOf(
-    'By the expectation recovers, and by the bounds on other metrics. collapses: some run has not recovered after within_s.',
+    'By the expectation recovers, the backlogs, and the bounds on other metrics. collapses: some run has not recovered after within_s.',
     ['recovers', 'collapses', 'unknown'],
   ),
   within_s: number('The shortest time checked within which every run recovers; else the longest checked.'),

@@ -17,6 +17,7 @@ import type { ScenarioFile } from '../../scenario/source.js';
 import { besideOf } from '../aggregate/bounded.js';
 import { goodputOf, totalOf } from '../goodput.js';
 import { type Runner, summariesOf } from '../runs.js';
+import { withBacklogs } from './backlogs-after.js';
 import type { Load } from './load.js';
 import { type Recovery, withMetrics } from './metrics-after.js';
 import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
@@ -70,7 +71,7 @@ export async function runOverloads(
       judged.push(...summary.judged);
     }
     if (metrics.runs < seeds.length) continue;
-    const ofClients = afterPeak(judged, step / SECOND);
+    const ofClients = withBacklogs(afterPeak(judged, step / SECOND), metrics);
     const recovery = await withMetrics(ofClients, loaded.scenario.expect, { point, seeds, step }, runner);
     if (recovery === undefined) continue;
     overloads.push({

@@ -1,12 +1,17 @@
 /** The trend of the backlog of any resource, from its queue length in the time windows of all runs. */
-import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { type ResourceMetrics, resourcesIn } from '../../analysis/metrics/resource.js';
+import { stationKey } from '../../analysis/metrics/station.js';
 import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
-import { sumOf } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
+import type { Period } from './constant-load.js';
 
 /** Sums over all runs. */
 export interface BacklogSums
   extends Pick<ResourceMetrics, 'group' | 'name' | 'time' | 'offered' | 'completed'> {
+  /** In which the trend is examined. */
+  readonly period: Period;
   readonly changes: Changes;
   /** Mean queue lengths before the examined period, and within it. */
   before: number;
@@ -24,18 +29,25 @@ const EMPTY = 0.5;
 /** A queue that holds a steady amount, such as a pipeline, is about as long later as at first. */
 const LONGER = 1.5;
 
-export const createBacklog = ({ group, name }: ResourceMetrics): BacklogSums => ({
-  ...{ group, name, time: 0, offered: 0, completed: 0 },
+/** The first time window within the period, and the first one after it. */
+export const windowsIn = ({ from, to }: Period, step: Duration) =>
+  [Math.ceil(from / step), Math.floor(to / step)] as const;
+
+/** Adds one run to the sums of each resource. */
+export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, period: Period): void {
+  for (const resource of resourcesIn(metrics)) {
+    const key = stationKey(resource.group, resource.name);
+    addBacklog(all.get(key) ?? put(all, key, createBacklog(resource, period)), resource, metrics.step);
+  }
+}
+
+const createBacklog = ({ group, name }: ResourceMetrics, period: Period): BacklogSums => ({
+  ...{ group, name, period, time: 0, offered: 0, completed: 0 },
   ...{ changes: noChanges(), before: 0, within: 0, neverEmpty: 0 },
 });
 
-/** Adds one run. `from` and `to`: the windows between which the trend is examined. */
-export function addBacklog(
-  sums: BacklogSums,
-  resource: ResourceMetrics,
-  step: Duration,
-  [from, to]: readonly [number, number],
-): void {
+function addBacklog(sums: BacklogSums, resource: ResourceMetrics, step: Duration): void {
+  const [from, to] = windowsIn(sums.period, step);
   for (const name of ['time', 'offered', 'completed'] as const) sums[name] += resource[name];
   const levels = resource.windows.map(({ waiting }) => waiting / step);
   const examined = levels.slice(from, to);
@@ -59,10 +71,3 @@ export function trendOf({
   const drains = growthOf({ ...changes, sum: -changes.sum }) > GROWTH_MIN || last < first / LONGER;
   return !drains && within > LONGER * before + RISE_MIN * runs ? 'unclear' : 'none';
 }
-
-/** A resource that completes less than this share of the offered work has fallen behind. */
-const BEHIND = 0.9;
-
-/** The trend if load or faults change until the end. They may be the reason for a growth, so it is never certain. */
-export const trendAmidChanges = (sums: BacklogSums): 'unclear' | 'none' =>
-  trendOf(sums) === 'growing' && sums.completed < BEHIND * sums.offered ? 'unclear' : 'none';

@@ -12,6 +12,11 @@ export interface Change {
   readonly last: Instant;
 }
 
+export interface Period {
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
 /** What changes by design; `undefined` if nothing does. */
 export function changeOf(scenario: Scenario): Change | undefined {
   const { faults, clients, duration } = scenario;
@@ -29,7 +34,7 @@ const BEGINNING = 1 / 3;
 const LATEST = 3 / 4;
 
 /** The part of a run after its beginning. */
-export const laterPart = ({ duration, warmUp }: Scenario) => ({
+const laterPart = ({ duration, warmUp }: Scenario): Period => ({
   from: Math.max(warmUp, duration * BEGINNING),
   to: duration,
 });
@@ -38,9 +43,7 @@ export const laterPart = ({ duration, warmUp }: Scenario) => ({
  * The part of a run in which the trend of a backlog is examined: after the last change, or else before the first fault.
  * `undefined` if both are too short.
  */
-export function examinedPeriod(
-  scenario: Scenario,
-): { readonly from: Instant; readonly to: Instant } | undefined {
+export function examinedPeriod(scenario: Scenario): Period | undefined {
   const { duration, warmUp, faults } = scenario;
   const change = changeOf(scenario);
   const from = Math.max(laterPart(scenario).from, change?.last ?? 0);
@@ -49,6 +52,24 @@ export function examinedPeriod(
   const to = faults.reduce((first, { at }) => Math.min(first, at), duration);
   const before = { from: Math.max(warmUp, to * BEGINNING), to };
   return to - before.from >= duration * (1 - LATEST) ? before : undefined;
+}
+
+/** A trend needs about this share of the time windows of a run. */
+const SHORTEST = 1 / 10;
+
+/**
+ * If load or faults change until near the end of a run: the final periods, in which a backlog must not grow. The longer one
+ * reveals slow growth under repeated faults, the shorter one the effect of a rising load or of a late permanent fault.
+ */
+export function finalPeriods(scenario: Scenario): readonly Period[] {
+  const { duration, warmUp, faults } = scenario;
+  if ((changeOf(scenario)?.last ?? 0) <= duration * LATEST) return [];
+  const permanent = faults.flatMap((fault) => (fault.duration === undefined ? fault.at : []));
+  const from = permanent.reduce((last, at) => Math.max(last, at), duration * LATEST);
+  return [
+    laterPart(scenario),
+    { from: Math.max(warmUp, Math.min(from, duration * (1 - SHORTEST))), to: duration },
+  ];
 }
 
 /** The end of a fault, or its start if it lasts to the end of the run. */

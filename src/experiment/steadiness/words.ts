@@ -6,6 +6,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Backlog, Queue, Steadiness } from '../steadiness.js';
 
 const NS_PER_S = 1e9;
+const IF_BOUNDED = 'If this queue has a limit, a longer run shows what happens once it is full.';
 const MANY = 10_000 * NS_PER_S;
 
 export function describeSteadiness(
@@ -36,12 +37,15 @@ export function describeSteadiness(
       const seen = perSecond > 0 ? `, from ${formatNumber(from)} to ${formatNumber(to)} in the runs` : '';
       const grows = `The backlog of ${nameOf(found)} grows without end${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}more comes than it can serve.`;
       // Clients need not wait for a queue that is no station.
-      if (found.servers === Infinity) return { kind: 'growing', text: grows };
+      if (found.servers === Infinity) return { kind: 'growing', text: `${grows} ${IF_BOUNDED}` };
       const times =
         why === undefined
           ? 'Times depend on how long one looks, so there are none.'
           : `Times are about ${runs === 1 ? 'this run' : 'runs like these'} alone: ${why}.`;
-      return { kind: 'growing', text: `${grows} ${times}` };
+      return {
+        kind: 'growing',
+        text: found.certain ? `${grows} ${times}` : `${grows} ${times} ${IF_BOUNDED}`,
+      };
     }
     case 'changing':
       return {
@@ -66,7 +70,10 @@ export function backlogReasons(
 function unclearText(found: Extract<Steadiness, { kind: 'unclear' }>, duration: number): string {
   const length = `stands at ${formatNumber(found.to)} after ${seconds(duration)}`;
   const next = `--set duration=${found.needs / NS_PER_S}s`;
-  return `the backlog of ${nameOf(found)} ${length}, and may grow without end: ${ratesOf(found)}. Longer runs can decide: ${next}`;
+  const advice = found.isChanging
+    ? 'To decide, let the run continue after the last fault or change of load'
+    : 'Longer runs can decide';
+  return `the backlog of ${nameOf(found)} ${length}, and may grow without end: ${ratesOf(found)}. ${advice}: ${next}`;
 }
 
 const nameOf = ({ of, resource, servers }: Backlog): string =>

@@ -201,3 +201,23 @@ test.runIf(effort(0, 1))(
   },
   600_000,
 );
+
+test('recovery includes a backlog that no expectation depends on', () => {
+  const text = `
+duration: 20s
+nodes:
+  db: { model: messaging/database, params: { outbox: poll, to: jobs, batch: 2, pollEvery: 100ms } }
+  jobs: { model: messaging/queue, params: { consumers: worker } }
+  worker: { model: service, params: { operations: [wait 1ms] } }
+clients:
+  users: { target: db, arrivals: constant(12/s), operations: { write: 100% } }
+expect: [p50(users) < 100ms]
+`;
+  const { overloads, resources } = limit(text);
+  const { load, usual, from_s, to_s, after, within_s } = overloads[1]!;
+  const capacity = resources[0]!.fullAt!;
+  const drain = ((load - capacity) * (to_s - from_s)) / (capacity - usual);
+  expect(after).toBe('recovers');
+  expect(within_s).toBeGreaterThan(0.9 * drain);
+  expect(within_s).toBeLessThan(2.2 * drain);
+});
