@@ -10,7 +10,7 @@ import type { Metrics } from '../analysis/metrics/metrics.js';
 import { stationKey } from '../analysis/metrics/station.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { addBacklogs, type BacklogSums, trendOf, windowsIn } from './steadiness/backlog.js';
+import { addBacklogs, type BacklogSums, spanForBurst, trendOf, windowsIn } from './steadiness/backlog.js';
 import { watchClients } from './steadiness/clients.js';
 import { changeOf, examinedPeriod, finalPeriods } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
@@ -164,7 +164,15 @@ export function watchSteadiness(
       const { group, resource, servers } = station;
       return { start: startSpan(of), steady: steadySpan(of), slowest: { group, resource, servers } };
     });
-    return each.reduce(
+    const bursts = Array.from(backlogs.values(), (sums) => {
+      const needed = spanForBurst(sums, span);
+      return {
+        start: needed,
+        steady: needed,
+        slowest: { group: sums.group, resource: sums.name, servers: Infinity },
+      };
+    });
+    return [...each, ...bursts].reduce(
       (most, one) => ({
         ...(one.steady > most.steady ? one : most),
         start: Math.max(most.start, one.start),

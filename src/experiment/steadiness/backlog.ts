@@ -4,7 +4,7 @@ import { type ResourceMetrics, resourcesIn } from '../../analysis/metrics/resour
 import { stationKey } from '../../analysis/metrics/station.js';
 import { addLevels, type Changes, growthOf, noChanges } from '../../analysis/stats/growth.js';
 import { put, sumOf } from '../../kernel/collect.js';
-import type { Duration } from '../../kernel/time.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Period } from './constant-load.js';
 
 /** Sums over all runs. */
@@ -18,6 +18,8 @@ export interface BacklogSums
   within: number;
   /** Number of runs in which the queue was never empty for a whole window of that period. */
   neverEmpty: number;
+  /** For a rate limit: completions beyond its rate, which only its initial burst allows. */
+  beyondRate: number;
 }
 
 /** Standard errors of a trend that occur by chance in fewer than 1 of 200 queues. */
@@ -43,12 +45,13 @@ export function addBacklogs(all: Map<string, BacklogSums>, metrics: Metrics, per
 
 const createBacklog = ({ group, name }: ResourceMetrics, period: Period): BacklogSums => ({
   ...{ group, name, period, time: 0, offered: 0, completed: 0 },
-  ...{ changes: noChanges(), before: 0, within: 0, neverEmpty: 0 },
+  ...{ changes: noChanges(), before: 0, within: 0, neverEmpty: 0, beyondRate: 0 },
 });
 
 function addBacklog(sums: BacklogSums, resource: ResourceMetrics, step: Duration): void {
   const [from, to] = windowsIn(sums.period, step);
   for (const name of ['time', 'offered', 'completed'] as const) sums[name] += resource[name];
+  if (resource.isRate) sums.beyondRate += ((resource.busiest - resource.time) * resource.capacity) / SECOND;
   const levels = resource.windows.map(({ waiting }) => waiting / step);
   const examined = levels.slice(from, to);
   const mean = (all: readonly number[]) => sumOf(all, (level) => level) / Math.max(1, all.length);
@@ -70,4 +73,13 @@ export function trendOf({
   if (growthOf(changes) > GROWTH_MIN && last - first >= RISE_MIN * runs) return 'growing';
   const drains = growthOf({ ...changes, sum: -changes.sum }) > GROWTH_MIN || last < first / LONGER;
   return !drains && within > LONGER * before + RISE_MIN * runs ? 'unclear' : 'none';
+}
+
+/** Maximum share of the work that a rate limit may have admitted only because it started with a full burst. */
+const BURST_MAX = 0.005;
+
+/** The measured time that runs need so that the initial burst of a rate limit does not matter; 0 if `span` is enough. */
+export function spanForBurst({ beyondRate, completed }: BacklogSums, span: Duration): Duration {
+  const share = beyondRate / Math.max(1, completed);
+  return share > BURST_MAX ? Math.ceil((span * share) / BURST_MAX) : 0;
 }

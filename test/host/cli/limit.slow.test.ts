@@ -202,6 +202,21 @@ test.runIf(effort(0, 1))(
   600_000,
 );
 
+test('the initial burst of a rate limit does not count as capacity', () => {
+  const text = `
+duration: 20s
+warmUp: 2s
+nodes:
+  gate: { model: traffic/gateway, params: { servers: api, limit: 50, burst: 200 } }
+  api: { model: service, params: { operations: [wait 1ms] } }
+clients:
+  users: { target: gate, arrivals: constant(30/s), operations: { get: 100% } }
+expect: [availability(users) > 99%]
+`;
+  // Runs of 20 s would admit 60/s.
+  expectJustBelow(limit(text).answer?.number, 50 / 0.99, 0.05);
+});
+
 test('recovery includes a backlog that no expectation depends on', () => {
   const text = `
 duration: 20s
