@@ -156,7 +156,7 @@ describe('expectations over runs', () => {
     const together = aggregated(scenario([p99]), runs).result();
     expect(alone).toMatchObject({
       verdict: 'unknown',
-      reasons: ['p99(app) < 50ms: too few operations (200) for p99'],
+      reasons: ['p99(app) < 50ms: too few operations (200) for p99, which needs 500'],
     });
     expect(together).toMatchObject({
       verdict: 'valid',

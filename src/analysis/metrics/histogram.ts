@@ -210,9 +210,12 @@ export function meanOf(histogram: Histogram): number | undefined {
  */
 export function tooFew(histogram: Histogram, q: number): boolean {
   invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');
-  // Allows for rounding: 1 - 0.9 is slightly below 0.1.
-  return countOf(histogram) * Math.min(q, 1 - q) < BEYOND_MIN * (1 - 8 * Number.EPSILON);
+  return countOf(histogram) < valuesNeeded(q);
 }
+
+/** The number of values that are not {@link tooFew}. Allows for rounding: 1 - 0.9 is slightly below 0.1. */
+export const valuesNeeded = (q: number): number =>
+  Math.ceil((BEYOND_MIN * (1 - 8 * Number.EPSILON)) / Math.min(q, 1 - q));
 
 /**
  * The quantile `q` to within 0.4 %; `Infinity` if it is an infinite value; `undefined` if there are {@link tooFew}

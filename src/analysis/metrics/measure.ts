@@ -16,6 +16,7 @@ import {
   meanOf,
   quantileBucket,
   tooFew,
+  valuesNeeded,
 } from './histogram.js';
 import {
   answeredOf,
@@ -232,13 +233,16 @@ function measureTimes(latency: Histogram, what: What, nothing: string): Measure 
   if (metric.kind !== 'quantile') return exact(maxOf(latency)!, count, undefined);
   if (tooFew(latency, metric.quantile)) {
     const who = what.station === undefined ? 'operations' : 'customers';
-    const reason = `too few ${who} (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
-    return { kind: 'too few', judged: count, reason };
+    return { kind: 'too few', judged: count, reason: tooFewText(who, count, metric.quantile) };
   }
   const bucket = quantileBucket(latency, metric.quantile)!;
   const value = (bucket.low + bucket.high) / 2;
   return { kind: 'measured', value, bucket, judged: count, part: undefined, answered: undefined };
 }
+
+/** `too few operations (200) for p99, which needs 500`. */
+export const tooFewText = (noun: string, count: number, quantile: number): string =>
+  `too few ${noun} (${formatCount(count)}) for ${formatQuantile(quantile)}, which needs ${formatCount(valuesNeeded(quantile))}`;
 
 function exact(value: number, judged: number, part: number | undefined): Measure {
   const bucket = { low: value, high: value };

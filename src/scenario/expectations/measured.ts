@@ -13,6 +13,8 @@ import {
   formatQuantile,
   formatRatio,
 } from '../../analysis/format.js';
+import { valuesNeeded } from '../../analysis/metrics/histogram.js';
+import { tooFewText } from '../../analysis/metrics/measure.js';
 import {
   finishedOf,
   finishedQuantile,
@@ -42,8 +44,6 @@ export interface Measured extends Compared {
   readonly unit: 'duration' | 'ratio' | 'count';
 }
 
-/** Minimum number of values beyond a percentile, as for latencies. */
-const BEYOND_MIN = 5;
 const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
 
 /** Values of the measure. */
@@ -64,8 +64,8 @@ export function judgeMeasured(
     return holds(expectation, Infinity)
       ? judgement('valid', missing, count, { value: Infinity })
       : judgement('invalid', missing, count, { value: Infinity, reason: `there is ${missing}` });
-  if (metric.kind === 'quantile' && count * Math.min(metric.quantile, 1 - metric.quantile) < BEYOND_MIN) {
-    const reason = `too few figures (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
+  if (metric.kind === 'quantile' && count < valuesNeeded(metric.quantile)) {
+    const reason = tooFewText('figures', count, metric.quantile);
     return judgement('unknown', reason, count, { reason });
   }
   const value = figureOf(metric, figures);

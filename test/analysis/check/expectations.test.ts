@@ -51,7 +51,7 @@ describe('bounds', () => {
     const run = record('1', many(500));
     expect(judged(bound('', p(0.999), '<', 50 * MS), run)).toMatchObject({
       verdict: 'unknown',
-      reason: 'too few operations (500) for p99.9',
+      reason: 'too few operations (500) for p99.9, which needs 5,000',
     });
     expect(judged(bound('', p(0.99), '<', 50 * MS), run).verdict).toBe('valid');
   });
