@@ -72,7 +72,7 @@ const SIDES = [
 /** Both figures of each row, on a common scale. */
 function figures(rows: readonly Known[], names: readonly string[]): Spec[] {
   const { by, title } = unitOf(rows[0]!);
-  const all = rows.flatMap(({ a, b }) => [by * a, by * b]);
+  const all = rows.flatMap(({ a, b, bounds }) => [a, b, ...bounds].map((value) => by * value));
   const log = spreadsWidely(all) && highest(all) > 0;
   const x = log ? figureScale(all, title, true) : figuresUpTo(highest(all), title, 1.06);
   const domain = (x.scale as unknown as { domain: Domain }).domain;
@@ -93,7 +93,13 @@ function figures(rows: readonly Known[], names: readonly string[]): Spec[] {
       ...texts(values, (value) => positionOf(value, domain, log), { x, y }, label, false),
     ];
   });
-  return [...span, ...marks];
+  const bounds = rows.flatMap((row, i) =>
+    row.bounds.map((bound) => ({ name: names[i]!, value: by * bound })),
+  );
+  const ticks = group(bounds, { y, x: { ...x, field: 'value' } }, [
+    { mark: { type: 'tick', orient: 'vertical', size: 14, thickness: 2, opacity: 1, color: INK.text } },
+  ]);
+  return [...span, ...ticks, ...marks];
 }
 
 /** Approximate position of a value in the panel, 0..1; in steps of a quarter on a logarithmic scale. */

@@ -9,7 +9,12 @@ import { joinedRange, namesGroup, quantileName, quantity, short } from './words.
 const PAIRS_MAX = 400;
 
 /** A figure of both designs; a lower bound if it is a percentile that was not answered. */
-export type Known = ComparedRow & { readonly a: number; readonly b: number };
+export type Known = ComparedRow & {
+  readonly a: number;
+  readonly b: number;
+  /** The bounds that either design has on the main figure. */
+  readonly bounds: readonly number[];
+};
 
 /** The row of the expectation that the comparison is about comes first. */
 export function drawable(result: ComparisonResult): Known[] {
@@ -18,8 +23,17 @@ export function drawable(result: ComparisonResult): Known[] {
   return rows.flatMap((row): Known[] => {
     const sides = (['a', 'b'] as const).flatMap((side) => latencyOf(sideOf(row, side)) ?? []);
     const [a, b] = raised(sides);
-    return a === undefined || b === undefined ? [] : [{ ...row, a: a.latency_ms, b: b.latency_ms }];
+    return a === undefined || b === undefined
+      ? []
+      : [{ ...row, a: a.latency_ms, b: b.latency_ms, bounds: row === first ? boundsOn(row, result) : [] }];
   });
+}
+
+function boundsOn(row: ComparedRow, { a, b }: ComparisonResult): number[] {
+  const metrics = [a, b].flatMap(({ expectations = [] }) =>
+    expectations.flatMap(({ metric }) => metric ?? []),
+  );
+  return [...new Set(metrics.filter((metric) => isRowOf(metric, row)).map(({ bound }) => bound))];
 }
 
 /** One side as a row of its own result. */
@@ -78,6 +92,23 @@ export function comparedName({ metric, of, operation, quantile }: ComparedRow): 
   const what = operation === 'all' ? metric : `${metric} (${operation})`;
   return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
 }
+
+/** Bounds of one design whose metric the other does not record, and bounds that were applied to it although it has none. */
+export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
+  (['a', 'b'] as const).flatMap((side) => {
+    const letter = side.toUpperCase();
+    const { expectations: own = [], borrowed = [] } = result[side];
+    const lacking = (result[side === 'a' ? 'b' : 'a'].expectations ?? []).filter((each) => {
+      const row = rowOf(result, each.metric);
+      return row && !counterpart(each, own) && (row[side] ?? row[`${side}_missing`]) === undefined;
+    });
+    return [
+      ...borrowed.map(
+        (text) => `${letter} does not expect ${text}, so that does not count towards its verdict`,
+      ),
+      ...lacking.map(({ text }) => `Not evaluated for ${letter}, which does not record the metric: ${text}`),
+    ];
+  });
 
 const FINDINGS = { valid: 'holds', invalid: 'fails', unknown: 'has no verdict' } as const;
 

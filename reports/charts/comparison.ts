@@ -10,7 +10,7 @@ import { block, padded, pairsPanel, relative } from './comparison-panels.js';
 import { comparisonFinding, drawable, isUnanswered, mainPairs } from './comparison-words.js';
 import { frame, sentences } from './frame.js';
 import { ARROWS_TOLD } from './unanswered.js';
-import { shortNames } from './words.js';
+import { listed, quantity, shortNames } from './words.js';
 
 const ROWS_MAX = 12;
 
@@ -46,12 +46,14 @@ function spec(result: ComparisonResult): Spec {
     ),
   );
   const [a, b] = shortNames([result.a.name, result.b.name], 50);
+  const bounds = rows.flatMap((row) => row.bounds.map((bound) => quantity(bound, row.unit)));
   const left = result.rows.length - rows.length;
   return frame(
     result,
     {
       title: comparisonFinding(result),
       subtitle: [
+        bounds.length > 0 && `Black tick: the bound of ${listed(bounds)}.`,
         rows.some(isUnanswered) && ARROWS_TOLD,
         left > 0 && `Not drawn: ${left} more figures, see the table.`,
       ],

@@ -18,7 +18,7 @@ import {
 } from './sweep-variants.js';
 import { curvePanel } from './swept-panel.js';
 import { INK, SERIES } from './theme.js';
-import { counted, quantity, short, withUnit } from './words.js';
+import { counted, MAXIMUM_TOLD, quantity, short, withUnit } from './words.js';
 
 const DOTS_MAX = 30;
 const COMMON = { name: 'expectation', title: 'Expectation', needs: 'values of a bounded metric' };
@@ -128,7 +128,7 @@ function spec(result: SweepResult): Spec {
 const remarks = ({ better, maximum }: MetricResult, rows: readonly Row[]): Remarks => [
   sentences(
     `${better === 'lower' ? 'Lower' : 'Higher'} is better.`,
-    maximum && 'The metric is a maximum, and describes these runs only.',
+    maximum && MAXIMUM_TOLD,
     has(rows, 'missing') &&
       'Arrows: larger than any bound, because work is not completed or a backlog grows.',
   ),

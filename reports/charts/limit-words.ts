@@ -2,7 +2,7 @@
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
 import { lastSteps, nextCheaperText, sizingFinding, sloText, surenessText } from './sizing.js';
-import { counted, number } from './words.js';
+import { counted, listed, number } from './words.js';
 
 /** `700/s`, `40 clients`. */
 export const loadText = ({ load }: LimitResult, value: number): string =>
@@ -52,11 +52,23 @@ export const resourceName = ({ group, resource }: Resource): string => `${group}
 /** A resource that is less busy at the limit is not called its cause. */
 const BUSY_MIN = 0.5;
 
-function bottleneckText({ answer, nextCheaper, resources: [first, next] }: LimitResult): string | undefined {
+function bottleneckText({
+  answer,
+  nextCheaper,
+  resources: [first, ...rest],
+}: LimitResult): string | undefined {
   if (answer === null) return undefined;
   if (first === undefined) return 'No resource with a limited capacity is in use';
   const busy = (of: Resource) => `${resourceName(of)} (${formatRatio(of.utilisation)} busy)`;
-  const then = next === undefined ? 'No other resource in use is limited' : `Next: ${busy(next)}`;
+  const next = rest.find(({ waitsForFirst }) => !waitsForFirst);
+  const waiting = rest.filter(({ waitsForFirst }) => waitsForFirst);
+  const then = [
+    waiting.length > 0 && `Waiting for it: ${listed(waiting.map(busy))}`,
+    next !== undefined && `${next.utilisation > first.utilisation ? 'About as busy' : 'Next'}: ${busy(next)}`,
+    rest.length === 0 && 'No other resource in use is limited',
+  ]
+    .filter((text) => text !== false)
+    .join('. ');
   const isFull = first.utilisation >= BUSY_MIN && nextCheaper !== null;
   return `${isFull ? 'First to give' : 'No resource is full there. The busiest'}: ${busy(first)}. ${then}`;
 }

@@ -8,7 +8,7 @@ import { dots, figuresIn, group } from './marks.js';
 import { parameterTitle, setting } from './sweep-variants.js';
 import { alignAt, INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { ARROWS_TOLD, latencyOf, raised } from './unanswered.js';
-import { counted, listed, quantity, range, short, withUnit } from './words.js';
+import { counted, listed, MAXIMUM_TOLD, quantity, range, short, withUnit } from './words.js';
 
 const VERDICTS = {
   meets: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
@@ -46,6 +46,19 @@ export const sloText = ({ slo, expected = [], surviving }: Search): string =>
 
 export const unevaluatedTexts = ({ unevaluated = [] }: Search): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
+
+/** How many runs could decide the next cheaper value or, without an answer, any value. */
+export function runsNeededTexts(result: Search): readonly string[] {
+  const { answer, nextCheaper, parameter } = result;
+  const [step] = (answer === null ? lastSteps(result) : [nextCheaper])
+    .flatMap((each) => (each?.runsNeeded === undefined ? [] : { ...each, runsNeeded: each.runsNeeded }))
+    .sort((a, b) => a.runsNeeded - b.runsNeeded);
+  if (step === undefined) return [];
+  const { runs, runsNeeded } = step;
+  return [
+    `${counted(runs, 'run')} have too few operations to decide ${setting(parameter, step.number)}. About ${counted(runsNeeded, 'run')} are needed: use --runs ${runsNeeded}`,
+  ];
+}
 
 /** The metric whose values are shown: `p99(users)`. */
 export const metricName = ({ slo, deciding = slo }: Search): string =>
@@ -121,6 +134,7 @@ function spec(result: Search): Spec {
       subtitle: [
         next !== undefined && `${next}.`,
         `Asked for: ${quantity(confidence, 'ratio')} sure.`,
+        result.maximum === true && MAXIMUM_TOLD,
         all.some(isUnanswered) && ARROWS_TOLD,
         all.some(isGrowing) && GROWING_TOLD,
         untold.length > 0 && `Not drawn: ${short(listed(untold), 160)}.`,

@@ -146,3 +146,6 @@ export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): 
   const chosen = new Set([...new Set([...first.filter((each) => known.has(each)), ...all])].slice(0, max));
   return all.filter((each) => chosen.has(each));
 }
+
+export const MAXIMUM_TOLD =
+  'The metric is a maximum, and describes these runs only. Its interval is that of the mean over the runs, extended to the worst run.';

@@ -10,15 +10,23 @@ import type {
   SizingStep,
 } from '../../src/analysis/results/sweep.js';
 import { firstFew } from '../../src/kernel/text.js';
-import { comparedName, comparisonFinding, sideOf, signed, signedRange } from '../charts/comparison-words.js';
+import {
+  comparedName,
+  comparisonFinding,
+  oneSidedTexts,
+  sideOf,
+  signed,
+  signedRange,
+} from '../charts/comparison-words.js';
 import {
   metricName,
   nextCheaperText,
+  runsNeededTexts,
   sizingFinding,
   surenessText,
   unevaluatedTexts,
 } from '../charts/sizing.js';
-import { quantity } from '../charts/words.js';
+import { MAXIMUM_TOLD, quantity } from '../charts/words.js';
 import { measuredCell, withKey } from './figure-cells.js';
 import {
   type Block,
@@ -53,6 +61,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
         texts: [
           ...(result.notes ?? []),
           comparisonFinding(result),
+          ...oneSidedTexts(result),
           ...reasonsOf('A', result.a),
           ...reasonsOf('B', result.b),
           `A difference is shown in ${differing} of ${result.rows.length} figures.`,
@@ -81,7 +90,14 @@ export const comparisonSummary = printed(composeComparison);
 /** Why a design is not valid. */
 function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): readonly string[] {
   const lead = `${letter} ${verdict === 'invalid' ? 'is invalid' : 'has no verdict'}`;
-  return reasons.length === 0 ? [] : [`${lead}: ${firstFew(reasons, REASONS_MAX)}`];
+  return reasons.length === 0
+    ? []
+    : [
+        `${lead}: ${firstFew(
+          reasons.map((text) => text.replace(/\.$/, '')),
+          REASONS_MAX,
+        )}`,
+      ];
 }
 
 function sides({ a, b }: ComparisonResult): Block {
@@ -131,6 +147,7 @@ export function composeSizing(result: SizingResult, drawn: Drawn): Page {
         texts: [
           ...(result.notes ?? []),
           sizingFinding(result),
+          ...runsNeededTexts(result),
           ...unevaluatedTexts(result),
           ...(next === undefined ? [] : [next]),
         ],
@@ -181,7 +198,7 @@ export function searchBlocks(result: Search): Block[] {
     right('Try', 0),
     parameter.label,
     right(result.deciding === undefined ? 'Figure' : metricName(result), 10, { interval: '95 % interval' }),
-    right(resources.length === 1 ? `Load of ${resources[0]}` : 'Load', 4),
+    right(resources.length === 1 ? `Offered load of ${resources[0]}` : 'Offered load', 4),
     right('Runs', 3),
     left('Sureness', 7),
     left('Verdict', 9),
@@ -191,5 +208,6 @@ export function searchBlocks(result: Search): Block[] {
     note(
       `Every value that was tried, in this order, against ${slo}. A verdict needs ${quantity(confidence, 'ratio')} sureness.`,
     ),
+    ...(result.maximum ? [note(MAXIMUM_TOLD)] : []),
   ]);
 }

@@ -10,7 +10,7 @@ import {
   resourceName,
   timeText,
 } from '../charts/limit-words.js';
-import { unevaluatedTexts } from '../charts/sizing.js';
+import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
 import { searchBlocks } from './decision-pages.js';
 import { measuredCell, withKey } from './figure-cells.js';
 import {
@@ -32,7 +32,12 @@ import { printed } from './terminal.js';
 
 export function composeLimit(result: LimitResult, drawn: Drawn): Page {
   const { notes = [] } = result;
-  const texts = [limitFinding(result), ...unevaluatedTexts(result), ...detailTexts(result)];
+  const texts = [
+    limitFinding(result),
+    ...runsNeededTexts(result),
+    ...unevaluatedTexts(result),
+    ...detailTexts(result),
+  ];
   return {
     title: result.scenario,
     blocks: [
@@ -54,7 +59,7 @@ export const limitSummary = printed(composeLimit);
 function resources(result: LimitResult): Block[] {
   if (result.resources.length === 0) return [];
   const rows = result.resources.map((each) => [
-    resourceName(each),
+    `${resourceName(each)}${each.waitsForFirst ? ` (waits for ${resourceName(result.resources[0]!)})` : ''}`,
     each.size === null ? '–' : each.isRate ? formatRate(each.size) : formatCount(each.size),
     formatRatio(each.utilisation),
     each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),

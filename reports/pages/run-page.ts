@@ -9,6 +9,7 @@ import type { DataTable } from '../../src/analysis/results/data-table.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { Failure, OperationRow, ReportData } from '../../src/analysis/results/result.js';
 import { firstFew } from '../../src/kernel/text.js';
+import { expectation, failedBound } from '../charts/expectation.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';
 import {
@@ -46,13 +47,14 @@ const OUTAGE_CLIENTS_MAX = 4;
 
 export function composePage(data: ReportData, drawn: Drawn): Page {
   const { result, detail } = data;
+  const lead = leadOf(data, drawn);
   return {
     title: result.scenario,
     blocks: [
       ...question(result, result.settings),
       verdict(data),
       ...only('pages', outages(data)),
-      ...failures(data),
+      ...failures(data, lead),
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
       ...judged(data),
@@ -66,7 +68,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...(result.extended === undefined ? [] : [note(result.extended)]),
       ...summaryTables(data),
       ...resourceBlocks(result.resources),
-      ...chartBlocks(drawn),
+      ...chartBlocks({ ...drawn, charts: drawn.charts.slice(lead.length) }),
       ...faults(data),
       ...reproduce(result, {
         rerun: detail.rerun,
@@ -125,16 +127,23 @@ function outages({ result }: ReportData): Block[] {
   });
 }
 
+/** The chart of the metric that fails. It stands under that failure, before all other charts. */
+function leadOf(data: ReportData, { charts }: Drawn): Block[] {
+  const { metric } = failedBound(data) ?? {};
+  if (metric === undefined) return [];
+  return charts.slice(0, 1).filter(({ name }) => name === metric.chart || name === expectation.name);
+}
+
 /** One section for each failure, with its own evidence. Terminals show only the first. */
-function failures({ result, detail }: ReportData): Block[] {
+function failures({ result, detail }: ReportData, lead: readonly Block[]): Block[] {
   const { failure: first, violated = [] } = detail;
   const failing = detail.operations.filter((row) => row.failing);
-  const isDemanded = ({ expectation }: Failure) =>
-    result.expectations.some(({ text }) => text === expectation);
+  const isDemanded = (each: Failure) => result.expectations.some(({ text }) => text === each.expectation);
   const isInvalid = result.verdict === 'invalid';
   const cause = isInvalid ? result.cause?.text : undefined;
   return [
     ...(first === undefined ? [] : failure(first, failing, isInvalid, 'failure', cause)),
+    ...only('pages', lead),
     ...only(
       'pages',
       violated.flatMap((each, i) => failure(each, each.rows, isDemanded(each), `failure-${i + 2}`)),

@@ -11,10 +11,12 @@ import type { ComparedRow } from '../analysis/results/sweep.js';
 import { pairedComparison } from '../analysis/stats/paired.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { type Aggregate, createAggregate } from './aggregate.js';
+import { createAggregate } from './aggregate.js';
+import { borrowingOf, withBorrowed } from './compare/borrowed.js';
 import { type Precision, watchPrecision } from './precision.js';
-import type { FinishedRun, RunOutcome } from './run-one.js';
+import type { RunOutcome } from './run-one.js';
 import { ANY_LENGTH } from './steadiness.js';
+import type { RunSummary } from './summary.js';
 import { NO_THEORY } from './theory.js';
 
 /** Values for both scenarios; differences are second minus first. */
@@ -45,6 +47,8 @@ export function createComparison(
   { version, untilCi }: ComparisonOptions,
 ): Comparison {
   const aggregates = scenarios.map((scenario) => createAggregate(scenario, version));
+  const borrowings = scenarios.map((scenario, side) => borrowingOf(scenario, scenarios[1 - side]!));
+  const extended = borrowings.map((each) => each && createAggregate(each.scenario, version));
   const watches = scenarios.map((scenario) =>
     untilCi === undefined ? undefined : watchPrecision(scenario, untilCi),
   );
@@ -58,7 +62,10 @@ export function createComparison(
       for (const [side, run] of [a, b].entries()) {
         aggregates[side]!.add(run.summary);
         watches[side]?.add(run.summary);
-        note(perRun[side]!, run.seed, alone(scenarios[side]!, version, run));
+        const borrowing = borrowings[side];
+        const summary = borrowing?.judged(run.summary) ?? run.summary;
+        extended[side]?.add(summary);
+        note(perRun[side]!, run.seed, alone(borrowing?.scenario ?? scenarios[side]!, version, summary));
       }
       paired.push(a.seed);
       return watches.every((watch) => watch?.over ?? false);
@@ -73,16 +80,19 @@ export function createComparison(
     },
     result() {
       invariant(paired.length > 0, 'a comparison rests on at least one pair');
-      const results = aggregates.map((aggregate: Aggregate) => aggregate.result()) as [Result, Result];
+      const results = aggregates.map((own, side) => withBorrowed(own.result(), extended[side]?.result())) as [
+        Result,
+        Result,
+      ];
       return { results, rows: comparedRows(results, perRun, paired) };
     },
   };
 }
 
 /** All figures of a single run, as rows. */
-function alone(scenario: Scenario, version: string, run: FinishedRun): readonly Row[] {
+function alone(scenario: Scenario, version: string, run: RunSummary): readonly Row[] {
   const aggregate = createAggregate(scenario, version, NO_THEORY, ANY_LENGTH);
-  aggregate.add(run.summary);
+  aggregate.add(run);
   return aggregate.result().rows;
 }
 

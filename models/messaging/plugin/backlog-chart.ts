@@ -6,7 +6,9 @@ import {
   curves,
   figuresIn,
   figuresUpTo,
+  group,
   highest,
+  INK,
   notDrawn,
   number,
   runFrame,
@@ -24,6 +26,8 @@ import { type BacklogRow, backlogData } from './backlog-data.js';
 const GONE = 0.02;
 /** A smaller peak is ordinary queueing. */
 const PEAK_MIN = 50;
+/** A bound is drawn up to this multiple of the longest lag. */
+const BOUND_NEAR = 4;
 
 const PANELS = [
   ['messages', 'backlog (messages)'],
@@ -48,6 +52,11 @@ function spec(data: ReportData): Spec {
   const drawn = names.slice(0, SERIES.length);
   const rows = all.filter(({ of }) => drawn.includes(of));
   const span: Span = [0, data.detail.duration_s];
+  const bounds = data.result.expectations.flatMap(({ text, verdict, observed, metric }) =>
+    metric?.chart === backlog.name && metric.unit === 'ms'
+      ? { text, verdict, observed, lag_s: metric.bound / 1000 }
+      : [],
+  );
   const panels = PANELS.map(([figure, title], i) => {
     const values = rows.map((row) => ({
       series: row.of,
@@ -55,22 +64,37 @@ function spec(data: ReportData): Spec {
       [figure]: tidy(row[figure]),
       theory: row.theory === undefined ? null : tidy(row.theory[figure]),
     }));
+    const top = highest(figuresIn(values, figure));
+    // A bound far above the lag would flatten the curve.
+    const limits = bounds
+      .filter(({ lag_s }) => figure === 'lag_s' && lag_s <= BOUND_NEAR * top)
+      .map(({ text, lag_s }) => ({ text, lag_s }));
     const encoding = {
       x: timeAxis(span, 'time_s', i === 0 ? null : undefined),
-      y: figuresUpTo(highest(figuresIn(values, figure)), title),
+      y: figuresUpTo(highest([top, ...limits.map(({ lag_s }) => 1.15 * lag_s)]), title),
       color: byName('series', drawn, null),
     };
-    return timePanel(data, span, 170, i === 0, curves(values, encoding, { figure }));
+    const rules = group(limits, { y: { ...encoding.y, field: figure } }, [
+      { mark: { type: 'rule', strokeDash: [2, 3], strokeWidth: 1.5, color: INK.text } },
+      {
+        mark: { type: 'text', align: 'left', baseline: 'bottom', dy: -3 },
+        encoding: { x: { value: 4 }, text: { field: 'text' } },
+      },
+    ]);
+    return timePanel(data, span, 170, i === 0, [...curves(values, encoding, { figure }), ...rules]);
   });
   const { of } = greatest(rows, ({ messages }) => messages)!;
   const worst = rows.filter((row) => row.of === of);
   const theory = worst.flatMap((row) => (row.theory === undefined ? [] : { ...row, ...row.theory }));
+  const course = `The backlog of ${of} ${courseOf(worst)}`;
+  const failed = bounds.find(({ verdict }) => verdict === 'invalid');
   const subtitle = [
+    failed !== undefined && `${course}.`,
     rows.some((row) => row.theory !== undefined) && 'Dashed: the fluid model.',
     theory.length > 0 && `Its backlog ${courseOf(theory)}.`,
     notDrawn(names.length - drawn.length, 'more subscription'),
   ];
-  const title = `The backlog of ${of} ${courseOf(worst)}`;
+  const title = failed === undefined ? course : `${failed.text} fails: ${failed.observed}`;
   return runFrame(data, { title, subtitle, span, oneRun: true }, stacked(panels, 'shared'));
 }
 

@@ -24,6 +24,7 @@ const resource = record('A resource that can saturate.', {
   utilisation: number(
     'Busy share at the limit, 0 to 1: of the busiest node if nodes differ, and at the peak if the load changes.',
   ),
+  waitsForFirst: mark('It is about as busy as the bottleneck, and its work waits for that.'),
   fullAt: numberOrNull('The load that fills it if its use grows in proportion; null if the load is unknown.'),
 });
 

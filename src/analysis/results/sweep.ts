@@ -10,6 +10,7 @@ import {
   count,
   digest,
   list,
+  mark,
   number,
   numberOrNull,
   oneOf,
@@ -122,6 +123,9 @@ const side = record('One of the two designs.', {
   verdict,
   reasons: reasons.exactOptional(),
   expectations,
+  borrowed: texts(
+    'Those of the expectations that only the other design states. They do not count towards the verdict.',
+  ).exactOptional(),
   digest: digest('Digest of all its runs.'),
   system: system.exactOptional(),
 });
@@ -177,6 +181,7 @@ export const sizingStep = record('A value that was tried.', {
   ),
   resource: text('That resource: api threads.').exactOptional(),
   runs: count('Number of runs.'),
+  runsNeeded: count('If undecided for too few operations: an estimate of the runs needed.').exactOptional(),
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
   violated: text(
@@ -198,6 +203,7 @@ export const sizingResult = record('What foretell size prints.', {
   surviving: texts('Faults that were in effect for the whole of every run.').exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
+  maximum: mark('The metric is the worst value of all runs.'),
   deciding: text('If there are several bounds: the one whose figures are shown.').exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),

@@ -96,9 +96,13 @@ export function adviceOf({ count }: ShareSample, needed: number, extent: Extent,
   const growth = (MARGIN * needed) / count;
   const seconds = roundUp(Math.ceil((warmUp + growth * (duration - warmUp)) / SECOND));
   const longer = isSteady ? `--set duration=${seconds}s or ` : '';
-  const more = `--runs ${roundUp(Math.ceil(growth * runs))}`;
+  const more = `--runs ${runsFor(needed, count, runs)}`;
   return `About ${formatCount(roundUp(needed), noun)} are needed: use ${longer}${more}`;
 }
+
+/** The number of runs that have `needed` events, if `runs` had `count`. */
+export const runsFor = (needed: number, count: number, runs: number): number =>
+  roundUp(Math.ceil(((MARGIN * needed) / count) * runs));
 
 function sampleOf(runs: readonly RunCounts[], isSteady: boolean): ShareSample | undefined {
   if (runs.length === 0) return undefined;

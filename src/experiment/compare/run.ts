@@ -61,13 +61,16 @@ export async function compareScenarios(
   const { results, rows } = comparison.result();
   const short = runner.stopped && done < all;
   const resultOf = (
-    { loaded: _, ...side }: Side,
+    { loaded, ...side }: Side,
     { verdict, reasons, expectations, digest }: Result,
   ): ComparedSide => ({
     ...side,
     verdict: short ? worst([verdict, 'unknown']) : verdict,
     reasons,
     expectations,
+    ...(expectations.length > loaded.scenario.expect.length && {
+      borrowed: expectations.slice(loaded.scenario.expect.length).map(({ text }) => text),
+    }),
     digest,
   });
   return {

@@ -47,7 +47,10 @@ export function resourcesOf(
   const sorted = all.toSorted((a, b) => b.share - a.share);
   const first = sorted[0] && bottleneckBehind(sorted[0], all, scenario);
   const ordered = first === undefined ? [] : [first, ...sorted.filter((each) => each !== first)];
-  return ordered.map(({ resource: { group, name, capacity, isRate }, share }) => {
+  return ordered.map((one) => {
+    const { resource, share } = one;
+    const { group, name, capacity, isRate } = resource;
+    const waits = one !== first && share >= AS_BUSY * first!.share && isBehind(first!, one, all, scenario);
     const utilisation = Math.min(1, share);
     const size = { size: capacity === Infinity ? null : capacity, ...(isRate && { isRate }) };
     return {
@@ -55,32 +58,38 @@ export function resourcesOf(
       resource: name,
       ...size,
       utilisation,
+      ...(waits && { waitsForFirst: true as const }),
       fullAt: load === undefined ? null : load / utilisation,
     };
   });
 }
 
 /** Threads, connections and queues fill while they wait for something further down. Follows them to that resource. */
-function bottleneckBehind(busiest: Used, all: readonly Used[], { nodes, clients }: Scenario): Used {
-  const isBehind = (other: Used, one: Used): boolean => {
-    const [from, to] = [one.resource.group, other.resource.group];
-    if (one.resource.isRate) return false;
-    // A node's first resource is the one that a request holds throughout, and a plain queue waits for any other.
-    if (from === to)
-      return (
-        one.resource.capacity === Infinity ||
-        (other.resource.capacity < Infinity && all.indexOf(other) > all.indexOf(one))
-      );
-    return reachedFrom(nodes, clients.find(({ name }) => name === from)?.target ?? from).has(to);
-  };
+function bottleneckBehind(busiest: Used, all: readonly Used[], scenario: Scenario): Used {
   const path = [busiest];
   for (const one of path) {
     const next = all.find(
-      (other) => !path.includes(other) && other.share >= AS_BUSY * busiest.share && isBehind(other, one),
+      (other) =>
+        !path.includes(other) &&
+        other.share >= AS_BUSY * busiest.share &&
+        isBehind(other, one, all, scenario),
     );
     if (next !== undefined) path.push(next);
   }
   return path.at(-1)!;
+}
+
+/** Whether work that holds `one` goes on to `other`. */
+function isBehind(other: Used, one: Used, all: readonly Used[], { nodes, clients }: Scenario): boolean {
+  const [from, to] = [one.resource.group, other.resource.group];
+  if (one.resource.isRate) return false;
+  // A node's first resource is the one that a request holds throughout, and a plain queue waits for any other.
+  if (from === to)
+    return (
+      one.resource.capacity === Infinity ||
+      (other.resource.capacity < Infinity && all.indexOf(other) > all.indexOf(one))
+    );
+  return reachedFrom(nodes, clients.find(({ name }) => name === from)?.target ?? from).has(to);
 }
 
 /** A plain queue states no capacity, but the rate at which it completes work under overload is that capacity. */

@@ -14,6 +14,8 @@ export interface BoundFigure {
   /** Confidence in the verdict, 0.5..1, corrected for repeated checks and several bounds; `null` if unknown. */
   readonly sureness: number | null;
   readonly observed: string;
+  /** If the sample is too small: an estimate of the runs that are needed. */
+  readonly runsNeeded?: number;
   /** Why there is no value, or what share of operations it covers. */
   readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'answered'>;
 }

@@ -38,7 +38,7 @@ import type { BoundFigure } from './figure.js';
 import { type Busiest, busiest } from './load.js';
 import { createOthers } from './others.js';
 import type { Told } from './search.js';
-import { durationForShares, withAdvice } from './shares.js';
+import { durationForShares, runsForQuantile, withAdvice } from './shares.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
 export interface JudgeOptions {
@@ -54,6 +54,8 @@ export interface Judged extends Busiest {
   readonly verdict: Told;
   /** Of the expectations that have a metric, in their order. */
   readonly bounds: readonly BoundFigure[];
+  /** Their values in these runs, even if a backlog grows and `bounds` has none. */
+  readonly measured: readonly (number | null)[];
   readonly runs: number;
   /** Of all these runs together. */
   readonly metrics: Metrics;
@@ -108,7 +110,8 @@ export function createSizeJudge(
     if (bound.kind === 'measured') return others.shareOf(bound, isSteady(steadiness));
     return isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
   };
-  const perCheck = 1 - (1 - confidence) / checks.length;
+  const perCheckOf = (most: number) => 1 - (1 - confidence) / looksOf(most).length;
+  const perCheck = perCheckOf(seeds.length);
   let events = 0;
   let runs = 0;
   let last: Judged | undefined;
@@ -122,7 +125,9 @@ export function createSizeJudge(
     const plain = { ...common, value: finite(pooled.value), low: null, high: null, sureness: null };
     if (pooled.value === undefined) {
       const verdict = pooled.verdict === 'invalid' ? 'fails' : 'undecided';
-      return { ...plain, verdict, observed: pooled.observed };
+      const more =
+        bound.metric.kind === 'quantile' && runsForQuantile(bound.metric.quantile, pooled.judged, runs);
+      return { ...plain, verdict, observed: pooled.observed, ...more };
     }
     // The value is within the bound, but too many operations were not answered.
     if (pooled.verdict === 'invalid' && holds(bound, pooled.value))
@@ -189,9 +194,10 @@ export function createSizeJudge(
         if (growing) return whileGrowing(figure, found);
         const at = maybeShares.findIndex(({ text }) => text === figure.bound.text);
         if (samples[at] !== undefined)
-          return withAdvice({ ...figure, bound: maybeShares[at]! }, samples[at], extent, perCheck);
+          return withAdvice({ ...figure, bound: maybeShares[at]! }, samples[at], extent, perCheckOf);
         return longer === undefined ? figure : whileSettling(figure, longer);
       }),
+      measured: seen.map(({ value }) => value),
       runs,
       metrics: merged,
       ...busiest(scenario, merged, growing),

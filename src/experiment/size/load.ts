@@ -2,6 +2,7 @@
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { reachedFrom } from '../hunt/asks.js';
 import { resourcesOf } from '../limit/resources.js';
 
 export interface Busiest {
@@ -11,14 +12,17 @@ export interface Busiest {
   readonly resource: string | undefined;
 }
 
-/** The load includes work that was rejected or is still in a growing backlog. */
+/** The load includes work that was rejected or is still in a growing backlog, also one in front of the bottleneck. */
 export function busiest(scenario: Scenario, metrics: Metrics, growing: boolean): Busiest {
   const [first] = resourcesOf(scenario, metrics, [], undefined);
-  const found = resourcesIn(metrics).find(
-    ({ group, name }) => group === first?.group && name === first.resource,
-  );
+  const all = resourcesIn(metrics);
+  const found = all.find(({ group, name }) => group === first?.group && name === first.resource);
   if (found === undefined) return { load: null, resource: undefined };
   const { group, name, offered, completed, rejected } = found;
-  const excess = completed > 0 && (growing || rejected > 0) ? Math.max(1, offered / completed) : 1;
+  const own = completed > 0 && (growing || rejected > 0) ? offered / completed : 1;
+  const inFront = (growing ? all : [])
+    .filter((each) => each.completed > 0 && reachedFrom(scenario.nodes, each.group).has(group))
+    .map((each) => (each.offered - each.rejected) / each.completed);
+  const excess = Math.max(1, own, ...inFront);
   return { load: utilisationOf(found)! * excess, resource: `${group} ${name}` };
 }

@@ -18,6 +18,7 @@ import { outcomeOf } from '../aggregate/reasons.js';
 import { isAbsolute, sampleOfMeasure } from '../aggregate/shares.js';
 import type { RunSummary } from '../summary.js';
 import type { BoundFigure } from './figure.js';
+import { runsForQuantile } from './shares.js';
 
 export interface Others {
   add(run: RunSummary): void;
@@ -92,10 +93,14 @@ function ofMeasure(
   strictness: Strictness,
 ): BoundFigure {
   const all = runs.flatMap(({ measures }) => measures);
-  const { value, verdict, observed } = judgeMeasured(bound, figuresIn(bound, all));
+  const { value, verdict, observed, judged } = judgeMeasured(bound, figuresIn(bound, all));
   const figure = plainFigure(bound, value, judgements, observed);
-  if (verdict === 'unknown') return figure;
   const { metric } = bound;
+  if (verdict === 'unknown')
+    return {
+      ...figure,
+      ...(metric.kind === 'quantile' && runsForQuantile(metric.quantile, judged, runs.length)),
+    };
   if (verdict === 'invalid' && (figure.value === null || metric.kind === 'max'))
     return { ...figure, verdict: 'fails' };
   if (share !== undefined) return ofShare(figure, bound, share, strictness);

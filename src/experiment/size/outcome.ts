@@ -10,7 +10,16 @@ import { contradiction, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<
   SizingResult,
-  'unit' | 'bound' | 'deciding' | 'goal' | 'answer' | 'nextCheaper' | 'steps' | 'notes' | 'unevaluated'
+  | 'unit'
+  | 'bound'
+  | 'maximum'
+  | 'deciding'
+  | 'goal'
+  | 'answer'
+  | 'nextCheaper'
+  | 'steps'
+  | 'notes'
+  | 'unevaluated'
 > & {
   /** Whether the bounds may hold for some value, but the runs did not suffice to decide. */
   readonly undecided: boolean;
@@ -54,6 +63,7 @@ export function outcomeOf(
   return {
     unit,
     bound: (metric?.bound ?? 0) / scale,
+    ...(metric?.isMaximum && { maximum: true as const }),
     ...(bound !== undefined && tried[0]!.judged.bounds.length > 1 && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
@@ -70,13 +80,32 @@ export function outcomeOf(
 
 /** The bound that the next cheaper value violates; else the first. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
-  const failing = nextCheaper ?? tried.find(({ judged }) => judged.verdict === 'fails');
+  const failed = tried.filter(({ judged }) => judged.verdict === 'fails');
+  const failing = nextCheaper ?? failed.find(({ judged }) => !isGrowing(judged)) ?? failed[0];
+  if (failing !== undefined && isGrowing(failing.judged)) return worstBound(failing.judged, tried);
   const figures = failing?.judged.bounds ?? [];
   const violated = figures.findIndex(
     ({ bound, verdict, value }) =>
       verdict === 'fails' || (value !== null && !holds(boundedBy(bound)!, value)),
   );
   return Math.max(0, violated < 0 ? figures.findIndex(({ verdict }) => verdict !== 'meets') : violated);
+}
+
+const isGrowing = ({ bounds }: Judged): boolean => bounds.some(({ beside }) => beside.missing === 'growing');
+
+/** A growing backlog fails all bounds. It shows in one that is violated already, or else in the one that changes most. */
+function worstBound({ bounds, measured }: Judged, tried: readonly Tried[]): number {
+  const violated = measured.findIndex(
+    (value, i) => value !== null && !holds(boundedBy(bounds[i]!.bound)!, value),
+  );
+  if (violated >= 0) return violated;
+  const changes = measured.map((_, i) => {
+    const values = tried.flatMap(({ judged }) => judged.measured[i] ?? []);
+    // A percentile has no value if it falls on work that never finished.
+    if (values.length > 0 && measured[i] === null && bounds[i]!.runsNeeded === undefined) return 1;
+    return 1 - Math.min(...values) / Math.max(...values) || 0;
+  });
+  return changes.indexOf(Math.max(...changes));
 }
 
 function step(
@@ -93,6 +122,7 @@ function step(
   const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // A backlog that grows is why all of them fail.
   const all = figure.beside.missing === 'growing' ? [figure.observed] : told.map(textOf(bounds.length > 1));
+  const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
     ...(violated === undefined ? all : [violated]),
     ...(caution === undefined ? [] : [caution]),
@@ -111,6 +141,7 @@ function step(
     load,
     ...(resource !== undefined && { resource }),
     runs,
+    ...(verdict === 'undecided' && runsNeeded > runs && { runsNeeded }),
     ...(duration === asked ? {} : { duration_s: duration / NS_PER_S }),
   };
 }

@@ -1,9 +1,10 @@
 /** Bounds on shares in a sizing: how long runs must be to decide them. */
+import { valuesNeeded } from '../../analysis/metrics/histogram.js';
 import { countNeeded, type ShareSample } from '../../analysis/stats/share-interval.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Compared } from '../../scenario/expectations/holds.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { adviceOf, type Extent } from '../aggregate/shares.js';
+import { adviceOf, type Extent, runsFor } from '../aggregate/shares.js';
 import { roundUp } from '../steadiness.js';
 
 /** The runs of one value so far. */
@@ -22,16 +23,25 @@ const EVENTS_MAX = 200_000_000;
 const RUN_OPERATIONS_MAX = 1_000_000;
 const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
 
-/** Adds how many operations an undecided bound needs at this confidence. */
+/** Adds how many operations an undecided bound needs. `confidenceOf`: that of each check, given the number of runs. */
 export function withAdvice<F extends { readonly bound: Compared; readonly observed: string }>(
   figure: F,
   sample: ShareSample,
   extent: Extent,
-  confidence: number,
+  confidenceOf: (runs: number) => number,
 ): F {
-  const advice = adviceOf(sample, countNeeded(sample, figure.bound.bound, confidence), extent, 'operation');
-  return { ...figure, observed: `${figure.observed}. ${advice}` };
+  const neededWith = (runs: number) => countNeeded(sample, figure.bound.bound, confidenceOf(runs));
+  const runsOf = (needed: number) => runsFor(needed, sample.count, extent.runs);
+  const first = neededWith(extent.runs);
+  // More runs mean more checks, each of which is stricter.
+  const needed = first === Infinity ? first : neededWith(2 * runsOf(first));
+  const observed = `${figure.observed}. ${adviceOf(sample, needed, extent, 'operation')}`;
+  return { ...figure, observed, ...(needed < Infinity && { runsNeeded: runsOf(needed) }) };
 }
+
+/** The runs that a percentile needs, if these runs have too few values for it. */
+export const runsForQuantile = (quantile: number, count: number, runs: number) =>
+  count > 0 && count < valuesNeeded(quantile) && { runsNeeded: runsFor(valuesNeeded(quantile), count, runs) };
 
 /**
  * The duration of the next, longer runs; `undefined` if the limits on the effort are reached, or if longer runs would

@@ -19,7 +19,7 @@ export function whileGrowing(
 ): BoundFigure {
   const why = `the backlog of ${of} grows without end`;
   const sureness = certain ? 1 : SURE_OF_GROWTH;
-  if (!dependsOnQueues(figure))
+  if (!dependsOnQueues(figure) && boundedBy(figure.bound)!.unit !== 'duration')
     return { ...figure, verdict: 'fails', sureness, observed: `${figure.observed}, but ${why}` };
   return {
     ...figure,

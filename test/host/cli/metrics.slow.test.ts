@@ -1,13 +1,15 @@
 /** Metrics other than the latency of clients, in every command that takes a bound. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { chooseSweepCharts } from '../../../reports/charts/index.js';
-import { renderSweep } from '../../../reports/pages/index.js';
+import { renderComparison, renderSweep } from '../../../reports/pages/index.js';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { result } from '../../../src/analysis/results/result.js';
 import { comparisonResult, sizingResult, sweepResult } from '../../../src/analysis/results/sweep.js';
 import { designs } from '../../support/designs.js';
 
-const { ask, report } = designs();
+const { ask, report, write } = designs();
 
 /** Each worker completes 10 jobs a second. */
 const queue = (rate: number, ...expected: string[]) => `
@@ -83,6 +85,92 @@ test.each([
   expect(found.nextCheaper).toMatchObject({ number: 4, verdict: 'fails' });
   expect(found.answer!.resource).toBe('worker threads');
   expect(found.answer!.load).toBeCloseTo(0.9, 1);
+});
+
+test('size: the offered load includes the backlog of a queue in front of the bottleneck', () => {
+  const { steps, said } = size(queue(45, 'lag(worker) < 500ms'), ...WORKERS);
+  expect(steps.find(({ number }) => number === 1)!.load).toBeCloseTo(4.5, 0);
+  expect(said).toContain('Offered');
+});
+
+test.each(['500ms', '1min'])('size shows the bound that a growing backlog affects (%s)', (bound) => {
+  const found = size(queue(45, 'p50(users) < 1s', `lag(worker) < ${bound}`), ...WORKERS);
+  expect(found).toMatchObject({ deciding: `lag(worker) < ${bound}`, nextCheaper: { missing: 'growing' } });
+  expect(found.said).toContain('The metric is a maximum');
+});
+
+/** 100 operations per run. Longer runs would dilute the fault. */
+const paused = (bound: string) => `
+duration: 2s
+nodes:
+  api: { model: service, params: { threads: 4, operations: [ wait 1ms ] } }
+clients:
+  users: { target: api, arrivals: constant(50/s), operations: { get: 100% } }
+faults: [ { at: 1s, pause: api, for: 1ms } ]
+expect: [ ${bound} ]
+`;
+const ADVICE = /Answer - [^-]* - 5 runs have too few operations to decide [^-]* use --runs (\d+)/;
+
+test.each(['availability(users) > 99.9%', 'p99.9(users) < 1s'])(
+  'size with a timed fault says how many runs %s needs',
+  (bound) => {
+    const withRuns = (runs: string) => size(paused(bound), '--vary', 'nodes.api.count=1..2', '--runs', runs);
+    const few = withRuns('5');
+    expect(few.answer).toBeNull();
+    const enough = withRuns(ADVICE.exec(few.said)![1]!);
+    expect(enough.answer?.number).toBe(1);
+    expect(enough.said).not.toContain('too few operations to decide');
+  },
+);
+
+test('limit with a timed fault says how many runs are needed', () => {
+  const text = paused('availability(users) > 99.999%');
+  expect(ask('limit', text, '--vary', 'nodes.api.count=1..2', '--runs', '5').said).toMatch(ADVICE);
+});
+
+test('limit does not call a resource the next one if it only waits for the bottleneck', () => {
+  const text = queue(12, 'lag(worker) < 300ms').replace(
+    'consumers: worker',
+    'consumers: worker, prefetch: 1',
+  );
+  const { said, json } = ask('limit', text, ...FEW, '--precision', '10%');
+  const [first, ...rest] = limitResult.parse(json).resources;
+  expect(first).toMatchObject({ group: 'worker' });
+  expect(rest.find(({ resource }) => resource === 'prefetch slots')?.waitsForFirst).toBe(true);
+  expect(said).toMatch(/Waiting for it: [^:]*jobs prefetch slots/);
+  expect(said).not.toContain('Next: jobs');
+});
+
+test('a percentile of a measure says how many values it needs', () => {
+  const observedOf = (rate: number) =>
+    result.parse(ask('run', queue(rate, 'p95(jobs.done) < 1s')).json).expectations[0]!;
+  expect(observedOf(9).observed).toMatch(/too few figures \(\d+\) for p95, which needs 100/);
+  expect(observedOf(11).verdict).toBe('valid');
+});
+
+/** Compares a file that expects `p90(jobs.done) < 300ms` with another one. */
+function compareWith(other: string) {
+  const file = `${write(other)}.other.yaml`;
+  writeFileSync(file, other);
+  const { json, ...done } = ask('compare', queue(15, 'p90(jobs.done) < 300ms'), file, '--runs', '3');
+  return { ...comparisonResult.parse(json), ...done };
+}
+
+test('compare judges both designs against a bound on a measure that only one states', () => {
+  const slower = queue(15, 'p50(users) < 1s').replace('compute 100ms', 'compute 400ms');
+  const { said, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
+  expect(said).toMatch(/Answer - p90\(jobs.done\) < 300ms holds in A and fails in B\. B, .* has the higher/);
+  expect(rows.find(({ metric }) => metric === 'p90(jobs.done)')?.pairs).toHaveLength(3);
+  expect(said).toContain('B does not expect p90(jobs.done) < 300ms');
+  expect(said).not.toContain('Not evaluated');
+  expect([b.verdict, status]).toEqual(['valid', 0]);
+});
+
+test('compare does not judge a design against a measure that it does not record', () => {
+  const { said, b } = compareWith(paused('p50(users) < 1s'));
+  expect(b.expectations?.map(({ text }) => text)).toEqual(['p50(users) < 1s']);
+  expect(said).not.toContain('fails in B');
+  expect(said).toContain('Not evaluated for B, which does not record the metric: p90(jobs.done) < 300ms');
 });
 
 test('size: the bounds of the file apply beside --slo', () => {
@@ -173,8 +261,28 @@ test.each([
   ['p90(jobs.done) < 50ms', 'expectation'],
   ['availability(users) < 50%', 'throughput'],
 ])('the first chart of a run that fails %s is %s', (bound, chart) => {
-  const charts = report(queue(15, 'p50(users) < 1s', bound)).split('## Charts')[1]!;
-  expect(/charts\/([\w-]+)\.svg/.exec(charts)![1]).toBe(chart);
+  const page = report(queue(15, 'p50(users) < 1s', bound));
+  expect(/charts\/([\w-]+)\.svg/.exec(page)![1]).toBe(chart);
+  expect(page.split(`charts/${chart}.svg`)).toHaveLength(2);
+});
+
+test('the chart of the backlog shows the bound on the lag, and names it in the title only if it fails', () => {
+  const chartOf = (bound: string) => {
+    report(queue(15, `lag(worker) < ${bound}`));
+    return readFileSync(join(dirname(write('')), 'out/design/latest/charts/backlog.svg'), 'utf8');
+  };
+  const [failing, holding] = [chartOf('50ms'), chartOf('150ms')];
+  expect(failing).toContain('>lag(worker) &lt; 50ms<');
+  expect(failing).toContain('lag(worker) &lt; 50ms fails');
+  expect(holding).toContain('>lag(worker) &lt; 150ms<');
+  expect(holding).not.toContain('fails');
+});
+
+test('the chart of a comparison shows the bound', async () => {
+  const { json } = ask('compare', queue(15, 'lag(worker) < 700ms'), '--set', 'nodes.worker.count=1');
+  const chart = (await renderComparison(comparisonResult.parse(json))).files.get('charts/comparison.svg');
+  expect(chart).toContain('the bound of 700 ms');
+  expect(chart).toContain('mark-rect');
 });
 
 test('a witness stands under its own expectation', () => {

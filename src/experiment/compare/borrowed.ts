@@ -1,0 +1,42 @@
+/**
+ * Bounds on measures that only one of two designs states. Every run records its measures, so the other design is judged
+ * against them afterwards, without a change to its runs or its verdict.
+ */
+import type { Result } from '../../analysis/results/result.js';
+import { withoutBound } from '../../scenario/expectations/claim.js';
+import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { RunSummary } from '../summary.js';
+
+export interface Borrowing {
+  /** The scenario with the borrowed expectations after its own. */
+  readonly scenario: Scenario;
+  /** A run of the original scenario as one of `scenario`. */
+  judged(run: RunSummary): RunSummary;
+}
+
+/** `undefined` if `own` has a bound on every measure that `other` bounds. */
+export function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefined {
+  const names = new Set(own.expect.map(({ text }) => withoutBound(text)));
+  const borrowed = other.expect.filter(
+    (each): each is Measured => each.kind === 'measured' && !names.has(withoutBound(each.text)),
+  );
+  if (borrowed.length === 0) return undefined;
+  return {
+    scenario: { ...own, expect: [...own.expect, ...borrowed] },
+    judged: (run) => ({
+      ...run,
+      judgements: [
+        ...run.judgements,
+        ...borrowed.map((each) => judgeMeasured(each, figuresIn(each, run.measures))),
+      ],
+    }),
+  };
+}
+
+/** Adds the rows and expectations of `extended` to a design's own result, except for measures that it does not record. */
+export function withBorrowed(own: Result, extended: Result | undefined): Result {
+  if (extended === undefined) return own;
+  const recorded = extended.expectations.slice(own.expectations.length).filter(({ judged }) => judged > 0);
+  return { ...own, expectations: [...own.expectations, ...recorded], rows: extended.rows };
+}
