@@ -31,6 +31,7 @@ import { isPermanent } from '../../sim/faults/index.js';
 import { besideOf } from '../aggregate/bounded.js';
 import { createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
+import { goodputOf, totalOf } from '../goodput.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
 import { watchSteadiness } from '../steadiness.js';
@@ -124,7 +125,9 @@ export function createSizeJudge(
     const common = { bound, beside: besideOf(measure(merged, bound)) };
     const plain = { ...common, value: finite(pooled.value), low: null, high: null, sureness: null };
     if (pooled.value === undefined) {
-      const verdict = pooled.verdict === 'invalid' ? 'fails' : 'undecided';
+      // A load so light that no operation arrived says nothing about the design.
+      const isEmpty = scenario.clients.length > 0 && totalOf(goodputOf(merged, []), 'offered') === 0;
+      const verdict = pooled.verdict === 'invalid' && !isEmpty ? 'fails' : 'undecided';
       const more =
         bound.metric.kind === 'quantile' && runsForQuantile(bound.metric.quantile, pooled.judged, runs);
       return { ...plain, verdict, observed: pooled.observed, ...more };

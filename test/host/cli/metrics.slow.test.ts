@@ -128,6 +128,15 @@ test('limit with a timed fault says how many runs are needed', () => {
   expect(ask('limit', text, '--vary', 'nodes.api.count=1..2', '--runs', '5').said).toMatch(ADVICE);
 });
 
+test('limit: a load at which no operation arrives does not fail', () => {
+  const text = paused('availability(users) > 99.99%').replace('constant(50/s)', 'poisson(5/s)');
+  const { said, status, json } = ask('limit', text, '--runs', '5', '--set', 'nodes.api.params.threads=1');
+  const empty = limitResult.parse(json).steps.filter(({ observed }) => observed.includes('no operation'));
+  expect(new Set(empty.map(({ verdict }) => verdict))).toEqual(new Set(['undecided']));
+  expect(said).toContain('runs are needed');
+  expect(status).toBe(2);
+});
+
 test('limit does not call a resource the next one if it only waits for the bottleneck', () => {
   const text = queue(12, 'lag(worker) < 300ms').replace(
     'consumers: worker',
