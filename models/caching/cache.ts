@@ -20,9 +20,10 @@ import {
   member,
   partitionerOf,
 } from '../kit/partitioners/index.js';
+import { rule } from '../kit/rule.js';
 import { serveAside } from './cache/aside.js';
 import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
-import { appliesWhen, checkPatterns, patternParams, rule } from './cache/params.js';
+import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
 import { answerPeer } from './cache/replicas.js';
 import { type Caching, createState, isRead } from './cache/state.js';
 
@@ -59,11 +60,12 @@ export const cache: Model<Server> = {
     'snapshots on disk; changes of members: the keys of a node that is down go to their replicas only; sizes that ' +
     'differ by key; the bound of the partitioner bounded, which is a plain ring here',
   params,
+  callees: ['named', 'peers'],
   appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkPatterns(p, groupsOf),
-    rule(p.partitioner === 'none' && p.replicas > 1, 'replicas', '1, or a partitioner'),
-    rule(p.warmFor > 0 && p.replicas === 1, 'warmFor', '0s, or at least 2 replicas'),
+    rule(p.partitioner === 'none' && p.replicas > 1, 'replicas', '1, or a partitioner', 'partitioner'),
+    rule(p.warmFor > 0 && p.replicas === 1, 'warmFor', '0s, or at least 2 replicas', 'replicas'),
     rule(
       p.warmFor > 0 && p.leases,
       'warmFor',

@@ -34,6 +34,7 @@ export const httpOrigin = defineModel({
     },
   ],
   resources: ({ workers, queueLimit }) => ({ workers: { servers: workers, queueLimit } }),
+  callees: ['named'],
   init: () => null,
   on: {
     *request(_state, request, ctx) {

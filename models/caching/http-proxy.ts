@@ -24,6 +24,7 @@ export const httpProxy: Model<HttpProxy> = {
     'CPU time, health checks, disk caches that survive a restart; races between the threads of Traffic Server, and its caching of a bare 301 or 410; ' +
     'the repeated fetches of Squid and Varnish on a reused connection that breaks',
   params,
+  callees: ['named', 'peers'],
   like: DEFAULTS_LIKE,
   appliesWhen: {
     lockTimeout: { collapse: [true] },

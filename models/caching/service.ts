@@ -1,8 +1,9 @@
 /** A service with a cache in its own memory: the calls of its steps to `store` go through that cache. See README.md. */
 import type { Model } from '../../src/model/index.js';
+import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
 import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
-import { appliesWhen, checkPatterns, patternParams, rule } from './cache/params.js';
+import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
 import { answerPeer } from './cache/replicas.js';
 import { type Caching, createState } from './cache/state.js';
 
@@ -19,6 +20,7 @@ export const cachingService: Model<CachingService> = {
   ...common,
   leavesOut: 'the time of a lookup; garbage collection; sizes that differ by key',
   params,
+  callees: ['named', 'peers'],
   appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkService(p),

@@ -27,6 +27,7 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
     'Lamport, CACM 21(7), 1978; Mattern 1989; Kulkarni et al., OPODIS 2014; Corbett et al. (Spanner), OSDI 2012, §3 and §4.1.2',
   leavesOut: 'clock synchronisation: errors and uncertainty of clocks come from the scenario.',
   params,
+  callees: [],
   measures,
   rules: RULES,
   appliesWhen: { uncertainty: { clock: ['true-time'] } },

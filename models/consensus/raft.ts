@@ -35,6 +35,7 @@ export const raft: Model<Raft> = {
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  callees: [],
   measures,
   rules: RULES,
   checkParams: ({ heartbeat, lease }) => [

@@ -1,5 +1,6 @@
 /** The parameters that protect a queue from overload, shared by services and stations. */
 import { choice, type Discipline, duration, type Overload, type ParamsOf } from '../../src/model/index.js';
+import { rule } from './rule.js';
 
 export const overloadParams = {
   lifoAfter: duration(
@@ -34,23 +35,39 @@ export function overloadOf({ lifoAfter, codelTarget, codelInterval, shed }: Para
   };
 }
 
-/** Finds settings that would have no effect. */
-export function checkOverload(p: Params & { readonly discipline: Discipline }, queueLimit: number) {
-  const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
-  const waits = queueLimit > 0 && p.discipline !== 'processor-sharing';
+/** Finds settings that would have no effect. `limit` names the parameter for the capacity of the queue. */
+export function checkOverload<Limit extends string>(
+  p: Params & { readonly discipline: Discipline } & Readonly<Record<NoInfer<Limit>, number>>,
+  limit: Limit,
+) {
+  const waits = p[limit] > 0 && p.discipline !== 'processor-sharing';
   return [
-    rule(p.lifoAfter < Infinity && p.discipline !== 'fifo', 'lifoAfter', 'unlimited, or discipline: fifo'),
+    rule(
+      p.lifoAfter < Infinity && p.discipline !== 'fifo',
+      'lifoAfter',
+      'unlimited, or discipline: fifo',
+      'discipline',
+    ),
     rule(p.codelTarget === 0, 'codelTarget', 'a time above 0, such as 5ms'),
-    rule(p.codelTarget < Infinity && !waits, 'codelTarget', 'unlimited, because no request waits'),
+    rule(
+      p.codelTarget < Infinity && !waits,
+      'codelTarget',
+      'unlimited, because no request waits',
+      limit,
+      'discipline',
+    ),
     rule(
       p.codelInterval > 0 && p.codelTarget === Infinity,
       'codelInterval',
       '0s, or a codelTarget beside it',
+      'codelTarget',
     ),
     rule(
-      p.shed !== 'newest' && !(waits && queueLimit < Infinity),
+      p.shed !== 'newest' && !(waits && p[limit] < Infinity),
       'shed',
       'newest, or a queue of limited length',
+      limit,
+      'discipline',
     ),
   ];
 }

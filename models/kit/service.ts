@@ -11,6 +11,7 @@ import {
   steps,
 } from '../../src/model/index.js';
 import { checkOverload, overloadOf, overloadParams } from './overload.js';
+import { rule } from './rule.js';
 
 export const serviceParams = {
   threads: count('unlimited', 'Number of threads: requests in progress at the same time', {
@@ -40,13 +41,32 @@ type Params = ParamsOf<typeof serviceParams>;
 // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has these resources
 type Ctx = Context<any>;
 
-export const checkService = (given: Params) => [
-  ...checkOverload(given, given.queue),
-  given.threads === Infinity &&
-    (given.discipline !== 'fifo' || overloadOf(given) !== undefined) && {
-      param: 'threads' as const,
-      problem: 'a number, because discipline and overload control act on the queue for threads',
-    },
+/** The parameters of the queue for threads, and their values for an ordinary unlimited queue. */
+const ORDINARY_QUEUE = {
+  queue: Infinity,
+  discipline: 'fifo',
+  lifoAfter: Infinity,
+  codelTarget: Infinity,
+  shed: 'newest',
+} as const;
+
+export const checkService = (p: Params) => [
+  ...checkOverload(p, 'queue'),
+  ...(Object.keys(ORDINARY_QUEUE) as (keyof typeof ORDINARY_QUEUE)[]).map((param) =>
+    rule(
+      p.threads === Infinity && p[param] !== ORDINARY_QUEUE[param],
+      param,
+      'a number of threads beside it, because no request waits for unlimited threads',
+      'threads',
+    ),
+  ),
+  rule(
+    p.priorities.length > 0 && p.discipline !== 'priority' && p.shed === 'newest',
+    'priorities',
+    'discipline: priority or shed: by-priority beside it, without which it has no effect',
+    'discipline',
+    'shed',
+  ),
 ];
 
 export const serviceResources = ({ threads, queue, cores, discipline, ...rest }: Params) => ({

@@ -18,6 +18,7 @@ export const database: Model<Database> = {
   operations: OPERATIONS,
   countMax: 1,
   params,
+  callees: ['named'],
   appliesWhen: {
     pollEvery: { outbox: ['poll'] },
     captureDelay: { outbox: ['cdc'] },

@@ -45,6 +45,7 @@ export const queue: Model<Broker> = {
     'priorities of consumers, replay of acknowledged messages, clean shutdowns; the guide lists differences from each real broker',
   countMax: 1000,
   params,
+  callees: [],
   like: PROGRAMS,
   appliesWhen,
   checkParams,

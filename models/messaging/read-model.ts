@@ -61,6 +61,7 @@ export const readModel: Model<ReadModel> = {
   leavesOut: 'replicas, joins of several databases, rebuilding the copy, the time that reads take',
   countMax: 1,
   params,
+  callees: ['named'],
   appliesWhen: { patience: { whenBehind: ['wait'] } },
   checkParams: ({ of }) => [of.length !== 1 && { param: 'of', problem: 'the one database that it copies' }],
   measures: {

@@ -30,6 +30,7 @@ export const hotKeys: Model<HotKeys> = {
     'agreement among the processes of the tier on what is hot; shards that fail (a write that was ' +
     'not answered may have happened); versions come from the router’s clock',
   params,
+  callees: ['named'],
   measures,
   rules: RULES,
   appliesWhen: {

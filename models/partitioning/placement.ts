@@ -34,6 +34,7 @@ export const placement: Model<Placement> = {
     'time, popularity of keys, zones, and weights except for one that doubles; see foretell partition',
   countMax: 100,
   params,
+  callees: [],
   measures,
   rules: RULES,
   appliesWhen: {

@@ -24,6 +24,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
   leavesOut:
     'rows: shards (such as queueing/station) only take time and answer; transactions between row and index',
   params,
+  callees: ['named'],
   measures,
   appliesWhen: { rows: { index: ['global'] } },
   checkParams: ({ shards }) => [

@@ -67,6 +67,7 @@ export const shard: Model<Shard> = {
     'disks: writes are durable at once, but lost in a crash; the time of deletes; reads from ' +
     'memory wait in the same queue as all others',
   params,
+  callees: [],
   measures: { hit: share('reads served from memory') },
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'] }),
   resources: ({ servers, queueLimit }) => ({ servers: { servers, queueLimit } }),

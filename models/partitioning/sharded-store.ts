@@ -52,6 +52,7 @@ export const shardedStore: Model<ShardedStore> = {
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  callees: [],
   measures,
   rules: RULES,
   appliesWhen: { points: { partitioner: ['ring', 'bounded', 'ketama'] } },

@@ -32,6 +32,7 @@ export const tablets: Model<Tablets> = {
     'rows: servers (such as queueing/station) only take time and answer; scans; servers that fail; moving tablets ' +
     'that are not split',
   params,
+  callees: ['named'],
   measures,
   rules: RULES,
   appliesWhen: { prefixes: { keyedBy: ['prefix'] } },

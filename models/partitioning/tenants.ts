@@ -54,6 +54,7 @@ export const tenants: Model<Tenants> = {
     'Well-Architected, Reducing the Scope of Impact with Cell-Based Architecture, 2023',
   leavesOut: 'health checks: every request tries failed workers again; quotas; moving tenants',
   params,
+  callees: ['named'],
   measures,
   checkParams: ({ workers }) => [
     workers.length === 0 && { param: 'workers', problem: 'at least one node group' },

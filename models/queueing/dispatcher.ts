@@ -36,6 +36,7 @@ export const dispatcher = defineModel({
     'itself takes no time; the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links ' +
     'prevents it)',
   params,
+  callees: ['named'],
   appliesWhen: { choices: { policy: ['power-of-d', 'redundant'] }, cancel: { policy: ['redundant'] } },
   checkParams: ({ servers, policy, choices }) => [
     servers.length === 0 && { param: 'servers', problem: 'at least one node group' },

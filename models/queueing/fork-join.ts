@@ -47,6 +47,7 @@ export const forkJoin = defineModel({
     'trees deeper than one level (chain several for those), the time to combine answers, their content; ' +
     'the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links prevents it)',
   params,
+  callees: ['named'],
   checkParams: ({ leaves, fanOut, need }) => [
     leaves.length === 0 && { param: 'leaves', problem: 'at least one node group' },
     fanOut > 0 && need > fanOut && { param: 'need', problem: `at most fanOut, ${fanOut}` },

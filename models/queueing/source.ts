@@ -38,6 +38,7 @@ export const source: Model<Source> = {
   source: 'Kleinrock, Queueing Systems, volume 1 (1975), §1.1 and §4.5 (bulk arrivals)',
   leavesOut: 'a history of operations, which clients record',
   params,
+  callees: ['named'],
   checkParams: ({ targets }) => [
     targets.length === 0 && { param: 'targets', problem: 'at least one node group' },
   ],

@@ -27,13 +27,15 @@ export const station: Model<Station> = {
     'have balked or lost patience do not come back; a copy that has gone on to the next station cannot be ' +
     'cancelled; finite populations (use clients with arrivals: closed(think=…))',
   params,
+  callees: [],
   appliesWhen: {
     balkLength: { balking: ['at-length'] },
     balkShare: { balking: ['at-length'] },
     retryAfter: { retries: { above: 0 } },
     retries: { queueLimit: 'limited' },
+    patience: { queueLimit: { above: 0 } },
   },
-  checkParams: (given) => checkOverload(given, given.queueLimit),
+  checkParams: (given) => checkOverload(given, 'queueLimit'),
   resources: ({ servers, queueLimit, discipline, contention, crosstalk, ...rest }) => ({
     servers: {
       servers,

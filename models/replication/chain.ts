@@ -35,6 +35,7 @@ export const chain: Model<Chain> = {
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  callees: [],
   rules: RULES,
   checkParams: ({ heartbeat, lease }) => [
     heartbeat >= lease && { param: 'heartbeat', problem: 'must be shorter than the lease' },

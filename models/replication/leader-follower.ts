@@ -41,6 +41,7 @@ export const leaderFollower: Model<LeaderFollower> = {
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  callees: [],
   measures,
   rules: RULES,
   appliesWhen: {

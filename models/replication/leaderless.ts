@@ -42,6 +42,7 @@ export const leaderless: Model<Leaderless> = {
   },
   countMax: 1000,
   params,
+  callees: [],
   measures,
   rules: RULES,
   appliesWhen: { context: { versions: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },

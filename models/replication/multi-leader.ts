@@ -56,6 +56,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
   },
   countMax: 1000,
   params,
+  callees: [],
   measures,
   rules: RULES,
   appliesWhen: { stamps: { conflicts: ['lww'] }, elements: { object: ['set', 'list-append'] } },

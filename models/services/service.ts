@@ -12,6 +12,7 @@ export const service = defineModel({
   leavesOut:
     'memory, garbage collection, the cost of switching between threads, content of requests besides key and value',
   params: serviceParams,
+  callees: ['named'],
   checkParams: checkService,
   resources: serviceResources,
   init: () => null,

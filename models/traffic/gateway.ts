@@ -48,6 +48,7 @@ export const gateway: Model<Gateway> = {
     'its own CPU time, eviction of keys, requests of different cost, counters that nodes exchange in the background; ' +
     'X-Forwarded-For: behind a proxy, the proxy is the client and the tenant',
   params,
+  callees: ['named'],
   like: DEFAULTS_LIKE,
   appliesWhen: { storeTimeout: { store: 'named' } },
   checkParams,

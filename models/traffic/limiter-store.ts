@@ -11,6 +11,7 @@ export const limiterStore = defineModel({
   leavesOut: 'replicas, persistence (a crash resets all counters), eviction; a repeated request counts again',
   operations: { throttle: 'decides on one request of a gateway, whose rule is the value' },
   params: { service: delay('50us', 'time for one decision') },
+  callees: [],
   resources: () => ({ threads: { servers: 1, queueLimit: Infinity } }),
   init: () => new Map<string, Limiter>(),
   on: {

@@ -37,6 +37,7 @@ export const loadBalancer: Model<LoadBalancer> = {
     'nginx and HAProxy (keys spread and move alike, but a given key may have another server); cookies that survive ' +
     'a restart of the balancer or pass between its nodes; servers that close idle connections',
   params,
+  callees: ['named'],
   like: DEFAULTS_LIKE,
   appliesWhen,
   checkParams,

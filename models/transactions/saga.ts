@@ -28,6 +28,7 @@ export const saga: Model<Coordinator> = {
   leavesOut:
     'parallel steps, branches, failover (the sagas of a crashed node wait for its restart), truncation of the log',
   params,
+  callees: ['named', 'peers'],
   appliesWhen: { events: { style: ['choreographed'] }, patience: { style: ['orchestrated'] } },
   checkParams: ({ steps, pivot, style }, groupsOf) => [
     steps.length === 0 && {

@@ -43,6 +43,7 @@ export const store: Model<Store> = {
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  callees: [],
   appliesWhen: { conflicts: { isolation: ['snapshot-isolation', 'serializable-snapshot'] } },
   checkParams: ({ isolation, conflicts, resendAfter, heartbeat, timeout }) => [
     isolation === 'serializable-snapshot' &&

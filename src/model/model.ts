@@ -11,7 +11,7 @@ import type { TraitValue } from './extensions.js';
 import type { Ask, Message, NodeId, Received, Request } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
-import type { AppliesWhen, MeasureSpec, ParamsSpec } from './params.js';
+import type { AppliesWhen, MeasureSpec, ParamProblem, ParamsSpec } from './params.js';
 import type { Process } from './process.js';
 
 /** What a handler may return: nothing, or (as a generator function) a process. */
@@ -200,11 +200,20 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
   /** When parameters have an effect, as in `{ beta: { stampede: ['xfetch'] } }`. Writing one that has none is an error. */
   readonly appliesWhen?: AppliesWhen<NoInfer<P>>;
-  /** Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. */
+  /**
+   * Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. A problem with
+   * `causes` says that `param` has no effect because of these parameters. If an experiment varies one of them, `param`
+   * gets its default instead of an error.
+   */
   readonly checkParams?: (
     params: ParamsOf<P>,
     groupsOf: (param: string) => readonly NamedGroup[],
-  ) => readonly (false | { readonly param: keyof P & string; readonly problem: string })[];
+  ) => readonly (false | ParamProblem<keyof P & string>)[];
+  /**
+   * Whom it calls: the groups that its parameters and steps have `named`, and the `peers` in its own group. A policy
+   * under `calls` for another group is an error. If omitted, it may call any group.
+   */
+  readonly callees?: readonly ('named' | 'peers')[];
   /** Its measures, recorded by `ctx.measure` or by its monitor, in the order of tables. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;
   /** Resources of each node, by name. */

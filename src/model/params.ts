@@ -62,6 +62,13 @@ export type ParamConditions<P> = { readonly [K in keyof P]?: ParamCondition };
 /** For parameters that have an effect only with other settings: their conditions, or a list of alternative ones. */
 export type AppliesWhen<P> = { readonly [K in keyof P]?: ParamConditions<P> | readonly ParamConditions<P>[] };
 
+/** A problem that `checkParams` finds. `problem` is what was expected of `param`. */
+export interface ParamProblem<Name extends string = string> {
+  readonly param: Name;
+  readonly problem: string;
+  readonly causes?: readonly string[];
+}
+
 /** The maximum of a count that states no other. */
 export const COUNT_MAX = 1_000_000_000;
 

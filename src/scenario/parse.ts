@@ -46,6 +46,8 @@ export interface ParseOptions {
   readonly charts?: readonly string[];
   /** Applied to the document before it is read. The file's own section `sweep` is then ignored. */
   readonly settings?: readonly Setting[];
+  /** Paths whose values the caller has varied in the text. Like settings, they may leave others without effect. */
+  readonly varied?: readonly string[] | undefined;
 }
 
 export type ParseResult =
@@ -85,7 +87,7 @@ export function parseScenario(
   const context = {
     ...createParseContext(outside, found),
     fields,
-    varied: variedPaths(document.root, settings).concat(variedPaths(root, [])),
+    varied: variedPaths(document.root, settings).concat(variedPaths(root, []), options.varied ?? []),
   };
   const scenario = readScenario(context, root, options);
   const sound = scenario !== undefined && found.length === 0;

@@ -1,5 +1,9 @@
 /** How a scenario uses its call policies. The parser and the printer decide by this which properties have an effect. */
+import type { AnyModel } from '../model/model.js';
+import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import type { Usage } from '../sim/calls/no-effect.js';
+import { allSteps, groupsAsked } from '../sim/steps/parts.js';
+import { wordOf } from '../sim/steps/words.js';
 import type { NodeGroup } from './scenario.js';
 
 /** The size of a group; `undefined` if unknown. */
@@ -13,7 +17,11 @@ export const usageByClients = (
     restarts = 0,
   }: { target?: string | undefined; script?: unknown; restarts?: number | undefined },
   countOf: CountOf,
-): Usage => ({ members: countOf(target) ?? Infinity, repeats: script !== undefined || restarts > 0 });
+): Usage => ({
+  members: countOf(target) ?? Infinity,
+  repeats: script !== undefined || restarts > 0,
+  timeout: CLIENT_DEFAULTS.timeout,
+});
 
 /** A parameter may name further groups that are called as one. A model in a file may state attempts in its code. */
 export function usageByNodes(
@@ -27,5 +35,45 @@ export function usageByNodes(
   const sizes = [[callee], ...lists].map((names) =>
     names.reduce((sum, name) => sum + (countOf(name) ?? Infinity), 0),
   );
-  return { members: Math.max(...sizes), repeats: model.startsWith('.') };
+  const isOwn = model.startsWith('.');
+  // Steps use the default timeout, while the code of a model may give its calls another.
+  const isBySteps =
+    !isOwn && groupsAsked(stepsIn(params)).includes(callee) && !groupsIn(params).includes(callee);
+  return {
+    members: Math.max(...sizes),
+    repeats: isOwn,
+    timeout: isBySteps ? POLICY_DEFAULTS.timeout : Infinity,
+  };
 }
+
+/** The groups that a node group can call, fallbacks included; `undefined` if they are unknown. */
+export function calleesOf(
+  { name, params, calls }: Pick<NodeGroup, 'name' | 'params' | 'calls'>,
+  model: AnyModel | undefined,
+): ReadonlySet<string> | undefined {
+  const steps = stepsIn(params);
+  // The step of a plugin may call a group without declaring it.
+  const isOpaque = [...allSteps(steps)].some((step) => step.word !== undefined && !wordOf(step).asks);
+  if (model?.callees === undefined || isOpaque) return undefined;
+  const callees = new Set(
+    model.callees.flatMap((kind) => (kind === 'peers' ? name : [...groupsIn(params), ...groupsAsked(steps)])),
+  );
+  // The loop also visits the groups that it adds.
+  for (const callee of callees) {
+    const fallback = calls[callee]?.fallback;
+    if (fallback?.kind === 'ask') callees.add(fallback.group);
+  }
+  return callees;
+}
+
+const stepsIn = (params: NodeGroup['params']) =>
+  Object.values(params).flatMap((each) =>
+    typeof each === 'object' && 'steps' in each ? each.steps.flatMap(({ steps }) => steps) : [],
+  );
+
+const groupsIn = (params: NodeGroup['params']): readonly string[] =>
+  Object.values(params).flatMap((each) => {
+    if (typeof each !== 'object') return [];
+    if ('routes' in each) return each.routes.map(({ group }) => group);
+    return 'nodes' in each ? each.nodes : [];
+  });

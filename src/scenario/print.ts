@@ -27,7 +27,7 @@ import type { ClientGroup } from '../sim/workload/client-group.js';
 import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
 import { printScript } from '../sim/workload/transaction-kinds/script.js';
 import { unusedParams } from './applies-when.js';
-import { type CountOf, usageByClients, usageByNodes } from './policy-usage.js';
+import { type CountOf, calleesOf, usageByClients, usageByNodes } from './policy-usage.js';
 import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
@@ -120,14 +120,21 @@ function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
   return { ...policy, ...Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined])) };
 }
 
+/** The parameters without those that have no effect. Leaving one out may take the effect from another. */
+function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup['params'] {
+  const unused = unusedParams(model, { ...defaultSettings(model), ...params }).map(({ param }) => param);
+  const rest = Object.entries(params).filter(([name]) => !unused.includes(name));
+  return rest.length === Object.keys(params).length
+    ? params
+    : paramsInEffect(model, Object.fromEntries(rest));
+}
+
 function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Tree {
   const model = models.get(group.model);
   const spec: Readonly<Record<string, ParamSpec>> = model?.params ?? {};
-  const unused = model?.appliesWhen
-    ? unusedParams(model, { ...defaultSettings(model), ...group.params })
-    : [];
-  const params = Object.entries(group.params)
-    .filter(([name]) => !unused.some(({ param }) => param === name))
+  const used = model?.appliesWhen ? paramsInEffect(model, group.params) : group.params;
+  const callees = calleesOf({ ...group, params: used }, model);
+  const params = Object.entries(used)
     .filter(
       ([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited' || 'like' in spec,
     )
@@ -138,10 +145,12 @@ function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, count
     params: unlessEmpty(Object.fromEntries(params)),
     calls: unlessEmpty(
       Object.fromEntries(
-        Object.entries(group.calls).map(([callee, policy]) => [
-          callee,
-          printPolicy(inEffect(policy, usageByNodes(group, callee, countOf))),
-        ]),
+        Object.entries(group.calls)
+          .filter(([callee]) => callees?.has(callee) ?? true)
+          .map(([callee, policy]) => [
+            callee,
+            printPolicy(inEffect(policy, usageByNodes(group, callee, countOf))),
+          ]),
       ),
     ),
     clock: unlessEmpty({

@@ -35,6 +35,10 @@ test.each([
   ['backoff', 'backoff: constant(1s)', 'backoff: constant(1s), attempts: 2'],
   ['backoff', 'like: got, attempts: 1, backoff: constant(1s)', 'like: got, attempts: 1'],
   ['budget', 'budget: share(10%), attempts: 1', 'budget: share(10%), like: got'],
+  ['hedge', 'hedge: after(1s)', 'hedge: after(999ms)'],
+  ['hedge', 'hedge: after(2s), timeout: 2s, attempts: 3', 'hedge: after(2s), timeout: 3s'],
+  ['hedge', 'hedge: after(200ms), deadline: 100ms', 'hedge: after(2s), deadline: 3s'],
+  ['hedge', 'hedge: after(2s)', 'hedge: after(2s, onFailure=true)'],
   ['pushback', 'pushback: exactly', 'pushback: ignore'],
   ['eject', 'eject: share(50%)', 'eject: share(50%, members=3)'],
   ['eject', 'eject: share(100%, members=3)', 'eject: share(99%, members=3)'],
@@ -52,6 +56,11 @@ test.each([
 
 test.each([
   ['caching/cache', 'beta', 'beta: 1', 'stampede: xfetch, ttl: 1s'],
+  ['caching/cache', 'jitter', 'jitter: 10%', 'ttl: 1s'],
+  ['caching/service', 'jitter', 'jitter: 10%, store: api', 'negativeTtl: 1s'],
+  ['service', 'queue', 'queue: 5', 'threads: 2'],
+  ['service', 'priorities', 'threads: 2, priorities: [request]', 'discipline: priority'],
+  ['traffic/load-balancer', 'queueTimeout', 'servers: api, queueTimeout: 1s', 'maxConnections: 1'],
   ['caching/cache', 'flushAfter', 'flushAfter: 1s, store: api', 'writes: behind'],
   ['traffic/load-balancer', 'retryErrors', 'servers: api, retryErrors: true', 'like: haproxy'],
   ['traffic/load-balancer', 'choices', 'servers: api, choices: 3, balance: random', 'like: haproxy'],
@@ -66,6 +75,7 @@ test.each([
 test.each([
   ['traffic/gateway', 'store', 'servers: api, store: redis', 'servers: api, store: counters'],
   ['traffic/gateway', 'store', 'servers: api, store: api', 'servers: api'],
+  ['queueing/station', 'patience', 'patience: 1s, queueLimit: 0', 'patience: 1s, queueLimit: 1'],
   ['transactions/saga', 'steps', 'steps: [task, db]', 'steps: [task, api]'],
   ['transactions/saga', 'steps', 'style: choreographed, steps: api', 'style: choreographed, steps: task'],
   ['replication/leader-follower', 'heartbeat', 'heartbeat: 1s', 'heartbeat: 1s, replication: async'],
@@ -74,13 +84,59 @@ test.each([
   expect(pathsOf(serving(model, good))).toEqual([]);
 });
 
+describe.each([
+  ['service', 'discipline: lifo', 'threads', '2', 'unlimited'],
+  ['service', 'codelTarget: 5ms, codelInterval: 1s', 'threads', '2', 'unlimited'],
+  ['service', 'lifoAfter: 5ms, threads: 2', 'discipline', 'fifo', 'lifo'],
+  ['queueing/station', 'shed: by-priority', 'queueLimit', '5', 'unlimited'],
+  ['queueing/station', 'retries: 2, retryAfter: 1s', 'queueLimit', '5', 'unlimited'],
+  ['caching/cache', 'stampede: xfetch, beta: 2', 'ttl', '1s', 'unlimited'],
+  ['caching/cache', 'refreshAhead: 1s, store: api', 'ttl', '9s', 'unlimited'],
+  ['caching/cache', 'negativeTtl: 5s', 'ttl', '9s', '1s'],
+  ['caching/cache', 'holdOff: 1s', 'invalidation', 'sync', 'ttl'],
+  ['caching/cache', 'replicas: 2, warmFor: 1s', 'partitioner', 'ring', 'none'],
+  ['traffic/gateway', 'burst: 3, servers: api', 'algorithm', 'token-bucket', 'fixed-window'],
+  ['traffic/load-balancer', 'slowStart: 1s, servers: api', 'balance', 'round-robin', 'hash'],
+  ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, servers: api', 'queueLimit', '1', '0'],
+  ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, servers: api', 'queue', 'common', 'none'],
+  ['messaging/queue', 'retryFactor: 2', 'retryDelay', '1s', '0s'],
+  ['messaging/queue', 'prefetch: 5', 'ack', 'manual', 'auto'],
+  ['messaging/queue', 'maxDeliveries: 5', 'ack', 'manual', 'auto'],
+  ['messaging/queue', 'onFailure: reject', 'ack', 'manual', 'auto'],
+])('%s with { %s } needs %s: %s, not %s', (model, params, cause, good, bad) => {
+  const path = `nodes.it.params.${cause}`;
+  const textWith = (value: string, rest = '') => serving(model, `${params}, ${cause}: ${value}`, rest);
+
+  test('in a file', () => {
+    expect(pathsOf(textWith(good))).toEqual([]);
+    expect(pathsOf(textWith(bad))).toEqual([`nodes.it.params.${params.split(':')[0]}`]);
+  });
+
+  test('but an experiment may vary that, and the printed scenario parses', () => {
+    expect(pathsOf(textWith(good, `sweep: { ${path}: [${good}, ${bad}] }`))).toEqual([]);
+    expect(pathsOf(printScenario(scenarioOf(textWith(good), { [path]: bad }), models))).toEqual([]);
+    expect(pathsOf(textWith(bad), { duration: '2s' })).toHaveLength(1);
+  });
+});
+
+test('a parameter is reset only at the points where it has no effect', () => {
+  const at = (threads: string) =>
+    scenarioOf(serving('service', 'discipline: lifo'), { 'nodes.it.params.threads': threads }).nodes[0]!;
+  expect(['2', 'unlimited'].map((threads) => at(threads).params.discipline)).toEqual(['lifo', 'fifo']);
+});
+
+test('an experiment does not excuse settings that contradict each other', () => {
+  const cache = serving('caching/cache', 'store: api, refreshAhead: 1s, ttl: 9s');
+  expect(pathsOf(cache, { 'nodes.it.params.ttl': '1s' })).toEqual(['nodes.it.params.refreshAhead']);
+});
+
 test('the problem has a position, says what is needed, and has a hint', () => {
-  expect(parsed(serving('service', '}, calls: { api: { backoff: constant(1s) }'))).toMatchObject({
+  expect(parsed(serving('service', 'operations: [call api] }, calls: { api: { backoff: constant(1s) }'))).toMatchObject({
     problems: [
       {
         path: 'nodes.it.calls.api.backoff',
         line: 3,
-        column: 63,
+        column: 86,
         expected: 'more than one attempt, without which it has no effect',
         hint: 'write attempts: 3, for example, or remove backoff',
       },

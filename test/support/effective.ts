@@ -1,13 +1,14 @@
 /** Compares scenarios regardless of settings without effect, which are not printed because the parser rejects them. */
 import type { Policy } from '../../src/model/policy.js';
-import { usageByClients, usageByNodes } from '../../src/scenario/policy-usage.js';
+import { calleesOf, usageByClients, usageByNodes } from '../../src/scenario/policy-usage.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { type Usage, unusedIn } from '../../src/sim/calls/no-effect.js';
+import { models } from './small-scenario.js';
 
 const unusedKeys = (policy: Partial<Policy>, usage: Usage) =>
   Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined]));
 
-/** `scenario` without the properties of call policies that have no effect in `original`. */
+/** `scenario` without the call policies, and their properties, that have no effect in `original`. */
 export function effective(scenario: Scenario, original: Scenario = scenario) {
   const countOf = (name: string) => original.nodes.find((group) => group.name === name)?.count;
   const clients = scenario.clients.map((group, i) => {
@@ -16,7 +17,8 @@ export function effective(scenario: Scenario, original: Scenario = scenario) {
   });
   const nodes = scenario.nodes.map((group, i) => {
     const own = original.nodes[i]!;
-    const calls = Object.entries(group.calls).map(([callee, policy]) => [
+    const callees = calleesOf(own, models.get(own.model));
+    const calls = Object.entries(group.calls).filter(([callee]) => callees?.has(callee) ?? true).map(([callee, policy]) => [
       callee,
       { ...policy, ...unusedKeys(own.calls[callee]!, usageByNodes(own, callee, countOf)) },
     ]);

@@ -15,6 +15,7 @@ import {
   share,
 } from '../../../src/model/index.js';
 import { cacheParams, checkCacheParams } from '../../kit/cache.js';
+import { rule } from '../../kit/rule.js';
 
 export const patternParams = {
   store: nodes(
@@ -79,9 +80,6 @@ export const measures = {
 
 type Params = ParamsOf<typeof patternParams>;
 
-export const rule = <const P extends string>(broken: boolean, param: P, problem: string) =>
-  broken && { param, problem };
-
 /** Finds settings that contradict each other or would have no effect. */
 export function checkPatterns(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const isQueue = (param: string) => groupsOf(param).some((group) => group.isQueue);
@@ -106,23 +104,27 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
       'a key-value store; a queue would take each version for a message',
     ),
     rule(isAside && p.writes !== 'around', 'writes', 'around, or a store beside it'),
-    rule(isAside && p.refreshAhead > 0, 'refreshAhead', '0s, or a store to fetch from'),
+    rule(isAside && p.refreshAhead > 0, 'refreshAhead', '0s, or a store to fetch from', 'store'),
     rule(isAside && p.stampede === 'single-flight', 'stampede', 'lock, or a store to fetch from'),
     rule(
       isAside && isVersioned && p.versions.length === 0,
       'versions',
       'the node group that stores the versions',
     ),
-    rule(!hasDeletes && p.holdOff > 0, 'holdOff', '0s, or invalidation: sync or event'),
+    rule(!hasDeletes && p.holdOff > 0, 'holdOff', '0s, or invalidation: sync or event', 'invalidation'),
     rule(
       p.ttl === Infinity && p.stampede === 'xfetch',
+      'stampede',
+      'a ttl beside it, because xfetch acts before an entry expires',
       'ttl',
-      'a time, because xfetch acts before an entry expires',
     ),
+    rule(p.refreshAhead > 0 && p.ttl === Infinity, 'refreshAhead', '0s, or a ttl beside it', 'ttl'),
+    rule(p.refreshAhead > 0 && p.refreshAhead >= p.ttl, 'refreshAhead', '0s, or a longer ttl beside it'),
     rule(
-      p.refreshAhead > 0 && !(p.refreshAhead < p.ttl && p.ttl < Infinity),
-      'refreshAhead',
-      '0s, or a longer ttl beside it',
+      p.negativeTtl < Infinity && p.negativeTtl > p.ttl,
+      'negativeTtl',
+      'at most ttl, which limits all entries',
+      'ttl',
     ),
     rule(p.lockRetry === 0, 'lockRetry', 'a time above 0, such as 20ms'),
     rule(p.flushAfter === 0, 'flushAfter', 'a time above 0, such as 100ms'),
@@ -130,6 +132,7 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
 }
 
 export const appliesWhen: AppliesWhen<typeof patternParams> = {
+  jitter: [{ ttl: 'limited' }, { negativeTtl: 'limited' }],
   flushAfter: { writes: ['behind'] },
   eventDelay: { invalidation: ['event'] },
   eventLoss: { invalidation: ['event'] },

@@ -10,6 +10,7 @@ import {
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { cacheParams } from '../../kit/cache.js';
+import { rule } from '../../kit/rule.js';
 import { HEADERS } from '../api.js';
 import { NGINX, PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 
@@ -103,7 +104,6 @@ export const DEFAULTS_LIKE = {
 } satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
-  const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   return [
     rule(p.origin.length === 0, 'origin', 'a node group'),
     rule(

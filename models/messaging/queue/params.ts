@@ -14,6 +14,7 @@ import {
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { logParams } from '../../kit/replicated-log.js';
+import { rule } from '../../kit/rule.js';
 
 const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
@@ -187,12 +188,13 @@ export const params = {
 
 export type Params = ParamsOf<typeof params>;
 
+const NEEDS_ACK = 'ack: manual, without which it has no effect';
+
 /** Problems of the parameters taken together. Here lists of nodes have one entry for each group. */
 export function checkParams(
   p: Params,
   groupsOf: (param: string) => readonly { name: string; isOwn: boolean }[],
 ) {
-  const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   const groups = p.consumers.length + p.subscribers.length;
   const times = [
     'visibilityTimeout',
@@ -221,6 +223,7 @@ export function checkParams(
       p.fanOut === 'node' && p.subscribers.length === 0,
       'fanOut',
       'group, because there are no subscribers',
+      'subscribers',
     ),
     rule(
       p.renewEvery < Infinity && p.renewEvery >= p.visibilityTimeout,
@@ -228,11 +231,7 @@ export function checkParams(
       'less than visibilityTimeout, or unlimited for consumers that never renew',
     ),
     rule(p.deadLetters.length > 1, 'deadLetters', 'one node group'),
-    rule(
-      p.retryFactor > 1 && p.retryDelay === 0,
-      'retryDelay',
-      'more than 0s, because there is a retryFactor',
-    ),
+    rule(p.retryFactor > 1 && p.retryDelay === 0, 'retryFactor', '1, or a retryDelay above 0s', 'retryDelay'),
     rule(
       p.onDisconnect === 'wait' && (neverTimesOut || p.onTimeout === 'disconnect'),
       'onDisconnect',
@@ -247,7 +246,11 @@ export function checkParams(
       p.connectTo === 'any' && p.replication !== 'raft',
       'connectTo',
       'leader, because mirrors do not deliver',
+      'replication',
     ),
+    rule(p.ack === 'auto' && p.prefetch !== 1, 'prefetch', NEEDS_ACK, 'ack'),
+    rule(p.ack === 'auto' && p.maxDeliveries < Infinity, 'maxDeliveries', NEEDS_ACK, 'ack'),
+    rule(p.ack === 'auto' && p.onFailure !== 'requeue', 'onFailure', NEEDS_ACK, 'ack'),
     rule(p.visibilityTimeouts.includes(0), 'visibilityTimeouts', 'more than 0s'),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
   ];

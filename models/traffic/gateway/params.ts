@@ -9,6 +9,7 @@ import {
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
+import { rule } from '../../kit/rule.js';
 import { isWindow } from './rule.js';
 
 export const params = {
@@ -63,24 +64,29 @@ export const holds = ({ algorithm }: Params): boolean =>
   algorithm === 'leaky-bucket' || algorithm === 'limit-req';
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
-  const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   return [
     rule(p.servers.length === 0, 'servers', 'at least one node group'),
     ...(['period', 'storeTimeout', 'timeout'] as const).map((time) =>
       rule(p[time] === 0, time, 'a time above 0'),
     ),
-    rule(p.burst > 0 && isWindow(p.algorithm), 'burst', `0, because ${p.algorithm} has no burst`),
-    rule(p.delay > 0 && !holds(p), 'delay', `0, because ${p.algorithm} holds no request`),
+    rule(
+      p.burst > 0 && isWindow(p.algorithm),
+      'burst',
+      `0, because ${p.algorithm} has no burst`,
+      'algorithm',
+    ),
+    rule(p.delay > 0 && !holds(p), 'delay', `0, because ${p.algorithm} holds no request`, 'algorithm'),
     rule(
       p.countRefused && !isWindow(p.algorithm),
       'countRefused',
       `false, because ${p.algorithm} has no window`,
+      'algorithm',
     ),
     rule(
       groupsOf('store').some(({ model }) => model !== undefined && model.operations?.throttle === undefined),
       'store',
       'a group whose model has the operation throttle, such as traffic/limiter-store',
     ),
-    rule(p.onStoreFailure !== 'open' && p.store.length === 0, 'onStoreFailure', 'a store beside it'),
+    rule(p.onStoreFailure !== 'open' && p.store.length === 0, 'onStoreFailure', 'a store beside it', 'store'),
   ];
 }

@@ -13,6 +13,7 @@ import {
   ratio,
   type SettingsOf,
 } from '../../../src/model/index.js';
+import { rule } from '../../kit/rule.js';
 
 export const NGINX = 'nginx@1.22';
 export const HAPROXY = 'haproxy@2.6';
@@ -180,8 +181,8 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     ['servers', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
   );
   const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
-  const rule = (broken: boolean, param: keyof Params, problem: string) => broken && { param, problem };
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
+  const mayWait = p.maxConnections < Infinity && p.queue !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
   const times = [
     'decay',
     'keepAliveTimeout',
@@ -218,8 +219,9 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       p.loadBound < Infinity && p.balance !== 'consistent-hash',
       'loadBound',
       'unlimited, or balance: consistent-hash',
+      'balance',
     ),
-    rule(p.slowStart > 0 && isStatic, 'slowStart', `0s, because ${p.balance} has no slow start`),
+    rule(p.slowStart > 0 && isStatic, 'slowStart', `0s, because ${p.balance} has no slow start`, 'balance'),
     rule(
       p.attempts === Infinity && (p.like === HAPROXY || !p.redispatch),
       'attempts',
@@ -228,8 +230,17 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(p.checkOperation.length > 1, 'checkOperation', 'one operation'),
     rule(
       p.checkOperation.length > 0 && p.check !== 'request',
+      'checkOperation',
+      'check: request beside it',
       'check',
-      'request, because there is a checkOperation',
+    ),
+    rule(
+      p.queueTimeout < Infinity && !mayWait,
+      'queueTimeout',
+      'unlimited, because no request waits: that needs maxConnections and a queue with room',
+      'maxConnections',
+      'queue',
+      'queueLimit',
     ),
     rule(
       p.like === HAPROXY && p.maxFails > 0 && p.check === 'none',

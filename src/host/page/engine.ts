@@ -28,10 +28,10 @@ export function createEngine(receive: (reply: Reply) => void) {
   });
   return {
     stop: thorough.stop,
-    run(file: PackedFile, fromLink: boolean): void {
+    run(file: PackedFile, fromLink: boolean, varied: readonly string[]): void {
       wantsGlimpse = true;
-      quick.run({ ...file, fromLink, task: 'glimpse' });
-      thorough.run({ ...file, fromLink, task: 'runs' });
+      quick.run({ ...file, fromLink, varied, task: 'glimpse' });
+      thorough.run({ ...file, fromLink, varied, task: 'runs' });
     },
   };
 }

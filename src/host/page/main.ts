@@ -1,7 +1,7 @@
 /**
  * Starts the page and connects its parts.
  *
- * The scenario's text is the only state: sliders and faults edit it, and every edit runs it again.
+ * The scenario's text is the main state: sliders and faults edit it, and every edit runs it again.
  */
 import { withFault } from '../../scenario/edit.js';
 import type { PackedFile } from '../../scenario/source.js';
@@ -19,6 +19,8 @@ const TYPING_MS = 300;
 
 const { starts, glimpse }: Opened = JSON.parse(byId('opened').textContent);
 let design: PackedFile = starts[0]!;
+/** The paths that sliders have changed since the design was opened. */
+const varied = new Set<string>();
 let typing: number | undefined;
 
 const engine = createEngine(receive);
@@ -45,10 +47,16 @@ function typed(text: string): void {
   typing = setTimeout(() => load(design), TYPING_MS);
 }
 
+function open(next: PackedFile, fromLink = false): void {
+  varied.clear();
+  load(next, fromLink);
+}
+
 function load(next: PackedFile, fromLink = false): void {
   design = next;
   run(fromLink);
-  showSliders(design.text, (edit) => {
+  showSliders(design.text, (path, edit) => {
+    varied.add(path);
     design = { ...design, text: edit(design.text) };
     run();
   });
@@ -56,7 +64,7 @@ function load(next: PackedFile, fromLink = false): void {
 
 function run(fromLink = false): void {
   clearTimeout(typing);
-  engine.run(design, fromLink);
+  engine.run(design, fromLink, [...varied]);
   editor.then(({ show }) => show(design.text));
   notify('');
   document.title = `${design.file} – Foretell`;
@@ -89,11 +97,11 @@ function stop(): void {
 }
 
 async function followLink(): Promise<void> {
-  if (!location.hash.startsWith(PREFIX)) return load(starts[0]!);
+  if (!location.hash.startsWith(PREFIX)) return open(starts[0]!);
   try {
-    load({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
+    open({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
   } catch (error) {
-    load(starts[0]!);
+    open(starts[0]!);
     notify(`Refused the link: ${(error as Error).message}. This is ${design.file} instead.`);
   }
 }
@@ -114,7 +122,7 @@ async function share(): Promise<void> {
 const choice = byId<HTMLSelectElement>('starts');
 choice.append(...starts.map(({ title }) => html('option', {}, title)));
 // The data files stay, because Undo can bring back the text that needs them.
-choice.onchange = () => load({ ...starts[choice.selectedIndex - 1]!, data: starts[0]!.data });
+choice.onchange = () => open({ ...starts[choice.selectedIndex - 1]!, data: starts[0]!.data });
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () => share().catch((error: Error) => notify(`No link: ${error.message}.`));

@@ -25,6 +25,8 @@ export interface Request extends PackedFile {
   readonly task: 'glimpse' | 'runs';
   /** A large design from a link is not run. */
   readonly fromLink: boolean;
+  /** The paths that sliders have changed. They may leave other settings without effect. */
+  readonly varied?: readonly string[];
 }
 
 export type Reply =

@@ -1,6 +1,6 @@
 /** Reads the section `calls` of a node group: the policies of its nodes, by callee. */
 
-import type { Node } from '../../language/document.js';
+import type { Entry, Node } from '../../language/document.js';
 import {
   entriesOf,
   join,
@@ -10,13 +10,14 @@ import {
   type Section,
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
+import type { ParamSpec } from '../../model/params.js';
 import { policyOf } from '../../sim/calls/defaults.js';
-import { type Usage, unusedIn } from '../../sim/calls/no-effect.js';
+import { type Unused, type Usage, unusedIn } from '../../sim/calls/no-effect.js';
 import { fieldsLike } from '../../sim/calls/policy.js';
 import { programOf, withProgram } from '../../sim/calls/programs.js';
 import { type Groups, namesOf } from '../../sim/declared-groups.js';
 import type { ScenarioContext } from '../fields.js';
-import { usageByNodes } from '../policy-usage.js';
+import { calleesOf, usageByNodes } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
 import { reportNoEffect } from './no-effect.js';
 
@@ -25,12 +26,15 @@ export function readCalls(
   node: Node | undefined,
   path: string,
   groups: Groups,
-  own: Pick<NodeGroup, 'name' | 'model' | 'params'>,
+  caller: Pick<NodeGroup, 'name' | 'model'> & { readonly params: NodeGroup['params'] | undefined },
 ): NodeGroup['calls'] {
   if (node === undefined) return {};
+  const own = { ...caller, params: caller.params ?? {} };
   const known = namesOf(groups, 'nodes');
   const calls: Record<string, NodeGroup['calls'][string]> = {};
-  for (const entry of entriesOf(context, node, path, 'policies by node group')) {
+  const entries = entriesOf(context, node, path, 'policies by node group');
+  let isSound = caller.params !== undefined;
+  for (const entry of entries) {
     const { key, value, keyOffset } = entry;
     const at = join(path, key);
     if (!known.includes(key))
@@ -48,9 +52,49 @@ export function readCalls(
     const usage = usageByNodes(own, key, (name) => groups.get(name)?.count);
     reportUnused(context, section, at, usage, [`nodes.${key}.count`]);
     calls[key] = withProgram(policyOf(section.values));
+    const { fallback } = section.values;
+    const isMistyped = fallback?.kind === 'ask' && !known.includes(fallback.group);
+    if (isMistyped || (section.node('fallback') && fallback === undefined)) isSound = false;
   }
+  // After an error in a parameter or a fallback, the callees are unknown.
+  if (isSound) reportUncalled(context, entries, path, groups, { ...own, calls });
   return calls;
 }
+
+/** Reports the policies for groups that this group never calls. */
+function reportUncalled(
+  context: ScenarioContext,
+  entries: readonly Entry[],
+  path: string,
+  groups: Groups,
+  own: Pick<NodeGroup, 'name' | 'params' | 'calls'>,
+): void {
+  const { name, params } = own;
+  const model = groups.get(name)?.model;
+  const callees = calleesOf(own, model);
+  if (callees === undefined) return;
+  const known = namesOf(groups, 'nodes');
+  const naming = Object.keys(params).filter((param) => NAMING.includes(model!.params[param].kind));
+  const causes = [
+    `nodes.${name}.model`,
+    ...naming.map((param) => `nodes.${name}.params.${param}`),
+    ...known.map((callee) => `${join(path, callee)}.fallback`),
+  ];
+  const hint =
+    callees.size === 0
+      ? `${name} makes no calls that a policy applies to; a policy belongs to the caller`
+      : `${name} calls only ${[...callees].join(', ')}; a policy belongs to the caller`;
+  for (const { key, keyOffset } of entries) {
+    if (callees.has(key) || !known.includes(key)) continue;
+    const at = join(path, key);
+    const node = { kind: 'scalar', value: key, text: key, exact: true, offset: keyOffset } as const;
+    const others = causes.filter((cause) => cause !== `${at}.fallback`);
+    reportNoEffect(context, node, at, { needs: `a call from ${name} to ${key}`, hint, causes: others });
+  }
+}
+
+/** The kinds of parameters that name node groups. */
+const NAMING: readonly ParamSpec['kind'][] = ['nodes', 'routes', 'steps'];
 
 /** The fields of a section with a policy. Its `like` changes the defaults of arguments. */
 export function fieldsFor<F>(section: Node, fields: F): F {
@@ -102,11 +146,16 @@ export function reportUnused(
   others: readonly string[],
 ): void {
   // An invalid value was reported already, and its default says nothing.
-  if ((['attempts', 'like'] as const).some((key) => node(key) && !(key in values))) return;
-  const forRetries = ['attempts', 'like', 'hedge', 'restarts'].map((key) => join(path, key));
+  if ((['attempts', 'like', 'timeout', 'deadline'] as const).some((key) => node(key) && !(key in values)))
+    return;
+  const pathsOf = (...keys: string[]) => ['attempts', 'like', ...keys].map((key) => join(path, key));
+  const causes: Partial<Record<Unused['key'], readonly string[]>> = {
+    eject: others,
+    hedge: pathsOf('timeout', 'deadline'),
+  };
   for (const { key, ...why } of unusedIn(withProgram(policyOf(values)), usage))
     reportNoEffect(context, node(key), join(path, key), {
       ...why,
-      causes: key === 'eject' ? others : forRetries,
+      causes: causes[key] ?? pathsOf('hedge', 'restarts'),
     });
 }

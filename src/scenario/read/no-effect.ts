@@ -25,15 +25,20 @@ export function reportNoEffect(
   path: string,
   { needs, hint, causes }: NoEffect,
 ): void {
-  if (node === undefined || isNull(node)) return;
-  // A value that replaces both the setting and its cause is judged like a file.
-  const isVaried = context.varied.some(
-    (varied) => !contains(varied, path) && causes.some((cause) => contains(varied, cause)),
-  );
-  if (isVaried) return;
+  if (node === undefined || isNull(node) || isCauseVaried(context, path, causes)) return;
   const expected = `${needs}, without which it has no effect`;
   context.report(node, path, { expected, received: received(node), hint });
 }
+
+/** A value that replaces both the setting at `path` and its cause does not count: it is judged like a file. */
+export const isCauseVaried = (
+  { varied }: ScenarioContext,
+  path: string,
+  causes: readonly string[],
+): boolean =>
+  varied.some(
+    (each) => !contains(each, path) && causes.some((cause) => contains(each, cause) || contains(cause, each)),
+  );
 
 const contains = (outer: string, path: string): boolean => path === outer || path.startsWith(`${outer}.`);
 

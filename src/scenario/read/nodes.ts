@@ -178,7 +178,7 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
       entry.key,
       at,
     );
-    const caller = { name: entry.key, model: section.values.model ?? '', params: params ?? {} };
+    const caller = { name: entry.key, model: section.values.model ?? '', params };
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
     const { offset, drift } = clock.values;
     const { sync, onCrash } = disk.values;

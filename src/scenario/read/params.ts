@@ -19,12 +19,18 @@ import {
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { enqueues } from '../../model/extensions.js';
 import type { AnyModel, NamedGroup } from '../../model/model.js';
-import { COUNT_MAX, type Draw, type ParamSpec, type ParamsSpec } from '../../model/params.js';
+import {
+  COUNT_MAX,
+  type Draw,
+  type ParamProblem,
+  type ParamSpec,
+  type ParamsSpec,
+} from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { unusedParams } from '../applies-when.js';
 import type { ScenarioContext } from '../fields.js';
 import type { ParamSetting } from '../scenario.js';
-import { reportNoEffect } from './no-effect.js';
+import { isCauseVaried, reportNoEffect } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 
 type Setting =
@@ -32,11 +38,6 @@ type Setting =
   | { readonly ok: false; readonly problem: IssueParams };
 
 type Settings = Readonly<Record<string, ParamSetting>>;
-
-interface ParamProblem {
-  readonly param: string;
-  readonly problem: string;
-}
 
 type ValueSpec = Exclude<ParamSpec, SectionSpec>;
 
@@ -79,14 +80,27 @@ export function readParams(
     ...group,
     known: { isQueue: enqueues.of(group.model) === true, operations: group.operations, model: group.model },
   }));
-  const problems = settingProblems(model, settings, own, named);
+  const pathsOf = (causes: readonly string[]) => [...causes, 'like'].map((name) => join(path, name));
+  // A parameter that gets its default counts as varied, because others may depend on it.
+  const reset: string[] = [];
+  const after = () => ({ ...context, varied: [...context.varied, ...reset] });
+  const isExcused = ({ param, causes }: ParamProblem) =>
+    causes !== undefined &&
+    !reset.includes(join(path, param)) &&
+    (!given.has(param) || isCauseVaried(after(), join(path, param), pathsOf(causes)));
+  let problems = settingProblems(model, settings, own, named);
+  for (let next = problems.find(isExcused); next !== undefined; next = problems.find(isExcused)) {
+    settings[next.param] = defaultOf(spec[next.param]!, context, groups)!;
+    reset.push(join(path, next.param));
+    problems = settingProblems(model, settings, own, named);
+  }
   reportProblems(context, problems, given, path, at);
   if (problems.length > 0) return undefined;
   for (const { param, needs, causes } of unusedParams(model, settings))
-    reportNoEffect(context, given.get(param)?.value, join(path, param), {
+    reportNoEffect(after(), given.get(param)?.value, join(path, param), {
       needs,
       hint: `set that, or remove ${param}`,
-      causes: [...causes, 'like'].map((name) => join(path, name)),
+      causes: pathsOf(causes),
     });
   return settings;
 }

@@ -181,7 +181,8 @@ export class Calls implements Engine {
     this.transmit(attempt, choose(operation));
     const { hedge } = edge;
     const delay = hedge !== undefined && hedges < hedge.most ? hedge.delay() : undefined;
-    if (delay !== undefined) this.later(edge, delay, sendHedge.bind(null, this, operation, tries + hedges));
+    if (delay !== undefined && delay < policy.timeout && delay < policy.deadline)
+      this.later(edge, delay, sendHedge.bind(null, this, operation, tries + hedges));
   }
 
   private transmit(attempt: Attempt, to: NodeId): void {

@@ -1,5 +1,8 @@
 /** Finds the properties of a call policy that cannot take effect. */
+import type { Duration } from '../../kernel/time.js';
+import { durationNotation } from '../../language/quantity-format.js';
 import type { Eject, Policy } from '../../model/policy.js';
+import { withTimeoutOfDeadline } from './defaults.js';
 
 /** What is known about the calls besides their policy. */
 export interface Usage {
@@ -7,15 +10,17 @@ export interface Usage {
   readonly members: number;
   /** Whether the caller may repeat calls although the policy has one attempt. */
   readonly repeats: boolean;
+  /** The timeout if the policy has none; `Infinity` if unknown. */
+  readonly timeout: Duration;
 }
 
 export interface Unused {
-  readonly key: 'backoff' | 'budget' | 'pushback' | 'eject';
+  readonly key: 'backoff' | 'budget' | 'pushback' | 'eject' | 'hedge';
   readonly needs: string;
   readonly hint: string;
 }
 
-export function unusedIn(policy: Partial<Policy>, { members, repeats }: Usage): readonly Unused[] {
+export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }: Usage): readonly Unused[] {
   const { attempts = 1, backoff, budget, pushback, hedge, eject } = policy;
   // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
@@ -31,7 +36,21 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats }: Usage): 
     hint: `write attempts: 3, for example, or remove ${key}`,
   }));
   const ejection = eject && whyNeverEjects(eject, members);
-  return ejection === undefined ? unused : [...unused, { key: 'eject', ...ejection }];
+  if (ejection !== undefined) unused.push({ key: 'eject', ...ejection });
+  const hedging = whyNeverHedges(policy, timeout);
+  if (hedging !== undefined) unused.push({ key: 'hedge', ...hedging });
+  return unused;
+}
+
+function whyNeverHedges(policy: Partial<Policy>, byDefault: Duration): Omit<Unused, 'key'> | undefined {
+  const { hedge, timeout = byDefault, deadline = Infinity } = withTimeoutOfDeadline(policy);
+  const end = Math.min(timeout, deadline);
+  if (hedge?.kind !== 'after' || hedge.onFailure || hedge.delay < end) return undefined;
+  const limit = timeout < deadline ? 'timeout' : 'deadline';
+  return {
+    needs: `a delay shorter than the ${limit} of ${durationNotation(end)}`,
+    hint: `the call ends before the hedge is sent; shorten the delay, or write a longer ${limit}`,
+  };
 }
 
 function whyNeverEjects(eject: Eject, members: number): Omit<Unused, 'key'> | undefined {

@@ -116,7 +116,7 @@ function experimentOf(
   });
 }
 
-function parse({ file, text, data }: Asked, settings: readonly Setting[]) {
+function parse({ file, text, data, varied }: Asked, settings: readonly Setting[]) {
   const files = new Map(data);
   return parseScenario(text, {
     file,
@@ -125,6 +125,7 @@ function parse({ file, text, data }: Asked, settings: readonly Setting[]) {
     families: builtinFamilies,
     charts: chartNames(builtinFamilies),
     settings,
+    varied,
   });
 }
 

@@ -12,7 +12,7 @@ interface Slider extends Pick<NumberIn, 'number' | 'unit'> {
   readonly moved: (value: string, to: number) => string;
 }
 
-type Change = (edit: (text: string) => string) => void;
+type Change = (path: string, edit: (text: string) => string) => void;
 
 const LOAD = /\.arrivals$|^clients\.[^.]+\.count$/;
 const SLIDERS_MAX = 300;
@@ -91,7 +91,7 @@ function row(slider: Slider, change: Change): HTMLElement {
   input.oninput = () => {
     const to = stops[input.valueAsNumber]!;
     input.ariaValueText = output.value = `${to}${unit}`;
-    change((text) => {
+    change(path, (text) => {
       const values = valuesIn(text, []);
       const now = values.find((each) => each.path === path);
       return now ? withMix({ path, value: moved(now.value, to) }, values).reduce(withValue, text) : text;

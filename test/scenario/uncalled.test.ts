@@ -1,0 +1,102 @@
+/** A call policy needs a call that it applies to. */
+import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/host/builtin.js';
+import { replies } from '../../src/host/page/engine/replies.js';
+import { printScenario } from '../../src/scenario/print.js';
+import { judged, parsed } from '../support/judged.js';
+import { models, type Settings } from '../support/small-scenario.js';
+
+const system = (model: string, params: string, calls: string, rest = '') => `duration: 1s
+nodes:
+  it: { model: ${model}, params: { ${params} }, calls: { ${calls} } }
+  api: { model: service }
+  db: { model: service }
+${rest}`;
+
+function pathsOf(text: string, settings: Settings = {}): readonly string[] {
+  const read = parsed(text, settings);
+  return read.ok ? [] : read.problems.map(({ path }) => path);
+}
+
+function printed(text: string, settings: Settings): string {
+  const read = parsed(text, settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return printScenario(read.scenario, models);
+}
+
+const CALL = 'operations: [call api]';
+
+test.each([
+  ['service', CALL, 'db', 'api'],
+  ['service', CALL, 'it', 'api'],
+  ['service', 'operations: { read: [{ together: [call every api, wait 1ms] }] }', 'db', 'api'],
+  ['traffic/load-balancer', 'servers: api', 'db', 'api'],
+  ['caching/cache', 'store: api', 'db', 'it'],
+])('%s with { %s } never calls %s, but calls %s', (model, params, never, callee) => {
+  expect(pathsOf(system(model, params, `${never}: { attempts: 2 }`))).toEqual([`nodes.it.calls.${never}`]);
+  expect(pathsOf(system(model, params, `${callee}: { attempts: 2 }`))).toEqual([]);
+});
+
+test('a queue delivers without call policies', () => {
+  expect(pathsOf(system('messaging/queue', 'consumers: api', 'api: { attempts: 2 }'))).toEqual([
+    'nodes.it.calls.api',
+  ]);
+});
+
+test('the problem is at the name, and lists the callees', () => {
+  expect(parsed(system('service', CALL, 'db: { attempts: 2 }'))).toMatchObject({
+    problems: [{ line: 3, column: 70, hint: expect.stringContaining('it calls only api') }],
+  });
+});
+
+test('a fallback is a call, if its own policy applies', () => {
+  const calls = 'api: { fallback: ask(db) }, db: { attempts: 2 }';
+  expect(pathsOf(system('service', CALL, calls))).toEqual([]);
+  expect(pathsOf(system('service', '', calls))).toEqual(['nodes.it.calls.api', 'nodes.it.calls.db']);
+});
+
+test('an invalid step is the only problem', () => {
+  expect(pathsOf(system('service', 'operations: [cal api]', 'api: { attempts: 2 }'))).toHaveLength(1);
+});
+
+test('a model that does not declare its callees may call any group', () => {
+  const { callees: _, ...undeclared } = models.get('service')!;
+  const isValidWith = (own: typeof undeclared) =>
+    parseScenario(system('./own.js', '', 'db: { attempts: 2 }'), {
+      file: 'a.yaml',
+      models: new Map([...models, ['./own.js', own]]),
+      readFile: () => undefined,
+    }).ok;
+  expect([undeclared, models.get('service')!].map(isValidWith)).toEqual([true, false]);
+});
+
+test.each([
+  ['operations: { read: [call api] }', 'api: { attempts: 2 }', 'params.operations.read', '[wait 1ms]'],
+  [CALL, 'api: { fallback: ask(db) }, db: { attempts: 2 }', 'calls.api.fallback', 'none'],
+  [CALL, 'api: { hedge: after(100ms) }', 'calls.api.timeout', '100ms'],
+])('with { %s } and { %s }, an experiment may change %s, and the printed file parses', (...[params, calls, path, value]) => {
+  expect(pathsOf(printed(system('service', params, calls), { [`nodes.it.${path}`]: value }))).toEqual([]);
+});
+
+test('a hedge is compared with the default timeout only where the model gives no other', () => {
+  const hedge = 'api: { hedge: after(2s) }';
+  expect(pathsOf(system('service', CALL, hedge))).toEqual(['nodes.it.calls.api.hedge']);
+  expect(pathsOf(system('caching/http-proxy', 'origin: api', hedge))).toEqual([]);
+});
+
+test('a hedge that is left out of a printed file has caused no event', () => {
+  const eventsWith = (hedge: string, timeout: string) => {
+    const clients = `clients: { users: { target: api, arrivals: constant(10/s), hedge: ${hedge} } }`;
+    return judged(system('service', '', '', clients), { 'clients.users.timeout': timeout }).record.events;
+  };
+  expect(eventsWith('after(100ms)', '100ms')).toBe(eventsWith('none', '100ms'));
+  expect(eventsWith('after(100ms)', '101ms')).toBeGreaterThan(eventsWith('none', '101ms'));
+});
+
+test('a slider of the page may take the effect from another setting', () => {
+  const text = system('service', CALL, 'api: { attempts: 1, backoff: constant(1s) }');
+  const request = { file: 'a.yaml', text, data: [], task: 'glimpse', fromLink: false, version: '0' } as const;
+  const readWith = (...varied: string[]) => replies({ ...request, varied }).next().value;
+  expect(readWith('nodes.it.calls.api.attempts')).toEqual({ kind: 'read', problems: [] });
+  expect(readWith('nodes.api.count')).toMatchObject({ problems: [{ path: 'nodes.it.calls.api.backoff' }] });
+});
