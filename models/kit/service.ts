@@ -56,10 +56,11 @@ export const checkService = (p: Params) => [
     rule(
       p.threads === Infinity && p[param] !== ORDINARY_QUEUE[param],
       param,
-      'a number of threads beside it, because no request waits for unlimited threads',
+      'a number of threads beside it, because it acts on the queue for threads',
       'threads',
     ),
   ),
+  rule(p.queue === 0 && p.discipline !== 'fifo', 'discipline', 'fifo, because no request waits', 'queue'),
   rule(
     p.priorities.length > 0 && p.discipline !== 'priority' && p.shed === 'newest',
     'priorities',

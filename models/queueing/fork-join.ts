@@ -15,6 +15,7 @@ import {
   type Policy,
   shuffleFront,
 } from '../../src/model/index.js';
+import { rule } from '../kit/rule.js';
 
 const params = {
   leaves: nodes('groups whose members are the leaves'),
@@ -48,7 +49,13 @@ export const forkJoin = defineModel({
     'the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links prevents it)',
   params,
   callees: ['named'],
-  checkParams: ({ leaves, fanOut, need }) => [
+  checkParams: ({ leaves, fanOut, need, hedgeAfter, timeout }) => [
+    rule(
+      hedgeAfter < Infinity && hedgeAfter >= timeout,
+      'hedgeAfter',
+      'a time shorter than timeout',
+      'timeout',
+    ),
     leaves.length === 0 && { param: 'leaves', problem: 'at least one node group' },
     fanOut > 0 && need > fanOut && { param: 'need', problem: `at most fanOut, ${fanOut}` },
   ],

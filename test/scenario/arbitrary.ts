@@ -238,8 +238,8 @@ const habits = {
 
 const few = fc.integer({ min: 1, max: 10_000 });
 
-/** Any policy that can be written down. */
-const policy: fc.Arbitrary<Policy> = fc.record(
+/** Any policy that can be written down, except for the delay of its hedge. */
+const anyPolicy: fc.Arbitrary<Policy> = fc.record(
   {
     like: fc.constant('none'),
     pushback: fc.record({ kind: fc.constant('at-least'), extra: ns }),
@@ -305,7 +305,12 @@ const policy: fc.Arbitrary<Policy> = fc.record(
     ),
     limit: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('pool'), size: count, queue: fc.nat(99), patience: positive }),
+      fc.record({
+        kind: fc.constant('pool'),
+        size: count,
+        queue: fc.integer({ min: 1, max: 99 }),
+        patience: positive,
+      }),
     ),
     balance: fc.oneof(
       fc.record({
@@ -324,6 +329,12 @@ const policy: fc.Arbitrary<Policy> = fc.record(
   },
   { noNullPrototype: true },
 ) as fc.Arbitrary<Policy>;
+
+/** Only hedges that can be sent. */
+const policy = anyPolicy.map(({ hedge, ...rest }): Policy => {
+  const end = Math.min(rest.timeout, rest.deadline);
+  return { ...rest, hedge: hedge.kind === 'after' ? { ...hedge, delay: hedge.delay % end } : hedge };
+});
 
 export const scenarios: fc.Arbitrary<Scenario> = fc
   .record({

@@ -39,6 +39,8 @@ test.each([
   ['hedge', 'hedge: after(2s), timeout: 2s, attempts: 3', 'hedge: after(2s), timeout: 3s'],
   ['hedge', 'hedge: after(200ms), deadline: 100ms', 'hedge: after(2s), deadline: 3s'],
   ['hedge', 'hedge: after(2s)', 'hedge: after(2s, onFailure=true)'],
+  ['retry', 'retry: safe', 'retry: safe, attempts: 2'],
+  ['limit', 'limit: pool(5, queue=0, patience=1s)', 'limit: pool(5, queue=1, patience=1s)'],
   ['pushback', 'pushback: exactly', 'pushback: ignore'],
   ['eject', 'eject: share(50%)', 'eject: share(50%, members=3)'],
   ['eject', 'eject: share(100%, members=3)', 'eject: share(99%, members=3)'],
@@ -99,6 +101,10 @@ describe.each([
   ['traffic/load-balancer', 'slowStart: 1s, servers: api', 'balance', 'round-robin', 'hash'],
   ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, servers: api', 'queueLimit', '1', '0'],
   ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, servers: api', 'queue', 'common', 'none'],
+  ['traffic/load-balancer', 'queueLimit: 4, maxConnections: 1, servers: api', 'queue', 'common', 'none'],
+  ['service', 'discipline: lifo, threads: 2', 'queue', '1', '0'],
+  ['caching/cache', 'capacity: 5', 'memory', '0B', '1MB'],
+  ['queueing/fork-join', 'hedgeAfter: 1s, leaves: api', 'timeout', '2s', '1s'],
   ['messaging/queue', 'retryFactor: 2', 'retryDelay', '1s', '0s'],
   ['messaging/queue', 'prefetch: 5', 'ack', 'manual', 'auto'],
   ['messaging/queue', 'maxDeliveries: 5', 'ack', 'manual', 'auto'],
@@ -131,7 +137,9 @@ test('an experiment does not excuse settings that contradict each other', () => 
 });
 
 test('the problem has a position, says what is needed, and has a hint', () => {
-  expect(parsed(serving('service', 'operations: [call api] }, calls: { api: { backoff: constant(1s) }'))).toMatchObject({
+  expect(
+    parsed(serving('service', 'operations: [call api] }, calls: { api: { backoff: constant(1s) }')),
+  ).toMatchObject({
     problems: [
       {
         path: 'nodes.it.calls.api.backoff',

@@ -89,6 +89,12 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
   return [
     ...checkCacheParams(p),
     rule(
+      p.memory > 0 && p.capacity !== cacheParams.capacity.default && p.capacity < Infinity,
+      'capacity',
+      'either capacity or memory, because memory applies instead',
+      'memory',
+    ),
+    rule(
       groupsOf('store').some(({ isOwn }) => isOwn),
       'store',
       'another node group than the cache itself',

@@ -182,7 +182,8 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
   );
   const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
-  const mayWait = p.maxConnections < Infinity && p.queue !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
+  const mayWait =
+    p.maxConnections < Infinity && p.queue !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
   const times = [
     'decay',
     'keepAliveTimeout',
@@ -275,7 +276,7 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   keepAliveRequests: { per: ['connection'] },
   keepAliveTimeout: { per: ['connection', 'cookie'] },
   backups: { backup: 'named' },
-  queueLimit: { maxConnections: 'limited' },
+  queueLimit: { maxConnections: 'limited', queue: ['common', 'per-server'] },
   retryResets: { attempts: { above: 1 } },
   retryTimeouts: { attempts: { above: 1 } },
   retryErrors: { attempts: { above: 1 } },

@@ -17,6 +17,10 @@ export const LIMITS: readonly Variant[] = [
       queue: { is: 'count', byDefault: 'unlimited', unlimited: true },
       patience: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
     },
+    check: ({ queue, patience }: { readonly queue: number; readonly patience: number }) =>
+      queue === 0 && patience < Infinity
+        ? { expected: 'patience only with a queue', hint: 'with queue=0 no call waits; remove patience' }
+        : undefined,
   },
   ...ADAPTIVE_LIMITS,
 ];

@@ -15,16 +15,18 @@ export interface Usage {
 }
 
 export interface Unused {
-  readonly key: 'backoff' | 'budget' | 'pushback' | 'eject' | 'hedge';
+  readonly key: 'retry' | 'backoff' | 'budget' | 'pushback' | 'eject' | 'hedge';
   readonly needs: string;
   readonly hint: string;
 }
 
 export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }: Usage): readonly Unused[] {
-  const { attempts = 1, backoff, budget, pushback, hedge, eject } = policy;
+  const { like = 'none', attempts = 1, retry, backoff, budget, pushback, hedge, eject } = policy;
   // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
   const forRetries = [
+    // A library's own rule, which this one replaces, also decides how answers are passed on.
+    (retry === 'safe' || retry === 'failed') && like === 'none' && !hedgesOnFailure && ('retry' as const),
     backoff !== undefined && backoff.kind !== 'none' && ('backoff' as const),
     budget !== undefined && budget.kind !== 'none' && !hedgesOnFailure && ('budget' as const),
     pushback !== undefined && pushback.kind !== 'ignore' && !hedgesOnFailure && ('pushback' as const),

@@ -176,7 +176,9 @@ export function play(params: string, weights: readonly number[], script: string)
     else if (/^[xo]/.test(step))
       faults.push(`at: ${at}s, ${step[0] === 'x' ? 'crash' : 'restart'}: s/${server}`);
   }
-  return balance(`${params}, weights: [${weights}], queueTimeout: 1h, timeout: 1h`, requests, {
+  const hasQueue = params.includes('haproxy') && params.includes('maxConnections');
+  const timeouts = hasQueue ? 'queueTimeout: 1h, timeout: 1h' : 'timeout: 1h';
+  return balance(`${params}, weights: [${weights}], ${timeouts}`, requests, {
     servers: weights.length,
     faults,
   }).paths;
