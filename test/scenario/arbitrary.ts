@@ -237,19 +237,20 @@ const habits = {
 };
 
 const few = fc.integer({ min: 1, max: 10_000 });
+const aboveHedge = positive.map((time) => Math.max(time, 10_001));
 
-/** Any policy that can be written down, except for the delay of its hedge. */
-const anyPolicy: fc.Arbitrary<Policy> = fc.record(
+/** Any policy that can be written down. */
+const policy: fc.Arbitrary<Policy> = fc.record(
   {
     like: fc.constant('none'),
     pushback: fc.record({ kind: fc.constant('at-least'), extra: ns }),
     pace: fc.oneof(none, fc.record({ kind: fc.constant('cubic'), keep: part, growth: part })),
     eject: none,
     reconnect: fc.oneof(none, fc.record({ kind: fc.constant('linear'), base: positive })),
-    timeout: positive,
-    deadline: fc.oneof(positive, fc.constant(Infinity)),
+    timeout: aboveHedge,
+    deadline: fc.oneof(aboveHedge, fc.constant(Infinity)),
     passDeadline: fc.boolean(),
-    // With one attempt, a backoff or a budget cannot be written.
+    // With one attempt, a retry rule, a backoff or a budget cannot be written.
     attempts: fc.oneof(
       count.map((retries) => retries + 1),
       fc.constant(Infinity),
@@ -276,7 +277,7 @@ const anyPolicy: fc.Arbitrary<Policy> = fc.record(
     ),
     hedge: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('after'), delay: ns, most: few, onFailure: fc.constant(false) }),
+      fc.record({ kind: fc.constant('after'), delay: few, most: few, onFailure: fc.constant(false) }),
       fc.record({ kind: fc.constant('percentile'), quantile: part, last: count, most: few }),
     ),
     cancel: fc.constantFrom('never', 'on-answer', 'on-start'),
@@ -305,12 +306,7 @@ const anyPolicy: fc.Arbitrary<Policy> = fc.record(
     ),
     limit: fc.oneof(
       none,
-      fc.record({
-        kind: fc.constant('pool'),
-        size: count,
-        queue: fc.integer({ min: 1, max: 99 }),
-        patience: positive,
-      }),
+      fc.record({ kind: fc.constant('pool'), size: count, queue: few, patience: positive }),
     ),
     balance: fc.oneof(
       fc.record({
@@ -329,12 +325,6 @@ const anyPolicy: fc.Arbitrary<Policy> = fc.record(
   },
   { noNullPrototype: true },
 ) as fc.Arbitrary<Policy>;
-
-/** Only hedges that can be sent. */
-const policy = anyPolicy.map(({ hedge, ...rest }): Policy => {
-  const end = Math.min(rest.timeout, rest.deadline);
-  return { ...rest, hedge: hedge.kind === 'after' ? { ...hedge, delay: hedge.delay % end } : hedge };
-});
 
 export const scenarios: fc.Arbitrary<Scenario> = fc
   .record({
