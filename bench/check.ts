@@ -39,7 +39,7 @@ function row<S>(name: string, model: Specification<S>, atom: () => Atom, shape: 
   const cells = [
     name.padEnd(44),
     String(operations.length).padStart(9),
-    result.verdict.padStart(8),
+    result.verdict.toUpperCase().padStart(12),
     seconds.toFixed(2).padStart(7),
     Math.round(operations.length / seconds / 1000)
       .toString()
@@ -51,7 +51,7 @@ function row<S>(name: string, model: Specification<S>, atom: () => Atom, shape: 
   console.log(cells.join('  '));
 }
 
-console.log(`${'history'.padEnd(44)}  operations   verdict        s  1000/s       steps  heap MB`);
+console.log(`${'history'.padEnd(44)}  operations       verdict        s  1000/s       steps  heap MB`);
 const one = { clients: 1, operations: 1_000_000 };
 row('sequential register', register(), registerAtom(5, false), one);
 row('sequential cas-register', casRegister(), registerAtom(5, true), one);
@@ -90,7 +90,9 @@ row('queue, 10 keys, 5% info', queue(), queueAtom, { keys: 10, infoPercent: 5 })
 row('queue, 5% info, wrong order', queue(), queueAtom, { infoPercent: 5, swap: true });
 row('queue, wrong order', queue(), queueAtom, { operations: 200_000, swap: true });
 
-console.log(`\n${'guarantee, 1,000,000 operations, 50 sessions'.padEnd(48)}   verdict     judged        s`);
+console.log(
+  `\n${'guarantee, 1,000,000 operations, 50 sessions'.padEnd(48)}       verdict     judged        s`,
+);
 const shape = { clients: 50, operations: 1_000_000, infoPercent: 0, staleRead: false };
 const sessions = [
   ['cas-register', '100 keys', generate({ ...shape, keys: 100 }, registerAtom('distinct', true))],
@@ -101,9 +103,12 @@ function judged(name: string, judge: () => { readonly verdict?: string; readonly
   const { verdict = 'measured', judged: count } = judge();
   const seconds = Number(process.hrtime.bigint() - start) / 1e9;
   console.log(
-    [name.padEnd(48), verdict.padStart(8), String(count).padStart(10), seconds.toFixed(2).padStart(8)].join(
-      '  ',
-    ),
+    [
+      name.padEnd(48),
+      verdict.toUpperCase().padStart(12),
+      String(count).padStart(10),
+      seconds.toFixed(2).padStart(8),
+    ].join('  '),
   );
 }
 

@@ -130,5 +130,5 @@ for (const [name, kind] of KINDS.filter(([each]) => ONLY === undefined || each =
     const { verdict } = checkTally(history, name);
     const seconds = ((performance.now() - began) / 1000).toFixed(2);
     const label = wrong === 0 ? 'all right' : '1 % wrong';
-    console.log(`${name.padEnd(15)} ${label.padEnd(10)} ${seconds.padStart(6)} s   ${verdict}`);
+    console.log(`${name.padEnd(15)} ${label.padEnd(10)} ${seconds.padStart(6)} s   ${verdict.toUpperCase()}`);
   }

@@ -99,7 +99,7 @@ function row(
   const seconds = Number(process.hrtime.bigint() - start) / 1e9;
   const cells = [
     name.padEnd(52),
-    result.verdict.padStart(8),
+    result.verdict.toUpperCase().padStart(12),
     seconds.toFixed(2).padStart(7),
     Math.round(history.length / seconds / 1000)
       .toString()
@@ -113,7 +113,7 @@ function row(
   console.log(cells.join('  '));
 }
 
-console.log(`${'history'.padEnd(52)}   verdict        s  1000/s  dependencies heap MB  found`);
+console.log(`${'history'.padEnd(52)}       verdict        s  1000/s  dependencies heap MB  found`);
 row('lists, serial', 'list-append', {});
 row('lists, serial, serializable only', 'list-append', {}, 'serializable');
 row('lists, serial, 1000 clients', 'list-append', { clients: 1000 });

@@ -68,7 +68,7 @@ test('the page on eviction policies: a model of one’s own has a cache, and a s
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const [model, loop] = runAll('models/kit/eviction/README.md', project);
   project.remove();
-  expect(model!.output).toMatch(/^valid/);
+  expect(model!.output).toMatch(/^PASS/);
   expect(loop!.output).toBe(loop!.printed);
 });
 
@@ -78,24 +78,24 @@ describe('the model tutorial', () => {
   const ran = runAll('models/examples/README.md', project);
 
   test('the model with the bug is invalid, and the explanation says why', () => {
-    expect(ran[0]!.output).toMatch(/^INVALID/);
+    expect(ran[0]!.output).toMatch(/^FAIL/);
     expect(ran[0]!.code).toBe(1);
   });
 
   test('the fixed model is valid', () => {
-    expect(ran[1]!.output).toMatch(/^valid/);
+    expect(ran[1]!.output).toMatch(/^PASS/);
     expect(ran[1]!.code).toBe(0);
   });
 
   test.each([2, 3, 4, 5])('the hunts find nothing wrong with it: command %d', (i) => {
-    expect(ran[i]!.output).toMatch(/^valid/);
+    expect(ran[i]!.output).toMatch(/^PASS/);
     expect(ran[i]!.code).toBe(0);
   });
 
   test('a service that asks another is valid, until it tries writes again', () => {
     expect(ran[6]).toMatchObject({ command: 'npx foretell run front.yaml', code: 0 });
     expect(ran[7]).toMatchObject({ code: 1 });
-    expect(ran[7]!.output).toMatch(/^INVALID/);
+    expect(ran[7]!.output).toMatch(/^FAIL/);
     expect(ran[7]!.output).toContain('2 of 1,000 seeds');
   });
 
@@ -137,7 +137,7 @@ describe('the page on property tests', () => {
     const buggy = blocksOf('src/host/testing/README.md').find(({ file }) => file === 'register.mjs')!;
     writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
     const replayed = project.run(command);
-    expect(replayed.output).toMatch(/^INVALID/m);
+    expect(replayed.output).toMatch(/^FAIL/m);
     expect(replayed.output).toMatch(/the same run as was written down/);
   });
 });
@@ -211,7 +211,7 @@ describe('the README', () => {
     expect(build).toBe('npm run -s build');
     const start = spawnSync('bash', ['-c', `${run} --jobs 1`], { cwd: ROOT, encoding: 'utf8' });
     expect(start.status).toBe(0);
-    expect(start.stdout).toMatch(/^valid {4}Raft loses its leader to a partition$/m);
+    expect(start.stdout).toMatch(/^PASS {2}Raft loses its leader to a partition$/m);
     const report = start.stdout.match(/^report\s+(\S+)$/m)![1]!;
     expect(readFileSync(join(ROOT, report), 'utf8')).toContain('Raft loses its leader to a partition');
   });
@@ -220,7 +220,7 @@ describe('the README', () => {
     for (const { text } of blocks.filter(({ language }) => language === 'yaml')) {
       writeFileSync(join(project.folder, 'readme.yaml'), text);
       const ran = project.run('npx foretell run readme.yaml --runs 1 --no-report');
-      expect(ran.output).toMatch(/^INVALID/);
+      expect(ran.output).toMatch(/^FAIL/);
       expect(ran.code).toBe(1);
     }
     const ran = blocks
@@ -229,7 +229,7 @@ describe('the README', () => {
     expect(ran.length).toBeGreaterThan(0);
     for (const { output, printed } of ran)
       expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-    expect(matchesPrinted('INVALID  something else\n…', ran[0]!.output)).toBe(false); // it can tell
+    expect(matchesPrinted('FAIL  something else\n…', ran[0]!.output)).toBe(false); // it can tell
   });
 
   test('the table of guarantees is what comes out', () => {

@@ -125,7 +125,7 @@ const FINDINGS: readonly Finding[] = [
 test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, overload }) => {
   const { verdict, reasons } = pointOf(file, at, { runs, expect: expected });
   expect({ verdict, reasons }).toEqual(
-    overload === undefined ? { verdict: 'valid', reasons: [] } : { verdict: 'invalid', reasons: [overload] },
+    overload === undefined ? { verdict: 'pass', reasons: [] } : { verdict: 'fail', reasons: [overload] },
   );
 });
 
@@ -136,7 +136,7 @@ test('a finding that is not so is not found', () => {
     { [USERS]: 'poisson(55/s)' },
     { runs: 2, expect: claims },
   );
-  expect(verdict).toBe('invalid');
+  expect(verdict).toBe('fail');
   expect(reasons).toHaveLength(2);
 });
 

@@ -1,7 +1,7 @@
 /**
  * Every scenario of the repository runs, comes out as its file says, and gives the same bytes when run again.
  *
- * A file that is meant to fail says `EXPECTED: invalid` in its comment; that is the gallery's negative control.
+ * A file that is meant to fail says `EXPECTED: fail` in its comment; that is the gallery's negative control.
  * What a file sweeps over is run at the first and at the last point, where its expectations must hold too.
  */
 
@@ -87,9 +87,9 @@ describe.each(files)('%s', (file) => {
   });
 
   test('comes out as it says, and the same when run again', () => {
-    const expected = /EXPECTED: (invalid|unknown)/.exec(text)?.[1] ?? 'valid';
+    const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
     const result = asWritten();
-    expect({ verdict: result.verdict, reasons: expected === 'valid' ? result.reasons : [] }).toEqual({
+    expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
     });
@@ -108,8 +108,8 @@ describe.each(files)('%s', (file) => {
       isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
     expect({ verdict, reasons }).toEqual(
       OVERLOADED.includes(file) && settings === ends[1]
-        ? { verdict: 'invalid', reasons: [expect.stringContaining('grows without end')] }
-        : { verdict: 'valid', reasons: [] },
+        ? { verdict: 'fail', reasons: [expect.stringContaining('grows without end')] }
+        : { verdict: 'pass', reasons: [] },
     );
   });
 });

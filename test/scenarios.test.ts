@@ -9,7 +9,7 @@ import { FOLDER, files, models, pointOf, scenarioOf, textOf } from './support/sm
 
 test('there are scenarios, and some are meant to fail', () => {
   expect(files.length).toBeGreaterThan(20);
-  expect(files.filter((file) => /EXPECTED: invalid/.test(textOf(file))).length).toBeGreaterThan(1);
+  expect(files.filter((file) => /EXPECTED: fail/.test(textOf(file))).length).toBeGreaterThan(1);
 });
 
 test('the JSON Schema beside them is the one that the command prints', () => {
@@ -39,8 +39,7 @@ const SHORT: Readonly<Record<string, string>> = {
 
 test.each(builtinFamilies)('a scenario of the family $name passes', ({ name, models: own }) => {
   const file =
-    SHORT[name] ??
-    files.find((each) => each.startsWith(`${name}/`) && !/EXPECTED: invalid/.test(textOf(each)))!;
+    SHORT[name] ?? files.find((each) => each.startsWith(`${name}/`) && !/EXPECTED: fail/.test(textOf(each)))!;
   expect(scenarioOf(file, {}).nodes.some(({ model }) => own.some((each) => each.name === model))).toBe(true);
-  expect(pointOf(file, {}, { runs: 1 })).toMatchObject({ verdict: 'valid', reasons: [] });
+  expect(pointOf(file, {}, { runs: 1 })).toMatchObject({ verdict: 'pass', reasons: [] });
 });

@@ -133,7 +133,7 @@ function judging(
   const history = generate(shape, atom);
   return () => {
     const { verdict } = check(history, spec);
-    if (verdict !== 'valid') throw new Error(`the history is right, and yet: ${verdict}`);
+    if (verdict !== 'pass') throw new Error(`the history is right, and yet: ${verdict}`);
     return history.length;
   };
 }

@@ -79,7 +79,7 @@ export function comparedName({ metric, of, operation, quantile }: ComparedRow): 
   return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
 }
 
-const FINDINGS = { valid: 'holds', invalid: 'fails', unknown: 'has no verdict' } as const;
+const FINDINGS = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' } as const;
 
 /** The expectation that fails, if any, and the difference in the main figure. */
 export function comparisonFinding(result: ComparisonResult): string {
@@ -87,7 +87,7 @@ export function comparisonFinding(result: ComparisonResult): string {
   const subject = subjectOf(sides);
   const [a, b] = sides.map((own) => subject && counterpart(subject, own));
   const row = mainRow(result);
-  if (subject === undefined || (a?.verdict !== 'invalid' && b?.verdict !== 'invalid'))
+  if (subject === undefined || (a?.verdict !== 'fail' && b?.verdict !== 'fail'))
     return figureFinding(result, row);
   const inA = a && `${a.text} ${FINDINGS[a.verdict]} in A`;
   const inB = b && `${b.text === a?.text ? '' : `${b.text} `}${FINDINGS[b.verdict]} in B`;

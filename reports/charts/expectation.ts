@@ -73,9 +73,7 @@ function finding(result: SweepResult): string {
   const subject = sweptBound(result)!;
   const { name, unit } = subject.metric!;
   const { points } = result;
-  const holding = points.filter(
-    ({ expectations }) => counterpart(subject, expectations)?.verdict === 'valid',
-  );
+  const holding = points.filter(({ expectations }) => counterpart(subject, expectations)?.verdict === 'pass');
   const known = points
     .flatMap((point) => {
       const metric = metricAt(point, subject);

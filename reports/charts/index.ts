@@ -75,9 +75,7 @@ export function sweepChartsFor(result: SweepResult, families: FamilyCharts): rea
     row.metric === times?.metric && row.of === times.of && row.operation === 'all' && row.quantile === 0.99;
   const own = [latencyAgainstLoad, latencyByVariant].find((chart) => isOfTimes && chart.applies(result));
   const lead = own ?? (expectationByValue.applies(result) ? expectationByValue : undefined);
-  return [
-    ...new Set([...(result.verdict === 'invalid' ? [] : [guarantees]), ...(lead ? [lead] : []), ...all]),
-  ];
+  return [...new Set([...(result.verdict === 'fail' ? [] : [guarantees]), ...(lead ? [lead] : []), ...all])];
 }
 
 /** The chart of the bound is drawn even if `asked` does not name it. */

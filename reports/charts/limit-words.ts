@@ -18,7 +18,7 @@ export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { nextCheaper } = result;
   // An interrupted search has no answer, but may have found loads that hold.
-  const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'meets') ?? null;
+  const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'pass') ?? null;
   const slo = sloText(result);
   if (answer === null) {
     const loads = lastSteps(result).map((step) => loadText(result, step.number));
@@ -37,13 +37,13 @@ function beyondText(result: LimitResult): string | undefined {
   if (!isOfLoad(result)) return nextCheaperText(result);
   const { answer, nextCheaper, steps } = result;
   const failing = lastSteps(result).find(
-    (step) => step.verdict === 'fails' && step.number > (answer?.number ?? 0),
+    (step) => step.verdict === 'fail' && step.number > (answer?.number ?? 0),
   );
   if (failing === undefined)
     return answer === null
       ? `No load fails either; more or longer runs may decide. At ${steps[0]!.text}: ${steps[0]!.observed}`
       : 'No load tried fails. To search further, set a higher load and a shorter duration';
-  const gap = nextCheaper?.verdict === 'undecided' ? '. Loads in between need more or longer runs' : '';
+  const gap = nextCheaper?.verdict === 'inconclusive' ? '. Loads in between need more or longer runs' : '';
   return `${loadText(result, failing.number)} fails: ${failing.observed}${gap}`;
 }
 

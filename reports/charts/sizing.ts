@@ -11,9 +11,9 @@ import { ARROWS_TOLD, latencyOf, raised } from './unanswered.js';
 import { counted, listed, quantity, range, short, withUnit } from './words.js';
 
 const VERDICTS = {
-  meets: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
-  fails: { label: 'fails', color: OKABE_ITO.vermillion, shape: 'cross' },
-  undecided: { label: 'undecided', color: INK.line, shape: 'diamond' },
+  pass: { label: 'PASS', color: OKABE_ITO.blue, shape: 'circle' },
+  fail: { label: 'FAIL', color: OKABE_ITO.vermillion, shape: 'cross' },
+  inconclusive: { label: 'INCONCLUSIVE', color: INK.line, shape: 'diamond' },
 };
 
 export const sizing: Chart<Search> = {
@@ -25,7 +25,7 @@ export const sizing: Chart<Search> = {
       `Each mark is a value of ${result.parameter.label} that was tried, with the figure of the SLO${
         result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
-      `The line across is the bound. A value meets or fails the SLO only if that is at least ${quantity(result.confidence, 'ratio')} sure.`,
+      `The line across is the bound. A value passes or fails only if that is at least ${quantity(result.confidence, 'ratio')} sure.`,
       result.answer !== null && 'Ringed: the value chosen.',
       lastSteps(result).some(isUnanswered) && ARROWS_TOLD,
       lastSteps(result).some(isGrowing) && GROWING_TOLD,
@@ -80,8 +80,8 @@ export function nextCheaperText(result: Search): string | undefined {
   if (nextCheaper === null) return `No ${next} value lies in the range`;
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
   const figure = figureOf(nextCheaper, result);
-  const fails = nextCheaper.verdict === 'fails';
-  const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is undecided'}: ${figure}`;
+  const fails = nextCheaper.verdict === 'fail';
+  const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is inconclusive'}: ${figure}`;
   if (nextCheaper.sureness === null) return told;
   const sure = surenessText(nextCheaper.sureness);
   return fails ? `${told}, ${sure}` : `${told}, no more than ${sure} either way`;
@@ -155,7 +155,7 @@ export function searchPanel(result: Search, height: number): Spec {
   const top = (log ? 4 : 1.3) * highest(figures);
   const growing = all
     .filter(isGrowing)
-    .map((step) => ({ x: step.number, y: top, verdict: VERDICTS.fails.label, missing: 'growing' as const }));
+    .map((step) => ({ x: step.number, y: top, verdict: VERDICTS.fail.label, missing: 'growing' as const }));
   const rows = [...measured, ...growing].sort((a, b) => a.x - b.x);
   // Room for labels above the highest and below the lowest.
   const roomy = [...figures, ...figuresIn(growing, 'y')].flatMap((value) =>
@@ -211,7 +211,11 @@ function labels(
   const isOver = (answer?.value ?? 0) > bound;
   const said = [
     { step: answer, word: 'chosen', above: isOver },
-    { step: nextCheaper, word: nextCheaper?.verdict === 'fails' ? 'fails' : 'undecided', above: !isOver },
+    {
+      step: nextCheaper,
+      word: nextCheaper?.verdict === 'fail' ? 'fails' : 'is inconclusive',
+      above: !isOver,
+    },
   ];
   return said.flatMap(({ step, word, above }): Spec[] => {
     if (step === null || (step.value === null && !isGrowing(step))) return [];

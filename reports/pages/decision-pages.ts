@@ -80,7 +80,7 @@ export const comparisonSummary = printed(composeComparison);
 
 /** Why a design is not valid. */
 function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): readonly string[] {
-  const lead = `${letter} ${verdict === 'invalid' ? 'is invalid' : 'has no verdict'}`;
+  const lead = `${letter} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`;
   return reasons.length === 0 ? [] : [`${lead}: ${firstFew(reasons, REASONS_MAX)}`];
 }
 
@@ -146,8 +146,6 @@ export function composeSizing(result: SizingResult, drawn: Drawn): Page {
 /** Terminal output of `foretell size`. */
 export const sizingSummary = printed(composeSizing);
 
-const VERDICTS = { meets: 'valid', fails: 'invalid', undecided: 'unknown' } as const;
-
 function surenessCell({ sureness }: SizingStep): Cell {
   if (sureness === null) return { text: '–' };
   const text = surenessText(sureness);
@@ -172,10 +170,7 @@ export function searchBlocks(result: Search): Block[] {
     loadCell(step),
     String(step.runs),
     surenessCell(step),
-    verdictCell(VERDICTS[step.verdict], {
-      text: step.verdict,
-      ...(step === chosen && { small: '(chosen)' }),
-    }),
+    verdictCell(step.verdict, step === chosen ? { small: '(chosen)' } : {}),
   ]);
   const columns = [
     right('Try', 0),

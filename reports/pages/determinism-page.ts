@@ -40,7 +40,7 @@ export function determinismText(result: Determinism, options: TerminalOptions): 
     blocks: [
       {
         kind: 'verdict',
-        verdict: same ? 'valid' : 'invalid',
+        verdict: same ? 'pass' : 'fail',
         text: `${same ? 'The same run each time' : 'Runs that should be the same differ'}: seed ${seed}, ${formatCount(events, 'event')}, digest ${digest}`,
         reasons: same ? [] : [comparisons.every(isOfSharing) ? SHARED : CAUSES],
       },

@@ -1,7 +1,7 @@
 /** The style sheet of HTML reports. Light, and readable on phones and in print. */
 
 export const STYLE = `
-:root { --ink: #222; --soft: #555; --line: #ddd; --valid: #00664b; --invalid: #a33a00; --unknown: #595959; }
+:root { --ink: #222; --soft: #555; --line: #ddd; --pass: #00664b; --fail: #a33a00; --inconclusive: #595959; }
 * { box-sizing: border-box; }
 body { margin: 0 auto; padding: 1.5rem 1.25rem 4rem; max-width: 68rem; color: var(--ink); background: #fff;
   font: 16px/1.5 "DejaVu Sans", Verdana, system-ui, sans-serif; overflow-wrap: anywhere; }
@@ -18,9 +18,9 @@ nav a.sub { color: var(--soft); }
 .verdict p { margin: 0; max-width: none; font-size: 1.1rem; }
 .verdict strong { text-transform: uppercase; letter-spacing: .06em; margin-right: .6rem; }
 .verdict ul { margin: .5rem 0 0; padding-left: 1.3rem; }
-.verdict.valid, .tag.valid { background: var(--valid); }
-.verdict.invalid, .tag.invalid { background: var(--invalid); }
-.verdict.unknown, .tag.unknown { background: var(--unknown); }
+.verdict.pass, .tag.pass { background: var(--pass); }
+.verdict.fail, .tag.fail { background: var(--fail); }
+.verdict.inconclusive, .tag.inconclusive { background: var(--inconclusive); }
 .verdict.answer { background: #0b4f8a; }
 .tag { white-space: nowrap; color: #fff; font-weight: 600; padding: .1rem .5rem; border-radius: .3rem; }
 .scroll { overflow-x: auto; max-width: 100%; }
@@ -38,7 +38,7 @@ pre { background: #f4f5f6; border: 1px solid var(--line); border-radius: .3rem; 
 .story li { display: grid; grid-template-columns: 6.5rem 1fr; gap: .75rem; padding: .25rem 0 .25rem .9rem; }
 .story time { text-align: right; color: var(--soft); font-variant-numeric: tabular-nums; }
 .story .fault { background: #f0f0f0; }
-.story .failing { box-shadow: inset 4px 0 var(--invalid); }
+.story .failing { box-shadow: inset 4px 0 var(--fail); }
 figure { margin: 1.75rem 0 2.5rem; }
 .picture { margin: .5rem 0; border: 1px solid var(--line); border-radius: .3rem; }
 .picture svg { display: block; width: 100%; min-width: 42rem; height: auto; }

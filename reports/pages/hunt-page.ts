@@ -49,7 +49,7 @@ export function composeHunt(result: HuntResult, drawn: Drawn): Page {
         ...(past === undefined ? [] : [paragraph(`${past}.`)]),
         ...only('pages', regressionBlocks(result)),
       ]),
-      ...only('pages', titled('Runs without a verdict', 'unknown', unknownBlocks(result))),
+      ...only('pages', titled('Inconclusive runs', 'inconclusive', unknownBlocks(result))),
       { kind: 'heading', text: 'What was covered', id: 'covered' },
       ...only(
         'pages',
@@ -116,7 +116,7 @@ function smallest(minimal: Minimal, result: HuntResult): Block[] {
 function claims({ claims: all }: HuntResult): Block[] {
   const rows = all.map(({ claim, judged }) => [
     claim,
-    judged === 0 ? verdictCell('unknown', { text: 'nothing' }) : formatCount(judged),
+    judged === 0 ? verdictCell('inconclusive', { text: 'nothing' }) : formatCount(judged),
   ]);
   return capped(table(['Claim', right('Operations or checks')], rows), Infinity);
 }

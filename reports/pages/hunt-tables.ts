@@ -19,7 +19,7 @@ export function conditionBlocks({ conditions, required, seeds }: HuntResult): Bl
       return [
         { text: name, ...(needed.has(name) && { small: '(required)' }) },
         each.seeds === 0
-          ? verdictCell(needed.has(name) ? 'invalid' : 'unknown', { text: 'never' })
+          ? verdictCell(needed.has(name) ? 'fail' : 'inconclusive', { text: 'never' })
           : reachedCell(each.seeds, seeds.done),
         each.first ?? '–',
         { text: duringText(each, each.during.length), brief: duringText(each, DURING_MAX) },
@@ -59,7 +59,7 @@ export function requiredBlocks({ required, conditions }: HuntResult): Block[] {
     .filter(({ condition }) => !known.has(condition))
     .map(({ condition, seeds }) => [
       condition,
-      seeds === 0 ? verdictCell('invalid', { text: 'never' }) : formatCount(seeds, 'run'),
+      seeds === 0 ? verdictCell('fail', { text: 'never' }) : formatCount(seeds, 'run'),
     ]);
   return capped(table(['Required', right('Reached in')], rows), ROWS_MAX);
 }
@@ -69,7 +69,7 @@ export function faultBlocks(result: HuntResult): Block[] {
   if (faults.length === 0) return [paragraph('No faults were injected.')];
   const rows = faults.map((fault) => [
     ...[fault.kind, formatCount(fault.count), lengthText(fault.longest_s)],
-    fault.hit === 0 ? verdictCell('unknown', { text: hitText(fault) }) : hitText(fault),
+    fault.hit === 0 ? verdictCell('inconclusive', { text: hitText(fault) }) : hitText(fault),
   ]);
   const numbers = ['Drawn', 'Up to', 'Hit a node in'].map((title) => right(title));
   const lengths = lengthsText(result);

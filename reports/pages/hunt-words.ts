@@ -6,9 +6,9 @@ import { listed } from '../charts/words.js';
 
 /** `1,000 seeds, 213,452 operations, no failure`. */
 export function tallyText(result: HuntResult): string {
-  const { failures, unknown, operations, regressions } = result;
+  const { failures, inconclusive, operations, regressions } = result;
   const [first] = failures;
-  const past = regressions.filter(({ verdict }) => verdict === 'invalid').length;
+  const past = regressions.filter(({ verdict }) => verdict === 'fail').length;
   const failed =
     failures.length > 1
       ? `${failures.length} different failures`
@@ -20,7 +20,7 @@ export function tallyText(result: HuntResult): string {
     formatCount(operations, 'operation'),
     first === undefined && past > 0 ? 'no new failure' : failed,
     ...(past > 0 ? [`${formatCount(past, 'past failure')} back`] : []),
-    ...(unknown.length > 0 ? [`${formatCount(unknown.length, 'run')} not judged`] : []),
+    ...(inconclusive.length > 0 ? [`${formatCount(inconclusive.length, 'run')} not judged`] : []),
   ].join(', ');
 }
 
@@ -70,7 +70,7 @@ export function warningsOf(result: HuntResult): readonly string[] {
   const { done } = result.seeds;
   const share = shareOf(result) ?? done;
   // A hunt that stops at its first failure says nothing about conditions it did not reach.
-  const ended = done < share && result.verdict === 'invalid';
+  const ended = done < share && result.verdict === 'fail';
   if (ended) return [];
   const short = done < share;
   return [
@@ -121,17 +121,17 @@ const IDLE: ReadonlyMap<string, string> = new Map([
 /** `12 past failures run first, all valid`. */
 export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>): string | undefined {
   if (regressions.length === 0) return undefined;
-  const bad = regressions.filter(({ verdict }) => verdict !== 'valid').length;
+  const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;
   const all = formatCount(regressions.length, 'past failure');
-  return `${all} run first, ${bad === 0 ? 'all valid' : `${formatCount(bad)} not valid`}`;
+  return `${all} run first, ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
 }
 
 /** Runs without a verdict, by cause. */
 export function unjudged({
-  unknown,
-}: Pick<HuntResult, 'unknown'>): readonly { readonly why: string; readonly seeds: readonly string[] }[] {
+  inconclusive,
+}: Pick<HuntResult, 'inconclusive'>): readonly { readonly why: string; readonly seeds: readonly string[] }[] {
   const causes = new Map<string, string[]>();
-  for (const { seed, why } of unknown) {
+  for (const { seed, why } of inconclusive) {
     const seeds = causes.get(why);
     if (seeds === undefined) causes.set(why, [seed]);
     else seeds.push(seed);

@@ -70,7 +70,7 @@ function resources(result: LimitResult): Block[] {
   ]);
 }
 
-const VERDICTS = { recovers: 'valid', collapses: 'invalid', unknown: 'unknown' } as const;
+const VERDICTS = { recovers: 'pass', collapses: 'fail', unknown: 'inconclusive' } as const;
 
 function overloads(result: LimitResult): Block[] {
   const [first] = result.overloads;

@@ -9,6 +9,7 @@ import type { JudgedResult } from '../../src/analysis/results/result.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import type { FamilyCharts } from '../charts/index.js';
 import { printable } from './printable.js';
+import { verdictWord } from './terminal-text.js';
 
 export interface Page {
   readonly title: string;
@@ -114,10 +115,10 @@ export const table = (
 /** A finding, in the colour of the corresponding verdict. */
 export function findingCell({ finding, seeds }: Pick<JudgedResult, 'finding' | 'seeds'>): Cell {
   const verdicts = {
-    holds: 'valid',
-    violated: 'invalid',
-    unknown: 'unknown',
-    'not asked': 'unknown',
+    holds: 'pass',
+    violated: 'fail',
+    unknown: 'inconclusive',
+    'not asked': 'inconclusive',
   } as const;
   const named = finding === 'violated' && seeds[0] !== undefined;
   return { text: finding, verdict: verdicts[finding], ...(named && { small: `(seed ${seeds[0]})` }) };
@@ -145,7 +146,7 @@ export const right = (title: string, weight = 5, more: More = {}): Column => ({
 
 /** A verdict in its colour. */
 export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell => ({
-  ...{ text: verdict, verdict, ...more },
+  ...{ text: verdictWord(verdict), verdict, ...more },
 });
 
 /** The question of a scenario, if it has one, and what was set beside what its file says. */

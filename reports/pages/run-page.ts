@@ -86,12 +86,15 @@ function verdict({ result }: ReportData): Block {
   const count = result.expectations.filter((row) => row.verdict === result.verdict).length;
   const of = `${count} of ${total} expectations`;
   const texts = {
-    valid:
+    pass:
       total === 0
         ? `No expectation is stated, and nothing failed in ${runs}.`
         : `Every expectation held in ${runs}.`,
-    invalid: count === 0 ? `Something failed in ${runs}.` : `${of} did not hold in ${runs}.`,
-    unknown: count === 0 ? `There is no verdict after ${runs}.` : `No verdict on ${of} in ${runs}.`,
+    fail: count === 0 ? `Something failed in ${runs}.` : `${of} did not hold in ${runs}.`,
+    inconclusive:
+      count === 0
+        ? `The result is inconclusive after ${runs}.`
+        : `${of} ${count === 1 ? 'is' : 'are'} inconclusive in ${runs}.`,
   };
   return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: result.reasons };
 }
@@ -131,7 +134,7 @@ function failures({ result, detail }: ReportData): Block[] {
   const failing = detail.operations.filter((row) => row.failing);
   const isDemanded = ({ expectation }: Failure) =>
     result.expectations.some(({ text }) => text === expectation);
-  const isInvalid = result.verdict === 'invalid';
+  const isInvalid = result.verdict === 'fail';
   const cause = isInvalid ? result.cause?.text : undefined;
   return [
     ...(first === undefined ? [] : failure(first, failing, isInvalid, 'failure', cause)),
@@ -199,7 +202,7 @@ function expectations({ result }: ReportData): Block[] {
   if (result.expectations.length === 0) return [];
   return titled('Expectations', 'expectations', [
     table(
-      ['Expected', 'Verdict', 'Observed', right('Judged', 0), left('Not valid in', 0)],
+      ['Expected', 'Verdict', 'Observed', right('Judged', 0), left('Not passed in', 0)],
       result.expectations.map((row) => judgedRow(row, verdictCell(row.verdict))),
     ),
     note('Judged: how many operations or checks the verdict rests on, over all runs.', 'pages'),
@@ -266,7 +269,7 @@ function touchedCell({ touched, unit, idleSeeds }: ReportData['result']['faults'
   const text = touched === 0 ? 'the run ended before' : formatPlural(touched, unit);
   if (idleSeeds.length === 0) return { text };
   const idle = `nothing with ${seedsText(idleSeeds)}`;
-  return { text: touched === 0 ? idle : `${text}, ${idle}`, verdict: 'invalid' };
+  return { text: touched === 0 ? idle : `${text}, ${idle}`, verdict: 'fail' };
 }
 
 /** The first few items, and the number of others. */

@@ -6,8 +6,11 @@ import { type Block, capped, note, only, paragraph, table, titled } from './page
 const NAMED = 3;
 const ROWS_MAX = 400;
 
+/** The verdicts of a run. A comparison has a phrase instead, such as "B is lower". */
+const LABELS: ReadonlySet<string> = new Set(['pass', 'fail', 'inconclusive']);
+
 const answerText = ({ text, verdict }: Answer): string =>
-  [text, verdict].filter((part) => part !== '').join(', ');
+  [text, LABELS.has(verdict) ? verdict.toUpperCase() : verdict].filter((part) => part !== '').join(', ');
 
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
   if (sensitivity === undefined) return [];

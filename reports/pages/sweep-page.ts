@@ -94,13 +94,13 @@ function verdict(result: SweepResult): Block {
   const { points, pointsAll, unlisted } = result;
   const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
   const done = `${counted(pointsDone(result), 'point')} of ${pointsAll}, ${counted(runs, 'run')}`;
-  const at = (verdict: Exclude<Verdict, 'valid'>) =>
+  const at = (verdict: Exclude<Verdict, 'pass'>) =>
     points.filter((point) => point.verdict === verdict).length + (unlisted?.[verdict] ?? 0);
-  const unknown = `no verdict on ${counted(at('unknown'), 'point')}`;
+  const unknown = `${counted(at('inconclusive'), 'point')} ${at('inconclusive') === 1 ? 'is' : 'are'} inconclusive`;
   const texts = {
-    valid: `No expectation failed at ${done}.`,
-    invalid: `Expectations failed at ${counted(at('invalid'), 'point')}${at('unknown') > 0 ? `; ${unknown}` : ''}; done: ${done}.`,
-    unknown: `There is ${unknown}; done: ${done}.`,
+    pass: `No expectation failed at ${done}.`,
+    fail: `Expectations failed at ${counted(at('fail'), 'point')}${at('inconclusive') > 0 ? `; ${unknown}` : ''}; done: ${done}.`,
+    inconclusive: `${unknown}; done: ${done}.`,
   };
   return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: reasons(result) };
 }
@@ -178,7 +178,7 @@ function everyPoint(result: SweepResult, { figures, what, main }: PointFigures):
     ...figures.map((figure) =>
       right(figure.title, figure.weight, figure === main ? { interval: `95 % of ${main.title}` } : {}),
     ),
-    left('verdict', result.verdict === 'valid' ? 0 : 9.5),
+    left('verdict', result.verdict === 'pass' ? 0 : 9.5),
     right('runs', 0),
   ];
   const rows = result.points.map((point) => [
@@ -186,7 +186,7 @@ function everyPoint(result: SweepResult, { figures, what, main }: PointFigures):
     ...figures.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : measuredCell(rowOf(point)))),
     verdictCell(
       point.verdict,
-      point.reasons[0] === undefined ? {} : { small: point.reasons[0], brief: point.verdict },
+      point.reasons[0] === undefined ? {} : { small: point.reasons[0], brief: point.verdict.toUpperCase() },
     ),
     String(point.seeds.length),
   ]);
@@ -224,6 +224,6 @@ function lost(result: SweepResult): Block[] {
 function figureCell(point: SweepPoint, row: Parameters<typeof measuredCell>[0]): Cell {
   if (row === undefined && point.lost.length > 0) return { text: 'lost' };
   const cell = measuredCell(row);
-  if (point.verdict === 'valid' || row?.value == null) return cell;
+  if (point.verdict === 'pass' || row?.value == null) return cell;
   return { ...cell, text: `${cell.text}!`, brief: `${cell.brief ?? cell.text}!` };
 }

@@ -2,7 +2,7 @@
 import { formatCount } from '../../src/analysis/format.js';
 import type { Cell, Column, Table } from './page.js';
 import { printable } from './printable.js';
-import { type Paint, toneOf, verdictWord, wrap } from './terminal-text.js';
+import { type Paint, toneOf, wrap } from './terminal-text.js';
 
 const INDENT = '  ';
 const GAP = 2;
@@ -89,8 +89,8 @@ function printed(
   return [figures, measured({ title: interval, align, weight: INTERVAL_WEIGHT, texts: ends, tones: [] })];
 }
 
-function textOf({ text, brief, verdict, small }: Cell): string {
-  const shown = brief ?? (text === verdict ? verdictWord(verdict) : text);
+function textOf({ text, brief, small }: Cell): string {
+  const shown = brief ?? text;
   return printable(small === undefined || brief !== undefined ? shown : `${shown} ${small}`);
 }
 

@@ -19,10 +19,11 @@ export function painter(color: boolean): Paint {
   return { bold: style(1), dim: style(2), red: style(31), green: style(32), yellow: style(33) };
 }
 
-/** The colour of a verdict. `INVALID` is in capitals, to stand out without colour too. */
+/** The colour of a verdict. */
 export const toneOf = (verdict: Verdict | undefined, paint: Paint): ((text: string) => string) =>
   verdict === undefined
     ? (text) => text
-    : { valid: paint.green, invalid: paint.red, unknown: paint.yellow }[verdict];
+    : { pass: paint.green, fail: paint.red, inconclusive: paint.yellow }[verdict];
 
-export const verdictWord = (verdict: Verdict): string => (verdict === 'invalid' ? 'INVALID' : verdict);
+/** A verdict as a label: in capitals, to stand out without colour too. */
+export const verdictWord = (verdict: Verdict): string => verdict.toUpperCase();

@@ -18,7 +18,6 @@ export interface TerminalOptions {
 const PLAIN: TerminalOptions = { width: 80, color: false };
 const WIDTH_MIN = 40;
 const INDENT = '  ';
-const VERDICT_WIDTH = 9;
 /** Kinds of blocks that always have a section of their own, with a title. */
 const OWN_SECTION: ReadonlySet<Block['kind']> = new Set([
   'verdict',
@@ -62,7 +61,8 @@ export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): str
 function head({ title, blocks }: Page, width: number, paint: Paint): string[] {
   const textOf = (kind: 'question' | 'verdict') => blocks.find((block) => block.kind === kind);
   const [question, verdict] = [textOf('question'), textOf('verdict')] as const;
-  const margin = verdict === undefined ? '' : ' '.repeat(VERDICT_WIDTH);
+  const label = verdict?.kind === 'verdict' ? `${verdictWord(verdict.verdict)}  ` : '';
+  const margin = ' '.repeat(label.length);
   const texts = [question, verdict].flatMap((block) =>
     block !== undefined && 'text' in block ? [block.text] : [],
   );
@@ -70,10 +70,7 @@ function head({ title, blocks }: Page, width: number, paint: Paint): string[] {
     ...wrap(printable(title), width - margin.length).map(paint.bold),
     ...texts.flatMap((text) => wrap(printable(text), width - margin.length)),
   ].map((line) => margin + line);
-  const word =
-    verdict?.kind === 'verdict'
-      ? toneOf(verdict.verdict, paint)(verdictWord(verdict.verdict).padEnd(VERDICT_WIDTH))
-      : '';
+  const word = verdict?.kind === 'verdict' ? toneOf(verdict.verdict, paint)(label) : '';
   return [word + first.slice(margin.length), ...rest];
 }
 

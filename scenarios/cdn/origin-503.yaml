@@ -6,7 +6,7 @@
 #
 #     foretell sweep scenarios/cdn/origin-503.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: A CDN whose origin answers 503
 question: The origin answers 503 from 20 s to 40 s. Does stale-if-error keep the site up?
 duration: 60s

@@ -5,7 +5,7 @@
 #
 #     foretell sweep scenarios/cdn/two-tiers.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: Two tiers show content twice as old as max-age
 question: With max-age=60, how old can a page be that passes two caches?
 duration: 10min

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. Every clock claims to be accurate to 5 ms, and every write waits for 10 ms, but one clock is 30 ms
+# EXPECTED: fail. Every clock claims to be accurate to 5 ms, and every write waits for 10 ms, but one clock is 30 ms
 # ahead. Its writes are answered 20 ms too early, and a following write at another node gets an earlier timestamp. With
 # uncertainty: 30ms the run is valid, and every write takes 60 ms.
 name: TrueTime with a clock beyond its uncertainty

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. The leader's clock runs at half speed, far beyond driftBound (1%). Then the leader is cut off from
+# EXPECTED: fail. The leader's clock runs at half speed, far beyond driftBound (1%). Then the leader is cut off from
 # the other servers, but not from its clients, and relies on its lease while another leader is elected and accepts
 # writes. With a drift of -0.5%, within the bound, the run is valid.
 name: Raft leases with a clock beyond its bound

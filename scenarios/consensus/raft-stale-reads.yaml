@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. Nothing fails here but the promise: a follower learns of a commit up to a heartbeat
+# EXPECTED: fail. Nothing fails here but the promise: a follower learns of a commit up to a heartbeat
 # later than its leader, and answers with the old value meanwhile. The protocol itself keeps its invariants.
 name: Raft with reads from any server
 question: What do clients see if any Raft server answers reads from what it has?

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. The shop stores an order and then publishes it. If it crashes in between, or the broker is down,
+# EXPECTED: fail. The shop stores an order and then publishes it. If it crashes in between, or the broker is down,
 # the order exists and is never billed. The broker loses nothing. outbox.yaml has the same faults and loses no order.
 #
 #     foretell run scenarios/messaging/dual-writes.yaml

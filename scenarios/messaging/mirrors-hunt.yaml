@@ -2,7 +2,7 @@
 #
 # Small and short, for hunts. Mirrors have no quorum, so they promise only this: any one node may crash, pause or be cut off.
 # The workers are slower than the publishers, so that every fault meets a backlog. A plain run is therefore
-# inconclusive (EXPECTED: unknown).
+# inconclusive (EXPECTED: inconclusive).
 name: A mirrored queue, hunted
 question: Do mirrors with pause-minority keep every confirmed message through a fault?
 duration: 3s

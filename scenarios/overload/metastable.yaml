@@ -6,7 +6,7 @@
 #
 #     foretell sweep scenarios/overload/metastable.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: A metastable overload
 question: Which setting ends an overload that outlasts its cause, a peak from 10 s to 15 s?
 duration: 50s

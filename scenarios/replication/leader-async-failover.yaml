@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. The leader acknowledges writes that only it has, and is cut off from the others but not from its
+# EXPECTED: fail. The leader acknowledges writes that only it has, and is cut off from the others but not from its
 # clients. The protocol keeps its invariants, because it does not promise to keep these writes. The table "Measured" of
 # the summary shows the number of lost writes (RPO) and the length of the outage (RTO) of each failover; semi-sync in
 # leader-semi-sync-failover.yaml loses none.

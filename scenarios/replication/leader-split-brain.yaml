@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. Without fencing no node rejects the old leader, and the new one needs no majority. Both acknowledge
+# EXPECTED: fail. Without fencing no node rejects the old leader, and the new one needs no majority. Both acknowledge
 # writes, each with its own followers, and the writes of one side are lost when the partition ends. With `--set
 # nodes.db.params.fencing=true` the side without a majority cannot acknowledge writes, and the run is valid.
 name: Split brain

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. A follower learns which writes are acknowledged one heartbeat later, and does not return what it
+# EXPECTED: fail. A follower learns which writes are acknowledged one heartbeat later, and does not return what it
 # has not applied. leader-read-tokens.yaml is the same with tokens, and is valid.
 name: Reads from any follower
 question: Does a session read its own writes if any follower may answer?

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. A replica is cut off while keys are deleted. With `grace: 0s` the others keep no tombstones. When
+# EXPECTED: fail. A replica is cut off while keys are deleted. With `grace: 0s` the others keep no tombstones. When
 # the replica is back, read repair copies its old values to the others, and deleted keys reappear. With tombstones that
 # outlive the partition (grace: unlimited, for example) the run is valid.
 name: Read repair raises the dead

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. Both sides of the partition remain available: the two nodes that are cut off stand in for
+# EXPECTED: fail. Both sides of the partition remain available: the two nodes that are cut off stand in for
 # unreachable replicas, and deliver the writes afterwards. Without them (sloppy: false) one operation in twenty fails,
 # all of them in these six seconds. But a read on one side does not return writes acknowledged on the other: R + W > N
 # no longer guarantees an overlap, and sessions that change sides do not read their own writes.

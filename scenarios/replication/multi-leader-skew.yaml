@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: invalid. There are no faults, and every client stays with one member. Still clients read an older value
+# EXPECTED: fail. There are no faults, and every client stays with one member. Still clients read an older value
 # right after their own write was acknowledged, because that value came from a clock that is ahead. The members
 # converge, but to the wrong value. With `stamps: hybrid` the run is valid.
 name: Last write wins by wall clocks that differ

@@ -8,7 +8,7 @@
 #     foretell run scenarios/services/deadlines.yaml
 #     foretell sweep scenarios/services/deadlines.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: Deadlines handed down
 question: How much work is done for users who have gone, and does it help to hand their deadline down?
 duration: 60s

@@ -7,7 +7,7 @@
 #     foretell run scenarios/services/eight-hops.yaml
 #     foretell sweep scenarios/services/eight-hops.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: 60 ms over eight hops
 question: Do eight hops fit into a budget of 60 ms for 99 % of the requests, and which hop makes the p99?
 duration: 40s

@@ -8,7 +8,7 @@
 #     foretell run scenarios/services/empty-pool.yaml
 #     foretell sweep scenarios/services/empty-pool.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: An empty connection pool
 question: Why are requests slow at the peak, although the service and the database are healthy?
 duration: 40s

@@ -7,7 +7,7 @@
 #
 #     foretell sweep scenarios/services/five-layers.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: Retries in five layers
 question: How many requests reach a failing database if each of five layers makes three attempts?
 duration: 20s

@@ -7,7 +7,7 @@
 #
 #     foretell sweep scenarios/services/retry-storm.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: A retry storm
 question: Does a service recover from five slow seconds if its clients retry?
 duration: 60s

@@ -8,7 +8,7 @@
 #     foretell run scenarios/services/slow-dependency.yaml
 #     foretell sweep scenarios/services/slow-dependency.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: A slow dependency
 question: Does search keep working while the reviews are slow, with and without a timeout, a breaker or a bulkhead?
 duration: 60s

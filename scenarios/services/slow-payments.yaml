@@ -7,7 +7,7 @@
 #
 #     foretell sweep scenarios/services/slow-payments.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: Slow payments
 question: How are customers affected if payments take five times as long for a minute?
 duration: 120s

@@ -7,7 +7,7 @@
 #
 #     foretell sweep scenarios/services/timeout-outside-breaker.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: A breaker that never opens
 question: Does a circuit breaker protect a page from a slow service if the timeout is outside the breaker?
 duration: 60s

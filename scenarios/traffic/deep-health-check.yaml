@@ -7,7 +7,7 @@
 #     foretell run scenarios/traffic/deep-health-check.yaml
 #     foretell sweep scenarios/traffic/deep-health-check.yaml
 #
-# EXPECTED: invalid
+# EXPECTED: fail
 name: A deep health check takes every server out
 question: Can customers browse while the database is down, if the health check asks the database?
 duration: 60s

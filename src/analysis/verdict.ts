@@ -1,14 +1,14 @@
 /** Verdicts with three values, so that an incomplete check never counts as passed. */
 
-/** `unknown`: the check crashed, exceeded its budget or had nothing to judge. */
-export type Verdict = 'valid' | 'invalid' | 'unknown';
+/** `inconclusive`: the check crashed, exceeded its budget or had nothing to judge. */
+export type Verdict = 'pass' | 'fail' | 'inconclusive';
 
 /** As in Jepsen and Elle: `valid?`. */
 export const validOf = (verdict: Verdict): boolean | 'unknown' =>
-  verdict === 'unknown' ? verdict : verdict === 'valid';
+  verdict === 'inconclusive' ? 'unknown' : verdict === 'pass';
 
-/** The worst verdict: `invalid` before `unknown` before `valid`. */
+/** The worst verdict: `fail` before `inconclusive` before `pass`. */
 export function worst(verdicts: readonly Verdict[]): Verdict {
-  if (verdicts.includes('invalid')) return 'invalid';
-  return verdicts.includes('unknown') ? 'unknown' : 'valid';
+  if (verdicts.includes('fail')) return 'fail';
+  return verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
 }

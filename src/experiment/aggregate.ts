@@ -117,7 +117,7 @@ export function createAggregate(
       const metric = metricResultOf(scenario.expect[i]!, perRun, all, { figures, rows });
       return {
         ...own,
-        ...(own.verdict !== 'valid' && { reason }),
+        ...(own.verdict !== 'pass' && { reason }),
         ...(metric && { metric: { ...metric, population: own.judged } }),
       };
     });
@@ -232,7 +232,7 @@ function beside(row: Row, { predict, holds }: ScenarioTheory): Row {
  */
 function mostTelling(expectations: readonly Expectation[], runs: readonly Kept[]): Shown {
   const broke = (run: Kept, bounds: boolean) =>
-    run.judgements.some(({ verdict }, i) => verdict === 'invalid' && isFigure(expectations[i]!) === bounds);
+    run.judgements.some(({ verdict }, i) => verdict === 'fail' && isFigure(expectations[i]!) === bounds);
   const failed =
     runs.find((run) => run.violations.length > 0 || broke(run, false)) ??
     runs.find(({ faults }) => faults.some(isIdle)) ??
@@ -240,7 +240,7 @@ function mostTelling(expectations: readonly Expectation[], runs: readonly Kept[]
     runs.find(({ stopped }) => stopped !== undefined);
   if (failed !== undefined) return { seed: failed.seed, why: 'the first that was not as expected' };
   const violating = runs.find(({ judged }) =>
-    judged.some(({ verdict, window }) => verdict === 'invalid' && window.length > 0),
+    judged.some(({ verdict, window }) => verdict === 'fail' && window.length > 0),
   );
   if (violating !== undefined)
     return { seed: violating.seed, why: 'the first that violates what was judged' };

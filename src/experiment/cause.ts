@@ -81,7 +81,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   const trial = (removed: Suspects, follow: boolean) =>
     trialOf(setup, run.record, indicesOf(removed), follow);
   const claims = expect.flatMap((each, i) =>
-    !isFigure(each) && run.judgements[i]!.verdict === 'invalid' ? i : [],
+    !isFigure(each) && run.judgements[i]!.verdict === 'fail' ? i : [],
   );
   /** By removed suspects: the failed claims that still fail. Whole records are too large to keep. */
   const failing = new Map<string, readonly number[]>();

@@ -130,7 +130,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const { judgements, judged } = { ...summary, ...explained };
       const flags = { shuffleTies, settings };
       // Without a failure, the report explains a judged claim, whose cause was not tested.
-      const marked = explained && result.verdict === 'invalid' ? explained.record : record;
+      const marked = explained && result.verdict === 'fail' ? explained.record : record;
       const detail = detailOf(scenario, marked, { file, flags, why, judgements, judged, result, window });
       const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
       return { result, report, record, traces };

@@ -31,7 +31,7 @@ export function focusOf(
   verdicts: readonly { readonly verdict: Verdict }[],
   { violations }: Pick<RunRecord, 'violations'>,
 ): Focus {
-  const failed = expect.filter((_, i) => verdicts[i]!.verdict !== 'valid');
+  const failed = expect.filter((_, i) => verdicts[i]!.verdict !== 'pass');
   return {
     allHold: expect.length > 0 && failed.length === 0 && violations.length === 0,
     isAboutNodes: failed.some((each) => nodes.some(({ name }) => name === groupOf(each))),

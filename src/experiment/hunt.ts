@@ -78,7 +78,11 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       done += 1;
       digest = sumDigests([digest, digestOfCase(seed, outcome.kind === 'lost' ? '' : outcome.digest)]);
       if (outcome.kind === 'lost') {
-        totals.add({ ...NOTHING, outlasted: ownTimes.map(() => 0), unknown: [{ seed, why: outcome.why }] });
+        totals.add({
+          ...NOTHING,
+          outlasted: ownTimes.map(() => 0),
+          inconclusive: [{ seed, why: outcome.why }],
+        });
         return false;
       }
       totals.add(countedIn(outcome, ownTimes));
@@ -147,7 +151,7 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
         longest_s: Math.max(...alike.map(({ length }) => length)) / SECOND,
       };
     }),
-    unknown: unknown === undefined ? [] : [{ seed, why: unknown }],
+    inconclusive: unknown === undefined ? [] : [{ seed, why: unknown }],
     outlasted: ownTimes.map((time) => faults.filter(({ length }) => length >= time.length).length),
   };
 }

@@ -2,9 +2,9 @@
 import { formatCount } from '../analysis/format.js';
 import { type Verdict, worst } from '../analysis/verdict.js';
 
-/** `interrupted after 2 of 20 runs, which were valid` */
+/** `interrupted after 2 of 20 runs, which passed` */
 export const interruptedText = (done: number, asked: number, verdict?: Verdict): string =>
-  `interrupted after ${formatCount(done)} of ${formatCount(asked, 'run')}${verdict === 'valid' ? ', which were valid' : ''}`;
+  `interrupted after ${formatCount(done)} of ${formatCount(asked, 'run')}${verdict === 'pass' ? ', which passed' : ''}`;
 
 /** The result of `done` runs out of `asked`. An invalid result stays invalid. */
 export function cutShort<R extends { readonly verdict: Verdict; readonly reasons: readonly string[] }>(
@@ -15,7 +15,7 @@ export function cutShort<R extends { readonly verdict: Verdict; readonly reasons
   const { verdict, reasons } = result;
   return {
     ...result,
-    verdict: worst([verdict, 'unknown']),
+    verdict: worst([verdict, 'inconclusive']),
     reasons: [...reasons, interruptedText(done, asked, verdict)],
   };
 }

@@ -78,7 +78,7 @@ export function sweepResult(parts: SweepParts): SweepResult {
   const { scenario, question, version, file, parameters, rerun } = parts;
   const listed = new Set(listedPoints(parameters));
   const points: SweepPoint[] = [];
-  const unlisted = { points: 0, runs: 0, invalid: 0, unknown: 0 };
+  const unlisted = { points: 0, runs: 0, fail: 0, inconclusive: 0 };
   const failing: Pick<SweepPoint, 'at' | 'reasons'>[] = [];
   const digests: string[] = [];
   const [used, verdicts] = [new Set<string>(), new Set<Verdict>()];
@@ -97,12 +97,12 @@ export function sweepResult(parts: SweepParts): SweepResult {
     }
     unlisted.points += 1;
     unlisted.runs += seeds.length;
-    if (verdict === 'valid') continue;
+    if (verdict === 'pass') continue;
     unlisted[verdict] += 1;
     if (failing.length < FAILING_MAX) failing.push({ at, reasons });
   }
   const pointsAll = sizeOf(parameters);
-  if (digests.length < pointsAll) verdicts.add('unknown');
+  if (digests.length < pointsAll) verdicts.add('inconclusive');
   return {
     kind: 'sweep',
     scenario,

@@ -68,7 +68,7 @@ const topFields = {
       is: 'count',
       min: 1,
       max: MANY,
-      about: 'Limit on the events of a run; beyond it the run ends with the verdict unknown.',
+      about: 'Limit on the events of a run; beyond it the run ends with the verdict INCONCLUSIVE.',
     }),
     100_000_000,
   ),

@@ -70,13 +70,13 @@ export function scenarioJsonSchema(
     faults: { type: 'array', description: 'Faults, each with its time.', items: { $ref: '#/$defs/fault' } },
     expect: {
       type: 'array',
-      description: 'What must hold; a run in which one does not hold is invalid.',
+      description: 'What must hold; a run in which one does not hold fails.',
       items: expressionRef('expectation'),
     },
     judge: {
       type: 'array',
       description:
-        'Conditions that are checked and reported, but do not make a run invalid: holds, violated, unknown, or not asked.',
+        'Conditions that are checked and reported, but do not make a run fail: holds, violated, unknown, or not asked.',
       items: expressionRef('expectation'),
     },
     report: {

@@ -35,18 +35,18 @@ describe('verdict', () => {
   test('is valid only if nothing went wrong', () => {
     const result = aggregated(scenario([linearizable, p99]), ['1', '2'].map(good)).result();
     expect(result).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       reasons: [],
       seeds: ['1', '2'],
       scenario: 'Reads and writes',
     });
-    expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['valid', 'valid']);
+    expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
   });
 
   test('a broken rule is invalid even if no expectation asks', () => {
     const bad = { ...good('2'), violations: [violation(), violation({ at: 300 * MS })] };
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
-    expect(result.verdict).toBe('invalid');
+    expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual([
       'db.log matching broken on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
     ]);
@@ -64,7 +64,7 @@ describe('verdict', () => {
   test('a fault that touched nothing in any run is invalid, naming fault and seeds', () => {
     const idle = { ...good('2'), faults: [fault(0, { unit: 'nothing found to hit' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
-    expect(result.verdict).toBe('invalid');
+    expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" touched nothing (seed 2)']);
     expect(result.faults).toEqual([
       { text: 'crash db/1 at 400ms for 200ms', touched: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
@@ -85,11 +85,11 @@ describe('verdict', () => {
     const stopped = { ...good('1'), stopped: 'more than 500 events', endedAt: 500 * MS };
     const result = aggregated(scenario([p99]), [stopped]).result();
     expect(result).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reasons: ['stopped before the end: more than 500 events (seed 1)'],
     });
     const worse = aggregated(scenario(), [{ ...stopped, violations: [violation()] }]).result();
-    expect(worse.verdict).toBe('invalid');
+    expect(worse.verdict).toBe('fail');
     expect(worse.reasons.length).toBe(2);
     expect(worse.reasons[0]).toMatch(/^db\.log matching/);
   });
@@ -104,12 +104,12 @@ describe('verdict', () => {
     const observed = (runs: typeof never) =>
       aggregated(scenario([invariantOf(undefined)]), runs).result().expectations[0];
     expect(observed(never)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       observed: '18 checks in 2 runs; never tested: leader completeness',
     });
-    expect(observed(once)).toMatchObject({ verdict: 'valid', observed: '19 checks in 2 runs', judged: 19 });
+    expect(observed(once)).toMatchObject({ verdict: 'pass', observed: '19 checks in 2 runs', judged: 19 });
     const named = aggregated(scenario([invariantOf('leader completeness')]), never).result();
-    expect(named).toMatchObject({ verdict: 'invalid', expectations: [{ judged: 0, seeds: ['1', '2'] }] });
+    expect(named).toMatchObject({ verdict: 'fail', expectations: [{ judged: 0, seeds: ['1', '2'] }] });
     expect(named.reasons[0]).toContain('judged nothing: db.leader completeness was never checked');
   });
 
@@ -123,7 +123,7 @@ describe('expectations over runs', () => {
     (length: number): LinearizabilityCheck =>
     (operations, object) =>
       operations.length === length
-        ? { verdict: 'invalid', judged: length, explanation: 'a stale read', window: [2] }
+        ? { verdict: 'fail', judged: length, explanation: 'a stale read', window: [2] }
         : content(operations, object);
 
   test('one broken history in many breaks them all, and its seed is named', () => {
@@ -132,21 +132,21 @@ describe('expectations over runs', () => {
     expect(result.expectations).toEqual([
       {
         text: 'linearizable(app)',
-        verdict: 'invalid',
-        observed: 'invalid in 1 of 3 runs',
-        reason: 'invalid in 1 of 3 runs (seed 2); seed 2: a stale read',
+        verdict: 'fail',
+        observed: 'fails in 1 of 3 runs',
+        reason: 'fails in 1 of 3 runs (seed 2); seed 2: a stale read',
         judged: 303,
         seeds: ['2'],
       },
     ]);
     expect(result.reasons).toEqual([
-      'linearizable(app): invalid in 1 of 3 runs (seed 2); seed 2: a stale read',
+      'linearizable(app): fails in 1 of 3 runs (seed 2); seed 2: a stale read',
     ]);
   });
 
   test('a history with no operation in one run fails, though others had some', () => {
     const result = aggregated(scenario([linearizable]), [record('1', many(10)), record('2', [])]).result();
-    expect(result.expectations[0]).toMatchObject({ verdict: 'invalid', seeds: ['2'] });
+    expect(result.expectations[0]).toMatchObject({ verdict: 'fail', seeds: ['2'] });
     expect(result.reasons[0]).toContain('judged nothing: app did no operation');
   });
 
@@ -155,11 +155,11 @@ describe('expectations over runs', () => {
     const alone = aggregated(scenario([p99]), runs.slice(0, 1)).result();
     const together = aggregated(scenario([p99]), runs).result();
     expect(alone).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reasons: ['p99(app) < 50ms: too few operations (200) for p99'],
     });
     expect(together).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       expectations: [{ judged: 1000, observed: '1.00 ms' }],
     });
   });
@@ -172,7 +172,7 @@ describe('expectations over runs', () => {
     );
     const runs = [slow, ...Array.from({ length: 9 }, (_, i) => record(`${i + 2}`, many(1000)))];
     const result = aggregated(scenario([p99]), runs).result();
-    expect(result.expectations[0]!.verdict).toBe('valid');
+    expect(result.expectations[0]!.verdict).toBe('pass');
     const each = runs.map(
       (run) => row(aggregated(scenario(), [run]).result(), 'latency', { quantile: 0.99 }).value!,
     );
@@ -188,7 +188,7 @@ describe('expectations over runs', () => {
       ),
     );
     const { expectations, rows } = aggregated(scenario([p99]), runs).result();
-    expect(expectations[0]).toMatchObject({ verdict: 'invalid', judged: 8000 });
+    expect(expectations[0]).toMatchObject({ verdict: 'fail', judged: 8000 });
     const [, value, half] = expectations[0]!.observed.match(/^([\d.]+) ms ± ([\d.]+) ms$/)!;
     expect(Math.abs(Number(value) - 60)).toBeLessThan(0.005 * 60);
     const {
@@ -208,7 +208,7 @@ describe('expectations over runs', () => {
       ),
     );
     const [expectation] = aggregated(scenario([p99]), runs).result().expectations;
-    expect(expectation).toMatchObject({ verdict: 'invalid', observed: '64.9 ms' });
+    expect(expectation).toMatchObject({ verdict: 'fail', observed: '64.9 ms' });
   });
 });
 

@@ -61,7 +61,7 @@ ${more}`;
 describe('a resource that completes 10 jobs a second', () => {
   test('fails under 15 a second although every expectation holds, and both rates are given', () => {
     const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
-    expect([verdict, expectations[0]!.verdict]).toEqual(['invalid', 'valid']);
+    expect([verdict, expectations[0]!.verdict]).toEqual(['fail', 'pass']);
     expect(reasons).toEqual([
       expect.stringMatching(/^the backlog of lp \(spool\) grows without end: 15\.0\/s .* (9\.9\d|10\.0)\/s/),
     ]);
@@ -71,21 +71,19 @@ describe('a resource that completes 10 jobs a second', () => {
   });
 
   test('fails under an overload of 2 %', () => {
-    expect(resultOf('constant(10.2/s)').verdict).toBe('invalid');
+    expect(resultOf('constant(10.2/s)').verdict).toBe('fail');
   });
 
   test('fails if an unrelated fault ends too late to examine the time after it', () => {
-    expect(resultOf('constant(15/s)', 'faults: [{ at: 50s, for: 8s, crash: spare }]').verdict).toBe(
-      'invalid',
-    );
+    expect(resultOf('constant(15/s)', 'faults: [{ at: 50s, for: 8s, crash: spare }]').verdict).toBe('fail');
   });
 
   test.each(['constant(9.9/s)', 'poisson(8/s)'])('passes under %s', (arrivals) => {
-    expect(resultOf(arrivals, '', 5)).toMatchObject({ verdict: 'valid', reasons: [] });
+    expect(resultOf(arrivals, '', 5)).toMatchObject({ verdict: 'pass', reasons: [] });
   });
 
   test('passes a peak that is still draining at the end', () => {
-    expect(resultOf('profile(0s: 30/s, 10s: 30/s, 11s: 8/s)').verdict).toBe('valid');
+    expect(resultOf('profile(0s: 30/s, 10s: 30/s, 11s: 8/s)').verdict).toBe('pass');
   });
 
   test.each([
@@ -100,20 +98,20 @@ describe('a resource that completes 10 jobs a second', () => {
     ['a late permanent fault', 'constant(8/s)', 'faults: [{ at: 50s, clock: lp, drift: -40% }]'],
   ])('does not pass if it falls behind during %s', (_, arrivals, more) => {
     expect(resultOf(arrivals, more)).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reasons: [expect.stringContaining('may grow without end')],
     });
   });
 
   test('passes a rising load that it keeps up with', () => {
-    expect(resultOf('profile(0s: 2/s, 60s: 9/s)').verdict).toBe('valid');
+    expect(resultOf('profile(0s: 2/s, 60s: 9/s)').verdict).toBe('pass');
   });
 
   test('is inconclusive if a backlog neither grows nor drains clearly', () => {
     const { verdict, reasons, steadiness } = resultOf(
       'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',
     );
-    expect([verdict, steadiness.needs_s]).toEqual(['unknown', 240]);
+    expect([verdict, steadiness.needs_s]).toEqual(['inconclusive', 240]);
     expect(reasons).toEqual([expect.stringContaining('may grow without end')]);
   });
 });

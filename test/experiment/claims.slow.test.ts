@@ -72,7 +72,7 @@ describe('session guarantees', () => {
     });
     for (const seed of ['1', '2', '3']) {
       const all = judgements(scenario, seed);
-      expect(all.map(({ verdict }) => verdict)).toEqual(['valid', 'valid', 'valid', 'valid']);
+      expect(all.map(({ verdict }) => verdict)).toEqual(['pass', 'pass', 'pass', 'pass']);
       for (const { judged } of all) expect(judged).toBeGreaterThan(50);
     }
   });
@@ -90,7 +90,7 @@ describe('session guarantees', () => {
         ...(operations && { operations }),
       });
       for (const seed of ['1', '2', '3'])
-        expect(verdicts(scenario, seed)).toEqual(['invalid', 'invalid', 'valid', 'valid']);
+        expect(verdicts(scenario, seed)).toEqual(['fail', 'fail', 'pass', 'pass']);
     },
   );
 
@@ -109,7 +109,7 @@ describe('progress', () => {
 
   test('a majority that is back goes on; a minority may stay down', () => {
     const healed = ['at: 1s, for: 1s, crash: "random(db, 2)"', 'at: 2.5s, crash: random(db)'];
-    expect(verdicts(raft({ expect: claims, faults: healed }))).toEqual(['valid']);
+    expect(verdicts(raft({ expect: claims, faults: healed }))).toEqual(['pass']);
   });
 
   test('a majority that stays down answers nobody', () => {
@@ -118,7 +118,7 @@ describe('progress', () => {
       faults: ['at: 1s, for: 1s, crash: db/1', 'at: 2.5s, crash: "random(db, 2)"'],
     });
     const [judgement] = judgements(scenario);
-    expect(judgement).toMatchObject({ verdict: 'invalid' });
+    expect(judgement).toMatchObject({ verdict: 'fail' });
     expect(judgement!.reason).toMatch(
       /^nobody was answered ok for .* s, .* The last fault, crash db\/1 .* ended at 2 s/,
     );
@@ -173,22 +173,22 @@ describe('convergence', () => {
 
   test('replicas that can talk again hold the same', () => {
     const [judgement] = judgements(raft({ expect: claims, faults: cut('2s'), until: '4s' }));
-    expect(judgement).toMatchObject({ verdict: 'valid', judged: 3 });
+    expect(judgement).toMatchObject({ verdict: 'pass', judged: 3 });
   });
 
   test('one that was cut off until shortly before the end has no time for it', () => {
     const late = { faults: cut('4.9s'), until: '4s' };
     expect(judgements(raft({ ...late, expect: ['converges(db) within 1ms'] }))).toMatchObject([
-      { verdict: 'invalid', judged: 3 },
+      { verdict: 'fail', judged: 3 },
     ]);
-    expect(judgements(raft({ ...late, expect: claims }))).toMatchObject([{ verdict: 'invalid', judged: 0 }]);
+    expect(judgements(raft({ ...late, expect: claims }))).toMatchObject([{ verdict: 'fail', judged: 0 }]);
   });
 
   test.each(['partition: isolate(db/2)', 'crash: db/2', 'pause: db/2', 'delay: db/2, by: 1s'])(
     'one that suffers to the end does not count: %s',
     (what) => {
       const [judgement] = judgements(raft({ expect: claims, faults: [`at: 1s, ${what}`], until: '4s' }));
-      expect(judgement).toMatchObject({ verdict: 'valid', judged: 2 });
+      expect(judgement).toMatchObject({ verdict: 'pass', judged: 2 });
     },
   );
 
@@ -196,9 +196,9 @@ describe('convergence', () => {
     const faults = ['at: 1s, ask: leader(db), f: change-membership, nodes: [db/1, db/2]'];
     const removed = raft({ expect: claims, faults, until: '4s' });
     for (const seed of ['1', '2', '3'])
-      expect(judgements(removed, seed)).toMatchObject([{ verdict: 'valid', judged: 2 }]);
+      expect(judgements(removed, seed)).toMatchObject([{ verdict: 'pass', judged: 2 }]);
     const spare = raft({ expect: claims, params: 'members: 2', until: '4s' });
-    expect(judgements(spare)).toMatchObject([{ verdict: 'valid', judged: 2 }]);
+    expect(judgements(spare)).toMatchObject([{ verdict: 'pass', judged: 2 }]);
   });
 
   test('what a fault had delayed comes late, and counts from then on', () => {
@@ -213,9 +213,9 @@ describe('convergence', () => {
     const full = 'at: 2s, for: 500ms, disk: db/2, full: true';
     const scenario = (faults: readonly string[]) =>
       raft({ expect: ['converges(db) within 1s'], faults, until: '4s' });
-    expect(judgements(scenario([full]))).toMatchObject([{ verdict: 'valid', judged: 2 }]);
+    expect(judgements(scenario([full]))).toMatchObject([{ verdict: 'pass', judged: 2 }]);
     const again = 'at: 3s, for: 100ms, crash: db/2';
-    expect(judgements(scenario([full, again]))).toMatchObject([{ verdict: 'valid', judged: 3 }]);
+    expect(judgements(scenario([full, again]))).toMatchObject([{ verdict: 'pass', judged: 3 }]);
   });
 
   test('looking changes nothing of what happens', () => {

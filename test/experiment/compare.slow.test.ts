@@ -159,5 +159,5 @@ test('a pair with a lost run does not count, and its side says why', () => {
     ['lost: exit code 3, twice (seed 9)'],
     ['lost: exit code 3, twice (seed 4)'],
   ]);
-  expect(results.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown']);
+  expect(results.map(({ verdict }) => verdict)).toEqual(['inconclusive', 'inconclusive']);
 });

@@ -272,8 +272,8 @@ test('in words, in 80 columns', () => {
   const result = compareRuns(three, models(model), '1', { against: ['again'] });
   const text = determinismText(result, { width: 80, color: false });
   expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
-  expect(text.replace(/digest\s+\w+/, 'digest …')).toBe(`INVALID  test
-         Runs that should be the same differ: seed 1, 895 events, digest …
+  expect(text.replace(/digest\s+\w+/, 'digest …')).toBe(`FAIL  test
+      Runs that should be the same differ: seed 1, 895 events, digest …
 
 Why
   - The model uses something that differs from run to run: Math.random, the time

@@ -67,7 +67,7 @@ test('a lost run is a reason to doubt, and no part of the figures', () => {
   };
   expect(
     verdict(outcomes.map((each) => (each.kind === 'lost' ? each : runOne(mild, models, each.seed)))),
-  ).toBe('unknown');
+  ).toBe('inconclusive');
 });
 
 test('the outcome of a run survives the way between threads', () => {

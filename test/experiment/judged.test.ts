@@ -15,7 +15,7 @@ const slow = bound('max(app) < 4ms', { kind: 'max' }, '<', 4e6);
 const wrongAt7: LinearizabilityCheck = (operations) => {
   const isWrong = operations.some(({ start, completedAt = 0 }) => completedAt - start === 7e6);
   return {
-    verdict: isWrong ? 'invalid' : 'valid',
+    verdict: isWrong ? 'fail' : 'pass',
     judged: operations.length,
     explanation: 'as told',
     window: isWrong ? [0, 1] : [],
@@ -36,7 +36,7 @@ const found = (of: ReturnType<typeof scenario>, records: ReturnType<typeof runs>
 describe('over all runs', () => {
   test('what no run breaks holds', () => {
     const { verdict, judged } = found(judging(linearizable), runs(1, 2, 3));
-    expect(verdict).toBe('valid');
+    expect(verdict).toBe('pass');
     expect(judged).toEqual([
       {
         text: 'linearizable(app)',
@@ -50,17 +50,17 @@ describe('over all runs', () => {
 
   test('control: what one run breaks is violated, with its seed, and the experiment stays valid', () => {
     const { verdict, reasons, judged } = found(judging(linearizable), runs(1, 7, 7));
-    expect({ verdict, reasons }).toEqual({ verdict: 'valid', reasons: [] });
+    expect({ verdict, reasons }).toEqual({ verdict: 'pass', reasons: [] });
     expect(judged).toMatchObject([
       { finding: 'violated', observed: 'violated in 2 of 3 runs', seeds: ['2', '3'] },
     ]);
     const demanded = found(scenario([linearizable]), runs(1, 7, 7));
-    expect(demanded).toMatchObject({ verdict: 'invalid', judged: [] }); // the same, but expected
+    expect(demanded).toMatchObject({ verdict: 'fail', judged: [] }); // the same, but expected
   });
 
   test('what found nothing to judge is not asked, and is no reason to be invalid', () => {
     const { verdict, judged } = found(judging(linearizable, slow), runs().concat([record('1', [])]));
-    expect(verdict).toBe('valid');
+    expect(verdict).toBe('pass');
     expect(judged).toMatchObject([
       { finding: 'not asked', judged: 0, seeds: [], observed: 'judged nothing: app did no operation' },
       { finding: 'not asked', judged: 0, seeds: [] },
@@ -93,7 +93,7 @@ describe('over all runs', () => {
       throw new Error('out of room');
     };
     const { verdict, judged } = found(judging(linearizable), runs(1), crash);
-    expect(verdict).toBe('valid');
+    expect(verdict).toBe('pass');
     expect(judged).toMatchObject([{ finding: 'unknown', seeds: ['1'] }]);
   });
 
@@ -113,10 +113,10 @@ describe('over all runs', () => {
       }),
     ];
     expect(found(judging(rule), broken)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       judged: [{ finding: 'violated', seeds: ['1'] }],
     });
-    expect(found(judging(), broken)).toMatchObject({ verdict: 'invalid' });
+    expect(found(judging(), broken)).toMatchObject({ verdict: 'fail' });
   });
 });
 

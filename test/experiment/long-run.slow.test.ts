@@ -13,18 +13,18 @@ describe('a backlog that grows', () => {
   const grows = { duration: '10s', arrivals: 'poisson(1300/s)' };
   test('keeps no bound from above, however far it is', () => {
     const { verdicts, expectations, reasons } = judged(grows, 'mean(users) < 1h', 'queue(server) < 1000000');
-    expect(verdicts).toEqual(['invalid', 'invalid']);
+    expect(verdicts).toEqual(['fail', 'fail']);
     expect(expectations[0]!.observed).toMatch(/, and growing$/);
     expect(reasons[0]).toMatch(/ so far, but the backlog of server grows without end$/);
   });
 
   test('control: it keeps others, and a busy queue that does not grow keeps such a bound', () => {
     expect(judged(grows, 'mean(users) > 100ms', 'utilisation(server) > 95%').verdicts).toEqual([
-      'valid',
-      'valid',
+      'pass',
+      'pass',
     ]);
     expect(judged({ duration: '10s', arrivals: 'poisson(950/s)' }, 'mean(users) < 1h').verdicts).toEqual([
-      'valid',
+      'pass',
     ]);
   });
 });
@@ -34,14 +34,14 @@ describe('a run that is too short', () => {
   const busy = { duration: '3s', arrivals: 'poisson(900/s)' };
   test('leaves a bound near its figure open, with what it may be', () => {
     const { verdicts, expectations, reasons } = judged(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
-    expect(verdicts).toEqual(['unknown', 'unknown']);
+    expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
     expect(expectations[0]!.observed).toMatch(/ms, too short to tell$/);
     expect(reasons[0]).toMatch(/ in runs too short to tell; in the long run it may be .* to .*$/);
   });
 
   test('control: it decides those far from it, and a long one decides all', () => {
-    expect(judged(busy, 'p99(users) < 10s', 'p99(users) < 1ms').verdicts).toEqual(['valid', 'invalid']);
+    expect(judged(busy, 'p99(users) < 10s', 'p99(users) < 1ms').verdicts).toEqual(['pass', 'fail']);
     const long = { ...busy, duration: '300s' };
-    expect(judged(long, 'p99(users) < 60ms', 'p99(users) > 35ms').verdicts).toEqual(['valid', 'valid']);
+    expect(judged(long, 'p99(users) < 60ms', 'p99(users) > 35ms').verdicts).toEqual(['pass', 'pass']);
   });
 });

@@ -64,11 +64,11 @@ expect: [ "max(jobs.done) < 1s", "lag(workers) < 1s" ]`,
     ['6s', 40],
     ['2.9s', 71],
   ])('of %s is left out of measures and lag, with the messages published in it', (warmUp, count) => {
-    expect(afterOutage(warmUp)).toMatchObject([{ verdict: 'valid', judged: count }, { verdict: 'valid' }]);
+    expect(afterOutage(warmUp)).toMatchObject([{ verdict: 'pass', judged: count }, { verdict: 'pass' }]);
   });
 
   test('does not hide an outage after it', () => {
-    expect(afterOutage('1s')).toMatchObject([{ verdict: 'invalid' }, { verdict: 'invalid' }]);
+    expect(afterOutage('1s')).toMatchObject([{ verdict: 'fail' }, { verdict: 'fail' }]);
   });
 
   test('keeps a measure that is recorded only at the start', () => {
@@ -78,7 +78,7 @@ warmUp: 1s
 nodes:
   ring: { model: partitioning/placement, params: { keys: 100 } }
 expect: [ "mean(ring.fullest) >= 1" ]`);
-    expect(expectations).toMatchObject([{ verdict: 'valid', judged: 1 }]);
+    expect(expectations).toMatchObject([{ verdict: 'pass', judged: 1 }]);
   });
 });
 

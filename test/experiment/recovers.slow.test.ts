@@ -51,7 +51,7 @@ function judged(parts: Parts = {}, seed = '1') {
 describe('a retry storm', () => {
   test('outlasts its cause where nothing limits retries', () => {
     const { verdict, reason } = judged();
-    expect(verdict).toBe('invalid');
+    expect(verdict).toBe('fail');
     expect(reason).toMatch(
       /^8\.00 s after the last fault \(slow api by 4 at 5s for 3s, over at 8 s\) and later, [\d.]+ % of the operations of users were answered, 100 % without it; p99 not answered instead of [\d.]+ ms$/,
     );
@@ -62,13 +62,13 @@ describe('a retry storm', () => {
     ['a breaker', "attempts: 4\n    breaker: 'share(50%, open=2s)'"],
     ['no retries', 'attempts: 1'],
   ])('is over with %s', (_, clients) => {
-    expect(judged({ clients })).toMatchObject({ verdict: 'valid' });
+    expect(judged({ clients })).toMatchObject({ verdict: 'pass' });
   });
 
   test('is found by hunts as well, and told where it is only judged', () => {
     const [failure] = runCase(storm(), models).failures;
     expect(failure).toMatchObject({ signature: CLAIM });
-    expect(judged({ claims: `judge: ['${CLAIM}']` }).verdict).toBe('invalid');
+    expect(judged({ claims: `judge: ['${CLAIM}']` }).verdict).toBe('fail');
   });
 
   test('can show in every case that a hunt draws: faults end early enough', () => {
@@ -92,10 +92,10 @@ describe('a retry storm', () => {
   });
 });
 
-describe('unknown', () => {
+describe('inconclusive', () => {
   test('where nothing happened', () => {
     expect(judged({ faults: '' })).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: 'no fault and no peak of load, so nothing to recover from',
     });
   });
@@ -108,7 +108,7 @@ describe('unknown', () => {
 
   test('of few operations, which a hunt does not take for a failure to judge', () => {
     const few = { arrivals: 'poisson(10/s)' };
-    expect(judged(few)).toMatchObject({ verdict: 'unknown', judged: 0 });
+    expect(judged(few)).toMatchObject({ verdict: 'inconclusive', judged: 0 });
     expect(judged(few).reason).toMatch(
       /^only \d+ operations 8\.00 s after .* and later; a run of \d+ s would tell$/,
     );
@@ -123,7 +123,7 @@ test('who is busy but was hardly disturbed is back, whatever the seed', () => {
     faults: '{ at: 1s, for: 10ms, slow: api, by: 2 }',
   };
   const seeds = ['1', '2', '3', '4', '5', '6'];
-  expect(seeds.map((seed) => judged(hardly, seed).verdict)).toEqual(seeds.map(() => 'valid'));
+  expect(seeds.map((seed) => judged(hardly, seed).verdict)).toEqual(seeds.map(() => 'pass'));
 });
 
 test('asking for it changes nothing in the run', () => {

@@ -36,7 +36,7 @@ function reported(run: RunRecord, expect: readonly Expectation[] = [], check = c
 }
 const failingAt =
   (...window: number[]): LinearizabilityCheck =>
-  (operations) => ({ verdict: 'invalid', judged: operations.length, explanation: 'a stale read', window });
+  (operations) => ({ verdict: 'fail', judged: operations.length, explanation: 'a stale read', window });
 
 describe('charts', () => {
   test('latency over time, per window and quantile that the window can carry', () => {

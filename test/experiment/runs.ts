@@ -116,7 +116,7 @@ export const violation = (parts: Partial<ViolationRecord> = {}): ViolationRecord
 
 /** A checker that is content with whatever it is given. */
 export const content: LinearizabilityCheck = (operations) => ({
-  verdict: 'valid',
+  verdict: 'pass',
   judged: operations.length,
   explanation: '',
   window: [],

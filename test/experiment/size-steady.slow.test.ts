@@ -50,7 +50,7 @@ describe('a value whose backlog grows', () => {
     const found = await size({ at: servers(345), range: [2, 6], slo: 'mean(users) < 10s', stated });
     expect([found.answer?.number, found.nextCheaper?.number]).toEqual([4, 3]);
     expect(found.nextCheaper).toMatchObject({
-      verdict: 'fails',
+      verdict: 'fail',
       value: null,
       missing: 'growing',
       observed: 'the backlog of server grows without end',
@@ -67,14 +67,14 @@ describe('a value whose backlog grows', () => {
   test('fails a claim on something else as well, whose figure is told', async () => {
     const found = await size({ at: servers(345), range: [3, 4], slo: 'availability(users) > 90%' });
     expect(found.answer?.number).toBe(4);
-    expect(at(found, 3)).toMatchObject({ verdict: 'fails', value: 1 });
+    expect(at(found, 3)).toMatchObject({ verdict: 'fail', value: 1 });
     expect(at(found, 3)!.observed).toMatch(/^100 %.*, but the backlog of server grows without end$/);
   });
 
   test('is not what a busy queue is', async () => {
     for (const stated of [true, false]) {
       const found = await size({ at: servers(285), range: [3, 4], slo: 'mean(users) < 10s', stated });
-      expect(found.answer).toMatchObject({ number: 3, verdict: 'meets' });
+      expect(found.answer).toMatchObject({ number: 3, verdict: 'pass' });
       expect(Math.abs(found.answer!.load! - 0.95)).toBeLessThan(0.02);
     }
   });
@@ -85,7 +85,7 @@ describe('runs that end before queues have settled', () => {
   // 98 % busy, a mean of 500 ms; in the first five seconds it is about 110 ms.
   test('are made longer, and the answer says so', async () => {
     const found = await size({ at: rates, range: [96, 98], slo: 'mean(users) < 300ms', goal: 'largest' });
-    expect(at(found, 98)).toMatchObject({ verdict: 'fails' });
+    expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
     expect(at(found, 98)!.duration_s).toBeGreaterThan(100);
     expect(found.notes?.at(-1)).toMatch(
       /^Runs of 5.00 s end before queues as busy as some of these have settled; those last longer, up to .* at \d\d$/,

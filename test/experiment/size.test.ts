@@ -61,20 +61,20 @@ test('the smallest that meets, why the next cheaper one does not, and everything
     notes,
   } = await size({ took: (n) => 100 / n });
   expect({ goal, unit, limit, notes }).toEqual({ goal: 'smallest', unit: 'ms', limit: 10, notes: [] });
-  expect(answer).toMatchObject({ text: '11 servers', number: 11, verdict: 'meets' });
+  expect(answer).toMatchObject({ text: '11 servers', number: 11, verdict: 'pass' });
   expect(answer!.value).toBeCloseTo(100 / 11, 1);
   expect(answer!.sureness).toBeGreaterThanOrEqual(0.95);
-  expect(nextCheaper).toMatchObject({ text: '10 servers', verdict: 'undecided', runs: 20 }); // 10 ms is the bound
+  expect(nextCheaper).toMatchObject({ text: '10 servers', verdict: 'inconclusive', runs: 20 }); // 10 ms is the bound
   expect(steps).toContainEqual(answer);
   expect(steps).toContainEqual(nextCheaper);
-  expect(steps[0]).toMatchObject({ number: 1, verdict: 'fails' });
+  expect(steps[0]).toMatchObject({ number: 1, verdict: 'fail' });
 });
 
 test('the largest that meets, where more is worse', async () => {
   const { answer, nextCheaper, goal } = await size({ took: (n) => n / 2 + 0.3 });
   expect(goal).toBe('largest');
-  expect(answer).toMatchObject({ number: 19, verdict: 'meets' });
-  expect(nextCheaper).toMatchObject({ number: 20, verdict: 'fails' });
+  expect(answer).toMatchObject({ number: 19, verdict: 'pass' });
+  expect(nextCheaper).toMatchObject({ number: 20, verdict: 'fail' });
 });
 
 test('an interrupted search tells what was tried, and no answer', async () => {
@@ -87,7 +87,7 @@ test('with several bounds, figures are those of the one that decides', async () 
   const service = { took: () => 5, failing: (n: number) => (n < 7 ? 0.5 : 0) };
   const { answer, nextCheaper, unit, bound: limit } = await size(service, {}, [rarely, below10]);
   expect([answer?.number, nextCheaper?.number, unit, limit]).toEqual([7, 6, 'ratio', 0.2]);
-  expect(nextCheaper).toMatchObject({ value: 0.5, verdict: 'fails' });
+  expect(nextCheaper).toMatchObject({ value: 0.5, verdict: 'fail' });
   expect(nextCheaper!.observed).toMatch(
     /errors\(app\) < 20%: 50.0 % .*; mean\(app\) < 10ms: 5.0. ms, of 50.0 % answered/,
   );
@@ -96,13 +96,13 @@ test('with several bounds, figures are those of the one that decides', async () 
 test('none that meets, and none that could be told', async () => {
   const none = await size({ took: () => 50 });
   expect(none).toMatchObject({ answer: null, nextCheaper: null, undecided: false });
-  expect(none.steps.every(({ verdict }) => verdict === 'fails')).toBe(true);
+  expect(none.steps.every(({ verdict }) => verdict === 'fail')).toBe(true);
   expect(await size({ took: () => 10 })).toMatchObject({ answer: null, undecided: true });
 });
 
 test('a response that is not monotone is told', async () => {
   const { notes } = await size({ took: (n) => ((n > 4 && n < 9) || n > 40 ? 5 : 20) }, { goal: 'smallest' });
-  expect(notes).toEqual([expect.stringMatching(/^8 servers meets though \d+ servers fails: more does not/)]);
+  expect(notes).toEqual([expect.stringMatching(/^8 servers passes though \d+ servers fails: more does not/)]);
 });
 
 test('a size that answers too few is none, however fast it answers them', async () => {

@@ -24,11 +24,11 @@ describe('a run without a failure', () => {
     'delayed(api) < 0.01%',
   ])('does not prove %s, but the recommended duration does', (claim) => {
     const short = resultOf(service('wait 1ms', claim));
-    expect(short.verdict).toBe('unknown');
+    expect(short.verdict).toBe('inconclusive');
     const [, duration] = /About 30,000 \w+ are needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
       short.reasons[0]!,
     )!;
-    expect(resultOf(service('wait 1ms', claim, { duration: duration! })).verdict).toBe('valid');
+    expect(resultOf(service('wait 1ms', claim, { duration: duration! })).verdict).toBe('pass');
   });
 
   test('has the interval of Clopper and Pearson', () => {
@@ -43,15 +43,15 @@ describe('a run without a failure', () => {
     'meets %s, and says that this describes the run only',
     (claim) => {
       const [found] = resultOf(service('wait 1ms', claim)).expectations;
-      expect(found).toMatchObject({ verdict: 'valid', observed: expect.stringMatching(/in this run only$/) });
-      expect(resultOf(service('wait 2s, fail 1%', claim)).verdict).toBe('invalid');
+      expect(found).toMatchObject({ verdict: 'pass', observed: expect.stringMatching(/in this run only$/) });
+      expect(resultOf(service('wait 2s, fail 1%', claim)).verdict).toBe('fail');
     },
   );
 });
 
 test('a share that is clearly beyond its bound fails, even in a short run', () => {
   expect(resultOf(service('fail 5%', 'availability(users) > 99.99%', { duration: '1s' })).verdict).toBe(
-    'invalid',
+    'fail',
   );
 });
 
@@ -67,17 +67,15 @@ expect: [ "${claim}" ]`;
   expect(resultOf(queue('mean(jobs.redelivered) < 0.1%')).reasons).toEqual([
     expect.stringContaining('About 3,000 values are needed'),
   ]);
-  expect(resultOf(queue('mean(jobs.redelivered) < 5%')).verdict).toBe('valid');
+  expect(resultOf(queue('mean(jobs.redelivered) < 5%')).verdict).toBe('pass');
 });
 
 describe('with a planned fault', () => {
   const more = 'faults: [ { at: 4s, for: 1s, fail: api, share: 100% } ]';
 
   test.each([1, 3])('its failures are not a random burst (%d runs)', (runs) => {
-    expect(resultOf(service('wait 1ms', 'availability(users) > 87%', { more }), runs).verdict).toBe('valid');
-    expect(resultOf(service('wait 1ms', 'availability(users) > 93%', { more }), runs).verdict).toBe(
-      'invalid',
-    );
+    expect(resultOf(service('wait 1ms', 'availability(users) > 87%', { more }), runs).verdict).toBe('pass');
+    expect(resultOf(service('wait 1ms', 'availability(users) > 93%', { more }), runs).verdict).toBe('fail');
   });
 
   test('more runs are recommended, because longer ones would dilute the fault', () => {
@@ -106,6 +104,6 @@ test('size lengthens its runs until they decide the bound', async () => {
       for (const seed of seeds) yield runOne(scenario, models, seed);
     },
   });
-  expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fails']);
+  expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fail']);
   expect(found.notes).toContainEqual(expect.stringContaining('too few operations for the bound'));
 });

@@ -99,7 +99,7 @@ describe('a mean that does not exist', () => {
     for (const metric of ['wait', 'sojourn', 'queue length', 'in system'])
       expect(rowIn(rows, metric, 'server')).toMatchObject({ value: null, ciLow: null, missing: 'no mean' });
     expect(rowIn(rows, 'latency mean', 'users')).toMatchObject({ value: null, missing: 'no mean' });
-    expect(expectations.map(({ verdict }) => verdict)).toEqual(['invalid', 'invalid', 'valid']);
+    expect(expectations.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass']);
   });
 
   test('control: one that exists has a figure, and an interval only with a variance of its own', () => {
@@ -115,7 +115,7 @@ describe('waits by operation', () => {
   test('are known where clients do several things, in whatever order they are served', () => {
     const text = { operations: 'short: 50%, long: 50%', more: 'expect: [ mean(server.wait.short) < 1s ]' };
     const { rows, expectations } = resultOf(parsed(queueText(text)), 2);
-    expect(expectations[0]!.verdict).toBe('valid');
+    expect(expectations[0]!.verdict).toBe('pass');
     const [all, short, long] = ['all', 'short', 'long'].map(
       (operation) => rowIn(rows, 'wait', 'server', { operation })!.value!,
     );

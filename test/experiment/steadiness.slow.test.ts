@@ -190,5 +190,5 @@ warmUp: 5s
 maxEvents: 100
 nodes: { api: { model: service, params: { threads: 2 } } }
 clients: { users: { target: api, arrivals: poisson(100/s) } }`;
-  expect(resultOf(parsed(text), 1).verdict).toBe('unknown');
+  expect(resultOf(parsed(text), 1).verdict).toBe('inconclusive');
 });

@@ -76,25 +76,25 @@ test('points that were not done leave the verdict unknown at best', () => {
   const parts = { scenario: 's', question: '?', version: '0', file: 's.yaml', rerun: '', parameters };
   const seeds = ['1', '2', '3'];
   const grid = listedPoints(parameters).map((index) => placeOf(parameters, index));
-  const all = grid.map((at, i) => point(at, 'valid', i === 0 ? ['1', '2'] : ['1']));
+  const all = grid.map((at, i) => point(at, 'pass', i === 0 ? ['1', '2'] : ['1']));
   const whole = sweepResult({ ...parts, seeds, points: all });
-  expect(whole).toMatchObject({ verdict: 'valid', pointsAll: 6, points: all, seeds: ['1', '2'] });
+  expect(whole).toMatchObject({ verdict: 'pass', pointsAll: 6, points: all, seeds: ['1', '2'] });
   expect(() => sweepResult({ ...parts, seeds, points: all.toReversed() })).toThrow(/order/);
-  expect(sweepResult({ ...parts, seeds, points: all.slice(1) }).verdict).toBe('unknown');
-  const bad = [point([0, 0, 0], 'invalid', []), ...all.slice(1)];
-  expect(sweepResult({ ...parts, seeds, points: bad }).verdict).toBe('invalid');
+  expect(sweepResult({ ...parts, seeds, points: all.slice(1) }).verdict).toBe('inconclusive');
+  const bad = [point([0, 0, 0], 'fail', []), ...all.slice(1)];
+  expect(sweepResult({ ...parts, seeds, points: bad }).verdict).toBe('fail');
   expect(sweepResult({ ...parts, seeds, points: bad }).digest).toBe(whole.digest);
 });
 
 test('a large sweep lists a coarser grid, and judges all points', () => {
   const values = Array.from({ length: 101 }, (_, i) => `${i + 1}`);
   const large = parametersOf(['a', 'b'].map((path) => ({ path, values })));
-  const points = Array.from({ length: 101 * 101 }, (_, i) => point(placeOf(large, i), 'valid', ['1']));
-  points[indexOf(large, [1, 2])] = { ...point([1, 2], 'invalid', ['1']), reasons: ['too slow'] };
+  const points = Array.from({ length: 101 * 101 }, (_, i) => point(placeOf(large, i), 'pass', ['1']));
+  points[indexOf(large, [1, 2])] = { ...point([1, 2], 'fail', ['1']), reasons: ['too slow'] };
   const parts = { scenario: 's', question: '?', version: '0', file: 's.yaml', rerun: '', seeds: ['1'] };
   const result = sweepResult({ ...parts, parameters: large, points });
   expect([0, 31, 1023].map((i) => result.points[i]!.at.join())).toEqual(['0,0', '0,100', '100,100']);
-  expect(result).toMatchObject({ verdict: 'invalid', unlisted: { points: 10_201 - 1024, invalid: 1 } });
+  expect(result).toMatchObject({ verdict: 'fail', unlisted: { points: 10_201 - 1024, fail: 1 } });
   const text = sweepSummary(result, { width: 200, color: false });
   expect(text).toContain('failed at 1 point; done: 10,201 points');
   expect(text).toMatch(/too slow; at a.2, b.3/);
@@ -133,7 +133,7 @@ describe('a point', () => {
       rows,
     } = pointOf([outcome('1'), lost('2'), outcome('3')]).result([0]);
     expect({ verdict, seeds, told }).toEqual({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       seeds: ['1', '3'],
       told: [{ seed: '2', why: 'exit code 3, twice' }],
     });
@@ -143,7 +143,7 @@ describe('a point', () => {
 
   test('with every run lost there are no rows, and it says why', () => {
     const result = pointOf([lost('1'), lost('2')]).result([0]);
-    expect(result).toMatchObject({ verdict: 'unknown', seeds: [], rows: [] });
+    expect(result).toMatchObject({ verdict: 'inconclusive', seeds: [], rows: [] });
     expect(result.reasons).toEqual(['lost: exit code 3, twice (seeds 1, 2)']);
     expect(result.digest).toMatch(/^[0-9a-f]{16}$/);
   });

@@ -47,7 +47,7 @@ describe('Raft', () => {
       ({ f, outcome, output }) => f === 'read' && outcome === 'ok' && output !== null,
     );
     const changed = operations.map((each, i) => (i === at ? { ...each, output: null } : each));
-    expect(checkSequential(changed, { object: 'cas-register' }).verdict).toBe('invalid');
+    expect(checkSequential(changed, { object: 'cas-register' }).verdict).toBe('fail');
   });
 
   test('nobody is told of the order of versions where nobody asks, and the run is the same', () => {

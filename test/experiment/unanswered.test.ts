@@ -20,14 +20,14 @@ describe('clients that never get an answer', () => {
   const reason = 'app never got an answer: all 499 operations timed out after 50.0 ms';
 
   test('fail a run that expects nothing', () => {
-    expect(reported(hasty).result).toMatchObject({ verdict: 'invalid', reasons: [reason] });
-    expect(reported('timeout: 150ms').result).toMatchObject({ verdict: 'valid', reasons: [] });
+    expect(reported(hasty).result).toMatchObject({ verdict: 'fail', reasons: [reason] });
+    expect(reported('timeout: 150ms').result).toMatchObject({ verdict: 'pass', reasons: [] });
   });
 
   test('are told beside an expectation that fails, and not where that was expected', () => {
     const failing = reported(hasty, 'expect: [ p99(app) < 200ms ]').result;
     expect(failing.reasons).toEqual([expect.stringMatching(/^p99\(app\) < 200ms: observed over/), reason]);
-    expect(reported(hasty, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'valid' });
+    expect(reported(hasty, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
     // That somebody else is well says nothing of them.
     expect(reported(hasty, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
   });
@@ -55,7 +55,7 @@ test('a percentile that more than its rest has failed does not exist', () => {
 
 test('lines that a terminal has no room for are where they can be found', () => {
   const data = reported('timeout: 1s');
-  const one = { verdict: 'valid', observed: '', judged: 1, seeds: [] } as const;
+  const one = { verdict: 'pass', observed: '', judged: 1, seeds: [] } as const;
   const expectations = Array.from({ length: 500 }, (_, i) => ({ text: `expectation ${i}`, ...one }));
   const shown = (files: Readonly<Record<string, string>>) => {
     const text = summary(

@@ -36,7 +36,7 @@ describe('MSER-5', () => {
     const scenario = settled(queueText({ arrivals: 'poisson(1300/s)', warmUp: 'mser-5' }));
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'late' });
     const { verdict, reasons } = results(scenario, 2).result;
-    expect(verdict).toBe('invalid');
+    expect(verdict).toBe('fail');
     expect(reasons).toEqual([
       expect.stringContaining('grows without end'),
       expect.stringContaining('a longer run is needed'),
@@ -69,7 +69,7 @@ describe('a number of operations', () => {
   test('that never come leaves the result unknown', () => {
     const scenario = settled(queueText({ warmUp: '1000000 operations' }));
     expect(scenario.warmUpBy).toMatchObject({ found: 'too few' });
-    expect(results(scenario, 1).result.verdict).toBe('unknown');
+    expect(results(scenario, 1).result.verdict).toBe('inconclusive');
   });
 });
 

@@ -65,7 +65,7 @@ test('run names the harmful fault, and neither of two harmless ones', async () =
   for (const system of numbers.map(faultySystemOf)) {
     const faults = system.scenario.faults as readonly unknown[];
     const harmless = await runOf(system, faults.toSpliced(system.harmful, 1));
-    expect.soft(harmless.result.verdict, `${system.title}: ${JSON.stringify(faults)}`).toBe('valid');
+    expect.soft(harmless.result.verdict, `${system.title}: ${JSON.stringify(faults)}`).toBe('pass');
     const { result, scenario } = await runOf(system, faults);
     const planted = scenario.faults[system.harmful]!.text;
     const named = (result as { cause?: { faults: readonly string[] } }).cause?.faults ?? [];

@@ -13,7 +13,7 @@ const write = (name: string, text: string) => writeFileSync(join(project.folder,
 const read = (name: string) => readFileSync(join(project.folder, name), 'utf8');
 for (const [, name, text] of GUIDE.matchAll(/^```\w+ file=(\S+)\n([\s\S]*?)^```$/gm)) write(name!, text!);
 
-const COMMANDS = [...GUIDE.matchAll(/^\$ (.+)\n(valid|INVALID) /gm)].map(([, command, verdict]) => ({
+const COMMANDS = [...GUIDE.matchAll(/^\$ (.+)\n(PASS|FAIL) /gm)].map(([, command, verdict]) => ({
   command: command!,
   verdict: verdict!.toLowerCase(),
 }));
@@ -25,10 +25,10 @@ function resultOf(command: string) {
 
 test('the guide runs, sweeps and hunts, with a passing and a failing verdict', () => {
   expect(COMMANDS.map(({ command, verdict }) => `${command.split(' ')[2]} ${verdict}`)).toEqual([
-    'run valid',
-    'sweep valid',
-    'hunt invalid',
-    'hunt valid',
+    'run pass',
+    'sweep pass',
+    'hunt fail',
+    'hunt pass',
   ]);
 });
 

@@ -43,14 +43,14 @@ const { scenario, hunt } = read(TEXT);
 test('are run and judged', () => {
   const { summary } = runOne(scenario, models, '1');
   expect(summary.judgements[0]).toMatchObject({
-    verdict: 'invalid',
+    verdict: 'fail',
     observed: expect.stringMatching(/^\d+ open$/),
   });
   expect(summary.faults[0]).toMatchObject({ kind: 'deaf', unit: 'messages not heard' });
   expect(summary.faults[0]!.touched).toBeGreaterThan(100);
   // Without the fault everybody is answered.
   const { summary: calm } = runOne({ ...scenario, faults: [] }, models, '1');
-  expect(calm.judgements[0]!.verdict).toBe('valid');
+  expect(calm.judgements[0]!.verdict).toBe('pass');
 });
 
 test('are printed, and cross threads by their names', () => {

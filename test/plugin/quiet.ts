@@ -17,7 +17,7 @@ const quiet: ClaimWord<Quiet> = {
   judge({ client }, { record }) {
     const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
     const open = operations.filter(({ outcome }) => outcome === 'info').length;
-    return judgement(open === 0 ? 'valid' : 'invalid', `${open} open`, operations.length, {
+    return judgement(open === 0 ? 'pass' : 'fail', `${open} open`, operations.length, {
       reason: `${open} operations were not answered`,
     });
   },

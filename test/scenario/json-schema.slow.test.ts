@@ -130,12 +130,12 @@ const result: Result = {
   question: '',
   version: '0.1.0',
   seeds: ['1', '2'],
-  verdict: 'valid',
+  verdict: 'pass',
   reasons: [],
   digest: '0123456789abcdef',
   judged: [{ text: 'linearizable(app)', finding: 'violated', observed: '…', judged: 12, seeds: ['3'] }],
   expectations: [
-    { text: 'linearizable(app)', verdict: 'unknown', observed: 'budget', judged: 3, seeds: ['2'] },
+    { text: 'linearizable(app)', verdict: 'inconclusive', observed: 'budget', judged: 3, seeds: ['2'] },
   ],
   rows: [
     {

@@ -158,8 +158,8 @@ describe('defaults do not override written values', () => {
   });
 
   test.each([
-    ['share(50%, within=60s)', 'valid'],
-    ['share(50%, within=60s, last=10)', 'invalid'],
+    ['share(50%, within=60s)', 'pass'],
+    ['share(50%, within=60s, last=10)', 'fail'],
   ])('one bad second with %s', (breaker, verdict) => {
     const rest = 'faults: [{ at: 5s, for: 1s, fail: api }]\nexpect: [availability(users) > 70%]';
     expect(judged(calling(`breaker: '${breaker}'`, rest)).verdicts).toEqual([verdict]);

@@ -53,15 +53,15 @@ for (const [i, file] of files.entries())
 const table = [
   `Raft as it is, hunted from seed 1 on by \`npm run zoo:raft\` with version ${results[0].version}.`,
   '',
-  '| hunt | clean seeds | failed | no verdict | operations | faults |',
+  '| hunt | clean seeds | failed | inconclusive | operations | faults |',
   '| --- | ---: | ---: | ---: | ---: | ---: |',
   ...results.map((result, i) => rowOf(`[${files[i].replace('.yaml', '')}](../../${result.file})`, [result])),
   rowOf('all', results),
 ].join('\n');
 console.log(table);
 if (write) writeFileSync(PAGE, withCleanSeeds(readFileSync(PAGE, 'utf8'), table));
-for (const { file, failures, unknown, reasons, files: written } of results) {
-  if (failures.length + unknown.length === 0) continue;
+for (const { file, failures, inconclusive, reasons, files: written } of results) {
+  if (failures.length + inconclusive.length === 0) continue;
   console.error(`\n${file}: ${reasons.join('; ')}\nsee ${written.minimal ?? written.result}`);
   process.exitCode = 1;
 }
@@ -87,8 +87,8 @@ function rowOf(name, hunts) {
   const sum = (numbersOf) => hunts.flatMap(numbersOf).reduce((all, each) => all + each, 0);
   const failed = sum(({ failures }) => failures.map(({ seeds }) => seeds.length));
   const unjudged = sum(
-    ({ failures, unknown }) =>
-      unknown.filter(({ seed }) => !failures.some(({ seeds }) => seeds.includes(seed))).length,
+    ({ failures, inconclusive }) =>
+      inconclusive.filter(({ seed }) => !failures.some(({ seeds }) => seeds.includes(seed))).length,
   );
   const counts = [
     sum(({ seeds }) => seeds.done) - failed - unjudged,

@@ -54,7 +54,7 @@ export function judgeDelivery(
     const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
     const { moment, suspects, messages } = summary.first;
     const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
-    return judgement('invalid', summary.observed, judged, { reason, at, steps: stepsOf(messages, record) });
+    return judgement('fail', summary.observed, judged, { reason, at, steps: stepsOf(messages, record) });
   }
   const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, judged)) : undefined;
   if (open !== undefined) return open;
@@ -65,7 +65,7 @@ export function judgeDelivery(
   if (unconfirmed > 0) told.push(`${formatCount(unconfirmed)} more never confirmed`);
   const observed = [formatCount(judged, 'message'), ...told].join(', ');
   // Of several runs, the one with the most unacknowledged messages is shown.
-  return judgement('valid', observed, judged, { value: sumOf(asides, ([count]) => count) });
+  return judgement('pass', observed, judged, { value: sumOf(asides, ([count]) => count) });
 }
 
 const ASIDES = [
@@ -105,7 +105,7 @@ function undecided(flows: readonly Flow[], judged: number): Judgement | undefine
   if (flow === undefined) return undefined;
   const observed = `${formatCount(countOf([flow], 'missing'), 'message')} missing`;
   const reason = `${observed}, but ${flow.down} is down at the end and may hold them: end its fault earlier`;
-  return judgement('unknown', observed, judged, { reason, idle: 'too short' });
+  return judgement('inconclusive', observed, judged, { reason, idle: 'too short' });
 }
 
 function overdue(
@@ -125,12 +125,12 @@ function overdue(
   const at = Math.max(from, calm) + within;
   const observed = `${formatCount(late.length)} of ${formatCount(waits.length, 'message')} late`;
   const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, still waited at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
-  return judgement('invalid', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
+  return judgement('fail', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
 }
 
 export function tooShort(within: Duration, judged: number): Judgement {
   const reason = `the run ends less than ${formatDuration(within)} after the last fault`;
-  return judgement('unknown', reason, judged, { reason, idle: 'too short' });
+  return judgement('inconclusive', reason, judged, { reason, idle: 'too short' });
 }
 
 export const settingOf = ({ faults }: DeliveryRecord): Setting => ({

@@ -67,11 +67,11 @@ export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Ins
   const observed = `longest lag ${formatBeside(value, limit, formatDuration)}${excused}`;
   if (value < limit || (inclusive && value === limit))
     return waits.some(({ to }) => to < Infinity)
-      ? judgement('valid', observed, waits.length, { value })
+      ? judgement('pass', observed, waits.length, { value })
       : judgedNothing('no message has left the queue');
   const reason = `${observed}: ${tellWait(longest, settingOf(record))}`;
   const at = Math.max(since, longest.from + limit);
-  return judgement('invalid', observed, waits.length, {
+  return judgement('fail', observed, waits.length, {
     value,
     reason,
     at,
@@ -98,7 +98,7 @@ function neverAcknowledged(
   const beside =
     successful === undefined ? '' : `; longest lag of the successful ones: ${formatDuration(successful)}`;
   const observed = `${formatCount(unfinished.length)} of ${formatCount(judged, 'message')} never acknowledged${beside}`;
-  return judgement('invalid', observed, judged, {
+  return judgement('fail', observed, judged, {
     value: Infinity,
     reason: `${observed}. The first: ${tellWait(first, settingOf(record))}`,
     at: first.to,

@@ -17,10 +17,10 @@ export const judgeMoney = (group: string, evidence: TransactionEvidence): Judgem
     const seen = formatCount(judged, 'audit');
     if (failure !== undefined) {
       const window = failure.window.map(({ id }) => refOf(sent[id]!));
-      return judgement('invalid', seen, judged, { reason: failure.explanation, window });
+      return judgement('fail', seen, judged, { reason: failure.explanation, window });
     }
     return operations.some(({ f, outcome }) => f === 'transfer' && outcome === 'ok')
-      ? judgement('valid', seen, judged)
+      ? judgement('pass', seen, judged)
       : judgedNothing(`no transfer committed at ${group}`);
   });
 
@@ -45,10 +45,10 @@ export const judgeStock = (group: string, evidence: TransactionEvidence): Judgem
       const stock = sales.reduce((most, { of }) => Math.max(most, of.stock!), 0);
       const over = sales[stock];
       if (over === undefined) continue;
-      return judgement('invalid', seen, sold.length, {
+      return judgement('fail', seen, sold.length, {
         reason: `the item at key ${key} has a stock of ${formatCount(stock)}, but ${formatCount(sales.length)} reservations were acknowledged`,
         window: [sales[stock - 1]!, over].map(refOf),
       });
     }
-    return judgement('valid', seen, sold.length);
+    return judgement('pass', seen, sold.length);
   });

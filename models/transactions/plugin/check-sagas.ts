@@ -33,10 +33,10 @@ export function judgeEnds(
     (saga.endedAt ?? endedAt) > dueAt(saga) ? late : partial(saga, reporting),
   );
   const open = own.filter((saga) => saga.endedAt === undefined).length;
-  if (judged.verdict !== 'valid') return judged;
-  if (open === 0 || dueAt(own[0]!) < endedAt) return judgement('valid', judged.observed, own.length - open);
+  if (judged.verdict !== 'pass') return judged;
+  if (open === 0 || dueAt(own[0]!) < endedAt) return judgement('pass', judged.observed, own.length - open);
   const reason = `${formatCount(open, 'saga')} still open, but the run did not go on for ${formatDuration(within)} without faults`;
-  return judgement('unknown', reason, own.length - open, { reason, idle: 'too short' });
+  return judgement('inconclusive', reason, own.length - open, { reason, idle: 'too short' });
 }
 
 function partial(saga: SagaRecord, reporting: ReadonlySet<string>): string | undefined {
@@ -80,9 +80,9 @@ export function judgeSales(stock: string, sagas: readonly SagaRecord[]): Judgeme
     const suspect = sales.find((saga) => netOf(saga, stock) < 1) ?? over;
     const item = JSON.stringify(over.completed[0]!.key);
     const reason = `item ${item} has a stock of ${formatCount(limit)}, but ${formatCount(sales.length)} were sold. Saga ${suspect.id} ${storyOf(suspect)}`;
-    return judgement('invalid', seen, sold.length, { reason, at: over.endedAt });
+    return judgement('fail', seen, sold.length, { reason, at: over.endedAt });
   }
-  return judgement('valid', seen, sold.length);
+  return judgement('pass', seen, sold.length);
 }
 
 const effectAt = ({ effects }: SagaRecord, group: string) => effects.findLast((each) => each.group === group);
@@ -96,8 +96,8 @@ function judgeEach(
   const seen = formatCount(sagas.length, 'saga');
   const wrong = sagas.filter((saga) => problemOf(saga) !== undefined);
   const [first] = wrong;
-  if (first === undefined) return judgement('valid', seen, sagas.length);
-  return judgement('invalid', `${formatCount(wrong.length)} of ${seen}`, sagas.length, {
+  if (first === undefined) return judgement('pass', seen, sagas.length);
+  return judgement('fail', `${formatCount(wrong.length)} of ${seen}`, sagas.length, {
     reason: `saga ${first.id} ${problemOf(first)}. It ${storyOf(first)}`,
     at: first.endedAt && Math.max(first.endedAt, first.effects.at(-1)?.at ?? 0),
   });

@@ -20,7 +20,7 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
       name: claim,
       problems:
         judged === 0 && failures.length === 0
-          ? [plain('unknown', claim, 'there was nothing to judge')]
+          ? [plain('inconclusive', claim, 'there was nothing to judge')]
           : found(failures.filter(({ signature }) => belongs(signature, claim))),
     })),
     ...strays.map((group) => ({ name: group.signature, problems: found([group]) })),
@@ -32,18 +32,16 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
           ({ why, seeds: own }) =>
             `${formatCount(own.length, 'run')} not judged: ${why} (seed ${seedList(own)})`,
         ),
-      ].map((message) => plain('unknown', JUDGED, message)),
+      ].map((message) => plain('inconclusive', JUDGED, message)),
     },
     ...regressions.map(({ verdict, ...past }) => ({
       name: `past failure: ${past.file}`,
-      problems: verdict === 'valid' ? [] : [ofRegression(past, verdict)],
+      problems: verdict === 'pass' ? [] : [ofRegression(past, verdict)],
     })),
     ...required.map(({ condition, seeds: reached }) => ({
       name: `reached: ${condition}`,
       problems:
-        reached > 0
-          ? []
-          : [plain('invalid', condition, `never reached in ${formatCount(seeds.done, 'run')}`)],
+        reached > 0 ? [] : [plain('fail', condition, `never reached in ${formatCount(seeds.done, 'run')}`)],
     })),
   ];
   return withVerdict({ ...about(result), checks }, result.verdict, result.reasons);
@@ -91,7 +89,7 @@ function ofFailure(group: FailureGroup, { seeds, file }: HuntResult, source: str
           ...minimal.faults.map((fault) => `- ${fault}`),
         ];
   return {
-    verdict: 'invalid',
+    verdict: 'fail',
     title: signature,
     message: `${often}: ${explanation}`,
     story: [
@@ -110,7 +108,7 @@ function ofRegression(
   { file, reasons }: Pick<HuntResult['regressions'][number], 'file' | 'reasons'>,
   verdict: Problem['verdict'],
 ): Problem {
-  const title = verdict === 'invalid' ? 'a past failure is back' : 'a past failure could not be judged';
-  const [message = 'not valid'] = reasons;
+  const title = verdict === 'fail' ? 'a past failure is back' : 'a past failure could not be judged';
+  const [message = 'did not pass'] = reasons;
   return { verdict, title, message, story: reasons, replay: undefined, file, line: undefined };
 }

@@ -39,7 +39,7 @@ function caseLines({ file }: Suite, { name, problems }: Check): readonly string[
   if (problems.length === 0) return [`${head}/>`];
   // One result per case, the worst, because readers count cases and not problems.
   const verdict = verdictOf({ name, problems });
-  const element = verdict === 'invalid' ? 'failure' : 'error';
+  const element = verdict === 'fail' ? 'failure' : 'error';
   const shown = problems.filter((problem) => problem.verdict === verdict);
   const [first] = shown;
   const texts = shown.map(({ title, story, replay }) =>
@@ -67,7 +67,7 @@ const classOf = (file: string): string =>
 
 function counts(checks: readonly Check[]): Readonly<Record<'tests' | 'failures' | 'errors', string>> {
   const of = (verdict: Verdict) => String(checks.filter((check) => verdictOf(check) === verdict).length);
-  return { tests: String(checks.length), failures: of('invalid'), errors: of('unknown') };
+  return { tests: String(checks.length), failures: of('fail'), errors: of('inconclusive') };
 }
 
 const attributes = (values: Readonly<Record<string, string>>): string =>

@@ -23,7 +23,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
   const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'story'>): Problem => ({
     ...found,
     title,
-    replay: verdict === 'invalid' ? detail.failure?.replay : undefined,
+    replay: verdict === 'fail' ? detail.failure?.replay : undefined,
     file,
     line: lineOf(source, title),
   });
@@ -42,7 +42,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
       name: 'no rule is broken, no run is lost',
       problems: others.map((reason) =>
         problem('foretell', {
-          verdict: verdict === 'invalid' ? 'invalid' : 'unknown',
+          verdict: verdict === 'fail' ? 'fail' : 'inconclusive',
           message: reason,
           story: [reason, ...storyOf(failure && reason.startsWith(failure.title) ? failure : undefined)],
         }),
@@ -76,9 +76,11 @@ const reasonOf = ({ text, observed, reason = observed }: ExpectationResult): str
 
 function ofExpectation(expectation: ExpectationResult, detail: ReportedRun['detail']): readonly Found[] {
   const { text, verdict, observed, seeds, reason: message = observed } = expectation;
-  if (verdict === 'valid') return [];
+  if (verdict === 'pass') return [];
   const where =
-    seeds.length === 0 ? [] : [`Not valid in ${formatCount(seeds.length, 'run')}: seed ${seedList(seeds)}`];
+    seeds.length === 0
+      ? []
+      : [`Did not pass in ${formatCount(seeds.length, 'run')}: seed ${seedList(seeds)}`];
   const failure = [detail.failure, ...(detail.violated ?? [])].find((each) => each?.expectation === text);
   return [{ verdict, message, story: [reasonOf(expectation), ...where, ...storyOf(failure)] }];
 }
@@ -90,5 +92,5 @@ function ofFault({ text, idleSeeds, unit }: FaultResult): readonly Found[] {
   if (idleSeeds.length === 0) return [];
   const message = `touched nothing in ${formatCount(idleSeeds.length, 'run')}`;
   const story = [`${text}: no ${unit}`, `Touched nothing with seed ${seedList(idleSeeds)}`];
-  return [{ verdict: 'invalid', message, story }];
+  return [{ verdict: 'fail', message, story }];
 }

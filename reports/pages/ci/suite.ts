@@ -31,7 +31,7 @@ export interface Check {
 }
 
 export interface Problem {
-  readonly verdict: Exclude<Verdict, 'valid'>;
+  readonly verdict: Exclude<Verdict, 'pass'>;
   readonly title: string;
   /** One line. */
   readonly message: string;
@@ -53,8 +53,8 @@ export function withVerdict(
   reasons: readonly string[],
 ): Suite {
   const explained = worst(suite.checks.map(verdictOf));
-  if (verdict === 'valid' || explained === verdict) return { ...suite, verdict };
-  const [message = `the verdict is ${verdict}`] = reasons;
+  if (verdict === 'pass' || explained === verdict) return { ...suite, verdict };
+  const [message = `the verdict is ${verdict.toUpperCase()}`] = reasons;
   const problem: Problem = {
     ...{ verdict, title: 'verdict', message, story: reasons },
     ...{ replay: undefined, file: suite.file, line: undefined },

@@ -33,7 +33,7 @@ export function checkCausal(operations: readonly Operation[], options: Guarantee
     return undecided(
       `there are too many sessions for so many operations; nothing is said of ${judged} answers, of which none shows what nobody wrote`,
     );
-  if (found === 'nothing') return { verdict: 'valid', judged };
+  if (found === 'nothing') return { verdict: 'pass', judged };
   return broken(judged, tellFinding(causes, found));
 }
 

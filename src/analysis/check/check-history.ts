@@ -121,7 +121,7 @@ export function checkHistoryGuarantee(
         const server = serversIn(events);
         const result = checkSessionGuarantee(history, guarantee.name, { ...how, server });
         const { verdict, judged } = result;
-        const idle = verdict === 'valid' && judged === 0 && isUsed(history);
+        const idle = verdict === 'pass' && judged === 0 && isUsed(history);
         return idle
           ? { ...result, idle: `no session did anything of which ${guarantee.name} demands something` }
           : result;
@@ -208,10 +208,10 @@ function doubtsOf(
   { spec, told, paired, isOpenBefore }: Doubtful,
 ): Partial<Pick<Judged, 'verdict' | 'reason'>> {
   const counted = told.filter(({ outcome }) => outcome !== 'fail');
-  if (verdict === 'valid' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
-    return { verdict: 'unknown', reason: NOTHING_WRITTEN };
-  if (verdict !== 'invalid') return {};
-  if (isOpenBefore) return { verdict: 'unknown', reason: BEGINS_IN_THE_MIDDLE };
+  if (verdict === 'pass' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
+    return { verdict: 'inconclusive', reason: NOTHING_WRITTEN };
+  if (verdict !== 'fail') return {};
+  if (isOpenBefore) return { verdict: 'inconclusive', reason: BEGINS_IN_THE_MIDDLE };
   const reason = whyUnwritten(paired.operations);
   return reason === undefined ? {} : { reason };
 }

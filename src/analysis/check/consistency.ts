@@ -42,23 +42,23 @@ export function checkStaleness(
   const staleness = measureStaleness(operations, options);
   const { judged, couldBeStale, stale } = staleness;
   if (!couldBeStale)
-    return { verdict: 'valid', judged: 0, reason: whyNothing(operations, judged), observed: '', value: 0 };
+    return { verdict: 'pass', judged: 0, reason: whyNothing(operations, judged), observed: '', value: 0 };
   const of = (each: StaleRead) => (unit === 'time' ? each.time : each.versions);
   const worst = greatest(stale, of);
   const value = worst === undefined ? 0 : of(worst);
   const seen = { observed: describeStaleness(staleness), value };
   if (unit === 'time' && stale.length > 0 && !operations.some(({ invokedAt }) => invokedAt !== 0))
     return {
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: 'the history has no times; staleness in versions can be judged',
       judged,
       ...seen,
     };
   if (worst === undefined || (inclusive ? value <= limit : value < limit))
-    return { verdict: 'valid', judged, ...seen };
+    return { verdict: 'pass', judged, ...seen };
   const { read, missed } = worst;
   const failure = { explanation: tellStale(worst, options.object), window: [missed, read] };
-  return { verdict: 'invalid', judged, failure, ...seen };
+  return { verdict: 'fail', judged, failure, ...seen };
 }
 
 function whyNothing(operations: readonly Operation[], reads: number): string {

@@ -48,10 +48,10 @@ export function judgeConvergence(
   if (apart === undefined) {
     const value = equalSince(members) - at;
     const observed = `${compared} equal ${value <= 0 ? 'at once' : `within ${formatDuration(value)}`}`;
-    return judgement('valid', observed, members.length, { value: Math.max(0, value) });
+    return judgement('pass', observed, members.length, { value: Math.max(0, value) });
   }
   const reason = explain(members, apart, { at, after, within });
-  return judgement('invalid', `${compared} not equal`, members.length, { reason, at: apart });
+  return judgement('fail', `${compared} not equal`, members.length, { reason, at: apart });
 }
 
 /** Whether the member must agree: it is up, and no fault affects it until the end. */

@@ -21,10 +21,10 @@ export interface SessionResult {
   readonly failure?: Explanation;
 }
 
-export const undecided = (reason: string): SessionResult => ({ verdict: 'unknown', reason, judged: 0 });
+export const undecided = (reason: string): SessionResult => ({ verdict: 'inconclusive', reason, judged: 0 });
 
 export const broken = (judged: number, failure: Explanation): SessionResult => ({
-  verdict: 'invalid',
+  verdict: 'fail',
   judged: Math.max(1, judged),
   failure,
 });

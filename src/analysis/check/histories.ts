@@ -180,10 +180,10 @@ function judgeHistory(
   const history = sharedHistory(group, { scenario, record });
   try {
     const outcome = check(group, history);
-    if (outcome.judged === 0 && outcome.verdict === 'valid')
+    if (outcome.judged === 0 && outcome.verdict === 'pass')
       return judgedNothing(outcome.explanation || `no operation of ${client} could be judged`);
     // Without answers, any order explains the history.
-    if (outcome.verdict === 'valid' && !history.some(({ operation }) => operation.outcome === 'ok'))
+    if (outcome.verdict === 'pass' && !history.some(({ operation }) => operation.outcome === 'ok'))
       return judgedNothing(`no operation of ${client} was answered ok`);
     const window = outcome.window.map((id): OperationRef => {
       const { client: owner, operation } = history[id]!;
@@ -191,10 +191,10 @@ function judgeHistory(
     });
     const seen = outcome.observed ?? formatCount(outcome.judged, 'operation');
     const figure = outcome.value === undefined ? {} : { value: outcome.value };
-    if (outcome.verdict === 'valid') return judgement('valid', seen, outcome.judged, figure);
+    if (outcome.verdict === 'pass') return judgement('pass', seen, outcome.judged, figure);
     const suspects = outcome.window.map((id) => history[id]!.operation);
     const stale =
-      outcome.verdict === 'invalid'
+      outcome.verdict === 'fail'
         ? tellStalest(
             suspects,
             history.map(({ operation }) => operation),
@@ -215,7 +215,7 @@ function judgeHistory(
     return judgement(outcome.verdict, seen, outcome.judged, { reason, window, ...figure });
   } catch (error) {
     const reason = `the checker crashed: ${error instanceof Error ? error.message : String(error)}`;
-    return judgement('unknown', reason, 0, { reason });
+    return judgement('inconclusive', reason, 0, { reason });
   }
 }
 

@@ -56,18 +56,18 @@ function judge(
       initial: null,
     });
     const seen = formatCount(judged, 'transaction');
-    if (verdict === 'unknown')
+    if (verdict === 'inconclusive')
       return types.includes('empty-transaction-graph')
         ? judgedNothing('no transaction depends on another')
-        : judgement('unknown', seen, judged, { reason });
+        : judgement('inconclusive', seen, judged, { reason });
     const found = anomalies
       .filter((each) => types.includes(each.type) && counts(each))
       .map((each) => (onItems ? each : namedByPredicates(each, sent)));
     const [first] = found;
-    if (first === undefined) return judgement('valid', seen, judged);
+    if (first === undefined) return judgement('pass', seen, judged);
     const involved = first.transactions.map((id) => sent[id]!);
     const names = [...new Set(found.map(({ type }) => type))].join(', ');
-    return judgement('invalid', `${names} among ${seen}`, judged, {
+    return judgement('fail', `${names} among ${seen}`, judged, {
       reason: explain(first, involved),
       window: involved.map(refOf),
     });

@@ -89,5 +89,5 @@ export function judgement(
 /** The judgement of an expectation without anything to judge. */
 export function judgedNothing(why: string): Judgement {
   const reason = `judged nothing: ${why}`;
-  return judgement('invalid', reason, 0, { reason });
+  return judgement('fail', reason, 0, { reason });
 }

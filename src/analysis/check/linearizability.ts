@@ -81,7 +81,7 @@ export function checkLinearizable(
   } catch (error) {
     if (error instanceof InvariantViolation) throw error;
     const message = error instanceof Error ? error.message : String(error);
-    return result(progress, 'unknown', { reason: `the model ${spec.name} failed: ${message}` });
+    return result(progress, 'inconclusive', { reason: `the model ${spec.name} failed: ${message}` });
   }
 }
 
@@ -104,12 +104,12 @@ function searchAll(
   const initial = spec.initial(options.initial);
   if (initial === ILLEGAL) {
     const reason = `${showJson(options.initial ?? null)} cannot be the first state of a ${spec.name}`;
-    return result(progress, 'unknown', { reason });
+    return result(progress, 'inconclusive', { reason });
   }
   const decided = decideAll(spec, initial, progress);
-  if (decided !== undefined) return result(progress, 'invalid', { failure: decided });
+  if (decided !== undefined) return result(progress, 'fail', { failure: decided });
   const budget = { ...BUDGET_DEFAULTS, ...options.budget };
-  let waiting: readonly Partition[] = progress.partitions.filter(({ verdict }) => verdict === 'unknown');
+  let waiting: readonly Partition[] = progress.partitions.filter(({ verdict }) => verdict === 'inconclusive');
   for (let slice = SLICE; waiting.length > 0; slice *= 2) {
     const still: Partition[] = [];
     for (const [index, part] of waiting.entries()) {
@@ -122,29 +122,29 @@ function searchAll(
       );
       if (outcome === 'exhausted') {
         const failure = failureOf(spec, initial, part, part.search, progress.failed, options);
-        part.verdict = 'invalid';
-        return result(progress, 'invalid', { failure });
+        part.verdict = 'fail';
+        return result(progress, 'fail', { failure });
       }
       if (part.refuted !== undefined) {
-        part.verdict = 'invalid';
+        part.verdict = 'fail';
         const failure = decidedFailure(spec, initial, part, part.refuted, progress.failed);
-        return result(progress, 'invalid', { failure });
+        return result(progress, 'fail', { failure });
       }
       if (outcome === 'found') {
-        part.verdict = 'valid';
+        part.verdict = 'pass';
         part.search = undefined;
       } else still.push(part);
       const undecided = still.length + waiting.length - index - 1;
       const spent = spentBudget(progress, budget);
       if (undecided > 0 && spent !== undefined) {
-        return result(progress, 'unknown', {
+        return result(progress, 'inconclusive', {
           reason: ranOut(progress, spent, undecided, still.at(-1) ?? part),
         });
       }
     }
     waiting = still;
   }
-  return result(progress, 'valid', {});
+  return result(progress, 'pass', {});
 }
 
 /** Judges what it can without a search. Stops at the first violation. */
@@ -154,14 +154,14 @@ function decideAll(
   { partitions, failed }: Progressing,
 ): LinearizabilityFailure | undefined {
   for (const part of partitions) {
-    if (fitsInZones(spec, initial, part.operations)) part.verdict = 'valid';
+    if (fitsInZones(spec, initial, part.operations)) part.verdict = 'pass';
     const decision = spec.decide?.(part.operations, initial);
     if (decision === undefined) continue;
     if (decision.kind === 'illegal' && decision.latest !== undefined) {
       part.refuted = decision;
       continue;
     }
-    part.verdict = decision.kind === 'legal' ? 'valid' : 'invalid';
+    part.verdict = decision.kind === 'legal' ? 'pass' : 'fail';
     if (decision.kind === 'illegal') {
       return decidedFailure(spec, initial, part, decision, failed);
     }
@@ -189,7 +189,7 @@ function ranOut({ partitions }: Progressing, spent: string, undecided: number, p
   const where = part.key === undefined ? '' : ` on key ${showJson(part.key)}`;
   const reached = part.search?.explained();
   const far = reached === undefined ? '' : `: explained ${reached.events} of ${reached.of} events${where}`;
-  const others = partitions.length > 1 ? `, ${undecided} of ${partitions.length} keys undecided` : '';
+  const others = partitions.length > 1 ? `, ${undecided} of ${partitions.length} keys inconclusive` : '';
   return `the budget of ${spent} ran out${far}${others}; nothing wrong was found so far`;
 }
 

@@ -31,7 +31,7 @@ function fitting(operations: readonly Operation[]): string {
 }
 
 const unknown = (explanation: string): LinearizabilityOutcome => ({
-  verdict: 'unknown',
+  verdict: 'inconclusive',
   judged: 0,
   explanation,
   window: [],

@@ -44,7 +44,7 @@ export function checkLostUpdates(
   ];
   const judged = operations.filter((_, i) => judging.of(i)).length;
   const [first] = lost;
-  if (first === undefined) return { verdict: 'valid', judged };
+  if (first === undefined) return { verdict: 'pass', judged };
   const more =
     lost.length === 1
       ? ''

@@ -33,7 +33,7 @@ export function partition(operations: readonly Operation[], byKey = true): Parti
     key: byKey ? own[0]!.key : undefined,
     operations: own,
     search: undefined,
-    verdict: 'unknown',
+    verdict: 'inconclusive',
     steps: 0,
     entries: 0,
   }));

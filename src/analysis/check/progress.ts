@@ -43,7 +43,7 @@ export function judgeProgress(
   const longestWait = `longest wait ${formatDuration(wait)}`;
   if (wait > within) {
     const reason = explain(longest, operations, { group, healing, within });
-    return judgement('invalid', longestWait, asked.length, {
+    return judgement('fail', longestWait, asked.length, {
       value: wait,
       reason,
       at: longest.from + within,
@@ -56,7 +56,7 @@ export function judgeProgress(
       `${client} asked for ${formatDuration(left)}${since}, and ${formatDuration(within)} are allowed`,
     );
   }
-  return judgement('valid', longestWait, asked.length, { value: wait });
+  return judgement('pass', longestWait, asked.length, { value: wait });
 }
 
 /**

@@ -49,7 +49,7 @@ export function judgeRecovery(
   if (from >= duration) return untold('too short', `the run ends sooner than ${later}${longer}`);
   const without = trouble.without();
   const stopped = record.stopped ?? without.stopped;
-  if (stopped !== undefined) return judgement('unknown', stopped, 0, { reason: stopped });
+  if (stopped !== undefined) return judgement('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
   const observed = `${answeredText(now)} answered, p99 ${p99Text(now)}`;
@@ -57,16 +57,16 @@ export function judgeRecovery(
     const reason =
       `${later} and later, ${answeredText(now)} of the operations of ${client} were answered, ` +
       `${answeredText(usual)} without it; p99 ${p99Text(now)} instead of ${p99Text(usual)}`;
-    return judgement('invalid', observed, now.length, { reason });
+    return judgement('fail', observed, now.length, { reason });
   }
   const count = Math.min(now.length, usual.length);
-  if (count >= OPERATIONS_MIN) return judgement('valid', observed, now.length);
+  if (count >= OPERATIONS_MIN) return judgement('pass', observed, now.length);
   return untold('too short', `only ${formatCount(count, 'operation')} ${later} and later${longer}`);
 }
 
 /** The judgement if there is no evidence in either direction. */
 const untold = (idle: Judgement['idle'] & string, reason: string): Judgement =>
-  judgement('unknown', reason, 0, { reason, idle });
+  judgement('inconclusive', reason, 0, { reason, idle });
 
 /** Latencies of the operations that should have started in that time, in order; `Infinity` without an answer. */
 function latenciesOf(

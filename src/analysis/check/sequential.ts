@@ -78,13 +78,13 @@ function judge(operations: readonly Operation[], spec: Specification, options: J
   const history = readHistory(operations, options);
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
   const seen = isList && initial === undefined ? judgeLists(history) : undefined;
-  if (seen === 'valid') return { verdict: 'valid', judged };
+  if (seen === 'pass') return { verdict: 'pass', judged };
   if (seen !== undefined) return broken(judged, seen);
   const linearizable = checkLinearizable(operations, spec, {
     budget: { steps: LINEARIZABLE_STEPS },
     ...(initial === undefined ? {} : { initial }),
   });
-  if (linearizable.verdict === 'valid') return { verdict: 'valid', judged };
+  if (linearizable.verdict === 'pass') return { verdict: 'pass', judged };
   const known = REGISTERS.includes(object) ? judgeRegisters(history, object) : [];
   if ('explanation' in known) return broken(judged, known);
   const ordering = {
@@ -93,7 +93,7 @@ function judge(operations: readonly Operation[], spec: Specification, options: J
     step: isList ? growingStep(operations, spec, first) : spec.step,
   };
   const found = searchOrder(ordering, options.stepsMax ?? STEPS_MAX);
-  if (found.kind === 'found') return { verdict: 'valid', judged };
+  if (found.kind === 'found') return { verdict: 'pass', judged };
   const { deadEnd } = found;
   if (found.kind === 'none') return broken(judged, tellDeadEnd(deadEnd, ordering));
   const what = known.length > 0 ? ', and nothing that follows from who saw what contradicts itself' : '';
@@ -124,7 +124,7 @@ function judgeRegisters(history: SessionHistory, object: string): readonly Link[
 }
 
 /** Decides for lists; `undefined` if values are not unique. */
-function judgeLists(history: SessionHistory): 'valid' | Explanation | undefined {
+function judgeLists(history: SessionHistory): 'pass' | Explanation | undefined {
   const answers = listAnswersOf(history);
   const object = 'list-append';
   const { lists, lanes } = answers;
@@ -138,7 +138,7 @@ function judgeLists(history: SessionHistory): 'valid' | Explanation | undefined 
   const known = linksOfLists(answers);
   if (known === undefined) return undefined;
   const circle = circleIn(known.lanes, known.links);
-  if (circle === undefined) return 'valid';
+  if (circle === undefined) return 'pass';
   const nodes = circle.filter((node) => node < history.operations.length);
   return tellFinding({ history, object, ...known }, { kind: 'circle', nodes });
 }

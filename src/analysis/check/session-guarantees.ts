@@ -60,7 +60,7 @@ export function checkSessionGuarantee(
   const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, judgedOf);
   if (missing === 'ran out') return undecided('too many answers that do not begin as others do');
   if (missing !== 'nothing') return broken(judged, tellMissing(telling, missing));
-  if (ownOrder) return { verdict: 'valid', judged };
+  if (ownOrder) return { verdict: 'pass', judged };
   const gap = gapOfServer(history, order, guarantee, { server: (i) => server(operations[i]!), of: judgedOf });
-  return gap === undefined ? { verdict: 'valid', judged } : broken(judged, tellGap(telling, gap));
+  return gap === undefined ? { verdict: 'pass', judged } : broken(judged, tellGap(telling, gap));
 }

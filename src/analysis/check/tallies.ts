@@ -59,7 +59,7 @@ export function checkTally(
   const refused = operations.find(({ f }) => checker.refuses?.[f] !== undefined);
   if (refused !== undefined) {
     const reason = `there is a ${refused.f} (event ${refused.start}): ${checker.refuses?.[refused.f]}`;
-    return { verdict: 'unknown', reason, judged: 0, map: { error: reason }, failures: [] };
+    return { verdict: 'inconclusive', reason, judged: 0, map: { error: reason }, failures: [] };
   }
   const known = operations.filter(({ f }) => TALLY_FUNCTIONS[name].includes(f));
   const keyed = known.filter(({ key }) => key !== undefined);
@@ -77,17 +77,17 @@ interface Part {
 /** Combines the keys as in Jepsen's independent checker: `results` by key, and the failed keys in `failures`. */
 function together(parts: readonly Part[]): Tally {
   const verdict = worst(parts.map(({ tally }) => tally.verdict));
-  const undecided = parts.find(({ tally }) => tally.verdict === 'unknown');
+  const undecided = parts.find(({ tally }) => tally.verdict === 'inconclusive');
   const named = ({ key, tally }: Part): [string, TallyMap] => [nameOfJson(key), mapWithVerdict(tally)];
   return {
     verdict,
-    ...(verdict === 'unknown' && {
+    ...(verdict === 'inconclusive' && {
       reason: `key ${JSON.stringify(undecided?.key)}: ${undecided?.tally.reason}`,
     }),
     judged: parts.reduce((sum, { tally }) => sum + tally.judged, 0),
     map: {
       results: Object.fromEntries(parts.map(named)),
-      failures: parts.filter(({ tally }) => tally.verdict !== 'valid').map(({ key }) => key),
+      failures: parts.filter(({ tally }) => tally.verdict !== 'pass').map(({ key }) => key),
     },
     failures: parts
       .flatMap(({ key, tally }) =>

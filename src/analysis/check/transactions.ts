@@ -129,7 +129,7 @@ export function checkTransactions(
   const first = weakest(out);
   const unknowns = whatIsUnknown(edges, analysis, search.notSearched, levels, out);
   const bad = [...counts.keys()].filter((type) => forbidden.has(type));
-  const verdict = bad.length > 0 ? 'invalid' : unknowns.length > 0 ? 'unknown' : 'valid';
+  const verdict = bad.length > 0 ? 'fail' : unknowns.length > 0 ? 'inconclusive' : 'pass';
   return {
     verdict,
     reason: reasonOf(verdict, bad, unknowns, levels, anomalies),
@@ -203,8 +203,8 @@ function reasonOf(
   levels: readonly IsolationLevel[],
   anomalies: readonly Anomaly[],
 ): string | undefined {
-  if (verdict === 'valid') return undefined;
-  if (verdict === 'unknown') return unknowns.map((each) => BECAUSE[each] ?? each).join('; ');
+  if (verdict === 'pass') return undefined;
+  if (verdict === 'inconclusive') return unknowns.map((each) => BECAUSE[each] ?? each).join('; ');
   const worst = anomalies.find(({ type }) => bad.includes(type));
   const broken =
     levels.length === 0

@@ -19,7 +19,7 @@ const json = (description: string) => z.unknown().describe(description);
 const history = text('The file of the history.');
 const asked = {
   verdict,
-  reason: textOrNull('Why the verdict is unknown; else null.'),
+  reason: textOrNull('Why the verdict is inconclusive; else null.'),
 };
 
 const operation = record('An operation of the history.', {
@@ -133,7 +133,9 @@ const ofTransactions = record('Anomalies of transactions, named as in Elle.', {
   history,
   model: text('list-append or rw-register.'),
   'valid?': valid,
-  'anomaly-types': texts('Anomalies that the requested levels forbid, and reasons for an unknown verdict.'),
+  'anomaly-types': texts(
+    'Anomalies that the requested levels forbid, and reasons for an inconclusive verdict.',
+  ),
   anomalies: z
     .record(z.string(), z.union([z.literal(true), z.array(z.looseObject({ explanation: z.string() }))]))
     .describe('A few examples by type; true if there are none to show.'),

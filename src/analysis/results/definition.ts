@@ -27,13 +27,13 @@ export const textOrNull = (description: string) => z.string().nullable().describ
 /** An optional key whose only value is `true`. */
 export const mark = (description: string) => z.literal(true).describe(description).exactOptional();
 
-export const verdict = oneOf('unknown: the check could not finish, or had nothing to judge.', [
-  'valid',
-  'invalid',
-  'unknown',
+export const verdict = oneOf('inconclusive: the check could not finish, or had nothing to judge.', [
+  'pass',
+  'fail',
+  'inconclusive',
 ]);
 /** Reasons for a verdict. */
-export const reasons = texts('Reasons for the verdict, worst first; empty if valid.');
+export const reasons = texts('Reasons for the verdict, worst first; empty if it is pass.');
 export const digest = (description: string) =>
   z
     .string()

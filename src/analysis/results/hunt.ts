@@ -84,7 +84,7 @@ export const huntResult = record('What foretell hunt and merge print.', {
     .nullable()
     .describe('Which part of a hunt this is; null if it is the whole.'),
   verdict: verdict.describe(
-    'invalid if a run failed or a required condition was never reached; unknown if a run could not be judged, or a claim had nothing to be judged by.',
+    'fail if a run failed or a required condition was never reached; inconclusive if a run could not be judged, or a claim had nothing to be judged by.',
   ),
   reasons,
   seeds: record('The seeds that were run.', {
@@ -125,7 +125,7 @@ export const huntResult = record('What foretell hunt and merge print.', {
       outlasted: count('Number of faults at least as long, or clock jumps at least as far, over all runs.'),
     }),
   ),
-  unknown: list(
+  inconclusive: list(
     'Runs without verdict.',
     record('A run.', { seed: text('Its seed.'), why: text('The reason.') }),
   ),

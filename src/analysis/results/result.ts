@@ -94,9 +94,9 @@ export const expectation = record('One expectation, over all runs.', {
   text: text('As the scenario states it.'),
   verdict,
   observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
-  reason: text('Why it is not valid.').exactOptional(),
+  reason: text('Why it does not pass.').exactOptional(),
   judged: count('Number of operations or checks that the verdict rests on.'),
-  seeds: texts('Seeds of the runs that are not valid.'),
+  seeds: texts('Seeds of the runs that do not pass.'),
   metric: metric.exactOptional(),
 });
 

@@ -4,7 +4,7 @@ import { flag, list, numberOrNull, record, type TypeOf, text, texts } from './de
 const answer = record('An answer.', {
   value: numberOrNull('The figure, in its unit; null if there is none.'),
   text: text('The figure as text, or why there is none.'),
-  verdict: text('For run: valid, invalid, unknown. For compare: B is lower, … For size: empty.'),
+  verdict: text('For run: pass, fail, inconclusive. For compare: B is lower, … For size: empty.'),
 });
 
 const end = record('The answer with one other value.', {

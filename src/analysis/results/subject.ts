@@ -17,7 +17,7 @@ export function subjectOf(
   const all = [...new Map(variants.flat().map((each) => [each.text, each])).values()];
   const verdictsOf = (one: ExpectationResult) =>
     variants.flatMap((own) => counterpart(one, own)?.verdict ?? []);
-  const failing = all.filter((each) => verdictsOf(each).includes('invalid'));
+  const failing = all.filter((each) => verdictsOf(each).includes('fail'));
   const bounded = all.filter(({ metric }) => metric !== undefined);
   const spreadOf = ({ metric }: ExpectationResult) => spread(metricsLike(metric!, variants));
   return (

@@ -97,9 +97,9 @@ export const sweepResult = record('What foretell sweep prints.', {
     {
       points: count('Number of points that were run, but are not listed.'),
       runs: count('Number of their runs.'),
-      invalid: count('How many of these points are invalid.'),
-      unknown: count('How many have no verdict.'),
-      failing: list('The first 100 that are not valid.', record('A point.', { at: point.shape.at, reasons })),
+      fail: count('How many of these points fail.'),
+      inconclusive: count('How many are inconclusive.'),
+      failing: list('The first 100 that do not pass.', record('A point.', { at: point.shape.at, reasons })),
     },
   ).exactOptional(),
   verdict,
@@ -167,7 +167,7 @@ export const comparisonResult = record('What foretell compare prints.', {
 export const sizingStep = record('A value that was tried.', {
   text: text('As it was set.'),
   number: number('Its number, in the unit of the parameter.'),
-  verdict: oneOf('Verdict at the stated confidence.', ['meets', 'fails', 'undecided']),
+  verdict: oneOf('Verdict at the stated confidence.', ['pass', 'fail', 'inconclusive']),
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
   ciLow: numberOrNull('Lower end of its 95 % confidence interval.'),
   ciHigh: numberOrNull('Upper end of it.'),

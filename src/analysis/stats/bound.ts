@@ -21,14 +21,14 @@ export interface Bound {
 }
 
 export interface BoundVerdict {
-  readonly verdict: 'meets' | 'fails' | 'undecided';
+  readonly verdict: 'pass' | 'fail' | 'inconclusive';
   /**
    * The confidence that the runs give to their current result: meeting the bound if `favours` says so, else violating
    * it. 0.5 to 1; for n identical runs 1 - 2^-n. The result is decided when this reaches the requested confidence.
    * `undefined` with fewer than two runs.
    */
   readonly sureness: number | undefined;
-  readonly favours: 'meets' | 'fails';
+  readonly favours: 'pass' | 'fail';
   /** Lower and upper confidence limit of the figure, each at the requested confidence. */
   readonly limits: Interval | undefined;
 }
@@ -45,16 +45,16 @@ export function boundVerdict(
   { confidence = CONFIDENCE, estimate = mean(values) }: { confidence?: number; estimate?: number } = {},
 ): BoundVerdict {
   invariant(confidence > 0.5 && confidence < 1, 'a one-sided confidence lies between a half and 1');
-  const favours = keeps(estimate, comparison, limit) ? 'meets' : 'fails';
+  const favours = keeps(estimate, comparison, limit) ? 'pass' : 'fail';
   const n = values.length;
-  if (n < 2) return { verdict: 'undecided', sureness: undefined, favours, limits: undefined };
+  if (n < 2) return { verdict: 'inconclusive', sureness: undefined, favours, limits: undefined };
   const deviations = values.map((value) => value - estimate);
   const error = Math.sqrt(deviations.reduce((sum, x) => sum + x * x, 0) / (n - 1) / n);
   // For identical runs, t would be certain at once. The sign test is not: by chance they fall on one side in 1 of 2^n
   // cases.
   const sureness = error === 0 ? 1 - pow(0.5, n) : sureOfSide((estimate - limit) / error, deviations);
   return {
-    verdict: sureness >= confidence ? favours : 'undecided',
+    verdict: sureness >= confidence ? favours : 'inconclusive',
     sureness,
     favours,
     limits: skewedInterval(estimate, deviations, 2 * confidence - 1),

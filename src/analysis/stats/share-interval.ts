@@ -94,10 +94,10 @@ export function shareVerdict(
   level: number = confidence,
 ): BoundVerdict & { readonly sureness: number; readonly limits: Interval } {
   const isAbove = sample.part / sample.count > limit;
-  const favours = isAbove === comparison.startsWith('>') ? 'meets' : 'fails';
+  const favours = isAbove === comparison.startsWith('>') ? 'pass' : 'fail';
   const sureness = Math.max(0.5, sureOfSide(effectiveOf(sample, level), limit));
   const limits = shareInterval(sample, 2 * confidence - 1);
-  return { verdict: sureness >= level ? favours : 'undecided', sureness, favours, limits };
+  return { verdict: sureness >= level ? favours : 'inconclusive', sureness, favours, limits };
 }
 
 /** The number of events that decides the bound if the share and its bursts stay as observed; may be `Infinity`. */

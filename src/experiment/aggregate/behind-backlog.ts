@@ -17,7 +17,7 @@ export function behindBacklog(
   found: Steadiness,
   { nodes }: Pick<Scenario, 'nodes'>,
 ): Pooled {
-  if (found.kind !== 'growing' || expectation.kind === 'bound' || pooled.result.verdict !== 'valid')
+  if (found.kind !== 'growing' || expectation.kind === 'bound' || pooled.result.verdict !== 'pass')
     return pooled;
   const metric = boundedBy(expectation);
   if (metric?.unit !== 'duration' || !isLowerBetter(metric)) return pooled;
@@ -27,7 +27,11 @@ export function behindBacklog(
   if (isMeasure ? group !== found.of : !isConnected) return pooled;
   const { observed } = pooled.result;
   return {
-    result: { ...pooled.result, verdict: isMeasure ? 'unknown' : 'invalid', observed: `${observed} so far` },
+    result: {
+      ...pooled.result,
+      verdict: isMeasure ? 'inconclusive' : 'fail',
+      observed: `${observed} so far`,
+    },
     reason: `observed ${observed} so far, but the backlog of ${found.of} grows without end`,
   };
 }

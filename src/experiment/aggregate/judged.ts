@@ -12,13 +12,13 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import { type AllRuns, type Heard, poolExpectation } from './pool.js';
 
 const FINDINGS: Readonly<Record<Verdict, Finding>> = {
-  valid: 'holds',
-  invalid: 'violated',
-  unknown: 'unknown',
+  pass: 'holds',
+  fail: 'violated',
+  inconclusive: 'unknown',
 };
 
 const judgedNothing = ({ judged, verdict, idle }: Judgement): boolean =>
-  idle === 'nothing to judge' || (judged === 0 && verdict === 'invalid');
+  idle === 'nothing to judge' || (judged === 0 && verdict === 'fail');
 
 export function poolJudged(expectation: Expectation, heard: readonly Heard[], all: AllRuns): JudgedResult {
   const asked = heard.filter(({ judgement }) => !judgedNothing(judgement));
@@ -30,7 +30,7 @@ export function poolJudged(expectation: Expectation, heard: readonly Heard[], al
   }
   const { text, verdict, observed, judged } = poolExpectation(expectation, asked, all).result;
   const finding = FINDINGS[verdict];
-  const those = verdict === 'valid' ? [] : asked.filter(({ judgement }) => judgement.verdict === verdict);
+  const those = verdict === 'pass' ? [] : asked.filter(({ judgement }) => judgement.verdict === verdict);
   const seeds = those.map(({ seed }) => seed);
   const inRuns =
     expectation.kind !== 'bound' && expectation.kind !== 'measured' && seeds.length > 0 && asked.length > 1;

@@ -16,7 +16,7 @@ export function inTheLongRun(bound: Bound, judged: Judgement, runs: SteadinessWa
   const { value, verdict, observed } = judged;
   if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return judged;
   // The bound is violated for another reason: unanswered operations.
-  if (verdict === 'unknown' || (verdict === 'valid') !== holds(bound, value)) return judged;
+  if (verdict === 'inconclusive' || (verdict === 'pass') !== holds(bound, value)) return judged;
   if (why === 'growing') return whileGrowing(bound, judged, runs);
   const { low, high } = rangeOf(bound, value, runs);
   // Keeps the verdict if the possible range is narrow, or lies on one side of the bound.
@@ -24,18 +24,18 @@ export function inTheLongRun(bound: Bound, judged: Judgement, runs: SteadinessWa
   const text = (limit: number) => formatOf(bound.metric)(limit, 2);
   const later = high === Infinity ? `${text(low)} or more` : `${text(low)} to ${text(high)}`;
   const reason = `observed ${observed} in runs too short to tell; in the long run it may be ${later}`;
-  return { ...judged, verdict: 'unknown', observed: `${observed}, too short to tell`, reason };
+  return { ...judged, verdict: 'inconclusive', observed: `${observed}, too short to tell`, reason };
 }
 
 const NEAR = 1.3;
 
 function whileGrowing(bound: Bound, judged: Judgement, { steadiness }: SteadinessWatch): Judgement {
   const inTheEnd = bound.metric.kind === 'delayed' ? 1 : Infinity;
-  if (judged.verdict === 'invalid' || holds(bound, inTheEnd)) return judged;
+  if (judged.verdict === 'fail' || holds(bound, inTheEnd)) return judged;
   const backlog = steadiness.kind === 'growing' ? `the backlog of ${steadiness.of}` : 'a backlog';
   const observed = `${judged.observed}, and growing`;
   const reason = `observed ${judged.observed} so far, but ${backlog} grows without end`;
-  return { ...judged, verdict: 'invalid', observed, reason };
+  return { ...judged, verdict: 'fail', observed, reason };
 }
 
 /** Range of possible steady-state values of the figure. */

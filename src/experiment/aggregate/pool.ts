@@ -93,9 +93,9 @@ function poolFigure(
   // Further runs may contain a larger maximum, or the first failure.
   const isOfTheseRuns = metric.kind === 'max' || (isUniform(share) && isAbsolute(bound));
   const scope = heard.length === 1 ? 'this run' : 'these runs';
-  const observed = pooled.observed + (verdict === 'valid' && isOfTheseRuns ? `, in ${scope} only` : '');
-  const against = heard.filter(({ judgement }) => judgement.verdict === 'invalid').map(({ seed }) => seed);
-  const seeds = verdict === 'valid' ? [] : against;
+  const observed = pooled.observed + (verdict === 'pass' && isOfTheseRuns ? `, in ${scope} only` : '');
+  const against = heard.filter(({ judgement }) => judgement.verdict === 'fail').map(({ seed }) => seed);
+  const seeds = verdict === 'pass' ? [] : against;
   return { result: { text, verdict, observed, judged, seeds }, reason };
 }
 
@@ -104,7 +104,7 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
   const runs = heard.length;
   const judged = heard.reduce((sum, { judgement }) => sum + judgement.judged, 0);
   const verdict = worst(heard.map(({ judgement }) => judgement.verdict));
-  const bad = heard.filter(({ judgement }) => judgement.verdict !== 'valid');
+  const bad = heard.filter(({ judgement }) => judgement.verdict !== 'pass');
   const seeds = bad.map(({ seed }) => seed);
   const first = bad.find(({ judgement }) => judgement.verdict === verdict);
   if (first === undefined) return poolValid(expectation, heard, judged);
@@ -114,7 +114,7 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
       reason: first.judgement.reason,
     };
   const worstSeeds = heard.filter(({ judgement }) => judgement.verdict === verdict).map(({ seed }) => seed);
-  const observed = `${verdict} in ${formatCount(worstSeeds.length)} of ${formatCount(runs, 'run')}`;
+  const observed = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(worstSeeds.length)} of ${formatCount(runs, 'run')}`;
   return {
     result: { text, verdict, observed, judged, seeds },
     reason: `${observed} (${seedList(worstSeeds)}); seed ${first.seed}: ${first.judgement.reason}`,
@@ -142,7 +142,7 @@ function poolValid(expectation: Expectation, judgements: readonly Heard[], judge
   const unasked = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const observed = `${seen}${runs}${unasked}`;
   return {
-    result: { text: expectation.text, verdict: 'valid', observed, judged, seeds: [] },
+    result: { text: expectation.text, verdict: 'pass', observed, judged, seeds: [] },
     reason: undefined,
   };
 }

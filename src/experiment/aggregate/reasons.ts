@@ -17,7 +17,7 @@ import { seedList } from '../seeds.js';
 import type { Pooled } from './pool.js';
 
 export interface Reason {
-  readonly verdict: Exclude<Verdict, 'valid'>;
+  readonly verdict: Exclude<Verdict, 'pass'>;
   readonly text: string;
 }
 
@@ -57,13 +57,13 @@ export function outcomeOf(
       lost.map(({ seed, why }) => ({ seed, stopped: why })),
     ),
   ];
-  const invalid = reasons.filter((reason) => reason.verdict === 'invalid');
-  const unknown = reasons.filter((reason) => reason.verdict === 'unknown');
+  const invalid = reasons.filter((reason) => reason.verdict === 'fail');
+  const unknown = reasons.filter((reason) => reason.verdict === 'inconclusive');
   return { verdict: worst(reasons.map((reason) => reason.verdict)), reasons: [...invalid, ...unknown] };
 }
 
 function ofExpectation({ result, reason }: Pooled): Reason[] {
-  if (result.verdict === 'valid') return [];
+  if (result.verdict === 'pass') return [];
   return [{ verdict: result.verdict, text: `${result.text}: ${reason ?? result.observed}` }];
 }
 
@@ -87,7 +87,7 @@ function brokenRules(
     const { rule, node, at, explanation } = all[0]!.violation;
     const seeds = [...new Set(all.map(({ seed }) => seed))];
     const where = `on ${node} at ${formatInstant(at)}`;
-    return { rule, verdict: 'invalid', text: `${name} broken ${where} (${seedList(seeds)}): ${explanation}` };
+    return { rule, verdict: 'fail', text: `${name} broken ${where} (${seedList(seeds)}): ${explanation}` };
   });
 }
 
@@ -102,7 +102,7 @@ function idleFaults(runs: readonly RunFacts[]): Reason[] {
     const why = perRun.flatMap((each) => each[i]!.occurrences).find(isIdle)!.whyIdle;
     return [
       {
-        verdict: 'invalid',
+        verdict: 'fail',
         text: `fault "${text}" touched nothing${often} (${seedList(seeds)})${why ? `: ${why}` : ''}`,
       },
     ];
@@ -115,13 +115,15 @@ function coldStart(warmUpBy: WarmUpBy): Reason[] {
   const what = warmUpBy.kind === 'mser-5' ? 'where MSER-5 cuts' : `${warmUpBy.count} operations`;
   const why =
     warmUpBy.found === 'late' ? 'is beyond the middle of the run' : 'cannot be found in so few operations';
-  return [{ verdict: 'unknown', text: `the end of the warm-up (${what}) ${why}: a longer run is needed` }];
+  return [
+    { verdict: 'inconclusive', text: `the end of the warm-up (${what}) ${why}: a longer run is needed` },
+  ];
 }
 
 function causes(what: string, runs: readonly Pick<RunFacts, 'seed' | 'stopped'>[]): readonly Reason[] {
   const stopped = runs.filter((run) => run.stopped !== undefined);
   return [...groupedBy(stopped, (run) => run.stopped)].map(([cause, alike]) => {
     const seeds = alike.map(({ seed }) => seed);
-    return { verdict: 'unknown', text: `${what}: ${cause} (${seedList(seeds)})` };
+    return { verdict: 'inconclusive', text: `${what}: ${cause} (${seedList(seeds)})` };
   });
 }

@@ -78,15 +78,15 @@ export function withEnough(
   extent: Extent,
   noun: string,
 ): Judgement {
-  if (sample === undefined || isAbsolute(bound) || judged.verdict === 'unknown') return judged;
+  if (sample === undefined || isAbsolute(bound) || judged.verdict === 'inconclusive') return judged;
   const { verdict, limits } = shareVerdict(sample, { comparison: bound.comparison, limit: bound.bound });
-  if (verdict !== 'undecided') return judged;
+  if (verdict !== 'inconclusive') return judged;
   const isAbove = sample.part / sample.count > bound.bound;
   const limit = formatBeside(isAbove ? limits.low : limits.high, bound.bound, formatRatio);
   const possible = `${isAbove ? 'low' : 'high'} as ${limit}`;
   const advice = adviceOf(sample, countNeeded(sample, bound.bound), extent, noun);
   const reason = `observed ${judged.observed}, but the true share may be as ${possible}. ${advice}`;
-  return { ...judged, verdict: 'unknown', observed: `${judged.observed}, too few to decide`, reason };
+  return { ...judged, verdict: 'inconclusive', observed: `${judged.observed}, too few to decide`, reason };
 }
 
 /** Says how to get the `needed` number of events. */

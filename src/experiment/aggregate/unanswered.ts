@@ -16,9 +16,9 @@ export function neverAnswered(
   return clients.flatMap(({ name }): Reason[] => {
     const tally = tallyOf(metrics, name, undefined, 'always');
     const own = pooled.filter((_, i) => groupOf(expect[i]!) === name);
-    const isExpected = own.length > 0 && own.every(({ result }) => result.verdict !== 'invalid');
+    const isExpected = own.length > 0 && own.every(({ result }) => result.verdict !== 'fail');
     if (askedOf(tally) === 0 || answeredOf(tally) > 0 || isExpected) return [];
-    return [{ verdict: 'invalid', text: `${name} never got an answer: ${howOf(tally)}` }];
+    return [{ verdict: 'fail', text: `${name} never got an answer: ${howOf(tally)}` }];
   });
 }
 

@@ -33,10 +33,10 @@ export function symptomOf(
     expectations
       .map((expectation, i) => ofExpectation(expectation, i, run.judgement(i)))
       .filter(
-        (_, i) => result.expectations[i]!.verdict === 'invalid' && isFigure(expectations[i]!) === ofFigures,
+        (_, i) => result.expectations[i]!.verdict === 'fail' && isFigure(expectations[i]!) === ofFigures,
       )
       .find((symptom) => symptom.isIn(run));
-  const violations = result.verdict === 'invalid' ? run.record.violations : [];
+  const violations = result.verdict === 'fail' ? run.record.violations : [];
   return (
     // After an exception, all other failures of the run are its consequences.
     ofViolation(violations.find(({ rule }) => rule === 'no-exception')) ??
@@ -55,10 +55,10 @@ export const ofExpectation = (expectation: Expectation, index: number, original:
   isIn(run) {
     const { verdict, judged, value } = run.judgement(index);
     // An expectation about faults has nothing to judge without them, which is not the same failure.
-    if (verdict === 'invalid') return judged > 0 || original.judged === 0;
+    if (verdict === 'fail') return judged > 0 || original.judged === 0;
     // One run may be too small a sample for a verdict that all runs together support.
     return (
-      verdict === 'unknown' && isFigure(expectation) && value !== undefined && !holds(expectation, value)
+      verdict === 'inconclusive' && isFigure(expectation) && value !== undefined && !holds(expectation, value)
     );
   },
 });

@@ -65,7 +65,7 @@ export async function compareScenarios(
     { verdict, reasons, expectations, digest }: Result,
   ): ComparedSide => ({
     ...side,
-    verdict: short ? worst([verdict, 'unknown']) : verdict,
+    verdict: short ? worst([verdict, 'inconclusive']) : verdict,
     reasons,
     expectations,
     digest,

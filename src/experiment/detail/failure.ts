@@ -33,7 +33,7 @@ export function failureOf(
   options: FailureOptions,
 ): Failure | undefined {
   const { result, judgements, replay } = options;
-  if (result.verdict !== 'invalid') return ofJudged(scenario, record, options);
+  if (result.verdict !== 'fail') return ofJudged(scenario, record, options);
   const story = (title: string, explanation: string, context = ''): Failure => ({
     title,
     explanation,
@@ -42,7 +42,7 @@ export function failureOf(
     replay,
   });
   const broken = scenario.expect.findIndex(
-    (expectation, i) => !isFigure(expectation) && judgements[i]?.verdict === 'invalid',
+    (expectation, i) => !isFigure(expectation) && judgements[i]?.verdict === 'fail',
   );
   const judgement = judgements[broken];
   // After an exception, all other failures of the run are its consequences.
@@ -56,7 +56,7 @@ export function failureOf(
     const title = `${group}.${rule} broken on ${node} at ${formatInstant(at)}`;
     return story(title, explanation, circumstances(record, at, node));
   }
-  const bound = result.expectations.find(({ verdict }) => verdict === 'invalid');
+  const bound = result.expectations.find(({ verdict }) => verdict === 'fail');
   const idle = record.faults.find(isIdle);
   if (bound === undefined && idle !== undefined)
     return story(
@@ -100,7 +100,7 @@ export function evidenceOf(scenario: Scenario, record: RunRecord, options: Failu
 const VIOLATED_MAX = 8;
 
 const hasWitness = ({ verdict, window, steps }: Judgement): boolean =>
-  verdict === 'invalid' && (window.length > 0 || steps !== undefined);
+  verdict === 'fail' && (window.length > 0 || steps !== undefined);
 
 /** Explains a violated claim that was judged but not demanded. */
 function ofJudged(

@@ -83,9 +83,9 @@ function judged(scenario: Scenario, record: RunRecord, trouble: Trouble | undefi
     const judgement = judge(expectation, evidence);
     const { verdict, judged: count, reason, observed, idle } = judgement;
     claims.push({ claim: expectation.text, judged: count });
-    if (verdict === 'unknown' && !idle) unknown ??= `${expectation.text}: ${reason ?? observed}`;
+    if (verdict === 'inconclusive' && !idle) unknown ??= `${expectation.text}: ${reason ?? observed}`;
     // With random faults, a case without anything to judge is no problem of the model.
-    if (verdict === 'invalid' && count !== 0) failures.push(brokenClaim(record, expectation, judgement));
+    if (verdict === 'fail' && count !== 0) failures.push(brokenClaim(record, expectation, judgement));
   }
   const operations = record.clients.reduce((sum, client) => sum + client.operations.length, 0);
   return {

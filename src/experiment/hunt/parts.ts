@@ -74,8 +74,8 @@ const nth = ({ shard }: Part): string => `${shard.index}/${shard.of}`;
 /** Seeds that do not belong to their part. */
 function strays(parts: readonly Part[]): readonly MergeProblem[] {
   return parts.flatMap((part, at) => {
-    const { shard, seeds, failures, unknown } = part;
-    const named = [...failures.flatMap((group) => group.seeds), ...unknown.map(({ seed }) => seed)];
+    const { shard, seeds, failures, inconclusive } = part;
+    const named = [...failures.flatMap((group) => group.seeds), ...inconclusive.map(({ seed }) => seed)];
     const stray = named.find((seed) => seedIndex(seeds.first, seed) % shard.of !== shard.index - 1);
     return stray === undefined
       ? []

@@ -103,7 +103,7 @@ export async function runHunt(
   };
   const runs = count === SEEDS_MAX ? undefined : seeds.length - search.done;
   const work = { label: file, jobs: jobs(), runs, atMost: !all, limitMs: asked.for };
-  const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'invalid');
+  const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'fail');
   for await (const { outcome } of all || !hasFailed ? runAll('case', work, runner) : []) {
     if (search.take(outcome)) break;
     save(search, false);

@@ -8,7 +8,7 @@ import type { ConditionCoverage, FaultCoverage, HuntResult } from '../../analysi
 
 export type Counted = Pick<
   HuntResult,
-  'claims' | 'conditions' | 'faults' | 'unknown' | 'operations' | 'events'
+  'claims' | 'conditions' | 'faults' | 'inconclusive' | 'operations' | 'events'
 > & {
   /** Number of faults that lasted at least as long as each of the models' own times. */
   readonly outlasted: readonly number[];
@@ -24,7 +24,7 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
   const claims = new Map<string, number>();
   const conditions = new Map<string, ConditionCoverage>();
   const faults = new Map<string, FaultCoverage>();
-  const unknown: HuntResult['unknown'][number][] = [];
+  const inconclusive: HuntResult['inconclusive'][number][] = [];
   let outlasted: readonly number[] = [];
   let [operations, events] = [0, 0];
   const earlier = (a: string | null, b: string | null) =>
@@ -44,7 +44,7 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
           ...{ kind, drawn: drawn + each.drawn, hit: hit + each.hit, count: count + each.count },
           longest_s: Math.max(longest_s, each.longest_s),
         }));
-      unknown.push(...counted.unknown);
+      inconclusive.push(...counted.inconclusive);
       outlasted = counted.outlasted.map((count, i) => count + (outlasted[i] ?? 0));
       operations += counted.operations;
       events += counted.events;
@@ -55,7 +55,7 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
         (a, b) => byText(a.group, b.group) || byText(a.condition, b.condition),
       ),
       faults: [...faults.values()].toSorted(byKind),
-      unknown: unknown.toSorted((a, b) => place(a.seed) - place(b.seed)),
+      inconclusive: inconclusive.toSorted((a, b) => place(a.seed) - place(b.seed)),
       ...{ outlasted, operations, events },
     }),
   };

@@ -13,12 +13,12 @@ export type Added = Omit<HuntResult, 'kind' | 'verdict' | 'reasons'>;
 /** The complete result, with keys in a fixed order. */
 export function huntResult(added: Added): HuntResult {
   const { scenario, question, version, file, source, shard, interrupted, seeds, digest, claims } = added;
-  const { failures, regressions, conditions, required, faults, ownTimes, unknown } = added;
+  const { failures, regressions, conditions, required, faults, ownTimes, inconclusive } = added;
   const { operations, events, rerun, files } = added;
   return {
     ...{ kind: 'hunt', scenario, question, version, file, source, shard, ...huntVerdict(added) },
     ...(interrupted && { interrupted }),
-    ...{ seeds, digest, claims, failures, regressions, conditions, required, faults, ownTimes, unknown },
+    ...{ seeds, digest, claims, failures, regressions, conditions, required, faults, ownTimes, inconclusive },
     ...{ operations, events, rerun, files },
   };
 }
@@ -29,10 +29,10 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const past = (verdict: Verdict) =>
     regressions
       .filter((each) => each.verdict === verdict)
-      .map(({ file, reasons: [why] }) => `${file}: ${why ?? 'not valid'}`);
+      .map(({ file, reasons: [why] }) => `${file}: ${why ?? 'did not pass'}`);
   const invalid = [
     ...failures.map((each) => `${each.signature}: ${seedList(each.seeds)}`),
-    ...past('invalid'),
+    ...past('fail'),
     ...required.filter((each) => each.seeds === 0).map(({ condition }) => `never reached: ${condition}`),
   ];
   const { done, asked } = parts.seeds;
@@ -40,11 +40,11 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const unknown = [
     ...(parts.interrupted ? [`interrupted after ${formatCount(done)}${of} seeds`] : []),
     ...unjudged(parts),
-    ...past('unknown'),
+    ...past('inconclusive'),
     // A hunt that ended at a failure need not have judged every claim.
     ...(invalid.length > 0 ? [] : vacuous(parts)),
   ];
-  const verdict = worst([invalid.length > 0 ? 'invalid' : 'valid', unknown.length > 0 ? 'unknown' : 'valid']);
+  const verdict = worst([invalid.length > 0 ? 'fail' : 'pass', unknown.length > 0 ? 'inconclusive' : 'pass']);
   return { verdict, reasons: [...invalid, ...unknown] };
 }
 
@@ -54,8 +54,8 @@ function vacuous({ seeds, claims }: Added): readonly string[] {
 }
 
 /** One line per cause. */
-const unjudged = ({ unknown }: Added): readonly string[] =>
-  [...groupedBy(unknown, ({ why }) => why)].map(
+const unjudged = ({ inconclusive }: Added): readonly string[] =>
+  [...groupedBy(inconclusive, ({ why }) => why)].map(
     ([why, runs]) => `not judged: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );
 

@@ -41,9 +41,9 @@ export async function withMetrics(
   const last = await judgedAfter(checks.at(-1)!, expect, peak, runner);
   if (last === undefined) return undefined;
   const open =
-    last.find(({ verdict }) => verdict === 'invalid') ?? last.find(({ verdict }) => verdict !== 'valid');
+    last.find(({ verdict }) => verdict === 'fail') ?? last.find(({ verdict }) => verdict !== 'pass');
   if (open !== undefined) {
-    const after = open.verdict === 'invalid' && open.judged > 0 ? 'collapses' : 'unknown';
+    const after = open.verdict === 'fail' && open.judged > 0 ? 'collapses' : 'unknown';
     return { after, within_s: secondsOf(checks.at(-1)!), why: `${open.text}: ${open.observed}` };
   }
   // Bisects for the first check that passes.
@@ -52,7 +52,7 @@ export async function withMetrics(
     const middle = Math.floor((low + high) / 2);
     const found = await judgedAfter(checks[middle]!, expect, peak, runner);
     if (found === undefined) return undefined;
-    if (found.every(({ verdict }) => verdict === 'valid')) high = middle;
+    if (found.every(({ verdict }) => verdict === 'pass')) high = middle;
     else low = middle + 1;
   }
   return { ...ofClients, within_s: secondsOf(checks[high]!) };

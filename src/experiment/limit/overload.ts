@@ -90,12 +90,12 @@ function afterPeak(judged: readonly Judgement[], stepS: number): Recovery {
   const checks = WITHIN.map((_, i) => judged.filter((_, k) => k % WITHIN.length === i));
   const has = (all: readonly Judgement[] = [], wanted: string) =>
     all.find(({ verdict }) => verdict === wanted);
-  const first = checks.findLastIndex((all) => has(all, 'invalid')) + 1;
+  const first = checks.findLastIndex((all) => has(all, 'fail')) + 1;
   // A group with too few operations has no verdict, and the others decide.
-  const stopped = judged.find(({ verdict, idle }) => verdict === 'unknown' && idle === undefined);
-  if (!stopped && has(checks[first], 'valid'))
+  const stopped = judged.find(({ verdict, idle }) => verdict === 'inconclusive' && idle === undefined);
+  if (!stopped && has(checks[first], 'pass'))
     return { after: 'recovers', within_s: WITHIN[first]! * stepS, why: null };
-  const failed = has(checks.at(-1), 'invalid');
+  const failed = has(checks.at(-1), 'fail');
   const { observed } = failed ?? stopped ?? checks[first]![0]!;
   return { after: failed ? 'collapses' : 'unknown', within_s: WITHIN.at(-1)! * stepS, why: observed };
 }

@@ -68,7 +68,7 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
     const settings = [...fixed, ...axis.settingsAt(chosen.number)];
     const loaded = source.loadAgain(settings);
     const held = loadOf(loaded.scenario);
-    const beyond = sized.tried.flatMap(({ judged }) => (judged.verdict === 'fails' ? judged.metrics : []));
+    const beyond = sized.tried.flatMap(({ judged }) => (judged.verdict === 'fail' ? judged.metrics : []));
     const resources = resourcesOf(scenario, metrics, beyond, held?.stated);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     if (load !== undefined && held !== undefined && (found.nextCheaper !== null || !ofLoad)) {
@@ -81,7 +81,7 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
     }
   }
   // A design that fails while it is nearly idle holds nothing, even if still lighter loads have too few operations.
-  const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fails' && (step.load ?? 0) < IDLE);
+  const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
   return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
 }
 

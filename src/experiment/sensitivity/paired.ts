@@ -120,7 +120,8 @@ const answerOf = ({ value, text, verdict }: Measured): Answer => ({ value, text,
 
 function changeOf(base: Measured, other: Measured): Changed {
   // A lighter load may leave too few operations for a figure or a verdict. That is no effect on the system.
-  const flips = other.verdict !== base.verdict && [base, other].every(({ verdict }) => verdict !== 'unknown');
+  const flips =
+    other.verdict !== base.verdict && [base, other].every(({ verdict }) => verdict !== 'inconclusive');
   const moved = [base, other].some(({ text }) => text.includes('too few'))
     ? 0
     : distance(base.value, other.value);
@@ -130,14 +131,15 @@ function changeOf(base: Measured, other: Measured): Changed {
 }
 
 /** How `other` compares with `base`. Where runs have no figure, fewer good answers count as higher. */
-function compared(base: Measured, other: Measured): PairedComparison['verdict'] | 'unknown' {
+function compared(base: Measured, other: Measured): PairedComparison['verdict'] | 'inconclusive' {
   const [one, two] = [base.perRun, other.perRun];
   if (base.value !== null && other.value !== null && one.every(isNumber) && two.every(isNumber))
     return (
-      pairedComparison(one, two, { pooled: { base: base.value, other: other.value } })?.verdict ?? 'unknown'
+      pairedComparison(one, two, { pooled: { base: base.value, other: other.value } })?.verdict ??
+      'inconclusive'
     );
   const verdict = pairedComparison(other.goodPerRun, base.goodPerRun)?.verdict;
-  return verdict === 'lower' || verdict === 'higher' ? verdict : 'unknown';
+  return verdict === 'lower' || verdict === 'higher' ? verdict : 'inconclusive';
 }
 
 const isNumber = (value: number | null): value is number => value !== null;

@@ -121,28 +121,28 @@ export function createSizeJudge(
     const common = { bound, beside: besideOf(measure(merged, bound)) };
     const plain = { ...common, value: finite(pooled.value), low: null, high: null, sureness: null };
     if (pooled.value === undefined) {
-      const verdict = pooled.verdict === 'invalid' ? 'fails' : 'undecided';
+      const verdict = pooled.verdict === 'fail' ? 'fail' : 'inconclusive';
       return { ...plain, verdict, observed: pooled.observed };
     }
     // The value is within the bound, but too many operations were not answered.
-    if (pooled.verdict === 'invalid' && holds(bound, pooled.value))
-      return { ...plain, verdict: 'fails', observed: pooled.observed };
+    if (pooled.verdict === 'fail' && holds(bound, pooled.value))
+      return { ...plain, verdict: 'fail', observed: pooled.observed };
     const share = shareOf(bound);
     if (known === undefined && share === undefined) {
       const observed = `${pooled.observed}; too few operations in all runs to say how sure`;
-      return { ...plain, verdict: 'undecided', observed };
+      return { ...plain, verdict: 'inconclusive', observed };
     }
     const estimate = share
       ? shareVerdict(share, { comparison: bound.comparison, limit: bound.bound }, confidence, perCheck)
       : surenessOf(bound, pooled.value, known!, beyond[i]!);
-    const tests = checks.length * (estimate.favours === 'fails' ? bounded.length : 1);
+    const tests = checks.length * (estimate.favours === 'fail' ? bounded.length : 1);
     const sureness =
       estimate.sureness === undefined ? null : Math.max(0.5, 1 - tests * (1 - estimate.sureness));
     // The bound lies in the same histogram bucket as the value.
-    const tooClose = pooled.verdict === 'unknown';
+    const tooClose = pooled.verdict === 'inconclusive';
     return {
       ...common,
-      verdict: !tooClose && sureness !== null && sureness >= confidence ? estimate.favours : 'undecided',
+      verdict: !tooClose && sureness !== null && sureness >= confidence ? estimate.favours : 'inconclusive',
       value: finite(pooled.value),
       ...limitsOf(bound, estimate.limits),
       sureness: tooClose ? 0.5 : sureness,
@@ -176,15 +176,16 @@ export function createSizeJudge(
     const violated = others.violated();
     const growing = found.kind === 'growing';
     const verdict =
-      growing || violated !== undefined ? 'fails' : together(seen.map((figure) => figure.verdict));
-    const longer = verdict === 'fails' ? undefined : longerRuns(scenario, runs, steadiness);
-    const isShort = verdict === 'undecided' && broken.length === 0 && longer === undefined;
+      growing || violated !== undefined ? 'fail' : together(seen.map((figure) => figure.verdict));
+    const longer = verdict === 'fail' ? undefined : longerRuns(scenario, runs, steadiness);
+    const isShort = verdict === 'inconclusive' && broken.length === 0 && longer === undefined;
     const samples = maybeShares.map((bound) =>
-      isShort && seen[bounded.indexOf(bound)]!.verdict === 'undecided' ? shareOf(bound) : undefined,
+      isShort && seen[bounded.indexOf(bound)]!.verdict === 'inconclusive' ? shareOf(bound) : undefined,
     );
     const extent = { ...scenario, runs, events, isSteady: isSteady(steadiness) };
     return {
-      verdict: (broken.length > 0 && violated === undefined) || longer !== undefined ? 'undecided' : verdict,
+      verdict:
+        (broken.length > 0 && violated === undefined) || longer !== undefined ? 'inconclusive' : verdict,
       bounds: seen.map((figure) => {
         if (growing) return whileGrowing(figure, found);
         const at = maybeShares.findIndex(({ text }) => text === figure.bound.text);
@@ -226,7 +227,7 @@ export function createSizeJudge(
     }
     if (broken.length === 0 && !checks.includes(runs) && !steadiness.isOverrun) return false;
     last = check();
-    const decided = broken.length > 0 || last.longer !== undefined || last.verdict !== 'undecided';
+    const decided = broken.length > 0 || last.longer !== undefined || last.verdict !== 'inconclusive';
     return decided || runs === seeds.length;
   };
   return { take, judged: () => last ?? check() };
@@ -279,8 +280,8 @@ function createSections(scenario: Scenario) {
 
 /** All bounds must hold; one violation decides. */
 function together(verdicts: readonly Told[]): Told {
-  if (verdicts.includes('fails')) return 'fails';
-  return verdicts.includes('undecided') ? 'undecided' : 'meets';
+  if (verdicts.includes('fail')) return 'fail';
+  return verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
 }
 
 /** JSON has no `Infinity`: a percentile without an answer is `null`, with the reason in words. */

@@ -78,9 +78,9 @@ export function createOthers({ expect, judge }: Scenario, strictness: Strictness
         faults: [],
       }));
       const { reasons } = outcomeOf({ expect, judge, warmUpBy: { kind: 'time' } }, [], facts, []);
-      return reasons[0]?.text ?? claimsThatAre('invalid')[0];
+      return reasons[0]?.text ?? claimsThatAre('fail')[0];
     },
-    unevaluated: () => claimsThatAre('unknown'),
+    unevaluated: () => claimsThatAre('inconclusive'),
   };
 }
 
@@ -94,10 +94,10 @@ function ofMeasure(
   const all = runs.flatMap(({ measures }) => measures);
   const { value, verdict, observed } = judgeMeasured(bound, figuresIn(bound, all));
   const figure = plainFigure(bound, value, judgements, observed);
-  if (verdict === 'unknown') return figure;
+  if (verdict === 'inconclusive') return figure;
   const { metric } = bound;
-  if (verdict === 'invalid' && (figure.value === null || metric.kind === 'max'))
-    return { ...figure, verdict: 'fails' };
+  if (verdict === 'fail' && (figure.value === null || metric.kind === 'max'))
+    return { ...figure, verdict: 'fail' };
   if (share !== undefined) return ofShare(figure, bound, share, strictness);
   const samples = runs.map(({ measures }) => figuresIn(bound, measures)).filter((each) => sizeOf(each) > 0);
   if (metric.kind !== 'quantile')
@@ -107,7 +107,7 @@ function ofMeasure(
   const shares = samples.map((sample) => above(sample) / sizeOf(sample));
   const estimate = sumOf(samples, above) / sumOf(samples, sizeOf);
   const found = decided(figure, shares, { limit: 1 - metric.quantile, estimate }, strictness);
-  return found.verdict === 'meets' && verdict === 'invalid' ? figure : found;
+  return found.verdict === 'pass' && verdict === 'fail' ? figure : found;
 }
 
 /** A share needs enough values, even if all runs agree. */
@@ -133,20 +133,20 @@ function ofClaim(claim: Expectation, judgements: readonly Judgement[], strictnes
   const metric = boundedBy(claim)!;
   const value = valueOverRuns(metric, judgements);
   const worst =
-    judgements.find((each) => each.verdict === 'invalid' && each.value === value) ??
-    judgements.find(({ verdict }) => verdict === 'invalid') ??
-    judgements.find(({ verdict }) => verdict === 'unknown');
+    judgements.find((each) => each.verdict === 'fail' && each.value === value) ??
+    judgements.find(({ verdict }) => verdict === 'fail') ??
+    judgements.find(({ verdict }) => verdict === 'inconclusive');
   const observed =
     worst?.observed ?? (Number.isFinite(value) ? UNITS[metric.unit].format(value!) : 'no value');
   const figure = plainFigure(claim, value, judgements, observed);
   // A counterexample needs no confidence level.
-  if (worst?.verdict === 'invalid') return { ...figure, verdict: 'fails' };
+  if (worst?.verdict === 'fail') return { ...figure, verdict: 'fail' };
   if (worst !== undefined || figure.value === null) return figure;
   const values = valuesOf(judgements);
   // Every run has to keep a claim, so it can only be undecided here, and not fail.
   const estimate = metric.isMaximum ? figure.value : mean(values);
   const found = decided(figure, values, { limit: metric.bound, estimate }, strictness);
-  return found.verdict === 'fails' ? figure : found;
+  return found.verdict === 'fail' ? figure : found;
 }
 
 const valuesOf = (judgements: readonly Judgement[]) => judgements.flatMap(({ value }) => value ?? []);
@@ -162,7 +162,7 @@ function plainFigure(
   const { value, ciLow, ciHigh, ...beside } = estimated(metric, pooled, judgements);
   const unscaled = (shown: number | null) => (shown === null ? null : shown * UNITS[metric.unit].scale);
   const ends = { value: value === null ? null : pooled!, low: unscaled(ciLow), high: unscaled(ciHigh) };
-  return { bound, verdict: 'undecided', ...ends, sureness: null, observed, beside };
+  return { bound, verdict: 'inconclusive', ...ends, sureness: null, observed, beside };
 }
 
 /** Tests the runs' values against the limit, with the corrections of `judge.ts`. */
@@ -183,7 +183,7 @@ function corrected(
   { confidence, checks, bounds }: Strictness,
 ): BoundFigure {
   if (found.sureness === undefined || Number.isNaN(found.sureness)) return figure;
-  const tests = checks * (found.favours === 'fails' ? bounds : 1);
+  const tests = checks * (found.favours === 'fail' ? bounds : 1);
   const sureness = Math.max(0.5, 1 - tests * (1 - found.sureness));
-  return { ...figure, sureness, verdict: sureness >= confidence ? found.favours : 'undecided' };
+  return { ...figure, sureness, verdict: sureness >= confidence ? found.favours : 'inconclusive' };
 }

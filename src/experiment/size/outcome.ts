@@ -61,7 +61,7 @@ export function outcomeOf(
     steps: tried.map((each) => step(each, deciding, scale, describe)),
     notes: notesOf(goal, answer, tried, describe),
     ...(unevaluated.length > 0 && { unevaluated }),
-    undecided: found?.answer == null && tried.some(({ judged }) => judged.verdict === 'undecided'),
+    undecided: found?.answer == null && tried.some(({ judged }) => judged.verdict === 'inconclusive'),
     interrupted: found === undefined,
     tried,
     chosen: answer,
@@ -70,13 +70,12 @@ export function outcomeOf(
 
 /** The bound that the next cheaper value violates; else the first. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
-  const failing = nextCheaper ?? tried.find(({ judged }) => judged.verdict === 'fails');
+  const failing = nextCheaper ?? tried.find(({ judged }) => judged.verdict === 'fail');
   const figures = failing?.judged.bounds ?? [];
   const violated = figures.findIndex(
-    ({ bound, verdict, value }) =>
-      verdict === 'fails' || (value !== null && !holds(boundedBy(bound)!, value)),
+    ({ bound, verdict, value }) => verdict === 'fail' || (value !== null && !holds(boundedBy(bound)!, value)),
   );
-  return Math.max(0, violated < 0 ? figures.findIndex(({ verdict }) => verdict !== 'meets') : violated);
+  return Math.max(0, violated < 0 ? figures.findIndex(({ verdict }) => verdict !== 'pass') : violated);
 }
 
 function step(
@@ -88,8 +87,8 @@ function step(
   const { verdict, bounds, runs, load, resource, violated, caution, longer } = judged;
   const figure = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
-  const missed = bounds.filter((each) => each.verdict !== 'meets');
-  const failed = missed.filter((each) => each.verdict === 'fails');
+  const missed = bounds.filter((each) => each.verdict !== 'pass');
+  const failed = missed.filter((each) => each.verdict === 'fail');
   const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // A backlog that grows is why all of them fail.
   const all = figure.beside.missing === 'growing' ? [figure.observed] : told.map(textOf(bounds.length > 1));
@@ -122,10 +121,10 @@ const textOf =
 
 /** Confidence that all bounds hold: that of the weakest; that one is violated: that of the strongest. */
 function surenessOf(verdict: Judged['verdict'], bounds: readonly BoundFigure[]): number | null {
-  const wanted = bounds.filter((each) => verdict !== 'fails' || each.verdict === 'fails');
+  const wanted = bounds.filter((each) => verdict !== 'fail' || each.verdict === 'fail');
   const known = wanted.flatMap(({ sureness }) => sureness ?? []);
   if (known.length < wanted.length || known.length === 0) return null;
-  return verdict === 'fails' ? Math.max(...known) : Math.min(...known);
+  return verdict === 'fail' ? Math.max(...known) : Math.min(...known);
 }
 
 function notesOf(
@@ -142,7 +141,7 @@ function notesOf(
   if (clash !== undefined) {
     const [meets, fails] = [describe(clash.meets).text, describe(clash.fails).text];
     notes.push(
-      `${meets} meets though ${fails} fails: more does not always help here, so look at a sweep before you trust the answer`,
+      `${meets} passes though ${fails} fails: more does not always help here, so look at a sweep before you trust the answer`,
     );
   }
   const { caution } = (answer ?? tried[0])?.judged ?? {};

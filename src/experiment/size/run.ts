@@ -111,7 +111,7 @@ export async function runSizing(
   if (interrupted) runner.tell(after);
   if (outcome.steps.length === 0) return undefined;
   const isCutOff =
-    surviving !== undefined && !interrupted && tried.every(({ judged }) => judged.verdict === 'fails');
+    surviving !== undefined && !interrupted && tried.every(({ judged }) => judged.verdict === 'fail');
   const cautions = [
     ...(interrupted ? [`${after}, before the search was over`] : []),
     ...notes!,
@@ -171,8 +171,8 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const value = await tryValue(step.value, tried.length, options);
     if (value === undefined) break;
     tried.push(value);
-    if (tried.every(({ judged }) => judged.verdict !== 'fails') && options.isEndless?.(tried)) {
-      const answer = tried.findLast(({ judged }) => judged.verdict === 'meets')?.number ?? null;
+    if (tried.every(({ judged }) => judged.verdict !== 'fail') && options.isEndless?.(tried)) {
+      const answer = tried.findLast(({ judged }) => judged.verdict === 'pass')?.number ?? null;
       step = search.return({ goal: goal ?? goalByDefault, answer, nextCheaper: null });
     } else step = search.next(value.judged.verdict);
   }

@@ -10,7 +10,7 @@
  */
 import { invariant } from '../../kernel/invariant.js';
 
-export type Told = 'meets' | 'fails' | 'undecided';
+export type Told = 'pass' | 'fail' | 'inconclusive';
 
 /** For `smallest`, smaller values are cheaper; for `largest`, larger ones. */
 export type Goal = 'smallest' | 'largest';
@@ -74,21 +74,21 @@ function* ladder({ from, to, open }: Range): Generator<number, void, void> {
 
 /** Finds out whether larger values are better, from the first two that differ in their verdict. */
 function* goalOf(range: Range, ask: Ask, byDefault: Goal): Generator<number, Goal, Told> {
-  let first: Told = 'undecided';
+  let first: Told = 'inconclusive';
   for (const value of ladder(range)) {
     const verdict = yield* ask(value);
-    if (first === 'meets' && verdict !== 'meets') return 'largest';
-    if (first === 'fails' && verdict === 'meets') return 'smallest';
-    if (first === 'undecided') first = verdict;
+    if (first === 'pass' && verdict !== 'pass') return 'largest';
+    if (first === 'fail' && verdict === 'pass') return 'smallest';
+    if (first === 'inconclusive') first = verdict;
   }
-  return first === 'fails' ? 'smallest' : byDefault;
+  return first === 'fail' ? 'smallest' : byDefault;
 }
 
 function* smallest(range: Range, ask: Ask): Generator<number, Found, Told> {
   let below: number | null = null;
   let answer: number | null = null;
   for (const value of ladder(range)) {
-    if ((yield* ask(value)) === 'meets') {
+    if ((yield* ask(value)) === 'pass') {
       answer = value;
       break;
     }
@@ -106,7 +106,7 @@ function* bisect(
   while (answer !== null && nextCheaper !== null) {
     const middle = between(range, Math.min(answer, nextCheaper), Math.max(answer, nextCheaper));
     if (middle === undefined) break;
-    if ((yield* ask(middle)) === 'meets') answer = middle;
+    if ((yield* ask(middle)) === 'pass') answer = middle;
     else nextCheaper = middle;
   }
   return { goal, answer, nextCheaper: answer === null ? null : nextCheaper };
@@ -121,13 +121,13 @@ function* fromEstimate(range: Range, near: Near, ask: Ask, goal: Goal): Generato
   // Goes on past undecided values: a light load may only have too few operations for a verdict.
   for (const value of strides(range, near, cheapest)) {
     const verdict = yield* ask(value);
-    if (verdict === 'meets') [answer, nextCheaper] = [value, null];
+    if (verdict === 'pass') [answer, nextCheaper] = [value, null];
     else nextCheaper ??= value;
-    if (verdict === 'fails') break;
+    if (verdict === 'fail') break;
   }
   for (const value of strides(range, near, safest)) {
     if (answer !== null) break;
-    if ((yield* ask(value)) === 'meets') answer = value;
+    if ((yield* ask(value)) === 'pass') answer = value;
     else nextCheaper = value;
   }
   return yield* bisect(range, ask, { goal, answer, nextCheaper });
@@ -157,19 +157,19 @@ function* largest(range: Range, ask: Ask): Generator<number, Found, Told> {
   let above: number | null = null;
   for (const value of ladder(range)) {
     const verdict = yield* ask(value);
-    if (verdict === 'meets') [answer, above] = [value, null];
-    else if (answer !== null || (verdict === 'fails' && range.open)) {
+    if (verdict === 'pass') [answer, above] = [value, null];
+    else if (answer !== null || (verdict === 'fail' && range.open)) {
       above = value;
       break;
     } else above = value;
   }
   // No value tried met the bounds, but one between the lower end and the first failure might.
-  let low = answer ?? ((yield* ask(range.from)) === 'fails' ? null : range.from);
+  let low = answer ?? ((yield* ask(range.from)) === 'fail' ? null : range.from);
   while (low !== null && above !== null) {
     const middle = between(range, low, above);
     if (middle === undefined) break;
     const verdict = yield* ask(middle);
-    if (verdict === 'meets') [low, answer] = [middle, middle];
+    if (verdict === 'pass') [low, answer] = [middle, middle];
     else above = middle;
   }
   return { goal: 'largest', answer, nextCheaper: answer === null ? null : above };
@@ -222,8 +222,8 @@ export function contradiction(
     goal === 'smallest' ? a.number - b.number : b.number - a.number,
   );
   for (const [i, { number: fails, verdict }] of cheapestFirst.entries()) {
-    if (verdict !== 'fails') continue;
-    const meeting = cheapestFirst.slice(0, i).findLast((each) => each.verdict === 'meets');
+    if (verdict !== 'fail') continue;
+    const meeting = cheapestFirst.slice(0, i).findLast((each) => each.verdict === 'pass');
     if (meeting !== undefined) return { meets: meeting.number, fails };
   }
   return undefined;

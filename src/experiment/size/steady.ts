@@ -20,11 +20,11 @@ export function whileGrowing(
   const why = `the backlog of ${of} grows without end`;
   const sureness = certain ? 1 : SURE_OF_GROWTH;
   if (!dependsOnQueues(figure))
-    return { ...figure, verdict: 'fails', sureness, observed: `${figure.observed}, but ${why}` };
+    return { ...figure, verdict: 'fail', sureness, observed: `${figure.observed}, but ${why}` };
   return {
     ...figure,
     ...NO_FIGURE,
-    ...{ beside: { missing: 'growing' }, verdict: 'fails', sureness, observed: why },
+    ...{ beside: { missing: 'growing' }, verdict: 'fail', sureness, observed: why },
   };
 }
 
@@ -35,7 +35,7 @@ export function whileSettling(figure: BoundFigure, longer: Duration): BoundFigur
     longer === Infinity
       ? 'as much comes as can be served, and no run would be long enough'
       : `runs are too short, each would have to last ${formatDuration(longer)}`;
-  return { ...figure, ...NO_FIGURE, beside: { missing: 'too short' }, verdict: 'undecided', observed };
+  return { ...figure, ...NO_FIGURE, beside: { missing: 'too short' }, verdict: 'inconclusive', observed };
 }
 
 function dependsOnQueues({ bound }: BoundFigure): boolean {

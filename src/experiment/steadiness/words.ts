@@ -59,12 +59,10 @@ export function describeSteadiness(
 export function backlogReasons(
   found: Steadiness,
   { duration }: Pick<Scenario, 'duration'>,
-): readonly { readonly verdict: 'invalid' | 'unknown'; readonly text: string }[] {
-  if (found.kind === 'unclear') return [{ verdict: 'unknown', text: unclearText(found, duration) }];
+): readonly { readonly verdict: 'fail' | 'inconclusive'; readonly text: string }[] {
+  if (found.kind === 'unclear') return [{ verdict: 'inconclusive', text: unclearText(found, duration) }];
   if (found.kind !== 'growing') return [];
-  return [
-    { verdict: 'invalid', text: `the backlog of ${nameOf(found)} grows without end: ${ratesOf(found)}` },
-  ];
+  return [{ verdict: 'fail', text: `the backlog of ${nameOf(found)} grows without end: ${ratesOf(found)}` }];
 }
 
 function unclearText(found: Extract<Steadiness, { kind: 'unclear' }>, duration: number): string {

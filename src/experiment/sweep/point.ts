@@ -67,7 +67,16 @@ export function createPointRuns(
       const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
       if (finished === 0) {
         const [reasons, digest] = [reasonsOf(lost), combineDigests([])];
-        return { at, verdict: 'unknown', reasons, digest, seeds: [], lost: lostRuns, judged: [], rows: [] };
+        return {
+          at,
+          verdict: 'inconclusive',
+          reasons,
+          digest,
+          seeds: [],
+          lost: lostRuns,
+          judged: [],
+          rows: [],
+        };
       }
       const { verdict, reasons, digest, seeds: counted, rows, steadiness, ...result } = aggregate.result();
       const judged = result.judged.map((each) => {

@@ -6,7 +6,7 @@ import { program } from './program.js';
 import { mistakeOf } from './user-errors.js';
 
 function failed(error: unknown): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.valid : EXIT.usage;
+  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.pass : EXIT.usage;
   const mistake = mistakeOf(error, program.args.at(1));
   if (mistake !== undefined) {
     process.stderr.write(`foretell: ${mistake}\n`);

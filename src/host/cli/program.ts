@@ -32,7 +32,7 @@ export const program = new Command('foretell')
   .configureHelp({ helpWidth: 80 })
   .addHelpText(
     'after',
-    '\nExit codes: 0 valid, 1 invalid, 2 unknown, 64 a mistake in the command or a file,\n70 a bug of ours, 130 interrupted.',
+    '\nExit codes: 0 PASS, 1 FAIL, 2 INCONCLUSIVE, 64 a mistake in the command or a file,\n70 a bug of ours, 130 interrupted.',
   )
   .exitOverride();
 

@@ -51,7 +51,7 @@ export async function withRunner<T>(
     if (here.running === undefined) return;
     const { point, seed } = here.running;
     process.stderr.write(`${point.name}: seed ${seed}: the run ended the process with exit code ${code}\n`);
-    process.exitCode = EXIT.unknown;
+    process.exitCode = EXIT.inconclusive;
   };
   process.on('SIGINT', onInterrupt);
   process.on('exit', onExit);

@@ -44,7 +44,7 @@ export function explain(judged: Judged, last = again(judged)): string {
   if (finding === 'undecided')
     return compose([lines(`${text} could not be judged`, ''), lines(reason ?? observed), last]);
   const story = isFigure(expectation) ? undefined : storyOf(judged);
-  const many = observed.startsWith('invalid in') ? ` (${observed}; this is seed ${run.record.seed})` : '';
+  const many = observed.startsWith('fails in') ? ` (${observed}; this is seed ${run.record.seed})` : '';
   const title = `${story?.title.replace(text, `${text} does not hold`) ?? `${text} does not hold`}${many}`;
   const cause = story?.explanation ?? reason ?? observed;
   return compose([
@@ -79,7 +79,7 @@ export const invalidRun = (seed: string): Result => ({
   scenario: '',
   question: '',
   version: '',
-  verdict: 'invalid',
+  verdict: 'fail',
   reasons: [],
   digest: '',
   expectations: [],

@@ -85,9 +85,9 @@ export function judgeRuns(runs: readonly Run[], expectation: Expectation): Judge
   const at = Math.max(0, telling);
   const { judgement } = judgements[at]!;
   const judged = { expectation, observed: result.observed, runs, run: runs[at]!, judgement };
-  if (result.verdict === 'invalid' && result.judged > 0) return { ...judged, finding: 'broken', reason };
+  if (result.verdict === 'fail' && result.judged > 0) return { ...judged, finding: 'broken', reason };
   const stopped = runs.find(({ record }) => record.stopped !== undefined);
-  if (result.verdict !== 'valid' || result.judged === 0) return { ...judged, finding: 'undecided', reason };
+  if (result.verdict !== 'pass' || result.judged === 0) return { ...judged, finding: 'undecided', reason };
   if (stopped === undefined) return { ...judged, finding: 'holds', reason: undefined };
   const { seed, stopped: why } = stopped.record;
   const incomplete = `the run with seed ${seed} was stopped before its end: ${why}`;

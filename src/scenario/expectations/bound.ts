@@ -61,13 +61,13 @@ export function judgeBound(
   const measured = measure(metrics, bound);
   if (measured.kind === 'nothing') return judgedNothing(measured.reason);
   if (measured.kind === 'too few')
-    return judgement('unknown', measured.reason, measured.judged, { reason: measured.reason });
+    return judgement('inconclusive', measured.reason, measured.judged, { reason: measured.reason });
   if (measured.kind === 'no mean') {
     // A figure that grows without limit exceeds every bound.
     const { judged, reason } = measured;
     return holds(bound, Infinity)
-      ? judgement('valid', 'no mean', judged, { value: Infinity })
-      : judgement('invalid', 'no mean', judged, { value: Infinity, reason });
+      ? judgement('pass', 'no mean', judged, { value: Infinity })
+      : judgement('fail', 'no mean', judged, { value: Infinity, reason });
   }
   if (measured.kind === 'unanswered') {
     const { why, atLeast, answered, judged } = measured;
@@ -79,23 +79,23 @@ export function judgeBound(
     const reason = `${why === 'timeout' ? 'observed' : 'there is'} ${observed}`;
     const value = Infinity;
     return holds(bound, value)
-      ? judgement('valid', observed, judged, { value })
-      : judgement('invalid', observed, judged, { value, reason });
+      ? judgement('pass', observed, judged, { value })
+      : judgement('fail', observed, judged, { value, reason });
   }
   const { value, judged, bucket, answered = 1 } = measured;
   const observed = describe(bound, measured, intervalOf(measured.value));
   if (answered < ANSWERED_MIN) {
     const reason = `observed ${observed}; it stands for all only where ${formatRatio(ANSWERED_MIN)} are`;
-    return judgement('invalid', observed, judged, { value, reason });
+    return judgement('fail', observed, judged, { value, reason });
   }
   const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];
-  if (low && high) return judgement('valid', observed, judged, { value });
+  if (low && high) return judgement('pass', observed, judged, { value });
   const format = formatOf(bound.metric);
   if (low !== high) {
     const reason = `too close to tell: between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
-    return judgement('unknown', observed, judged, { value, reason });
+    return judgement('inconclusive', observed, judged, { value, reason });
   }
-  return judgement('invalid', observed, judged, { value, reason: `observed ${observed}` });
+  return judgement('fail', observed, judged, { value, reason: `observed ${observed}` });
 }
 
 /** Explains a missing quantile: `no p99, as more than 1 % failed`. */

@@ -53,10 +53,10 @@ function judge({ group, rule }: Invariant, { record }: Evidence): Judgement {
   if (first !== undefined) {
     const observed = `${formatCount(broken.length, 'violation')} in ${seen}`;
     const reason = `${first.rule} broken on ${first.node}: ${first.explanation}`;
-    return judgement('invalid', observed, judged, { reason, untested });
+    return judgement('fail', observed, judged, { reason, untested });
   }
   const named = rule === undefined ? group : `${group}.${rule}`;
   if (judgedRules.length === 0) return judgedNothing(`${named} has no such rule`);
   if (judged === 0) return judgedNothing(`${named} was never checked`);
-  return judgement('valid', seen, judged, { untested });
+  return judgement('pass', seen, judged, { untested });
 }

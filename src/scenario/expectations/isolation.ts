@@ -84,11 +84,11 @@ const shows: ClaimWord<AnomalyClaim> = {
   judge({ client, anomaly }, evidence) {
     const absence = judgeAbsence(anomaly, client, evidence);
     const { verdict, observed, judged } = absence;
-    if (verdict === 'unknown' || judged === 0 || observed === MALFORMED) return absence;
-    if (verdict === 'invalid') return judgement('valid', observed, judged);
+    if (verdict === 'inconclusive' || judged === 0 || observed === MALFORMED) return absence;
+    if (verdict === 'fail') return judgement('pass', observed, judged);
     // It counts as nothing judged, so that a hunt goes on to the next seed.
     const reason = `no ${anomaly} in ${observed}`;
-    return judgement('invalid', reason, 0, { reason });
+    return judgement('fail', reason, 0, { reason });
   },
 };
 

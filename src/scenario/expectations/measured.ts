@@ -62,11 +62,11 @@ export function judgeMeasured(
   const missing = whyMissing(expectation, figures);
   if (missing !== undefined)
     return holds(expectation, Infinity)
-      ? judgement('valid', missing, count, { value: Infinity })
-      : judgement('invalid', missing, count, { value: Infinity, reason: `there is ${missing}` });
+      ? judgement('pass', missing, count, { value: Infinity })
+      : judgement('fail', missing, count, { value: Infinity, reason: `there is ${missing}` });
   if (metric.kind === 'quantile' && count * Math.min(metric.quantile, 1 - metric.quantile) < BEYOND_MIN) {
     const reason = `too few figures (${formatCount(count)}) for ${formatQuantile(metric.quantile)}`;
-    return judgement('unknown', reason, count, { reason });
+    return judgement('inconclusive', reason, count, { reason });
   }
   const value = figureOf(metric, figures);
   const format = FORMATS[unit];
@@ -77,8 +77,8 @@ export function judgeMeasured(
   const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
   const observed = `${figure}${spread} (${formatCount(count, 'figure')}${unfinishedText(figures)})`;
   return holds(expectation, value)
-    ? judgement('valid', observed, count, { value })
-    : judgement('invalid', observed, count, { value, reason: `observed ${observed}` });
+    ? judgement('pass', observed, count, { value })
+    : judgement('fail', observed, count, { value, reason: `observed ${observed}` });
 }
 
 const unfinishedText = ({ unfinished = 0 }: Sample): string =>

@@ -62,8 +62,8 @@ export const SCRIPT_CLAIMS = [
     (statements) => {
       const different = statements.filter((each) => differs(each, true));
       const seen = formatCount(statements.length, 'statement');
-      if (different.length === 0) return judgement('valid', seen, statements.length);
-      return judgement('invalid', `${different.length} of ${seen} differ`, statements.length, {
+      if (different.length === 0) return judgement('pass', seen, statements.length);
+      return judgement('fail', `${different.length} of ${seen} differ`, statements.length, {
         reason: different.map(told).join('; '),
       });
     },
@@ -73,8 +73,8 @@ export const SCRIPT_CLAIMS = [
     'The script describes an anomaly, and it does not happen: some statement fails or does not show what its comment lists.',
     (statements) => {
       const first = statements.find((each) => differs(each, false));
-      if (first !== undefined) return judgement('valid', told(first), statements.length);
-      return judgement('invalid', 'it happens', statements.length, {
+      if (first !== undefined) return judgement('pass', told(first), statements.length);
+      return judgement('fail', 'it happens', statements.length, {
         reason: 'every statement has the result in its comment',
       });
     },

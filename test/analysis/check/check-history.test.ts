@@ -17,7 +17,7 @@ describe('models on text', () => {
     [
       'a cas after a write',
       { model: 'cas-register', initial: 0 },
-      'valid',
+      'pass',
       edn(
         ':process 0, :type :invoke, :f :cas, :value [0 5]',
         ':process 0, :type :ok, :f :cas, :value [0 5]',
@@ -28,13 +28,13 @@ describe('models on text', () => {
     [
       'a cas from a value that never was',
       { model: 'cas-register', initial: 0 },
-      'invalid',
+      'fail',
       edn(':process 0, :type :invoke, :f :cas, :value [1 5]', ':process 0, :type :ok, :f :cas, :value [1 5]'),
     ],
     [
       'a refused cas that would have worked, dropped',
       { model: 'cas-register', initial: 0 },
-      'valid',
+      'pass',
       edn(
         ':process 0, :type :invoke, :f :cas, :value [0 5]',
         ':process 0, :type :fail, :f :cas, :value [0 5]',
@@ -43,7 +43,7 @@ describe('models on text', () => {
     [
       'a refused cas that would have worked, observed',
       { model: 'cas-register', initial: 0, failed: 'observed' },
-      'invalid',
+      'fail',
       edn(
         ':process 0, :type :invoke, :f :cas, :value [0 5]',
         ':process 0, :type :fail, :f :cas, :value [0 5]',
@@ -52,7 +52,7 @@ describe('models on text', () => {
     [
       'kv with pairs',
       { model: 'kv' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :invoke :f :append :value ["x" "a"]',
         ':process 1 :type :invoke :f :get :value ["x" nil]',
@@ -63,7 +63,7 @@ describe('models on text', () => {
     [
       'kv with a field key',
       { model: 'kv' },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :invoke :f :put :key "1" :value "a"',
         ':process 0 :type :ok :f :put :key "1" :value "a"',
@@ -74,7 +74,7 @@ describe('models on text', () => {
     [
       'kv: a missing key is "" or null',
       { model: 'kv' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :invoke :f :put :value ["c" "x"]',
         ':process 0 :type :ok :f :put :value ["c" "x"]',
@@ -87,7 +87,7 @@ describe('models on text', () => {
     [
       'registers under tagged keys',
       { model: 'register' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :invoke :f :write :value #jepsen.independent/tuple [:x 1]',
         ':process 0 :type :ok :f :write :value #jepsen.independent/tuple [:x 1]',
@@ -98,7 +98,7 @@ describe('models on text', () => {
     [
       'registers whose values happen to be pairs',
       { model: 'register' },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :invoke :f :write :value [:x 1]',
         ':process 0 :type :ok :f :write :value [:x 1]',
@@ -109,7 +109,7 @@ describe('models on text', () => {
     [
       'transactions over registers',
       { model: 'multi-register', initial: { x: 0, y: 0 } },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :invoke :f :txn :value [[:write :x 1] [:write :y 1]]',
         ':process 1 :type :invoke :f :txn :value [[:read :x nil] [:read :y nil]]',
@@ -120,7 +120,7 @@ describe('models on text', () => {
     [
       'a mutex held twice',
       { model: 'mutex' },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :invoke :f :acquire',
         ':process 0 :type :ok :f :acquire',
@@ -131,7 +131,7 @@ describe('models on text', () => {
     [
       'a mutex passed on',
       { model: 'mutex' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :invoke :f :acquire',
         ':process 0 :type :ok :f :acquire',
@@ -144,7 +144,7 @@ describe('models on text', () => {
     [
       'a set read in any order',
       { model: 'set' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :ok :f :add :value 1',
         ':process 0 :type :ok :f :add :value 2',
@@ -154,13 +154,13 @@ describe('models on text', () => {
     [
       'a set that lost an element',
       { model: 'set' },
-      'invalid',
+      'fail',
       edn(':process 0 :type :ok :f :add :value 1', ':process 1 :type :ok :f :read :value #{}'),
     ],
     [
       'a list in the wrong order',
       { model: 'list-append' },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :ok :f :append :value 1',
         ':process 0 :type :ok :f :append :value 2',
@@ -170,7 +170,7 @@ describe('models on text', () => {
     [
       'a queue in the wrong order',
       { model: 'queue' },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :ok :f :enqueue :value 1',
         ':process 0 :type :ok :f :enqueue :value 2',
@@ -180,7 +180,7 @@ describe('models on text', () => {
     [
       'the same without an order',
       { model: 'unordered-queue' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :ok :f :enqueue :value 1',
         ':process 0 :type :ok :f :enqueue :value 2',
@@ -190,7 +190,7 @@ describe('models on text', () => {
     [
       'an unfinished dequeue took what was there, not what came later',
       { model: 'unordered-queue' },
-      'invalid',
+      'fail',
       edn(
         ':process 0 :type :invoke :f :enqueue :value 1',
         ':process 0 :type :ok :f :enqueue :value 1',
@@ -206,7 +206,7 @@ describe('models on text', () => {
     [
       'a counter',
       { model: 'counter' },
-      'valid',
+      'pass',
       edn(
         ':process 0 :type :ok :f :add :value 2',
         ':process 0 :type :ok :f :inc',
@@ -227,17 +227,17 @@ describe('reads that were answered null', () => {
   );
 
   it('are a value where null can be one', () => {
-    expect(verdictOf(text, { model: 'register' })).toBe('invalid');
-    expect(verdictOf(text, { model: 'register', initial: 0, nullReads: 'value' })).toBe('invalid');
+    expect(verdictOf(text, { model: 'register' })).toBe('fail');
+    expect(verdictOf(text, { model: 'register', initial: 0, nullReads: 'value' })).toBe('fail');
     const written = `${edn(':process 0 :type :invoke :f :write :value nil', ':process 0 :type :ok :f :write :value nil')}\n${text}`;
-    expect(verdictOf(written, { model: 'register', initial: 0 })).toBe('invalid');
+    expect(verdictOf(written, { model: 'register', initial: 0 })).toBe('fail');
   });
 
   it('tell nothing where null can be none, and the summary says so', () => {
     const checked = checkHistory(text, { model: 'register', initial: 0 });
     expect(checked).toMatchObject({
       kind: 'checked',
-      result: { verdict: 'valid', judged: 2 },
+      result: { verdict: 'pass', judged: 2 },
       summary: { unknownReads: 1 },
     });
     if (checked.kind === 'checked')
@@ -335,7 +335,7 @@ describe('what comes with a verdict', () => {
 
   it('judges nothing in an empty text', () => {
     expect(checkHistory('', { model: 'register' })).toMatchObject({
-      result: { verdict: 'valid', judged: 0 },
+      result: { verdict: 'pass', judged: 0 },
     });
   });
 

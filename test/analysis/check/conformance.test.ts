@@ -65,7 +65,7 @@ describe.skipIf(!existsSync(CONFORMANCE))(
       const { verdict } = model.startsWith('register')
         ? checkLinearizable(operations, register(), { initial: 'A' })
         : checkLinearizable(operations, stack());
-      expect(verdict).toBe(linearizable ? 'valid' : 'invalid');
+      expect(verdict).toBe(linearizable ? 'pass' : 'fail');
     });
 
     it.each(
@@ -75,7 +75,7 @@ describe.skipIf(!existsSync(CONFORMANCE))(
         ? { object: 'register', initial: 'A' }
         : { object: 'stack' };
       const { verdict } = checkSequential(toOperations(events), object);
-      expect(verdict).toBe(sequential ? 'valid' : 'invalid');
+      expect(verdict).toBe(sequential ? 'pass' : 'fail');
     });
 
     interface JepsenCase {
@@ -90,7 +90,7 @@ describe.skipIf(!existsSync(CONFORMANCE))(
       ),
     )('jepsen $id', ({ history, expect: { valid } }) => {
       const text = history.map((event) => JSON.stringify(event)).join('\n');
-      expect(verdictOf(text, { model: 'unordered-queue' })).toBe(valid ? 'valid' : 'invalid');
+      expect(verdictOf(text, { model: 'unordered-queue' })).toBe(valid ? 'pass' : 'fail');
     });
   },
 );

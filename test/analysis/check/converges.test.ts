@@ -49,37 +49,37 @@ const same = (held: Readonly<Record<number, string>>) => [1, 2, 3].map((index) =
 
 describe('all members hold the same', () => {
   test('soon enough after the last write', () => {
-    expect(judged(same({ 0: 'a' }))).toMatchObject({ verdict: 'valid', judged: 3, value: 0 });
+    expect(judged(same({ 0: 'a' }))).toMatchObject({ verdict: 'pass', judged: 3, value: 0 });
     const late = (at: number) => [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', [at]: 'b' })];
-    expect(judged(late(380), {}, [write(299)])).toMatchObject({ verdict: 'valid', value: 80 * MS });
-    expect(judged(late(450), {}, [write(299)])).toMatchObject({ verdict: 'invalid', at: 400 * MS });
+    expect(judged(late(380), {}, [write(299)])).toMatchObject({ verdict: 'pass', value: 80 * MS });
+    expect(judged(late(450), {}, [write(299)])).toMatchObject({ verdict: 'fail', at: 400 * MS });
   });
 
   test('reads and what failed change nothing; nobody knows when that took effect of which nobody knows', () => {
     const late = [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', 450: 'b' })];
-    expect(judged(late, {}, [{ f: 'read', at: 380 }, write(380, 1, 'fail')]).verdict).toBe('invalid');
-    expect(judged(late, {}, [write(300, 60, 'info')]).verdict).toBe('valid');
+    expect(judged(late, {}, [{ f: 'read', at: 380 }, write(380, 1, 'fail')]).verdict).toBe('fail');
+    expect(judged(late, {}, [write(300, 60, 'info')]).verdict).toBe('pass');
   });
 
   test('a request that came late may have changed something late', () => {
     const late = [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', 450: 'b' })];
-    expect(judged(late, {}, [write(200, 50, 'info')]).verdict).toBe('invalid');
-    expect(judged(late, {}, [write(200, 50, 'info')], { askedAt: 380 * MS }).verdict).toBe('valid');
+    expect(judged(late, {}, [write(200, 50, 'info')]).verdict).toBe('fail');
+    expect(judged(late, {}, [write(200, 50, 'info')], { askedAt: 380 * MS }).verdict).toBe('pass');
   });
 
   test('after the last fault, and what it had delayed', () => {
     const late = [...same({ 0: 'b' }).slice(1), member(1, { 0: 'a', 580: 'b' })];
-    expect(judged(late, { faults: [cut(100, 500)] }).verdict).toBe('valid');
-    expect(judged(late, { faults: [cut(100, 450)] }).verdict).toBe('invalid');
-    expect(judged(late, { faults: [{ ...cut(100, 450), settledAt: 520 * MS }] }).verdict).toBe('valid');
+    expect(judged(late, { faults: [cut(100, 500)] }).verdict).toBe('pass');
+    expect(judged(late, { faults: [cut(100, 450)] }).verdict).toBe('fail');
+    expect(judged(late, { faults: [{ ...cut(100, 450), settledAt: 520 * MS }] }).verdict).toBe('pass');
     // One that lasts for ever heals nothing.
-    expect(judged(late, { faults: [cut(100, 500), cut(400, 1000)] }).verdict).toBe('valid');
-    expect(judged(late, { faults: [cut(100, 1000)] }).verdict).toBe('invalid');
+    expect(judged(late, { faults: [cut(100, 500), cut(400, 1000)] }).verdict).toBe('pass');
+    expect(judged(late, { faults: [cut(100, 1000)] }).verdict).toBe('fail');
   });
 
   test('and go on doing so', () => {
     const apart = [...same({ 0: 'a' }).slice(1), member(1, { 0: 'a', 700: 'b', 720: 'a' })];
-    expect(judged(apart)).toMatchObject({ verdict: 'invalid', at: 700 * MS });
+    expect(judged(apart)).toMatchObject({ verdict: 'fail', at: 700 * MS });
     expect(judged(apart).reason).toMatch(/^at 0\.7 s, 700 ms after the start .* db\/1 did not hold/);
   });
 });
@@ -92,18 +92,18 @@ describe('who counts', () => {
   ];
 
   test('who is there and can be reached', () => {
-    expect(judged(odd({})).verdict).toBe('invalid');
+    expect(judged(odd({})).verdict).toBe('fail');
     for (const out of ['down', 'paused', 'cut off'] as const)
-      expect(judged(odd({ out }))).toMatchObject({ verdict: 'valid', judged: 2 });
-    expect(judged(odd({ out: 'no replica' }))).toMatchObject({ verdict: 'valid', judged: 2 });
-    expect(judged(odd({ last: undefined }))).toMatchObject({ verdict: 'valid', judged: 2 });
+      expect(judged(odd({ out }))).toMatchObject({ verdict: 'pass', judged: 2 });
+    expect(judged(odd({ out: 'no replica' }))).toMatchObject({ verdict: 'pass', judged: 2 });
+    expect(judged(odd({ last: undefined }))).toMatchObject({ verdict: 'pass', judged: 2 });
   });
 
   test('who is under no fault to the end', () => {
     const faults = (kind: string) => [{ ...cut(400, 1000), kind }];
-    expect(judged(odd({}), { faults: faults('slow') }).verdict).toBe('valid');
+    expect(judged(odd({}), { faults: faults('slow') }).verdict).toBe('pass');
     // Of a partition it is known whom it keeps apart.
-    expect(judged(odd({}), { faults: faults('partition') }).verdict).toBe('invalid');
+    expect(judged(odd({}), { faults: faults('partition') }).verdict).toBe('fail');
   });
 
   test('fewer than most of them are nothing to judge', () => {
@@ -112,13 +112,13 @@ describe('who counts', () => {
       member(2, { 0: 'a' }, { out: 'down' }),
       member(3, { 0: 'b' }, { out: 'down' }),
     ];
-    expect(judged(alone)).toMatchObject({ verdict: 'invalid', judged: 0 });
+    expect(judged(alone)).toMatchObject({ verdict: 'fail', judged: 0 });
   });
 });
 
 test('too short a rest of the run is nothing to judge', () => {
   expect(judged(same({ 0: 'a' }), {}, [write(950)])).toMatchObject({
-    verdict: 'invalid',
+    verdict: 'fail',
     judged: 0,
     reason:
       'judged nothing: the run ends 49.0 ms after the last write, and 100 ms are allowed; a longer duration, or ' +

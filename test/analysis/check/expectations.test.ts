@@ -40,20 +40,20 @@ describe('bounds', () => {
   test('a quantile is held against its bound', () => {
     // Latencies 1.00 .. 10.99 ms in steps of 0.01: the 990th is 10.89 ms.
     const kept = judged(bound('p99(app) < 12ms', p(0.99), '<', 12 * MS), thousand);
-    expect(kept).toMatchObject({ verdict: 'valid', judged: 1000 });
+    expect(kept).toMatchObject({ verdict: 'pass', judged: 1000 });
     expect(kept.value! / MS).toBeCloseTo(10.89, 1);
     expect(kept.observed).toMatch(/^10\.\d ms$/);
-    expect(judged(bound('p99(app) < 10ms', p(0.99), '<', 10 * MS), thousand).verdict).toBe('invalid');
-    expect(judged(bound('p99(app) > 10ms', p(0.99), '>', 10 * MS), thousand).verdict).toBe('valid');
+    expect(judged(bound('p99(app) < 10ms', p(0.99), '<', 10 * MS), thousand).verdict).toBe('fail');
+    expect(judged(bound('p99(app) > 10ms', p(0.99), '>', 10 * MS), thousand).verdict).toBe('pass');
   });
 
   test('too few operations for a quantile: unknown, never the maximum', () => {
     const run = record('1', many(500));
     expect(judged(bound('', p(0.999), '<', 50 * MS), run)).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: 'too few operations (500) for p99.9',
     });
-    expect(judged(bound('', p(0.99), '<', 50 * MS), run).verdict).toBe('valid');
+    expect(judged(bound('', p(0.99), '<', 50 * MS), run).verdict).toBe('pass');
   });
 
   test('a bound inside the bucket of the figure cannot be told apart from it', () => {
@@ -65,7 +65,7 @@ describe('bounds', () => {
         many(1000, (i) => ({ took: 5.99 + i / 50_000 })),
       ),
     );
-    expect(answer.verdict).toBe('unknown');
+    expect(answer.verdict).toBe('inconclusive');
     expect(answer.reason).toMatch(/^too close to tell: between 5\.99/);
   });
 
@@ -74,9 +74,9 @@ describe('bounds', () => {
       '1',
       many(1000, () => ({ took: 50 })),
     );
-    expect(judged(bound('', p(0.99), '<=', 50 * MS), run).verdict).toBe('valid');
+    expect(judged(bound('', p(0.99), '<=', 50 * MS), run).verdict).toBe('pass');
     expect(judged(bound('', p(0.99), '<', 50 * MS), run)).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       observed: '50.0 ms',
     });
   });
@@ -87,12 +87,12 @@ describe('bounds', () => {
       many(1000, (i) => ({ outcome: i % 40 === 0 ? 'info' : i % 50 === 1 ? 'fail' : 'ok' })),
     );
     expect(judged(bound('', { kind: 'availability' }, '>', 0.9), run)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       observed: '95.5 % (955 of 1,000)',
       value: 0.955,
     });
     expect(judged(bound('', { kind: 'errors' }, '<', 0.01), run)).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       observed: '4.50 % (45 of 1,000)',
     });
   });
@@ -121,7 +121,7 @@ describe('bounds', () => {
     ],
   ] as const)('judging nothing is a failure: %s', (_, run, parts) => {
     const answer = judged(bound('', { kind: 'max' }, '<', 1e12, parts), run);
-    expect(answer).toMatchObject({ verdict: 'invalid', judged: 0 });
+    expect(answer).toMatchObject({ verdict: 'fail', judged: 0 });
     expect(answer.reason).toMatch(/^judged nothing: /);
   });
 
@@ -132,16 +132,16 @@ describe('bounds', () => {
       { at: 2, took: 6 },
     ]);
     expect(judged(bound('', { kind: 'mean' }, '<=', 3 * MS), run)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       value: 3 * MS,
     });
-    expect(judged(bound('', { kind: 'max' }, '<', 6 * MS), run).verdict).toBe('invalid');
+    expect(judged(bound('', { kind: 'max' }, '<', 6 * MS), run).verdict).toBe('fail');
   });
 });
 
 describe('linearizable', () => {
   const broken: LinearizabilityCheck = (operations) => ({
-    verdict: 'invalid',
+    verdict: 'fail',
     judged: operations.length,
     explanation: 'read 4 saw a value that was overwritten',
     window: [1, 2],
@@ -154,7 +154,7 @@ describe('linearizable', () => {
       return content(operations, object);
     };
     expect(judged(linearizable, record('1', many(7)), spy)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       observed: '7 operations',
       judged: 7,
     });
@@ -163,7 +163,7 @@ describe('linearizable', () => {
 
   test('gives the window of a failure as operations of their clients', () => {
     expect(judged(linearizable, record('1', many(7)), broken)).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       reason: 'read 4 saw a value that was overwritten',
       window: [
         { client: 'app', id: 1 },
@@ -203,23 +203,23 @@ describe('linearizable', () => {
     };
     const run = record('1', many(3));
     expect(judged(linearizable, run, crash)).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: 'the checker crashed: out of memory',
     });
     const outOfBudget: LinearizabilityCheck = () => ({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       judged: 0,
       explanation: 'budget of 1,000 steps ended',
       window: [],
     });
     expect(judged(linearizable, run, outOfBudget)).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: 'budget of 1,000 steps ended',
     });
-    const blind: LinearizabilityCheck = () => ({ verdict: 'valid', judged: 0, explanation: '', window: [] });
-    expect(judged(linearizable, run, blind).verdict).toBe('invalid');
+    const blind: LinearizabilityCheck = () => ({ verdict: 'pass', judged: 0, explanation: '', window: [] });
+    expect(judged(linearizable, run, blind).verdict).toBe('fail');
     expect(judged(linearizable, record('1', []))).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       reason: 'judged nothing: app did no operation',
     });
   });
@@ -235,11 +235,11 @@ describe('invariants', () => {
   test('hold if they were put to the test and never broken', () => {
     const run = record('1', many(1), { rules });
     expect(judged(invariantOf('log matching'), run)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       observed: '400 checks',
     });
     expect(judged(invariantOf(undefined), run)).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       judged: 412,
       untested: ['leader completeness'],
     });
@@ -248,20 +248,20 @@ describe('invariants', () => {
   test('fail if broken, by their own rule only', () => {
     const run = record('1', many(1), { rules, violations: [violation()] });
     expect(judged(invariantOf('log matching'), run)).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       observed: '1 violation in 400 checks',
       reason: 'log matching broken on db/2: entry 3 differs from that of db/1',
     });
-    expect(judged(invariantOf(undefined), run).verdict).toBe('invalid');
-    expect(judged(invariantOf('election safety'), run).verdict).toBe('valid');
+    expect(judged(invariantOf(undefined), run).verdict).toBe('fail');
+    expect(judged(invariantOf('election safety'), run).verdict).toBe('pass');
   });
 
   test('that judged nothing fail, with that reason', () => {
     const run = record('1', many(1), { rules });
     expect(judged(invariantOf('leader completeness'), run)).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       reason: 'judged nothing: db.leader completeness was never checked',
     });
-    expect(judged(invariantOf('no such'), run).verdict).toBe('invalid');
+    expect(judged(invariantOf('no such'), run).verdict).toBe('fail');
   });
 });

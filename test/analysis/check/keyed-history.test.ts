@@ -17,9 +17,9 @@ describe('pairs whose tag was lost', () => {
 
   it('are keys and values where a read asks for [key nil]', () => {
     const checked = checkHistory(lines('[:y nil]'), { model: 'register', initial: 2 });
-    expect(checked).toMatchObject({ result: { verdict: 'valid' }, summary: { keyed: true, keys: 2 } });
+    expect(checked).toMatchObject({ result: { verdict: 'pass' }, summary: { keyed: true, keys: 2 } });
     expect(checkHistory(lines('[:x nil]'), { model: 'register' })).toMatchObject({
-      result: { verdict: 'invalid' },
+      result: { verdict: 'fail' },
     }); // 2 was never written to x
   });
 

@@ -75,7 +75,7 @@ function tinyHistory(seed: number, object: () => AtomicObject): readonly Operati
 }
 
 function agrees(history: readonly Operation[], model: AnyModel, check: typeof checkLinearizable): boolean {
-  const expected = isLinearizable(history, model, model.initial(undefined)) ? 'valid' : 'invalid';
+  const expected = isLinearizable(history, model, model.initial(undefined)) ? 'pass' : 'fail';
   return WAYS.every((search) => check(history, model, { search, failed: 'observed' }).verdict === expected);
 }
 
@@ -102,7 +102,7 @@ describe.each(SUBJECTS)('$name', ({ model, object }) => {
       fc.property(fc.integer(), (seed) => {
         const shape = { clients: 4, operations: 40, infoPercent: 10 };
         const history = atomicHistory(shape, randomFrom(seed), object);
-        return checkLinearizable(history, model(), { failed: 'observed' }).verdict === 'valid';
+        return checkLinearizable(history, model(), { failed: 'observed' }).verdict === 'pass';
       }),
       { numRuns: effort(8, 20), seed: 3 },
     );
@@ -235,32 +235,32 @@ describe('verdicts', () => {
       op(2, 'read', 1, 4, 5),
       op(3, 'read', 2, 6, 7),
     ];
-    expect(checkLinearizable(history.slice(0, 3), register()).verdict).toBe('valid');
+    expect(checkLinearizable(history.slice(0, 3), register()).verdict).toBe('pass');
     const { verdict, failure } = checkLinearizable(history, register());
-    expect(verdict).toBe('invalid');
+    expect(verdict).toBe('fail');
     expect(failure?.stuckAt.id).toBe(3);
     expect(failure?.explanation).toMatch(/"read 2" of process 3 .* completed at/);
   });
 
   it('an unfinished write may take effect late, and only once', () => {
     const late = [op(0, 'write', 1, 0, Infinity), op(1, 'read', null, 1, 2), op(2, 'read', 1, 3, 4)];
-    expect(checkLinearizable(late, register()).verdict).toBe('valid');
+    expect(checkLinearizable(late, register()).verdict).toBe('pass');
     const again = [...late, op(3, 'write', 5, 5, 6), op(4, 'read', 1, 7, 8)];
-    expect(checkLinearizable(again, register()).verdict).toBe('invalid');
+    expect(checkLinearizable(again, register()).verdict).toBe('fail');
   });
 
   it('nothing at all is valid, and judged nothing', () => {
-    expect(checkLinearizable([], register())).toMatchObject({ verdict: 'valid', judged: 0, partitions: [] });
+    expect(checkLinearizable([], register())).toMatchObject({ verdict: 'pass', judged: 0, partitions: [] });
   });
 
   it('failed operations did not happen, or were refused', () => {
     const history = [op(0, 'write', 1, 0, 1), op(1, 'cas', [1, 2], 2, 3, { outcome: 'fail', output: null })];
     expect(checkLinearizable(history, casRegister())).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       judged: 1,
       skipped: 1,
     });
-    expect(checkLinearizable(history, casRegister(), { failed: 'observed' }).verdict).toBe('invalid');
+    expect(checkLinearizable(history, casRegister(), { failed: 'observed' }).verdict).toBe('fail');
   });
 
   it('a model that throws is unknown', () => {
@@ -271,14 +271,17 @@ describe('verdicts', () => {
       },
     };
     const result = checkLinearizable([op(0, 'read', 1, 0, 1)], broken);
-    expect(result).toMatchObject({ verdict: 'unknown', reason: 'the model register failed: out of order' });
+    expect(result).toMatchObject({
+      verdict: 'inconclusive',
+      reason: 'the model register failed: out of order',
+    });
   });
 
   it('a budget that ends is unknown, and says how far it came', () => {
     const shape = { clients: 20, operations: 400, infoPercent: 0 };
     const history = atomicHistory(shape, randomFrom(5), atomicSequence('stack', false));
     const result = checkLinearizable(history, stack(), { budget: { steps: 500 } });
-    expect(result.verdict).toBe('unknown');
+    expect(result.verdict).toBe('inconclusive');
     expect(result.reason).toMatch(/budget of 500 steps ran out: explained \d+ of \d+ events/);
     expect(checkLinearizable(history, stack(), { budget: { entries: 10 } }).reason).toContain(
       'budget of 10 entries',
@@ -295,21 +298,21 @@ describe('verdicts', () => {
     const keyed = hard.map((one) => ({ ...one, key: 'hard' }));
     const wrong = op(1000, 'pop', 77, 10_000, 10_001, { key: 'easy' });
     const budget = { steps: 60_000 };
-    expect(checkLinearizable(keyed, bare, { budget }).verdict).toBe('unknown');
+    expect(checkLinearizable(keyed, bare, { budget }).verdict).toBe('inconclusive');
     const result = checkLinearizable([...keyed, wrong], bare, { budget });
-    expect(result.verdict).toBe('invalid');
+    expect(result.verdict).toBe('fail');
     expect(result.failure?.key).toBe('easy');
   });
 
   it('keys are judged apart, or together if so told', () => {
     const history = [op(0, 'write', 1, 0, 1, { key: 'x' }), op(1, 'read', null, 2, 3, { key: 'y' })];
-    expect(checkLinearizable(history, register()).verdict).toBe('valid');
-    expect(checkLinearizable(history, register(), { partition: false }).verdict).toBe('invalid');
+    expect(checkLinearizable(history, register()).verdict).toBe('pass');
+    expect(checkLinearizable(history, register(), { partition: false }).verdict).toBe('fail');
   });
 
   it('a first state that is none is unknown', () => {
     expect(checkLinearizable([op(0, 'acquire', null, 0, 1)], mutex(), { initial: 5 }).verdict).toBe(
-      'unknown',
+      'inconclusive',
     );
   });
 

@@ -19,13 +19,13 @@ const operation = (f: string, parts: Partial<Operation>): Operation => ({
 
 test('judges by the object’s name', () => {
   const read = operation('read', { output: 7 });
-  expect(linearizableObject([operation('read', {})], 'cas-register').verdict).toBe('valid');
-  expect(linearizableObject([read], 'cas-register').verdict).toBe('invalid');
+  expect(linearizableObject([operation('read', {})], 'cas-register').verdict).toBe('pass');
+  expect(linearizableObject([read], 'cas-register').verdict).toBe('fail');
 });
 
 test('an operation that the object does not have accuses nobody', () => {
   const outcome = linearizableObject([operation('checkout', {})], 'cas-register');
-  expect(outcome).toMatchObject({ verdict: 'unknown', judged: 0 });
+  expect(outcome).toMatchObject({ verdict: 'inconclusive', judged: 0 });
   expect(outcome.explanation).toMatch(/no operation checkout, only .*read, write, cas$/);
 });
 
@@ -37,5 +37,5 @@ test('operations of another object say which', () => {
 });
 
 test('an object that does not exist is unknown', () => {
-  expect(linearizableObject([], 'registre').verdict).toBe('unknown');
+  expect(linearizableObject([], 'registre').verdict).toBe('inconclusive');
 });

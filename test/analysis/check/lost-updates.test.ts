@@ -17,24 +17,24 @@ const contents = (...held: readonly (Json | undefined)[]): ContentsRecord => ({
 });
 
 describe('lost updates', () => {
-  test.each<[string, string, readonly string[], 'valid' | 'invalid']>([
-    ['two cas of one version', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3'], 'invalid'],
-    ['one of them failed', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 !'], 'valid'],
-    ['one of them was never answered', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 ?'], 'valid'],
-    ['a chain of cas', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 2 3'], 'valid'],
-    ['the last write is gone', 'register', ['A w x 1', 'A w x 2', 'B r x 1'], 'invalid'],
-    ['an earlier answer lacks it', 'register', ['A w x 1', 'B r x 1', 'A w x 2', 'B r x 2'], 'valid'],
-    ['one answer has it', 'register', ['A w x 1', 'A w x 2', 'B r x 1', 'C r x 2'], 'valid'],
-    ['it may have been overwritten', 'register', ['A w x 1', 'C w x 3 ?', 'A w x 2', 'B r x 3'], 'valid'],
-    ['an element is gone', 'list-append', ['A a x 1', 'B a x 2', 'B r x [2]'], 'invalid'],
-    ['all are there', 'list-append', ['A a x 1', 'B a x 2', 'B r x [1,2]'], 'valid'],
+  test.each<[string, string, readonly string[], 'pass' | 'fail']>([
+    ['two cas of one version', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3'], 'fail'],
+    ['one of them failed', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 !'], 'pass'],
+    ['one of them was never answered', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 ?'], 'pass'],
+    ['a chain of cas', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 2 3'], 'pass'],
+    ['the last write is gone', 'register', ['A w x 1', 'A w x 2', 'B r x 1'], 'fail'],
+    ['an earlier answer lacks it', 'register', ['A w x 1', 'B r x 1', 'A w x 2', 'B r x 2'], 'pass'],
+    ['one answer has it', 'register', ['A w x 1', 'A w x 2', 'B r x 1', 'C r x 2'], 'pass'],
+    ['it may have been overwritten', 'register', ['A w x 1', 'C w x 3 ?', 'A w x 2', 'B r x 3'], 'pass'],
+    ['an element is gone', 'list-append', ['A a x 1', 'B a x 2', 'B r x [2]'], 'fail'],
+    ['all are there', 'list-append', ['A a x 1', 'B a x 2', 'B r x [1,2]'], 'pass'],
   ])('%s', (_, object, lines, verdict) => {
     expect(judge(object, lines).verdict).toBe(verdict);
   });
 
   test('what replicas hold counts more than what a read showed', () => {
     const lines = ['A w x 1', 'A w x 2', 'B r x 1'];
-    expect(judge('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('valid');
+    expect(judge('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('pass');
     const lost = judge('register', lines, heldAtEnd(contents([['x', 1]], { x: 1 })));
     expect(lost.failure?.explanation).toMatch(
       /^"write 2" of process A \(event 2\) on key "x", answered at event 3, is lost: nothing can have overwritten it/,
@@ -52,7 +52,7 @@ describe('lost updates', () => {
     for (let seed = 0; seed < 200; seed++) {
       const operations = atomicHistory(shape, randomFrom(seed), atomicList);
       expect({ seed, ...checkLostUpdates(operations, { object: 'list-append' }) }).toMatchObject({
-        verdict: 'valid',
+        verdict: 'pass',
       });
     }
   });

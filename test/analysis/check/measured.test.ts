@@ -85,34 +85,34 @@ describe('verdicts', () => {
 
   test('the largest decides, and the bound itself', () => {
     const seconds = [1 * S, 3 * S, 2 * S];
-    expect(judgeValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'valid', judged: 3, value: 3 * S });
-    expect(judgeValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'invalid' });
-    expect(judgeValues(rto('<= 3s'), seconds).verdict).toBe('valid');
+    expect(judgeValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'pass', judged: 3, value: 3 * S });
+    expect(judgeValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'fail' });
+    expect(judgeValues(rto('<= 3s'), seconds).verdict).toBe('pass');
     expect(judgeValues(rto('> 3s'), seconds).observed).toBe('3.00 s (3 figures)');
   });
 
   test('shares are means of zeros and ones, counts are plain numbers', () => {
     const stale = read('mean(db.stale) < 1%');
-    expect(judgeValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'invalid', value: 0.25 });
-    expect(judgeValues(stale, [0, 0, 0, 0]).verdict).toBe('valid');
+    expect(judgeValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'fail', value: 0.25 });
+    expect(judgeValues(stale, [0, 0, 0, 0]).verdict).toBe('pass');
     expect(judgeValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
   });
 
   test('what was never measured is no success, and few figures have no p99', () => {
-    expect(judgeValues(rto('< 4s'), [])).toMatchObject({ verdict: 'invalid', judged: 0 });
+    expect(judgeValues(rto('< 4s'), [])).toMatchObject({ verdict: 'fail', judged: 0 });
     const p99 = read('p99(leader.rto) < 4s');
     expect(
       judgeValues(
         p99,
         Array.from({ length: 499 }, () => 1),
       ).verdict,
-    ).toBe('unknown');
+    ).toBe('inconclusive');
     expect(
       judgeValues(
         p99,
         Array.from({ length: 500 }, () => 1),
       ).verdict,
-    ).toBe('valid');
+    ).toBe('pass');
   });
 
   test('figures of all runs are judged together, and the runs say how sure that is', () => {
@@ -137,7 +137,7 @@ describe('verdicts', () => {
     };
     /** 100 values, of which this many are 1, evenly spread. */
     const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));
-    expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'valid', judged: 300 });
+    expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'pass', judged: 300 });
     expect(pooled([stale(0), stale(0), stale(3)]).observed).toMatch(
       /^1\.00 %, between 0\.\d+ % and .* % \(300 figures\)$/,
     );
@@ -147,11 +147,11 @@ describe('verdicts', () => {
         [0, 0],
         [1, 0],
       ]),
-    ).toMatchObject({ verdict: 'unknown', judged: 6 });
+    ).toMatchObject({ verdict: 'inconclusive', judged: 6 });
     // One run alone is over the bound, and is not named as long as all together keep it.
-    expect(pooled([stale(20), stale(31), stale(20)])).toMatchObject({ verdict: 'valid', seeds: [] });
+    expect(pooled([stale(20), stale(31), stale(20)])).toMatchObject({ verdict: 'pass', seeds: [] });
     expect(pooled([stale(45), stale(45), stale(29)])).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       seeds: ['0', '1'],
     });
   });

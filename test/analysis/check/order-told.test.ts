@@ -34,15 +34,15 @@ describe('causal', () => {
 
   test('writes that do not know of each other may be seen in any order', () => {
     const lines = ['A w x 1', 'B w x 2', 'C r x 1', 'C r x 2', 'D r x 2', 'D r x 1'];
-    expect(causal('register', ...lines)).toEqual({ verdict: 'valid', judged: 4 });
+    expect(causal('register', ...lines)).toEqual({ verdict: 'pass', judged: 4 });
     expect(sequential('register', ...lines).failure?.explanation).toMatch(/must be before/);
   });
 
   test('two operations of one session at once: no session', () => {
     const [one, two] = history('A w x 1', 'A w x 2');
     const overlapping = [{ ...one!, end: 9 }, two!];
-    expect(checkCausal(overlapping, { object: 'register' }).verdict).toBe('unknown');
-    expect(checkSequential(overlapping, { object: 'register' }).verdict).toBe('unknown');
+    expect(checkCausal(overlapping, { object: 'register' }).verdict).toBe('inconclusive');
+    expect(checkSequential(overlapping, { object: 'register' }).verdict).toBe('inconclusive');
   });
 });
 
@@ -57,13 +57,13 @@ describe('sequential', () => {
 
   test('each key has an order, and both together none', () => {
     const lines = ['A w x 1', 'A r y -', 'B w y 2', 'B r x -'];
-    expect(sequential('register', ...lines).verdict).toBe('invalid');
-    expect(sequential('register', ...lines.slice(0, 3)).verdict).toBe('valid');
+    expect(sequential('register', ...lines).verdict).toBe('fail');
+    expect(sequential('register', ...lines.slice(0, 3)).verdict).toBe('pass');
   });
 
   test('real time does not count', () => {
-    expect(sequential('register', 'A w x 1', 'B r x -').verdict).toBe('valid');
-    expect(sequential('stack', 'B r x -').verdict).toBe('unknown');
+    expect(sequential('register', 'A w x 1', 'B r x -').verdict).toBe('pass');
+    expect(sequential('stack', 'B r x -').verdict).toBe('inconclusive');
   });
 
   test('beyond the budget it is unknown, and says how far it came', () => {
@@ -73,10 +73,10 @@ describe('sequential', () => {
       stepsMax: 300,
     });
     // What nobody wrote is seen at once; without it there is only the search.
-    expect(result.verdict).toBe('invalid');
+    expect(result.verdict).toBe('fail');
     const searched = checkSequential(history('Z w x 0', ...lines), { object: 'cas-register', stepsMax: 30 });
-    expect(searched.verdict === 'unknown' ? searched.reason : searched.verdict).toMatch(
-      /^the budget of 30 steps ran out: the longest order explains \d+ of 41 operations|valid/,
+    expect(searched.verdict === 'inconclusive' ? searched.reason : searched.verdict).toMatch(
+      /^the budget of 30 steps ran out: the longest order explains \d+ of 41 operations|pass/,
     );
   });
 });

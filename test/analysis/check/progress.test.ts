@@ -42,27 +42,27 @@ const cut = (from: number, to: number, parts: Partial<FaultRecord> = {}): FaultR
 
 describe('without faults', () => {
   test('counts from the start', () => {
-    expect(judged(asking(0, 1000))).toMatchObject({ verdict: 'valid', value: MS, judged: 100 });
-    expect(judged(asking(0, 1000, [0, 90])).verdict).toBe('valid');
-    expect(judged(asking(0, 1000, [0, 150]))).toMatchObject({ verdict: 'invalid', value: 151 * MS });
+    expect(judged(asking(0, 1000))).toMatchObject({ verdict: 'pass', value: MS, judged: 100 });
+    expect(judged(asking(0, 1000, [0, 90])).verdict).toBe('pass');
+    expect(judged(asking(0, 1000, [0, 150]))).toMatchObject({ verdict: 'fail', value: 151 * MS });
   });
 
   test('the longest wait decides, wherever it is', () => {
-    expect(judged(asking(0, 1000, [400, 480])).verdict).toBe('valid');
+    expect(judged(asking(0, 1000, [400, 480])).verdict).toBe('pass');
     const stuck = judged(asking(0, 1000, [400, 600], 'fail'));
-    expect(stuck).toMatchObject({ verdict: 'invalid', value: 201 * MS, at: 500 * MS });
-    expect(judged(asking(0, 1000, [600, 1000])).verdict).toBe('invalid');
+    expect(stuck).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 500 * MS });
+    expect(judged(asking(0, 1000, [600, 1000])).verdict).toBe('fail');
   });
 
   test('nobody who asks, nobody who waits', () => {
-    expect(judged([...asking(0, 300), ...asking(700, 1000)]).verdict).toBe('valid');
-    expect(judged(asking(0, 300)).verdict).toBe('valid');
+    expect(judged([...asking(0, 300), ...asking(700, 1000)]).verdict).toBe('pass');
+    expect(judged(asking(0, 300)).verdict).toBe('pass');
   });
 
   test('too little to judge by is nothing', () => {
-    expect(judged([])).toMatchObject({ verdict: 'invalid', judged: 0 });
+    expect(judged([])).toMatchObject({ verdict: 'fail', judged: 0 });
     expect(judged(asking(0, 50))).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       judged: 0,
       reason: 'judged nothing: app asked for 41.0 ms, and 100 ms are allowed',
     });
@@ -72,9 +72,9 @@ describe('without faults', () => {
 describe('after faults', () => {
   test('what happened before the last one had ended does not count', () => {
     const faults = [cut(100, 300), cut(200, 500)];
-    expect(judged(asking(0, 1000, [100, 560]), faults).verdict).toBe('valid');
+    expect(judged(asking(0, 1000, [100, 560]), faults).verdict).toBe('pass');
     const slow = judged(asking(0, 1000, [100, 700]), faults);
-    expect(slow).toMatchObject({ verdict: 'invalid', value: 201 * MS, at: 600 * MS });
+    expect(slow).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 600 * MS });
     expect(slow.reason).toBe(
       'nobody was answered ok for 201 ms, from 0.5 s to 0.701 s, though app asked db for 25 operations meanwhile ' +
         '(24 never answered). The last fault, cut at 200 ms, had ended at 0.5 s; from then on somebody was to be ' +
@@ -84,26 +84,26 @@ describe('after faults', () => {
 
   test('a fault that lasts until the end is what a minority suffers', () => {
     const faults = [cut(100, 300), cut(200, 1000)];
-    expect(judged(asking(0, 1000, [100, 350]), faults).verdict).toBe('valid');
-    expect(judged(asking(0, 1000, [100, 500]), faults).verdict).toBe('invalid');
+    expect(judged(asking(0, 1000, [100, 350]), faults).verdict).toBe('pass');
+    expect(judged(asking(0, 1000, [100, 500]), faults).verdict).toBe('fail');
   });
 
   test('a fault that found nobody did not happen', () => {
-    expect(judged(asking(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('invalid');
+    expect(judged(asking(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('fail');
   });
 
   test('what was asked before may be lost, unless the client asks again by itself', () => {
     const lost: Brief[] = [...asking(0, 400), { at: 400, took: 500, outcome: 'info' }, ...asking(900, 1000)];
     const faults = [cut(300, 450)];
-    expect(judged([...lost, { at: 890 }], faults).verdict).toBe('valid');
+    expect(judged([...lost, { at: 890 }], faults).verdict).toBe('pass');
     expect(judged(lost, faults, { attempts: Infinity, timeout: 20 * MS })).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       value: 431 * MS,
     });
   });
 
   test('too little asked after them is nothing', () => {
-    expect(judged(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'invalid', judged: 0 });
+    expect(judged(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', judged: 0 });
     expect(judged(asking(0, 500), [cut(100, 450)]).reason).toMatch(
       /^judged nothing: app asked for .* \(0\.45 s\)/,
     );
@@ -113,7 +113,7 @@ describe('after faults', () => {
 test('a slow sync that outlasts its fault is part of the fault', () => {
   const syncedAt = (ms: number) =>
     judged(asking(0, 1000, [100, 600]), [cut(100, 200, { syncedAt: ms * MS })]);
-  expect(syncedAt(600).verdict).toBe('valid');
-  expect(syncedAt(300).verdict).toBe('invalid');
+  expect(syncedAt(600).verdict).toBe('pass');
+  expect(syncedAt(300).verdict).toBe('fail');
   expect(syncedAt(2000).judged).toBe(0);
 });

@@ -17,8 +17,7 @@ function verdicts(lines: readonly string[], options: Partial<SessionOptions> = {
   const object = lines.some((line) => line.split(' ')[1] === 'a') ? 'list-append' : 'cas-register';
   return GUARANTEE_NAMES.filter(
     (guarantee) =>
-      checkSessionGuarantee(history(...lines), guarantee, { object, server, ...options }).verdict ===
-      'invalid',
+      checkSessionGuarantee(history(...lines), guarantee, { object, server, ...options }).verdict === 'fail',
   );
 }
 
@@ -187,7 +186,7 @@ describe('what is counted', () => {
 
   test('nothing if nothing was', () => {
     for (const guarantee of GUARANTEE_NAMES)
-      expect(judged(guarantee, 'A w x 1', 'B r x 1')).toMatchObject({ verdict: 'valid', judged: 0 });
+      expect(judged(guarantee, 'A w x 1', 'B r x 1')).toMatchObject({ verdict: 'pass', judged: 0 });
     expect(judged(MW, 'A w x 1', 'A w x 2', 'B r x 1').judged).toBe(0); // nobody saw the second
   });
 
@@ -195,7 +194,7 @@ describe('what is counted', () => {
     const [write, read] = history('A w x 1', 'A r x -');
     const both = [write!, { ...read!, start: 0.5 }];
     expect(checkSessionGuarantee(both, RYW, { object: 'register' })).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: expect.stringContaining('process A invokes another operation') as string,
     });
   });

@@ -58,10 +58,10 @@ describe('staleness', () => {
     const operations = timed('A w x 1', 'A w x 2', 'A w x 3', 'B r x 1 @n2');
     const verdict = (unit: 'time' | 'versions', limit: number, inclusive: boolean) =>
       checkStaleness(operations, { unit, limit, inclusive }, { object }).verdict;
-    expect(verdict('versions', 2, true)).toBe('valid');
-    expect(verdict('versions', 2, false)).toBe('invalid');
-    expect(verdict('time', 3 * MS, true)).toBe('valid');
-    expect(verdict('time', 3 * MS, false)).toBe('invalid');
+    expect(verdict('versions', 2, true)).toBe('pass');
+    expect(verdict('versions', 2, false)).toBe('fail');
+    expect(verdict('time', 3 * MS, true)).toBe('pass');
+    expect(verdict('time', 3 * MS, false)).toBe('fail');
     expect(
       checkStaleness(operations, { unit: 'versions', limit: 1, inclusive: true }, { object }),
     ).toMatchObject({
@@ -79,7 +79,7 @@ describe('staleness', () => {
     const operations = history('A w x 1', 'A w x 2', 'B r x 1');
     const judge = (unit: 'time' | 'versions') =>
       checkStaleness(operations, { unit, limit: 1, inclusive: false }, { object }).verdict;
-    expect([judge('time'), judge('versions')]).toEqual(['unknown', 'invalid']);
+    expect([judge('time'), judge('versions')]).toEqual(['inconclusive', 'fail']);
   });
 });
 

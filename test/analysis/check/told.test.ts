@@ -78,7 +78,7 @@ describe('a lock', () => {
       ...done(1, 'release', null),
     ];
     expect(told('mutex', lines)).toBe('Process 1 and process 0 both held the lock, from 3 s to 4 s.');
-    expect(told('mutex', [...lines.slice(0, 2), ...lines.slice(6), ...lines.slice(2, 6)])).toBe('valid');
+    expect(told('mutex', [...lines.slice(0, 2), ...lines.slice(6), ...lines.slice(2, 6)])).toBe('pass');
   });
 });
 

@@ -14,12 +14,12 @@ describe('a bound', () => {
     const { limits } = judge(values, '<', 5);
     expect(limits!.low).toBeCloseTo(3 - 1.50744, 5);
     expect(limits!.high).toBeCloseTo(3 + 1.50744, 5);
-    expect(judge(values, '<', 4.6).verdict).toBe('meets');
-    expect(judge(values, '<', 4.4)).toMatchObject({ verdict: 'undecided', favours: 'meets' });
-    expect(judge(values, '<', 1.6)).toMatchObject({ verdict: 'undecided', favours: 'fails' });
-    expect(judge(values, '<', 1.4).verdict).toBe('fails');
-    expect(judge(values, '>', 1.4).verdict).toBe('meets');
-    expect(judge(values, '>=', 4.6).verdict).toBe('fails');
+    expect(judge(values, '<', 4.6).verdict).toBe('pass');
+    expect(judge(values, '<', 4.4)).toMatchObject({ verdict: 'inconclusive', favours: 'pass' });
+    expect(judge(values, '<', 1.6)).toMatchObject({ verdict: 'inconclusive', favours: 'fail' });
+    expect(judge(values, '<', 1.4).verdict).toBe('fail');
+    expect(judge(values, '>', 1.4).verdict).toBe('pass');
+    expect(judge(values, '>=', 4.6).verdict).toBe('fail');
   });
 
   test('the verdict is where the limit lies, and sureness is the confidence at which it would turn', () => {
@@ -28,13 +28,13 @@ describe('a bound', () => {
       const values = times(6, () => normal(next));
       const limit = normal(next);
       const { verdict, sureness, limits } = judge(values, '<=', limit);
-      expect(verdict === 'meets').toBe(limits!.high <= limit);
-      expect(verdict === 'fails').toBe(limits!.low >= limit);
+      expect(verdict === 'pass').toBe(limits!.high <= limit);
+      expect(verdict === 'fail').toBe(limits!.low >= limit);
       const at = (confidence: number) =>
         boundVerdict(values, { comparison: '<=', limit }, { confidence }).verdict;
       if (sureness! < 0.501 || sureness! > 0.998) continue;
-      expect(at(sureness! - 0.0005)).not.toBe('undecided');
-      expect(at(sureness! + 0.0005)).toBe('undecided');
+      expect(at(sureness! - 0.0005)).not.toBe('inconclusive');
+      expect(at(sureness! + 0.0005)).toBe('inconclusive');
     }
   });
 
@@ -49,7 +49,7 @@ describe('a bound', () => {
           10,
         ).verdict,
     );
-    for (const wanted of ['meets', 'fails']) {
+    for (const wanted of ['pass', 'fail']) {
       const share = verdicts.filter((verdict) => verdict === wanted).length / EXPERIMENTS;
       expect(Math.abs(share - 0.05)).toBeLessThan(slack(EXPERIMENTS));
     }
@@ -66,29 +66,29 @@ describe('a bound', () => {
   test('is judged by the figure of all runs together where there is one', () => {
     const values = [9, 10, 11, 10];
     const bound = { comparison: '<', limit: 11 } as const;
-    expect(boundVerdict(values, bound).favours).toBe('meets');
+    expect(boundVerdict(values, bound).favours).toBe('pass');
     expect(boundVerdict(values, bound, { estimate: 12 })).toMatchObject({
-      favours: 'fails',
-      verdict: 'undecided',
+      favours: 'fail',
+      verdict: 'inconclusive',
     });
   });
 
   test('of one run is undecided', () => {
     expect(judge([3], '<', 4)).toEqual({
-      verdict: 'undecided',
+      verdict: 'inconclusive',
       sureness: undefined,
-      favours: 'meets',
+      favours: 'pass',
       limits: undefined,
     });
   });
 
   test('of runs that all agree is as sure as their number, and knows < from <=', () => {
     const same = times(5, () => 3);
-    expect(judge(same, '<', 4)).toMatchObject({ verdict: 'meets', sureness: 1 - 1 / 32 });
-    expect(judge(same.slice(1), '<', 4)).toMatchObject({ verdict: 'undecided', sureness: 1 - 1 / 16 });
-    expect(judge(same, '<', 3).verdict).toBe('fails');
-    expect(judge(same, '<=', 3).verdict).toBe('meets');
-    expect(judge(same, '>', 3).verdict).toBe('fails');
-    expect(judge(same, '>=', 3).verdict).toBe('meets');
+    expect(judge(same, '<', 4)).toMatchObject({ verdict: 'pass', sureness: 1 - 1 / 32 });
+    expect(judge(same.slice(1), '<', 4)).toMatchObject({ verdict: 'inconclusive', sureness: 1 - 1 / 16 });
+    expect(judge(same, '<', 3).verdict).toBe('fail');
+    expect(judge(same, '<=', 3).verdict).toBe('pass');
+    expect(judge(same, '>', 3).verdict).toBe('fail');
+    expect(judge(same, '>=', 3).verdict).toBe('pass');
   });
 });

@@ -101,7 +101,7 @@ describe('a bound on a quantile of all runs together', () => {
       const bound = { comparison: '<', limit: truth } as const;
       return boundVerdict(runs.map(p90), bound, { estimate: p90(runs.flat()) }).verdict;
     });
-    for (const wanted of ['meets', 'fails']) {
+    for (const wanted of ['pass', 'fail']) {
       const share = verdicts.filter((verdict) => verdict === wanted).length / many;
       expect(Math.abs(share - 0.05)).toBeLessThan(slack(many));
     }
@@ -121,7 +121,7 @@ describe('a bound on a quantile of all runs together', () => {
       }),
     );
     const met = (values: readonly number[]) =>
-      boundVerdict(values, { comparison: '<', limit: 0.01 }).verdict === 'meets';
+      boundVerdict(values, { comparison: '<', limit: 0.01 }).verdict === 'pass';
     const wrong = shares.filter(met).length / many;
     // Negative control: the one-sided limit of plain t, for shares that are this skewed.
     const plain = shares.filter((values) => meanInterval(values, 0.9)!.high < 0.01).length / many;

@@ -92,7 +92,7 @@ function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shar
     hunt.take({ ...outcomes[seedIndex(first, seed)]!, seed } as CaseOutcome | LostRun);
   }
   const regressions: HuntResult['regressions'] = [
-    { file: 'regressions/old.yaml', verdict: 'valid', reasons: [] },
+    { file: 'regressions/old.yaml', verdict: 'pass', reasons: [] },
   ];
   return hunt.result({
     ...{ version: '0.1.0', file: 'x.yaml', source: 'abc', shard, regressions, files: {} },
@@ -180,7 +180,7 @@ describe('merging', () => {
     expect(merged).toMatchObject({
       ok: true,
       result: {
-        verdict: 'invalid',
+        verdict: 'fail',
         shard: null,
         seeds: { first: '1', done: 12, asked: 12 },
         failures: [{ seeds: ['4', '11'], explanation: '3', minimal: { seed: '4' } }],
@@ -215,14 +215,14 @@ describe('what does not belong together is refused', () => {
     ['a part that is missing', [three, one], /all 3 parts, received no part 2/, undefined],
     [
       'seeds of another part',
-      [{ ...one, failures: two.failures }, two, { ...three, unknown: [{ seed: '2', why: 'x' }] }],
+      [{ ...one, failures: two.failures }, two, { ...three, inconclusive: [{ seed: '2', why: 'x' }] }],
       /seeds of part 3\/3, received seed 2/,
       2,
     ],
     [
       'past failures that came out in two ways',
-      [one, two, { ...three, regressions: [{ ...three.regressions[0]!, verdict: 'invalid' }] }],
-      /old.yaml: valid, received .*old.yaml: invalid/,
+      [one, two, { ...three, regressions: [{ ...three.regressions[0]!, verdict: 'fail' }] }],
+      /old.yaml: pass, received .*old.yaml: fail/,
       2,
     ],
   ];

@@ -45,12 +45,12 @@ test('looks are few and end with the last run', () => {
 
 test('what is clear takes few runs, what is close takes more, what is too close stays undecided', () => {
   const near = (by: number) => steady((run) => 10 + by + (run % 2 === 0 ? 1 : -1));
-  expect(judge([mean], 100, near(-6))).toMatchObject({ verdict: 'meets', runs: 5 });
-  expect(judge([mean], 100, near(6))).toMatchObject({ verdict: 'fails', runs: 5 });
+  expect(judge([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 5 });
+  expect(judge([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 5 });
   const close = judge([mean], 100, near(-0.5));
-  expect(close).toMatchObject({ verdict: 'meets' });
+  expect(close).toMatchObject({ verdict: 'pass' });
   expect(close.runs).toBeGreaterThan(10);
-  expect(judge([mean], 100, near(-0.01))).toMatchObject({ verdict: 'undecided', runs: 100 });
+  expect(judge([mean], 100, near(-0.01))).toMatchObject({ verdict: 'inconclusive', runs: 100 });
 });
 
 test('figures are those of the merged runs, with limits and how sure', () => {
@@ -67,21 +67,21 @@ test('figures are those of the merged runs, with limits and how sure', () => {
 
 test('several bounds: all must be kept, one that is broken is enough', () => {
   const runs = (run: number) => many(20, (i) => ({ took: i < 15 ? 5 : 20 + (run % 2) }));
-  expect(judge([mean], 50, runs).verdict).toBe('meets');
-  expect(judge([p90], 50, runs).verdict).toBe('fails');
+  expect(judge([mean], 50, runs).verdict).toBe('pass');
+  expect(judge([p90], 50, runs).verdict).toBe('fail');
   expect(judge([mean, p90], 50, runs)).toMatchObject({
-    verdict: 'fails',
-    bounds: [{ verdict: 'meets' }, { verdict: 'fails' }],
+    verdict: 'fail',
+    bounds: [{ verdict: 'pass' }, { verdict: 'fail' }],
   });
 });
 
 test('runs too small for a quantile are put together, as far as that goes', () => {
   const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
   const some = (took: number) => (run: number) => many(100, () => ({ took: took + (run % 3) * 0.1 }));
-  expect(judge([p99], 100, some(5))).toMatchObject({ verdict: 'meets' }); // 100 operations have no p99, 500 have
-  expect(judge([p99], 100, some(15))).toMatchObject({ verdict: 'fails' });
+  expect(judge([p99], 100, some(5))).toMatchObject({ verdict: 'pass' }); // 100 operations have no p99, 500 have
+  expect(judge([p99], 100, some(15))).toMatchObject({ verdict: 'fail' });
   const few = judge([p99], 4, some(5)); // 400 operations in all
-  expect(few.verdict).toBe('undecided');
+  expect(few.verdict).toBe('inconclusive');
   expect(few.bounds[0]!.observed).toMatch(/too few operations/);
 });
 
@@ -95,7 +95,7 @@ test('bursts: a quantile is judged by how many lie beyond the bound, so that few
       const burst = draw() < 0.2;
       return many(100, (k) => ({ took: burst && k < 8 ? 30 : 5 }));
     });
-    if (verdict === 'meets') met++;
+    if (verdict === 'pass') met++;
   }
   // Wrong in 5 % of cases by what it promises, and where none of ten runs has a burst (0.8^10 = 10.7 %), of which nothing
   // can tell: 15.7 % of 200 at a level of 0.001.
@@ -105,24 +105,24 @@ test('bursts: a quantile is judged by how many lie beyond the bound, so that few
 
 test('who is not answered is slower than any bound', () => {
   const none = judge([mean], 20, () => many(20, () => ({ outcome: 'info' })));
-  expect(none.verdict).toBe('fails');
+  expect(none.verdict).toBe('fail');
   const some = (every: number) => (run: number) =>
     many(200, (i) => (i % every === 0 ? { outcome: 'fail' } : { took: 5 + (run % 2) * 0.1 }));
   expect(judge([mean], 20, some(2))).toMatchObject({
-    verdict: 'fails',
+    verdict: 'fail',
     bounds: [{ observed: '5.04 ms, of 50.0 % answered' }],
   });
-  expect(judge([p90], 20, some(2))).toMatchObject({ verdict: 'fails', bounds: [{ value: null }] });
+  expect(judge([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ value: null }] });
   // The control: one of 200 is within what either allows.
-  expect(judge([mean], 20, some(200)).verdict).toBe('meets');
-  expect(judge([p90], 20, some(200)).verdict).toBe('meets');
+  expect(judge([mean], 20, some(200)).verdict).toBe('pass');
+  expect(judge([p90], 20, some(200)).verdict).toBe('pass');
 });
 
 test('a run that is lost or stopped early leaves it undecided, and says so', () => {
   const of = scenario([mean]);
   const { take, judged } = createSizeJudge(of, { seeds: seedsOf('1', 20), confidence: 0.95 });
   expect(take({ kind: 'lost', seed: '1', why: 'exit code 3, twice' })).toBe(true);
-  expect(judged()).toMatchObject({ verdict: 'undecided', caution: 'seed 1 is lost: exit code 3, twice' });
+  expect(judged()).toMatchObject({ verdict: 'inconclusive', caution: 'seed 1 is lost: exit code 3, twice' });
 });
 
 /**
@@ -140,8 +140,8 @@ test('looking several times errs no more often than was asked', () => {
       40,
       steady((run) => draws[run]!, 1),
     );
-    if (verdict === 'meets') meets += 1;
-    if (verdict === 'fails') fails += 1;
+    if (verdict === 'pass') meets += 1;
+    if (verdict === 'fail') fails += 1;
     if (looksOf(40).some((runs) => isBelow(draws.slice(0, runs)))) naive += 1;
   }
   expect(meets).toBeLessThanOrEqual(34);

@@ -47,11 +47,11 @@ function search(
 const from =
   (least: number) =>
   (value: number): Told =>
-    value >= least ? 'meets' : 'fails';
+    value >= least ? 'pass' : 'fail';
 const upTo =
   (most: number) =>
   (value: number): Told =>
-    value <= most ? 'meets' : 'fails';
+    value <= most ? 'pass' : 'fail';
 
 test('whole numbers: exactly the smallest or largest, and its neighbour', () => {
   const ends = fc.tuple(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 51, max: 3000 }));
@@ -97,14 +97,14 @@ test('quantities: within the precision', () => {
 describe('the ends', () => {
   test('nothing meets', () => {
     for (const goal of [undefined, 'smallest', 'largest'] as const)
-      expect(search(whole(1, 100), () => 'fails', goal)).toMatchObject({ answer: null, nextCheaper: null });
-    expect(search(quantity(1, 100, true), () => 'fails', 'largest').tried.length).toBe(1); // no need to climb
+      expect(search(whole(1, 100), () => 'fail', goal)).toMatchObject({ answer: null, nextCheaper: null });
+    expect(search(quantity(1, 100, true), () => 'fail', 'largest').tried.length).toBe(1); // no need to climb
   });
 
   test('everything meets: the default says which end is wanted', () => {
-    expect(search(whole(1, 100), () => 'meets')).toMatchObject({ goal: 'smallest', answer: 1 });
-    expect(search(whole(1, 100), () => 'meets', undefined, 'largest')).toMatchObject({ answer: 100 });
-    expect(search(whole(1, 100), () => 'meets').nextCheaper).toBe(null);
+    expect(search(whole(1, 100), () => 'pass')).toMatchObject({ goal: 'smallest', answer: 1 });
+    expect(search(whole(1, 100), () => 'pass', undefined, 'largest')).toMatchObject({ answer: 100 });
+    expect(search(whole(1, 100), () => 'pass').nextCheaper).toBe(null);
   });
 
   test('a goal that was given is kept', () => {
@@ -117,22 +117,22 @@ describe('undecided values', () => {
   const fog =
     (low: number, high: number) =>
     (value: number): Told =>
-      value < low ? 'fails' : value >= high ? 'meets' : 'undecided';
+      value < low ? 'fail' : value >= high ? 'pass' : 'inconclusive';
 
   test('count as not meeting, so that the answer is sure', () => {
     expect(search(whole(1, 1000), fog(40, 43))).toMatchObject({ answer: 43, nextCheaper: 42 });
   });
 
   test('at the lower end do not turn the search around', () => {
-    const judge = (value: number): Told => (value < 5 ? 'undecided' : value <= 70 ? 'meets' : 'fails');
+    const judge = (value: number): Told => (value < 5 ? 'inconclusive' : value <= 70 ? 'pass' : 'fail');
     expect(search(quantity(2, 2048, true), judge, undefined, 'largest')).toMatchObject({ goal: 'largest' });
     const { answer } = search(quantity(2, 2048, true), judge, undefined, 'largest');
     expect(answer! > 69 && answer! <= 70).toBe(true);
   });
 
   test('everywhere: there is no answer', () => {
-    expect(search(whole(1, 100), () => 'undecided')).toMatchObject({ answer: null });
-    expect(search(whole(1, 100), () => 'undecided', 'largest')).toMatchObject({ answer: null });
+    expect(search(whole(1, 100), () => 'inconclusive')).toMatchObject({ answer: null });
+    expect(search(whole(1, 100), () => 'inconclusive', 'largest')).toMatchObject({ answer: null });
   });
 });
 
@@ -141,7 +141,7 @@ describe('responses that are not monotone', () => {
     const hump =
       (low: number, high: number) =>
       (value: number): Told =>
-        value < low || (value > high && value < 2000) ? 'fails' : 'meets';
+        value < low || (value > high && value < 2000) ? 'fail' : 'pass';
     const wide = search(whole(1, 4096), hump(10, 60));
     expect(wide.answer).toBe(2000); // above it everything that was tried meets
     expect(contradiction('smallest', wide.tried)).toEqual({ meets: 45, fails: 64 });
@@ -176,7 +176,7 @@ describe('from an estimate', () => {
 
   test('goes on past light loads that are undecided', () => {
     const range = { ...quantity(1, 1e6), near: { value: 10, stride: 2 } };
-    const { answer } = search(range, (load) => (load < 50 ? 'undecided' : upTo(333)(load)), 'largest');
+    const { answer } = search(range, (load) => (load < 50 ? 'inconclusive' : upTo(333)(load)), 'largest');
     expect(answer).toBeGreaterThan(0.99 * 333);
     expect(answer).toBeLessThanOrEqual(333);
   });

@@ -10,7 +10,7 @@ const law = (n: number) => (1000 * n) / (1 + 0.05 * (n - 1) + 0.002 * n * (n - 1
 
 const pointAt = (i: number, throughput: number | null): SweepPoint => ({
   at: [i],
-  verdict: 'valid',
+  verdict: 'pass',
   reasons: [],
   digest: '0'.repeat(16),
   seeds: ['1'],

@@ -38,13 +38,13 @@ test('each question has its answer, and the exit code is that of the worst', () 
   const both = ['--guarantee', 'monotonic-reads', '--guarantee', 'linearizable'];
   const { status, stdout } = check('behind.jsonl', '--model', 'register', ...both);
   expect(status).toBe(1);
-  expect(stdout).toMatch(/^valid .*: monotonic-reads$[\s\S]*^INVALID +behind.jsonl as register$/m);
+  expect(stdout).toMatch(/^PASS .*: monotonic-reads$[\s\S]*^FAIL +behind.jsonl as register$/m);
   const { verdict, answers } = JSON.parse(
     check('behind.jsonl', '--model', 'register', ...both, '--json').stdout,
   );
   expect([verdict, answers.map((answer: { verdict: string }) => answer.verdict)]).toEqual([
-    'invalid',
-    ['valid', 'invalid'],
+    'fail',
+    ['pass', 'fail'],
   ]);
 });
 
@@ -59,7 +59,7 @@ test('a model and a checker, of which one takes the option', () => {
     '--json',
   );
   const [model, checker] = JSON.parse(stdout).answers;
-  expect([status, model.verdict, checker.verdict]).toEqual([0, 'valid', 'valid']);
+  expect([status, model.verdict, checker.verdict]).toEqual([0, 'pass', 'pass']);
   expect(model.summary.notes).toContain('--linearizable does not count here');
   expect(checker.summary.notes.join()).not.toContain('--linearizable');
 });

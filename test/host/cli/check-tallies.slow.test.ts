@@ -28,7 +28,7 @@ test('valid, invalid and unknown', () => {
   const { status, stdout } = check('lost.edn', '--checker', ':set-full');
   expect(status).toBe(1);
   expect(stdout).toMatch(
-    /INVALID +lost\.edn by set-full[\s\S]*7 is lost[\s\S]*process 1: read \[\] ok[\s\S]*lost-count 1/,
+    /FAIL +lost\.edn by set-full[\s\S]*7 is lost[\s\S]*process 1: read \[\] ok[\s\S]*lost-count 1/,
   );
 });
 
@@ -41,7 +41,7 @@ test('JSON as Jepsen has it, and what it rests on', () => {
     'attempted-count': 2,
     duplicated: { a: 2 },
     range: ['a', 'a'],
-    verdict: 'invalid',
+    verdict: 'fail',
     failure: { explanation: expect.stringContaining('"a" was handed out'), window: [{}, {}] },
     otherFailures: [],
     summary: { operations: 2, ok: 2 },

@@ -63,7 +63,7 @@ test('a valid scenario exits with 0 and writes what it names', () => {
     'faults',
     'files',
   ]);
-  expect(result.verdict).toBe('valid');
+  expect(result.verdict).toBe('pass');
   expect(result.expectations[0].judged).toBeGreaterThan(50);
   for (const path of Object.values<string>(result.files))
     expect(readFileSync(join(DIR, path), 'utf8')).not.toBe('');
@@ -83,10 +83,10 @@ test('an invalid one exits with 1, and its history is invalid for the check comm
   const { status, stdout } = foretell('run', file('stale.yaml', STALE), '--json', '--no-report');
   const result = JSON.parse(stdout);
   expect(status).toBe(1);
-  expect(result.verdict).toBe('invalid');
+  expect(result.verdict).toBe('fail');
   const checked = foretell('check', result.files.history, '--model', 'cas-register', '--keyed');
   expect(checked.status).toBe(1);
-  expect(checked.stdout).toMatch(/invalid/i);
+  expect(checked.stdout).toMatch(/^FAIL/);
 });
 
 test('a session guarantee can be checked of a history too', () => {
@@ -107,11 +107,11 @@ test('a session guarantee can be checked of a history too', () => {
     foretell('check', history, '--model', 'register', '--guarantee', guarantee, ...more);
   const broken = check('read-your-writes');
   expect(broken.status).toBe(1);
-  expect(broken.stdout).toMatch(/^INVALID .* as register: read-your-writes\n\n"read null" of process 0/);
+  expect(broken.stdout).toMatch(/^FAIL .* as register: read-your-writes\n\n"read null" of process 0/);
   expect(broken.stdout).toContain('#0 process 0: write 1 ok (events 0 to 1)');
   expect(JSON.parse(check('read-your-writes', '--json').stdout)).toMatchObject({
     guarantee: 'read-your-writes',
-    verdict: 'invalid',
+    verdict: 'fail',
     judged: 1,
     failure: { window: [{ id: 0 }, { id: 1 }] },
   });
@@ -129,8 +129,8 @@ test('the worst of several files decides', () => {
     '--no-report',
   );
   expect(status).toBe(1);
-  expect(stdout).toMatch(/valid {4}tiny/);
-  expect(stdout).toMatch(/INVALID {2}stale/);
+  expect(stdout).toMatch(/PASS {2}tiny/);
+  expect(stdout).toMatch(/FAIL {2}stale/);
 });
 
 const tenLevels = Array.from(
@@ -265,7 +265,7 @@ test.each(['consensus/raft', 'queueing/station', 'queueing/dispatcher', 'queuein
 test('a new system of services needs no more than a name, and comes back from its fault', () => {
   expect(foretell('new', 'shop', '--template', 'service').stdout).toContain('shop.yaml');
   const { status, stdout } = foretell('run', 'shop.yaml', '--runs', '1', '--no-report');
-  expect(stdout).toMatch(/recovers\(users\) within 10s +valid/);
+  expect(stdout).toMatch(/recovers\(users\) within 10s +PASS/);
   expect(status).toBe(0);
 });
 

@@ -48,7 +48,7 @@ test('the same: exit 0, in words and as JSON', () => {
   const told = determinism(file, '--seed', '7', '--set', 'duration=100ms');
   expect(told).toMatchObject({ status: 0, stderr: '' });
   expect(told.stdout).toMatch(
-    /^valid {4}fair\n +The same run each time: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
+    /^PASS {2}fair\n +The same run each time: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
   );
   expect(told.stdout).toContain('Once more\n  The same.\n');
   expect(told.stdout).toContain('With the other event queue\n  The same.\n');
@@ -69,7 +69,7 @@ test.each([
   const name = `dice${delay.length}`;
   const told = determinism(dice(name, delay));
   expect(told).toMatchObject({ status: 1, stderr: '' });
-  expect(told.stdout).toMatch(new RegExp(`^INVALID {2}${name}\n`));
+  expect(told.stdout).toMatch(new RegExp(`^FAIL {2}${name}\n`));
   expect(told.stdout).toMatch(/Event 3 is the first that differs, in its time/);
   expect(told.stdout).toMatch(/first run: event 3 at \d\.\d{9} s, timer roll of db\/[12]/);
   expect(told.stdout).toMatch(/scheduled in: event [12] at 0\.001000000 s, timer roll of db\/[12]/);

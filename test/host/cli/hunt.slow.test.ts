@@ -71,7 +71,7 @@ describe('a model that forgets what it has not saved', () => {
   test('is found, and what it fails is named', () => {
     expect(stderr).toBe('');
     expect(status).toBe(1);
-    expect(result.verdict).toBe('invalid');
+    expect(result.verdict).toBe('fail');
     expect(result.failures.map(({ signature }) => signature)).toEqual(['linearizable(app)']);
     expect(result.seeds.done).toBe(Number(failure!.seeds[0])); // and nothing after it counts
   });
@@ -138,7 +138,7 @@ describe('a model that is right', () => {
   test('is not accused, however slow it is', () => {
     expect(stderr).toBe('');
     expect(status).toBe(0);
-    expect(result).toMatchObject({ verdict: 'valid', failures: [], reasons: [] });
+    expect(result).toMatchObject({ verdict: 'pass', failures: [], reasons: [] });
     expect(result.seeds).toEqual({ first: '1', done: 100, asked: 100 });
     expect(result.operations).toBeGreaterThan(1000);
     expect(result.files.minimal).toBeUndefined();
@@ -173,12 +173,10 @@ describe('past failures', () => {
     const back = hunt(forgetful, '--corpus', 'regressions');
     expect(back.status).toBe(1);
     expect(back.result.seeds.done).toBe(0);
-    expect(back.result.regressions).toMatchObject([
-      { file: 'regressions/lost-write.yaml', verdict: 'invalid' },
-    ]);
+    expect(back.result.regressions).toMatchObject([{ file: 'regressions/lost-write.yaml', verdict: 'fail' }]);
     writeFileSync(join(folder, 'lost-write.yaml'), now('sound'));
     const gone = hunt(sound, '--corpus', 'regressions', '--seeds', '10');
-    expect(gone.result.regressions).toMatchObject([{ verdict: 'valid', reasons: [] }]);
+    expect(gone.result.regressions).toMatchObject([{ verdict: 'pass', reasons: [] }]);
     expect(gone.result.seeds.done).toBe(10);
     rmSync(folder, { recursive: true });
   });

@@ -80,7 +80,7 @@ test('a seed that ends its thread is named, and the others complete', () => {
   )!;
   const result = JSON.parse(stdout);
   expect(result.seeds).toEqual(ALL.filter((seed) => seed !== lost));
-  expect(result.verdict).toBe('unknown');
+  expect(result.verdict).toBe('inconclusive');
   expect(result.reasons).toEqual([`lost: its thread ended with exit code 3, twice (seed ${lost})`]);
   expect(status).toBe(2);
   const alone = run(file, '--jobs', '1');
@@ -93,7 +93,7 @@ test('a thread that dies of what an earlier seed left behind costs no run', () =
   const { status, stdout, stderr } = run(file, '--jobs', '2');
   expect(readFileSync(join(DIR, 'died'), 'utf8')).toBe('x');
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'valid', seeds: ALL });
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'pass', seeds: ALL });
   // There is no thread to lose but the command's own, and it is the model's mistake.
   expect(run(file, '--jobs', '1')).toMatchObject({
     status: 64,

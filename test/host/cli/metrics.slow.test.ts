@@ -80,7 +80,7 @@ test.each([
 ])('size: 45 jobs a second of 100 ms need five workers for %s', (bound) => {
   const found = size(queue(45, bound), ...WORKERS);
   expect(found).toMatchObject({ slo: bound, answer: { number: 5, ciLow: expect.any(Number) } });
-  expect(found.nextCheaper).toMatchObject({ number: 4, verdict: 'fails' });
+  expect(found.nextCheaper).toMatchObject({ number: 4, verdict: 'fail' });
   expect(found.answer!.resource).toBe('worker threads');
   expect(found.answer!.load).toBeCloseTo(0.9, 1);
 });
@@ -132,7 +132,7 @@ test('limit keeps the history for a correctness expectation', () => {
 });
 
 test.each([
-  ['1s', /Answer - lag\(worker\) < 1s holds in A and fails in B\. .* B is invalid: lag\(worker\) < 1s: /],
+  ['1s', /Answer - lag\(worker\) < 1s passes in A and fails in B\. .* B fails: lag\(worker\) < 1s: /],
   ['1min', /Answer - .*B, worker count 1, has the higher lag\(worker\)/],
 ])('compare leads with the bound that differs (%s)', (bound, headline) => {
   const text = queue(15, 'p50(users) < 1s', `lag(worker) < ${bound}`);
@@ -146,7 +146,7 @@ test.each([
 test('compare leads with a correctness expectation that differs', () => {
   const text = replicas('expect: [ p50(users) < 1s, read-your-writes(users) ]');
   const { said } = ask('compare', text, '--set', 'nodes.db.count=1', '--runs', '2');
-  expect(said).toContain('Answer - read-your-writes(users) fails in A and holds in B');
+  expect(said).toContain('Answer - read-your-writes(users) fails in A and passes in B');
 });
 
 test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),poisson(1/s),constant(2/s)'])(

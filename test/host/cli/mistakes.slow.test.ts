@@ -95,7 +95,7 @@ test('a verdict is printed though its files cannot be written', () => {
   const blocked = join(folder, 'again/kept', files.result.split('/').at(-2), 'result.json');
   mkdirSync(blocked, { recursive: true });
   const { status, stdout, stderr } = foretell('run', file, '--json', '--no-report', '--out', 'again');
-  expect(JSON.parse(stdout).verdict).toBe('valid');
+  expect(JSON.parse(stdout).verdict).toBe('pass');
   expect(stderr).toMatch(/result\.json: cannot be written/);
   expect(status).toBe(64);
 });
@@ -117,9 +117,9 @@ test('what was interrupted is never valid, on the page neither', async () => {
   const code = await new Promise((resolve) => child.on('close', resolve));
   expect(code).toBe(130);
   const { verdict, reasons, files } = JSON.parse(stdout);
-  expect(verdict).toBe('unknown');
-  expect(reasons).toEqual([expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which were valid$/)]);
+  expect(verdict).toBe('inconclusive');
+  expect(reasons).toEqual([expect.stringMatching(/^interrupted after \d+ of 5,000 runs, which passed$/)]);
   expect(readFileSync(join(folder, files.markdown), 'utf8')).toMatch(
-    /\*\*UNKNOWN\*\*[\s\S]*interrupted after/,
+    /\*\*INCONCLUSIVE\*\*[\s\S]*interrupted after/,
   );
 });

@@ -35,7 +35,7 @@ test('run names the three numbers that move the figure most, and where the verdi
     ['users arrivals 50/s', 140, 140],
     ['users timeout 1s', 140, 140],
   ]);
-  expect(said).toContain('(1) api wait 100ms: 80ms gives 120 ms; 120ms gives 160 ms, invalid.');
+  expect(said).toContain('(1) api wait 100ms: 80ms gives 120 ms; 120ms gives 160 ms, FAIL.');
   expect(said).not.toContain('(4)');
   expect(status).toBe(0);
 });

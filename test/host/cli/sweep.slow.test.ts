@@ -59,7 +59,7 @@ describe('a sweep', () => {
 
   test('does every point of the grid, in order, with the same seeds', () => {
     expect(whole).toMatchObject({ status: 0, stderr: '' });
-    expect(result).toMatchObject({ kind: 'sweep', pointsAll: 10, verdict: 'valid', seeds: ['1', '2', '3'] });
+    expect(result).toMatchObject({ kind: 'sweep', pointsAll: 10, verdict: 'pass', seeds: ['1', '2', '3'] });
     expect(result.points.map(({ at }) => at.join(''))).toEqual([
       '00',
       '01',
@@ -81,7 +81,7 @@ describe('a sweep', () => {
     expect(oneServer.at(-1)).toBe(null); // more comes than is served: there is no mean
     const csv = readFileSync(join(DIR, result.files.rows!), 'utf8').split('\n');
     expect(csv[0]).toMatch(/^users_arrivals_per_s,servers,verdict,metric,of,operation,quantile,value,unit/);
-    expect(csv[1]).toMatch(/^100,1,valid,latency,users,all,0.5,/);
+    expect(csv[1]).toMatch(/^100,1,pass,latency,users,all,0.5,/);
   });
 
   test('gives the same bytes from any number of jobs', () => {
@@ -164,7 +164,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
     ...['--jobs', '2', '--json', '--no-report'],
   );
   const { points, verdict } = JSON.parse(stdout) as SweepResult;
-  expect(points.map((point) => point.verdict)).toEqual(['valid', 'unknown', 'valid', 'valid']);
+  expect(points.map((point) => point.verdict)).toEqual(['pass', 'inconclusive', 'pass', 'pass']);
   const { lost, seeds, reasons } = points[1]!;
   expect(lost.length).toBeGreaterThan(0);
   expect(seeds.length).toBeGreaterThan(0);
@@ -174,7 +174,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
     expect(stderr).toContain(
       `deadly.yaml: load 2: seed ${seed} is lost: its thread ended with exit code 3, twice\n`,
     );
-  expect({ verdict, status }).toEqual({ verdict: 'unknown', status: 2 });
+  expect({ verdict, status }).toEqual({ verdict: 'inconclusive', status: 2 });
 });
 
 test('runs go on until their mean is known, whatever the number of jobs, and it is said if there are too few', () => {
@@ -221,8 +221,8 @@ test('size finds the number of servers, and its exit code tells whether there is
   // M/M/2 at 1200/s of 1 ms each stays 1.6 ms on average, M/M/1 has no steady state.
   expect(JSON.parse(one.stdout)).toMatchObject({
     goal: 'smallest',
-    answer: { number: 2, verdict: 'meets' },
-    nextCheaper: { number: 1, verdict: 'fails' },
+    answer: { number: 2, verdict: 'pass' },
+    nextCheaper: { number: 1, verdict: 'fail' },
   });
   const none = size('mean(users) < 500us', ...args, '--runs', '5', '--jobs', '1');
   expect([none.status, JSON.parse(none.stdout).answer]).toEqual([1, null]);

@@ -25,5 +25,5 @@ test.each<[string, string, Settings, Settings]>([
   const verdicts = designs.map(
     (design) => pointOf(`caching/${name}.yaml`, design, { runs: 1, expect: [claim] }).verdict,
   );
-  expect(verdicts).toEqual(['valid', 'invalid']);
+  expect(verdicts).toEqual(['pass', 'fail']);
 });

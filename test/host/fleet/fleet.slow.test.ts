@@ -120,7 +120,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     const { ended } = foretell('run', 'own.yaml', '--set', 'nodes.db.model=./deadly.mjs', '--on', url);
     while ((await Promise.race([ended, worker().ended])).code === null);
     const { verdict, reasons, seeds } = JSON.parse((await ended).stdout);
-    expect(verdict).toBe('unknown');
+    expect(verdict).toBe('inconclusive');
     expect(reasons.join()).toMatch(/its worker died each time \(seeds? \d/);
     expect(seeds.length).toBeGreaterThan(0);
   });

@@ -81,7 +81,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     const { verdict, digest } = JSON.parse(
       foretell('run', ...args, '--json', '--no-report', '--jobs', '1').stdout,
     );
-    return `${verdict}, digest ${digest}`;
+    return `${verdict.toUpperCase()}, digest ${digest}`;
   }
   async function saved(name: string | RegExp) {
     const [download] = await Promise.all([page.waitForEvent('download'), named(name).click()]);
@@ -119,7 +119,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       '  - { at: 1s, for: 1s, crash: db/1 }\n  - { at: 2.5s, for: 1s, degrade: db/1, to: api, loss: 100% }',
     );
     expect(shown).toBe(answerOfCommand('saved.yaml'));
-    expect(shown).toMatch(/^invalid/);
+    expect(shown).toMatch(/^FAIL/);
   });
 
   test('steps go forwards and backwards, through the run and through an operation', async () => {

@@ -46,12 +46,12 @@ test('models of one’s own are refused, and no scenario is overwritten', () => 
 });
 
 test.each([
-  ['service', 'valid', 'nodes.api.params.threads=2', 'invalid'],
-  ['balancer', 'invalid', 'nodes.lb.params.attempts=2', 'valid'],
-  ['store', 'valid', 'nodes.db.params.reads=stale', 'invalid'],
-  ['work-queue', 'valid', 'nodes.orders.params.ack=auto', 'invalid'],
-  ['transactions', 'invalid', 'nodes.db.params.isolation=serializable-snapshot', 'valid'],
-  ['retry-storm', 'invalid', 'clients.users.budget=share(10%)', 'valid'],
+  ['service', 'pass', 'nodes.api.params.threads=2', 'fail'],
+  ['balancer', 'fail', 'nodes.lb.params.attempts=2', 'pass'],
+  ['store', 'pass', 'nodes.db.params.reads=stale', 'fail'],
+  ['work-queue', 'pass', 'nodes.orders.params.ack=auto', 'fail'],
+  ['transactions', 'fail', 'nodes.db.params.isolation=serializable-snapshot', 'pass'],
+  ['retry-storm', 'fail', 'clients.users.budget=share(10%)', 'pass'],
 ])('the template %s is %s, and with %s %s', (name, before, setting, after) => {
   foretell('new', name, '--template', name);
   const verdict = (...more: string[]) => run(`${name}.yaml`, '--no-report', '--runs', '1', ...more).verdict;

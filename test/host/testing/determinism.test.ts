@@ -24,7 +24,7 @@ test('a model that depends on its seed alone passes', () => {
 
 test('one that does not is told with its first event', () => {
   const message = messageOf(() => checkDeterminism(load('other', remembering()), { against: ['again'] }));
-  expect(message).toMatch(/^INVALID {2}A register\n +Runs that should be the same differ: seed 1, /);
+  expect(message).toMatch(/^FAIL {2}A register\n +Runs that should be the same differ: seed 1, /);
   expect(message).toMatch(
     /Event \d+ is the first that differs|is the same in both runs, but its effects differ/,
   );

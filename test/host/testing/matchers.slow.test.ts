@@ -59,7 +59,7 @@ describe('toBeLinearizable', () => {
   test('of several runs shows the first that is not', () => {
     const message = narrow(messageOf(() => expect(runScenarios(bad)).toBeLinearizable()));
     expect(message).toMatch(
-      /^linearizable\(app\) does not hold: a stale read \(invalid in \d of 3 runs; this is/,
+      /^linearizable\(app\) does not hold: a stale read \(fails in \d of 3 runs; this is/,
     );
   });
 

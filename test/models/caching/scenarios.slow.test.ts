@@ -36,7 +36,7 @@ test('a cold restart is not recovered from, and the figures over time show it', 
 test('a cache is accused of keeping what a lagging replica said, but not of the lag', () => {
   expect(judged('lagging-replica', { design: 'leases' })[0]!.reason).toContain('its source was stale');
   const [staleness, own] = judged('lagging-replica', { design: 'no cache' });
-  expect([staleness!.verdict, own!.verdict]).toEqual(['valid', 'invalid']);
+  expect([staleness!.verdict, own!.verdict]).toEqual(['pass', 'fail']);
   expect(own!.reason).not.toContain('The cache at');
 });
 
@@ -59,6 +59,6 @@ test.each(
   const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: [] });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { summary } = runOne(parsed.scenario, models, '1');
-  expect(new Set(summary.judgements.map(({ verdict }) => verdict))).toEqual(new Set(['valid']));
+  expect(new Set(summary.judgements.map(({ verdict }) => verdict))).toEqual(new Set(['pass']));
   for (const { reason } of summary.judged) expect(reason).toContain('The cache at');
 });

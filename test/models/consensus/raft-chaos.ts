@@ -14,7 +14,7 @@ export function chaosVerdict(seed: number): string | undefined {
   const violation = record.violations[0];
   if (violation !== undefined) return `seed ${seed}, ${violation.rule}: ${violation.explanation}`;
   const result = checkLinearizable(record.clients[0]!.operations, casRegister());
-  if (result.verdict === 'valid') return undefined;
+  if (result.verdict === 'pass') return undefined;
   return `seed ${seed}, ${result.verdict}: ${result.reason ?? result.failure?.explanation}`;
 }
 

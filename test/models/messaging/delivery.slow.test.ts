@@ -71,61 +71,61 @@ function told(file: string, claim: string, settings: Settings): string {
 }
 
 test.each<[string, RegExp, Settings]>([
-  ['at-least-once(orders)', /^valid: \d+ messages, 28\d more still held/, FOR_GOOD],
-  ['at-least-once(orders)', /^valid/, AUTO],
-  ['at-least-once(orders)', /^invalid.* lost.*never answered.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
-  ['at-least-once(orders)', /^invalid.*orders\/1 dropped it/, EXPIRING],
-  ['at-least-once(orders) unless dropped', /^valid.*more dropped/, EXPIRING],
-  ['at-least-once(orders)', /^valid.*rejected/, { [STEPS]: '[ answer no ]' }],
+  ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still held/, FOR_GOOD],
+  ['at-least-once(orders)', /^pass/, AUTO],
+  ['at-least-once(orders)', /^fail.* lost.*never answered.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
+  ['at-least-once(orders)', /^fail.*orders\/1 dropped it/, EXPIRING],
+  ['at-least-once(orders) unless dropped', /^pass.*more dropped/, EXPIRING],
+  ['at-least-once(orders)', /^pass.*rejected/, { [STEPS]: '[ answer no ]' }],
   [
     'at-least-once(orders)',
-    /^unknown.*orders\/1 is down/,
+    /^inconclusive.*orders\/1 is down/,
     { faults: '[ { at: 1s, crash: billing }, { at: 2s, crash: orders } ]' },
   ],
-  ['at-least-once(orders)', /^invalid: judged nothing/, { faults: '[ { at: 0s, crash: billing } ]' }],
-  ['at-least-once(billing) within 2s', /^valid/, OUTAGE],
-  ['at-least-once(billing) within 500ms', /^invalid.* late/, OUTAGE],
-  ['at-least-once(billing) within 2s', /^unknown: the run ends/, FOR_GOOD],
-  ['at-least-once(orders)', /^invalid.*delivered too often/, SILENT],
+  ['at-least-once(orders)', /^fail: judged nothing/, { faults: '[ { at: 0s, crash: billing } ]' }],
+  ['at-least-once(billing) within 2s', /^pass/, OUTAGE],
+  ['at-least-once(billing) within 500ms', /^fail.* late/, OUTAGE],
+  ['at-least-once(billing) within 2s', /^inconclusive: the run ends/, FOR_GOOD],
+  ['at-least-once(orders)', /^fail.*delivered too often/, SILENT],
   [
     'at-least-once(orders)',
-    /^valid.*\d\d more never confirmed/,
+    /^pass.*\d\d more never confirmed/,
     { faults: '[ { at: 1s, for: 1s, crash: orders } ]' },
   ],
-  ['at-least-once(orders) within 1s', /^valid.*dead letters/, parking()],
-  ['at-least-once(orders)', /^valid/, { ...parking(), faults: '[ { at: 7s, crash: parked } ]' }],
-  ['at-least-once(orders)', /^invalid.*parked\/1 dropped it/, parking('ttl: 1s')],
-  ['at-least-once(orders) unless dropped', /^valid.*more dropped/, parking('ttl: 1s')],
-  ['at-least-once(orders)', /^valid.*still held/, CYCLE],
+  ['at-least-once(orders) within 1s', /^pass.*dead letters/, parking()],
+  ['at-least-once(orders)', /^pass/, { ...parking(), faults: '[ { at: 7s, crash: parked } ]' }],
+  ['at-least-once(orders)', /^fail.*parked\/1 dropped it/, parking('ttl: 1s')],
+  ['at-least-once(orders) unless dropped', /^pass.*more dropped/, parking('ttl: 1s')],
+  ['at-least-once(orders)', /^pass.*still held/, CYCLE],
   [
     'at-least-once(orders)',
-    /^invalid.*went to parked\/1 as a dead letter.*crash orders/,
+    /^fail.*went to parked\/1 as a dead letter.*crash orders/,
     {
       ...parking('ttl: 1s, deadLetters: orders, retryDeadLetters: false'),
       faults: '[ { at: 3s, for: 3s, crash: orders } ]',
     },
   ],
-  ['lag(billing) < 1s', /^invalid.*still waited/, CYCLE],
-  ['duplicates-flagged(orders)', /^invalid: judged nothing/, CYCLE],
-  ['at-most-once(orders)', /^invalid.*dead letter.*came back/, CYCLE],
-  ['at-most-once(orders)', /^valid/, { ...AUTO, ...OUTAGE }],
-  ['at-most-once(orders)', /^invalid.*crash billing at 1s/, OUTAGE],
-  ['no-duplicates(billing)', /^valid/, OUTAGE],
-  ['no-duplicates(billing)', /^invalid.*a timeout/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
-  ['no-duplicates(billing)', /^invalid.*shop\/1 had published it again/, RETRYING],
-  ['no-duplicates(billing)', /^valid/, WINDOW],
-  ['no-duplicates(billing)', /^invalid/, { ...WINDOW, 'clients.shop.idempotencyKeys': 'false' }],
-  ['duplicates-flagged(orders)', /^valid/, { ...OUTAGE, ...RETRYING }],
-  ['duplicates-flagged(orders)', /^invalid: judged nothing/, {}],
-  ['in-order(orders)', /^invalid.*in progress at once/, UNEVEN],
-  ['in-order(orders)', /^valid/, { ...UNEVEN, ...OUTAGE, [`${QUEUE}.ordering`]: 'key' }],
-  ['lag(billing) < 100ms', /^valid: longest lag 8\d\.\d ms/, {}],
-  ['lag(billing) < 1s', /^invalid: longest lag 1\.\d+ s.*crash billing/, OUTAGE],
-  ['lag(billing) < 5s', /^invalid.*still waited at the end/, FOR_GOOD],
-  ['lag(billing) < 100ms outside faults', /^valid/, FOR_GOOD],
-  ['lag(billing) < 200ms within 5s', /^valid/, OUTAGE],
-  ['lag(billing) < 200ms within 2s', /^invalid/, OUTAGE],
-  ['lag(billing) < 200ms within 7s', /^unknown/, OUTAGE],
+  ['lag(billing) < 1s', /^fail.*still waited/, CYCLE],
+  ['duplicates-flagged(orders)', /^fail: judged nothing/, CYCLE],
+  ['at-most-once(orders)', /^fail.*dead letter.*came back/, CYCLE],
+  ['at-most-once(orders)', /^pass/, { ...AUTO, ...OUTAGE }],
+  ['at-most-once(orders)', /^fail.*crash billing at 1s/, OUTAGE],
+  ['no-duplicates(billing)', /^pass/, OUTAGE],
+  ['no-duplicates(billing)', /^fail.*a timeout/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
+  ['no-duplicates(billing)', /^fail.*shop\/1 had published it again/, RETRYING],
+  ['no-duplicates(billing)', /^pass/, WINDOW],
+  ['no-duplicates(billing)', /^fail/, { ...WINDOW, 'clients.shop.idempotencyKeys': 'false' }],
+  ['duplicates-flagged(orders)', /^pass/, { ...OUTAGE, ...RETRYING }],
+  ['duplicates-flagged(orders)', /^fail: judged nothing/, {}],
+  ['in-order(orders)', /^fail.*in progress at once/, UNEVEN],
+  ['in-order(orders)', /^pass/, { ...UNEVEN, ...OUTAGE, [`${QUEUE}.ordering`]: 'key' }],
+  ['lag(billing) < 100ms', /^pass: longest lag 8\d\.\d ms/, {}],
+  ['lag(billing) < 1s', /^fail: longest lag 1\.\d+ s.*crash billing/, OUTAGE],
+  ['lag(billing) < 5s', /^fail.*still waited at the end/, FOR_GOOD],
+  ['lag(billing) < 100ms outside faults', /^pass/, FOR_GOOD],
+  ['lag(billing) < 200ms within 5s', /^pass/, OUTAGE],
+  ['lag(billing) < 200ms within 2s', /^fail/, OUTAGE],
+  ['lag(billing) < 200ms within 7s', /^inconclusive/, OUTAGE],
 ])('%s is %s with %j', (claim, expected, settings) => {
   expect(told(FILE, claim, { ...SMALL, ...settings })).toMatch(expected);
 });
@@ -184,17 +184,17 @@ const STORED = 'at-least-once(billing) from db';
 const behind = (way: string) => ({ duration: '5s', 'nodes.view.params.whenBehind': way });
 
 test.each<[string, string, RegExp, Settings]>([
-  ['dual-writes', STORED, /^valid/, { ...DUAL, faults: '[]' }],
+  ['dual-writes', STORED, /^pass/, { ...DUAL, faults: '[]' }],
   [
     'dual-writes',
     STORED,
-    /^invalid.*never published.*crash shop/,
+    /^fail.*never published.*crash shop/,
     { ...DUAL, faults: '[ { at: 1s, for: 1s, crash: shop } ]' },
   ],
   [
     'dual-writes',
     STORED,
-    /^invalid.*crash orders/,
+    /^fail.*crash orders/,
     {
       ...DUAL,
       faults: '[ { at: 1s, for: 1s, crash: orders } ]',
@@ -205,23 +205,23 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'outbox',
     STORED,
-    /^valid.* \d{3} more still held/,
+    /^pass.* \d{3} more still held/,
     { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.batch': '2' },
   ],
   [
     'outbox',
     'no-duplicates(billing)',
-    /^invalid.*ledger\.write.*crash (db|orders)/,
+    /^fail.*ledger\.write.*crash (db|orders)/,
     { ...FEW, 'nodes.ledger.params.inbox': 'false' },
   ],
-  ['read-model', 'read-your-writes(users)', /^invalid/, behind('answer')],
-  ['read-model', 'read-your-writes(users)', /^valid/, behind('wait')],
-  ['read-model', 'read-your-writes(users)', /^valid/, behind('ask-database')],
-  ['million-subscribers', 'lag(senders) < 19s from posts', /^invalid: longest lag 2[01]\./, {}],
+  ['read-model', 'read-your-writes(users)', /^fail/, behind('answer')],
+  ['read-model', 'read-your-writes(users)', /^pass/, behind('wait')],
+  ['read-model', 'read-your-writes(users)', /^pass/, behind('ask-database')],
+  ['million-subscribers', 'lag(senders) < 19s from posts', /^fail: longest lag 2[01]\./, {}],
   [
     'million-subscribers',
     'no-duplicates(senders)',
-    /^invalid: 9\d\d of 2,000.*crash splitter/,
+    /^fail: 9\d\d of 2,000.*crash splitter/,
     { 'nodes.batches.params.deduplicate': '0s' },
   ],
 ])('%s: %s is %s with %j', (name, claim, expected, settings) => {
@@ -232,7 +232,7 @@ test('a sync that outlasts its fault is no reason to call a message stuck', () =
   const faults = '[ { at: 100ms, for: 1s, disk: ledger, sync: 2.7s } ]';
   expect(
     told('messaging/outbox-hunt.yaml', 'at-least-once(billing) within 1.5s', { faults, duration: '6s' }),
-  ).toMatch(/^valid/);
+  ).toMatch(/^pass/);
 });
 
 test.each([
@@ -253,5 +253,5 @@ test('a queue without priorities expires the dead letters of a priority queue on
     'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
     ...FOR_GOOD,
   };
-  expect(told(FILE, 'lag(parked) < 210ms unless dropped', settings)).toMatch(/^valid: longest lag 20\d ms/);
+  expect(told(FILE, 'lag(parked) < 210ms unless dropped', settings)).toMatch(/^pass: longest lag 20\d ms/);
 });

@@ -25,7 +25,7 @@ describe('lag and the measures of a queue', () => {
   ])('fail if messages %s', (_, params) => {
     const { judgements } = judged(queue(params, `${BOUNDS}, p90(jobs.wait) < 1min`));
     expect(judgements.map(({ verdict, value }) => [verdict, value])).toEqual(
-      Array(5).fill(['invalid', Infinity]),
+      Array(5).fill(['fail', Infinity]),
     );
     const count = /^(\d+) of \d+ messages never acknowledged; longest lag of the successful/.exec(
       judgements[0]!.observed,
@@ -37,7 +37,7 @@ describe('lag and the measures of a queue', () => {
 
   test('count messages that still wait with their age', () => {
     const { judgements, verdicts } = judged(queue('', BOUNDS));
-    expect(verdicts).toEqual(Array(4).fill('valid'));
+    expect(verdicts).toEqual(Array(4).fill('pass'));
     expect(judgements[3]!.value! / judgements[0]!.value!).toBeCloseTo(1, 2);
   });
 
@@ -52,26 +52,21 @@ describe('lag and the measures of a queue', () => {
         ),
         { 'nodes.jobs.disk': '{ sync: 1s }' },
       ).verdicts;
-    expect(verdicts('memory')).toEqual(['invalid', 'invalid']);
-    expect(verdicts('mirrors')).toEqual(['valid', 'valid']);
+    expect(verdicts('memory')).toEqual(['fail', 'fail']);
+    expect(verdicts('mirrors')).toEqual(['pass', 'pass']);
   });
 
   test('count a rejected message as never done, but as delivered', () => {
     const expectations =
       'lag(worker) < 1s, lag(worker) < 1s unless dropped, max(jobs.done) < 1s, max(jobs.wait) < 1s';
-    expect(judged(queue('', expectations, 'answer no')).verdicts).toEqual([
-      'invalid',
-      'valid',
-      'invalid',
-      'valid',
-    ]);
+    expect(judged(queue('', expectations, 'answer no')).verdicts).toEqual(['fail', 'pass', 'fail', 'pass']);
   });
 
   test('keep the percentiles below the unfinished messages, and give rows without Infinity', () => {
     const { record, verdicts, judgements } = judged(
       queue('ttl: 500ms', 'p10(jobs.done) < 1s, lag(jobs) < 1s'),
     );
-    expect(verdicts).toEqual(['valid', 'invalid']);
+    expect(verdicts).toEqual(['pass', 'fail']);
     const rows = tableRows(measureRows([record.measures, record.measures]), 2);
     expect(JSON.parse(JSON.stringify(rows))).toEqual(rows);
     const p90 = rows.find(({ measured, quantile }) => measured === 'done' && quantile === 0.9)!;
@@ -104,12 +99,12 @@ expect: [no-duplicates(worker)]`).judgements[0]!;
       expect(charge(steps, false).reason).toContain(
         'a retry without an idempotency key repeated ledger.write',
       );
-      expect(charge(steps, true).verdict).toBe('valid');
+      expect(charge(steps, true).verdict).toBe('pass');
     },
   );
 
   test('accepts two different calls, and a retry of a call that had no effect', () => {
-    expect(charge('call ledger.write, call ledger.write', false, '').verdict).toBe('valid');
-    expect(charge('call ledger.write', false, '{ at: 0s, for: 1.2s, crash: ledger }').verdict).toBe('valid');
+    expect(charge('call ledger.write, call ledger.write', false, '').verdict).toBe('pass');
+    expect(charge('call ledger.write', false, '{ at: 0s, for: 1.2s, crash: ledger }').verdict).toBe('pass');
   });
 });

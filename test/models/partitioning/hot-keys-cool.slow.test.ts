@@ -27,7 +27,7 @@ describe('what is kept', () => {
           seed,
           latency: '3ms',
         });
-        expect({ linearizable, invariant }).toEqual({ linearizable: 'valid', invariant: 'valid' });
+        expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
         expect(figure('keys cooled down')).toBeGreaterThanOrEqual(2);
         expect(figure('reads that missed an acknowledged write')).toBe(0);
       }

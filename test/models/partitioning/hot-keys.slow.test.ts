@@ -24,7 +24,7 @@ describe('what is kept', () => {
   test.each(['none', 'split'])('%s: nobody misses a write, hot or not', (mitigation) => {
     for (const seed of effort(['1'], ['1', '2', '3'])) {
       const { figure, linearizable, invariant } = run(`mitigation: ${mitigation}`, undefined, seed);
-      expect({ linearizable, invariant }).toEqual({ linearizable: 'valid', invariant: 'valid' });
+      expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
       expect(figure('requests for keys found hot')).toBeGreaterThan(0.2);
       expect(figure('reads that missed an acknowledged write')).toBe(0);
     }
@@ -34,12 +34,12 @@ describe('what is kept', () => {
     const verdicts = (params: string) =>
       ['4', '9', '11'].map((seed) => {
         const { figure, invariant, linearizable } = run(params, 'hot(50, 2, 60%)', seed, '3ms');
-        expect(invariant).toBe('valid');
+        expect(invariant).toBe('pass');
         expect(figure('reads that missed an acknowledged write')).toBe(0);
         return linearizable;
       });
-    expect(verdicts('mitigation: copy')).toContain('invalid');
-    expect(verdicts('mitigation: copy, cleanReads: true')).toEqual(['valid', 'valid', 'valid']);
+    expect(verdicts('mitigation: copy')).toContain('fail');
+    expect(verdicts('mitigation: copy, cleanReads: true')).toEqual(['pass', 'pass', 'pass']);
   });
 
   test.each([
@@ -48,7 +48,7 @@ describe('what is kept', () => {
     ['copies that are not waited for', 'mitigation: copy, waitForCopies: false'],
   ])('%s: some reads miss a write, and the checker says so', (_name, params) => {
     const runs = ['1', '2', '3'].map((seed) => run(params, 'hot(50, 2, 60%)', seed, '3ms'));
-    expect(runs.map(({ linearizable }) => linearizable)).toContain('invalid');
+    expect(runs.map(({ linearizable }) => linearizable)).toContain('fail');
     for (const { figure } of runs)
       expect(figure('reads that missed an acknowledged write')).toBeGreaterThan(0);
   });

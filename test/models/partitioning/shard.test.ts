@@ -46,7 +46,7 @@ describe('in a run', () => {
   test('its answers are fresh, and reads are quicker', () => {
     const [without, with20] = [run(0), run(20)];
     for (const { linearizable, invariant } of [without, with20])
-      expect({ linearizable, invariant }).toEqual({ linearizable: 'valid', invariant: 'valid' });
+      expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
     expect(without.figure('reads served from memory', 'shard')).toBe(0);
     expect(with20.figure('reads served from memory', 'shard')).toBeGreaterThan(0.55);
     // The shard does less; it is asked as often.

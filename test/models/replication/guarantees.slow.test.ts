@@ -65,8 +65,8 @@ test('what is not linearizable is faster, and answers more often in a partition'
 test('control: a guarantee that is demanded makes the point invalid where it is violated', () => {
   const at = { mode: 'leader async', condition: 'partition' };
   const demanded = pointOf(FILE, at, { runs: 2, expect: ['linearizable(app)'] });
-  expect(demanded.verdict).toBe('invalid');
-  expect(pointAt(at.mode, at.condition, '1').verdict).toBe('valid');
+  expect(demanded.verdict).toBe('fail');
+  expect(pointAt(at.mode, at.condition, '1').verdict).toBe('pass');
 });
 
 test('every alternative of the file can be chosen', () => {

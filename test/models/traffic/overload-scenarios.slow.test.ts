@@ -20,6 +20,6 @@ test.each([
   const others = point.reasons.filter(
     (reason) => variant !== 'no limit' || !reason.startsWith('the backlog of'),
   );
-  expect([point.expectations![0]!.verdict, others]).toEqual(['valid', []]);
+  expect([point.expectations![0]!.verdict, others]).toEqual(['pass', []]);
   expect(point.throughputOverTime!.length).toBeGreaterThan(15);
 });

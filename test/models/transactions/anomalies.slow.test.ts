@@ -18,7 +18,7 @@ function verdicts(file: string, isolation: string, count = 1, replicas = 1) {
     'nodes.db.params': JSON.stringify({ isolation, replicas }),
   }).verdicts;
 }
-const both = (cell: string) => (cell === '✓' ? ['valid', 'valid'] : ['invalid', 'invalid']);
+const both = (cell: string) => (cell === '✓' ? ['pass', 'pass'] : ['fail', 'fail']);
 
 test('the matrix has seven levels and eleven anomalies', () => {
   expect([rows.length, files.length]).toEqual([7, 11]);
@@ -39,5 +39,5 @@ test('a phantom breaks serializability and snapshot isolation, but not Adya’s 
   const claims =
     '[repeatable-read(app), never-shows(app.G2-item), snapshot-isolation(app), serializable(app)]';
   const { verdicts } = judged(textOf('anomalies/pmp.yaml'), { expect: claims, judge: '[]' });
-  expect(verdicts).toEqual(['valid', 'valid', 'invalid', 'invalid']);
+  expect(verdicts).toEqual(['pass', 'pass', 'fail', 'fail']);
 });

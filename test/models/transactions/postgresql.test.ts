@@ -12,7 +12,7 @@ const at = (level: string) => scripts.filter((script) => script.startsWith(`-- $
 /** The guide names these two differences. */
 const isKnown = (script: string, found: string): boolean =>
   script.includes('ERROR (dependencies)') ||
-  (script.includes('delete') && /^invalid: "[^"]*": BLOCKS, done$/.test(found));
+  (script.includes('delete') && /^fail: "[^"]*": BLOCKS, done$/.test(found));
 
 test.each([
   ['read committed', 'read-committed', 'read-uncommitted'],

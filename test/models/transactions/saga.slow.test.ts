@@ -24,7 +24,7 @@ function shop(settings: Settings) {
   return { ...run, course, order: run.record.clients[0]!.operations[0]! };
 }
 
-const VALID = ['valid', 'valid'];
+const VALID = ['pass', 'pass'];
 
 describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   const run = (settings: Settings) => shop({ 'nodes.orders.params.style': style, ...settings });
@@ -86,7 +86,7 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   });
 
   test('a fault that never ends leaves the claim undecided', () => {
-    expect(run({ faults: '[{ at: 50ms, crash: orders }]' }).verdicts[0]).toBe('unknown');
+    expect(run({ faults: '[{ at: 50ms, crash: orders }]' }).verdicts[0]).toBe('inconclusive');
   });
 });
 
@@ -123,23 +123,23 @@ test.each([
 });
 
 test.each([
-  ['idempotency-keys', { 'nodes.ledger.params.keysKept': '500ms' }, 'money-is-kept(ledger)', 'invalid'],
-  ['idempotency-keys', { 'nodes.orders.params.otherAmount': 'replay' }, 'money-is-kept(ledger)', 'invalid'],
-  ['idempotency-keys', {}, 'money-is-kept(ledger)', 'valid'],
-  ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'valid'],
-  ['saga-in-between', { 'nodes.stock.params.compensation': 'restore' }, 'never-oversold(stock)', 'invalid'],
+  ['idempotency-keys', { 'nodes.ledger.params.keysKept': '500ms' }, 'money-is-kept(ledger)', 'fail'],
+  ['idempotency-keys', { 'nodes.orders.params.otherAmount': 'replay' }, 'money-is-kept(ledger)', 'fail'],
+  ['idempotency-keys', {}, 'money-is-kept(ledger)', 'pass'],
+  ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'pass'],
+  ['saga-in-between', { 'nodes.stock.params.compensation': 'restore' }, 'never-oversold(stock)', 'fail'],
   [
     'saga-in-between',
     { 'nodes.stock.params.compensation': 'restore', 'nodes.stock.params.semanticLock': 'true' },
     'never-oversold(stock)',
-    'valid',
+    'pass',
   ],
   ...['reservation', 'lock', 'optimistic retry'].map(
-    (design) => ['tickets', { design }, 'never-oversold(tickets)', 'valid'] as const,
+    (design) => ['tickets', { design }, 'never-oversold(tickets)', 'pass'] as const,
   ),
-  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.doubt) > 3s', 'valid'],
-  ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'valid'],
-  ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'invalid'],
+  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.doubt) > 3s', 'pass'],
+  ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'pass'],
+  ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'fail'],
 ] as const)('%s with %j: %s is %s', (file, settings, claim, verdict) => {
   // One run is too small a sample for a bound on a share.
   const runs = claim.endsWith('%') ? 10 : 1;
@@ -167,7 +167,7 @@ test.each(['stock', 'ship'])(
         faults: '[{ at: 200ms, for: 1s, crash: orders }]',
       }).judgements[0]!;
     expect(ends('500ms').reason).toContain(`more than once at ${group}`);
-    expect(ends('5s').verdict).toBe('valid');
+    expect(ends('5s').verdict).toBe('pass');
   },
 );
 

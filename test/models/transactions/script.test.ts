@@ -77,9 +77,9 @@ test('a select that blocks may show a later write', () => {
 test('nothing counts as prevented because of further rows, or because the run is too short', () => {
   const text = (rows: string) =>
     anomaly(`begin;\nupdate t set value = value + 1;\nrollback;\nselect * from t; -- shows ${rows}`);
-  expect(judged(text('1 => 11')).verdicts).toEqual(['valid']);
-  expect(judged(text('1 => 10')).verdicts).toEqual(['invalid']);
-  expect(judged(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['invalid']);
+  expect(judged(text('1 => 11')).verdicts).toEqual(['pass']);
+  expect(judged(text('1 => 10')).verdicts).toEqual(['fail']);
+  expect(judged(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['fail']);
 });
 
 test('an explanation names transactions as the script does', () => {

@@ -14,5 +14,5 @@ expect: [as-scripted(app)]`;
 /** The statements that differ from their comments; empty if none does. */
 export function differences(script: string, params: string, count = 1): string {
   const { verdict, reason } = judged(scripted(script, params, count)).judgements[0]!;
-  return verdict === 'valid' ? '' : `${verdict}: ${reason}`;
+  return verdict === 'pass' ? '' : `${verdict}: ${reason}`;
 }

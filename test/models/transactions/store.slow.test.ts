@@ -63,7 +63,7 @@ test.each(['preparing', 'deciding', 'committing'])(
     expect(doubt).toBeGreaterThan(2.99);
     expect(doubt).toBeLessThan(3.25); // two intervals of inquiries
     expect(victims).toBeGreaterThan(100); // 50 neighbours a second
-    expect(new Set(verdicts)).toEqual(new Set(['valid']));
+    expect(new Set(verdicts)).toEqual(new Set(['pass']));
   },
 );
 
@@ -100,11 +100,11 @@ test('doubt is short before the prepare or with replicas, and counts to the end 
 });
 
 test.each([
-  ['read-committed', 'read-write', '2.5s', 'invalid'],
-  ['read-committed', 'for-update', '2.5s', 'valid'],
-  ['read-committed', 'for-update', '0s', 'invalid'],
-  ['snapshot-isolation', 'read-write', '0s', 'valid'],
-  ['optimistic', 'add', '0s', 'valid'],
+  ['read-committed', 'read-write', '2.5s', 'fail'],
+  ['read-committed', 'for-update', '2.5s', 'pass'],
+  ['read-committed', 'for-update', '0s', 'fail'],
+  ['snapshot-isolation', 'read-write', '0s', 'pass'],
+  ['optimistic', 'add', '0s', 'pass'],
 ])('a bank at %s by %s, audited from %s: %s', (level, by, from, verdict) => {
   const { verdicts } = judged(textOf('transactions/bank.yaml'), {
     ...{ duration: '3s', 'clients.app.until': '2s', 'clients.auditor.from': from },
@@ -120,7 +120,7 @@ nodes: { db: { model: transactions/store, count: 6, params: { replicas: 3 } } }
 clients: { app: { target: db, arrivals: poisson(100/s), attempts: 10, backoff: constant(100ms) } }
 faults: [{ at: 1s, crash: leader(db) }]
 expect: [linearizable(app), availability(app) > 99%]`);
-  expect(verdicts).toEqual(['valid', 'valid']);
+  expect(verdicts).toEqual(['pass', 'pass']);
 });
 
 test('a snapshot aborts if thousands of versions have followed it', () => {

@@ -28,7 +28,7 @@ for (const [name, data] of fixtures) {
     test(`${chart.name} of the ${name} run is Vega-Lite as its schema has it`, () => {
       expect(chart.applies(data)).toBe(true);
       const parsed = vegaLite.safeParse(chart.spec(data));
-      expect(parsed.error?.issues[0] ?? 'valid').toBe('valid');
+      expect(parsed.error?.issues[0] ?? 'pass').toBe('pass');
     });
   }
 }

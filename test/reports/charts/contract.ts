@@ -58,7 +58,7 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
       const data = pinned(chart.name);
       expect(chart.applies(data)).toBe(true);
       const spec = chart.spec(data);
-      expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'valid').toBe('valid');
+      expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
       expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
       const text = `${JSON.stringify(spec, null, 1)}\n`;
       await expect(text).toMatchFileSnapshot(`../../golden/reports/${chart.name}.vl.json`);

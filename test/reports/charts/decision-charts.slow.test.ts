@@ -169,7 +169,7 @@ describe('sizing', () => {
   /** Of all that fail, the backlog grows. */
   const growing = (): SizingResult => {
     const grown = (step: SizingStep): SizingStep =>
-      step.verdict === 'fails'
+      step.verdict === 'fail'
         ? {
             ...step,
             value: null,
@@ -198,7 +198,7 @@ describe('sizing', () => {
       ],
       [
         'a next one that is undecided',
-        { ...sizing(), nextCheaper: { ...last(sizing()), verdict: 'undecided' } },
+        { ...sizing(), nextCheaper: { ...last(sizing()), verdict: 'inconclusive' } },
       ],
       [
         'nothing measured',
@@ -256,9 +256,9 @@ describe('sizing', () => {
   });
 
   test('the next cheaper value may be undecided, or there may be none', () => {
-    const undecided = { ...last(sizing()), verdict: 'undecided' as const, sureness: 0.8 };
+    const undecided = { ...last(sizing()), verdict: 'inconclusive' as const, sureness: 0.8 };
     expect(nextCheaperText({ ...sizing(), nextCheaper: undecided })).toMatch(
-      /^3, the next cheaper, is undecided: .*, no more than 80 % sure either way$/,
+      /^3, the next cheaper, is inconclusive: .*, no more than 80 % sure either way$/,
     );
     expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe('No cheaper value lies in the range');
     expect(nextCheaperText(sizingWithoutAnswer())).toBeUndefined();

@@ -20,7 +20,7 @@ const specOf = (name: string) => charts.find((each) => each.name === name)!.spec
 
 test.each(['backlog', 'deliveries'])('%s is Vega-Lite and JSON, and names scenario and faults', (name) => {
   const spec = specOf(name);
-  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'valid').toBe('valid');
+  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
   expect(texts(spec.title!).join(' ')).toMatch(/Shaded 1: crash billing.*A backlog after an outage/);
 });

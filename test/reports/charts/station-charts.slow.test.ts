@@ -27,7 +27,7 @@ describe('at the edges', () => {
       test(`${chart.name} of ${name}`, async () => {
         expect(chart.applies(data)).toBe(true);
         const spec = chart.spec(data);
-        expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'valid').toBe('valid');
+        expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
         expect(JSON.parse(JSON.stringify(spec))).toStrictEqual(spec);
         expect(await renderer.svg(chart.name, spec)).not.toMatch(/NaN|Infinity|undefined|\[object/);
         expect(`${titleOf(spec)} ${chart.howToRead(data)}`).not.toMatch(/NaN|Infinity|undefined|null/);

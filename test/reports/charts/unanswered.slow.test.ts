@@ -28,7 +28,7 @@ function arrowsIn(value: Json): Spec[] {
 
 function drawn<Data>(chart: Chart<Data>, data: Data) {
   const spec = chart.spec(data);
-  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'valid').toBe('valid');
+  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
   return { arrows: arrowsIn(spec), title: titleOf(spec), subtitle: subtitleOf(spec), spec };
 }
 
@@ -148,7 +148,7 @@ describe('of a sweep', () => {
 test('sizing: a value that refuses has an arrow above the bound', () => {
   const found = sizing();
   const steps = found.steps.map((step) =>
-    step.verdict === 'fails'
+    step.verdict === 'fail'
       ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'not answered' as const, at_least_ms: 3 }
       : step,
   );

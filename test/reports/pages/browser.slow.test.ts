@@ -24,20 +24,20 @@ const hostile = `<script>alert(1)</script>${'long'.repeat(60)}`;
 
 /** By name: the report, and the words at the top of it. */
 const reports: readonly (readonly [string, () => Promise<Report>, readonly string[]])[] = [
-  ['healthy', () => renderReport(healthyRun()), ['valid']],
-  ['failing', () => renderReport(staleRead({ sample: 20_000 })), ['invalid']],
-  ['empty', () => renderReport(emptyRun()), ['unknown']],
-  ['crowded', () => renderReport(severalClients()), ['valid']],
-  ['hostile', () => renderReport(staleRead({ scenario: hostile })), ['invalid']],
-  ['sweep', () => renderSweep(hockeyStick()), ['valid', 'answer']],
-  ['sweep of two', () => renderSweep(grid()), ['invalid', 'answer']],
-  ['hostile sweep', () => renderSweep({ ...manyVariants(), scenario: hostile }), ['valid', 'answer']],
+  ['healthy', () => renderReport(healthyRun()), ['pass']],
+  ['failing', () => renderReport(staleRead({ sample: 20_000 })), ['fail']],
+  ['empty', () => renderReport(emptyRun()), ['inconclusive']],
+  ['crowded', () => renderReport(severalClients()), ['pass']],
+  ['hostile', () => renderReport(staleRead({ scenario: hostile })), ['fail']],
+  ['sweep', () => renderSweep(hockeyStick()), ['pass', 'answer']],
+  ['sweep of two', () => renderSweep(grid()), ['fail', 'answer']],
+  ['hostile sweep', () => renderSweep({ ...manyVariants(), scenario: hostile }), ['pass', 'answer']],
   ['comparison', () => renderComparison(comparison()), ['answer']],
   ['sizing', () => renderSizing(sizing()), ['answer']],
-  ['hunt', () => renderHunt(failingHunt()), ['invalid']],
-  ['hunt without a failure', () => renderHunt(cleanHunt()), ['valid']],
-  ['hunt without a run', () => renderHunt(staleHunt()), ['invalid']],
-  ['crowded hunt', () => renderHunt({ ...crowdedHunt(), scenario: hostile }), ['invalid']],
+  ['hunt', () => renderHunt(failingHunt()), ['fail']],
+  ['hunt without a failure', () => renderHunt(cleanHunt()), ['pass']],
+  ['hunt without a run', () => renderHunt(staleHunt()), ['fail']],
+  ['crowded hunt', () => renderHunt({ ...crowdedHunt(), scenario: hostile }), ['fail']],
 ];
 
 test.runIf(process.env.CI)('there is a Chromium under CI', () => {

@@ -32,7 +32,7 @@ test('a sweep: question, verdict and answer first, then charts, points and how t
   const text = said(report);
   const order = [
     'How busy can a server be before its users notice?',
-    '**VALID** No expectation failed at 11 points of 11, 220 runs.',
+    '**PASS** No expectation failed at 11 points of 11, 220 runs.',
     '**ANSWER** The p99 time in server doubles by users arrivals ≈ 54 per s',
     '## Charts',
     'How to read it.',
@@ -57,7 +57,7 @@ test('the same sweep gives the same bytes, and PNGs only where they are asked fo
 
 test('a sweep with holes says what is missing, at the top', async () => {
   const text = said(await renderSweep(grid()));
-  expect(text).toContain('**INVALID** Expectations failed at 26 points; done: 71 points of 72, 350 runs.');
+  expect(text).toContain('**FAIL** Expectations failed at 26 points; done: 71 points of 72, 350 runs.');
   expect(text).toContain('1 point of 72 was not done');
   expect(text).toContain('Runs that were lost');
   expect(text).toContain('out of memory');
@@ -119,7 +119,7 @@ test('a sizing says the size, how sure it is, and why not less', async () => {
   );
   expect(text).toContain('3, the next cheaper, fails: 99.3 ms (95.3 to 103 ms), 99.93 % sure');
   expect(text).toMatch(
-    /\| 3 \| 4 \| 51\.1 ms \(49\.0 to 53\.1 ms\) \| 62\.5 % \| 10 \| 99\.93 % sure \| \*\*meets\*\* \(chosen\) \|/,
+    /\| 3 \| 4 \| 51\.1 ms \(49\.0 to 53\.1 ms\) \| 62\.5 % \| 10 \| 99\.93 % sure \| \*\*PASS\*\* \(chosen\) \|/,
   );
   expect(String(report.files.get('rows.csv')).split('\n')).toHaveLength(7);
 });

@@ -55,7 +55,7 @@ function stations(count: number, upTo = 1): ReportData {
     { of: 'server', name: 'M/M/1', exact: true, source: 'Kleinrock (1975), §3.2' },
   ];
   const rows = [...each, dropped, throughput];
-  const [verdict, scenario] = ['valid' as const, 'One server'];
+  const [verdict, scenario] = ['pass' as const, 'One server'];
   return { ...empty, theories, result: { ...empty.result, scenario, verdict, reasons: [], rows } };
 }
 
@@ -134,16 +134,18 @@ function failing(count: number, invalid: number): SweepResult {
   const names = range(0, 1, count).map((i) => `name ${i}`);
   const points = names.map((name, i): SweepPoint => {
     const good = point([i], [], ['1']);
-    if (i < invalid) return { ...good, verdict: 'invalid', reasons: [`slow ${name}`, `lossy ${name}`] };
-    return i === invalid ? { ...good, verdict: 'unknown', reasons: ['too short'] } : good;
+    if (i < invalid) return { ...good, verdict: 'fail', reasons: [`slow ${name}`, `lossy ${name}`] };
+    return i === invalid ? { ...good, verdict: 'inconclusive', reasons: ['too short'] } : good;
   });
   const result = sweepOf('Names', '', [words('day', 'day', names)], points);
-  return { ...result, verdict: 'invalid' };
+  return { ...result, verdict: 'fail' };
 }
 
 test('each of a few failing points has at least its first reason, and a point without a verdict has not failed', () => {
   const text = sweepSummary(failing(12, 8), plain);
-  expect(text).toMatch(/Expectations failed at 8 points; no verdict on 1 point; done: 12 points\s+of 12/);
+  expect(text).toMatch(
+    /Expectations failed at 8 points; 1 point is inconclusive; done:\s+12\s+points\s+of\s+12/,
+  );
   for (const i of range(0, 1, 8)) expect(text).toContain(`- slow name ${i}; at day name ${i}\n`);
   expect(text).toContain('- too short; at day name 8\n');
   expect(text).toContain('- and 8 more reasons\n');
@@ -155,7 +157,7 @@ test('each of a few failing points has at least its first reason, and a point wi
 
 test('a sweep that lost points says so first', () => {
   const text = sweepSummary(grid(), plain);
-  expect(text.startsWith('INVALID')).toBe(true);
+  expect(text.startsWith('FAIL')).toBe(true);
   expect(text).toContain('lost: out of memory (seed 1)');
   expect(text).toMatch(/320\/s .* lost /);
   expect(text).toContain('not done');

@@ -17,8 +17,8 @@ const EVIL =
 /** Words that the data may only choose among: outcomes, verdicts, units, and metrics that charts look for. */
 const KEPT = new Set(
   [
-    'ok fail info valid invalid unknown ms ratio 1/s count wait service rest latency sojourn throughput utilisation all',
-    'lower higher meets fails undecided smallest largest sweep comparison sizing',
+    'ok fail info pass inconclusive unknown ms ratio 1/s count wait service rest latency sojourn throughput utilisation all',
+    'lower higher smallest largest sweep comparison sizing',
   ]
     .join(' ')
     .split(' ')

@@ -41,7 +41,7 @@ export function comparison(options: ComparisonOptions = {}): ComparisonResult {
     name,
     file,
     settings: name === names[1] ? ['nodes.desk.params.queues=one for all'] : [],
-    verdict: 'valid' as const,
+    verdict: 'pass' as const,
     digest: '81d2f0a6c3b59e47',
   });
   return {
@@ -125,7 +125,7 @@ export function sizing(bound = 90): SizingResult {
     const value = lost ? 9400 : round(exact * noise(servers, 0.01), 2);
     const spread = lost ? 0.2 : 0.04;
     const [ciLow, ciHigh] = [round(value * (1 - spread), 2), round(value * (1 + spread), 2)];
-    const verdict = ciHigh < bound ? 'meets' : ciLow > bound ? 'fails' : 'undecided';
+    const verdict = ciHigh < bound ? 'pass' : ciLow > bound ? 'fail' : 'inconclusive';
     return {
       text: String(servers),
       number: servers,
@@ -133,7 +133,7 @@ export function sizing(bound = 90): SizingResult {
       value,
       ciLow,
       ciHigh,
-      sureness: verdict === 'undecided' ? 0.81 : 0.9993,
+      sureness: verdict === 'inconclusive' ? 0.81 : 0.9993,
       observed: `p99 ${value} ms`,
       load: round(Math.min(1, 2.5 / servers), 3),
       runs,
@@ -175,7 +175,7 @@ export function sizingWithoutAnswer(): SizingResult {
             ciHigh: null,
             sureness: null,
             observed: 'too few operations',
-            verdict: 'undecided',
+            verdict: 'inconclusive',
           }
         : step,
   );

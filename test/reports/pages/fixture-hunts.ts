@@ -25,7 +25,7 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
     file: 'scenarios/consensus/raft-hunt.yaml',
     source: 'a3f07c22b19d',
     shard: null,
-    verdict: 'valid',
+    verdict: 'pass',
     reasons: [],
     seeds: { first: '1', done: 1000, asked: 1000 },
     digest: '5b1e7c90d2f4a638',
@@ -62,7 +62,7 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
       { name: 'db.lease', length_s: 10, outlasted: 0 },
       { name: 'db.electionTimeout', length_s: 0.298, outlasted: 2204 },
     ],
-    unknown: [],
+    inconclusive: [],
     operations: 213_452,
     events: 18_234_112,
     rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --seeds 1000',
@@ -108,7 +108,7 @@ const STALE: FailureGroup = {
 /** Two ways to fail, a past failure that is back, a run that nobody could judge, a condition that had to be reached. */
 export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
   return cleanHunt({
-    verdict: 'invalid',
+    verdict: 'fail',
     reasons: [
       'invariant(db): leader-completeness: seeds 17, 93, 94, 230, 231 and 7 more',
       'linearizable(app): seed 93',
@@ -118,10 +118,10 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
     ],
     failures: [LOST, STALE],
     regressions: [
-      { file: 'scenarios/regressions/old-term.yaml', verdict: 'valid', reasons: [] },
+      { file: 'scenarios/regressions/old-term.yaml', verdict: 'pass', reasons: [] },
       {
         file: 'scenarios/regressions/lost-vote.yaml',
-        verdict: 'invalid',
+        verdict: 'fail',
         reasons: ['invariant(db): no two leaders broken on db/2 at 3.1 s (seed 4)'],
       },
     ],
@@ -129,7 +129,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
       { condition: 'db: a torn entry is found after a crash', seeds: 0 },
       { condition: 'db: a leader is elected during partition', seeds: 451 },
     ],
-    unknown: [{ seed: '41', why: 'linearizable(app): ran out of budget' }],
+    inconclusive: [{ seed: '41', why: 'linearizable(app): ran out of budget' }],
     rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --seeds 1000 --all --require',
     files: {
       report: 'out/raft-hunt/hunt-seed-1/report.html',
@@ -144,10 +144,10 @@ export function partialHunt(): HuntResult {
   const why = 'stopped: 2,000,000 events before the end';
   return cleanHunt({
     shard: { index: 2, of: 4 },
-    verdict: 'unknown',
+    verdict: 'inconclusive',
     reasons: [`not judged: ${why} (seeds 6, 10)`],
     seeds: { first: '1', done: 203, asked: 1000 },
-    unknown: [
+    inconclusive: [
       { seed: '6', why },
       { seed: '10', why },
     ],
@@ -166,10 +166,10 @@ export function partialHunt(): HuntResult {
 export function staleHunt(): HuntResult {
   const reasons = ['linearizable(app): not linearizable: key 1 (seed 9)'];
   return cleanHunt({
-    verdict: 'invalid',
+    verdict: 'fail',
     reasons: [`scenarios/regressions/stale-read.yaml: ${reasons[0]}`],
     seeds: { first: '1', done: 0, asked: null },
-    regressions: [{ file: 'scenarios/regressions/stale-read.yaml', verdict: 'invalid', reasons }],
+    regressions: [{ file: 'scenarios/regressions/stale-read.yaml', verdict: 'fail', reasons }],
     ...{ claims: [], conditions: [], faults: [], operations: 0, events: 0, digest: '0'.repeat(16) },
     rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --for 60s',
   });
@@ -201,10 +201,10 @@ export function crowdedHunt(): HuntResult {
       ),
     ),
     faults: kinds.map((kind) => ({ kind, drawn: 1000, hit: 900, count: 12_345, longest_s: 123.456 })),
-    unknown: seeds.slice(0, 300).map((seed) => ({ seed, why: 'ran out of budget' })),
+    inconclusive: seeds.slice(0, 300).map((seed) => ({ seed, why: 'ran out of budget' })),
     regressions: Array.from({ length: 80 }, (_, i) => ({
       file: `scenarios/regressions/${i + 1}.yaml`,
-      verdict: i % 3 === 0 ? ('unknown' as const) : ('valid' as const),
+      verdict: i % 3 === 0 ? ('inconclusive' as const) : ('pass' as const),
       reasons: i % 3 === 0 ? ['ran out of budget'] : [],
     })),
   });

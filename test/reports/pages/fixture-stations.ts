@@ -31,7 +31,7 @@ export function stationRun(): ReportData {
       question: 'How long do customers wait at 80 % load?',
       version: '0.2.0',
       seeds: Array.from({ length: 20 }, (_, i) => String(i + 1)),
-      verdict: 'valid',
+      verdict: 'pass',
       reasons: [],
       expectations: [],
       rows: stationRows({ ...station, seed: 1, theory: true, upTo: 1 }),

@@ -119,7 +119,7 @@ export function stationRows(it: Station): Row[] {
 }
 
 export function point(at: readonly number[], rows: readonly Row[], seeds: readonly string[]): SweepPoint {
-  return { at, verdict: 'valid', reasons: [], digest: '5d1f8a90c3b2e746', seeds, lost: [], judged: [], rows };
+  return { at, verdict: 'pass', reasons: [], digest: '5d1f8a90c3b2e746', seeds, lost: [], judged: [], rows };
 }
 
 export const seedsUpTo = (runs: number): string[] => Array.from({ length: runs }, (_, i) => String(i + 1));
@@ -160,7 +160,7 @@ export function sweepOf(
     parameters,
     points,
     pointsAll: parameters.reduce((product, { values }) => product * values.length, 1),
-    verdict: 'valid',
+    verdict: 'pass',
     digest: 'b7c09d2e41f3a865',
     scalability,
     rerun: `foretell sweep scenarios/queueing/example.yaml${set.join('')} --runs ${points[0]?.seeds.length ?? 1}`,
@@ -253,8 +253,8 @@ export function grid(
       return arrivals >= 100 * count
         ? {
             ...all,
-            verdict: 'invalid',
-            reasons: ['p99(users) < 200ms is invalid in 5 of 5 runs: seeds 1 to 5'],
+            verdict: 'fail',
+            reasons: ['p99(users) < 200ms fails in 5 of 5 runs: seeds 1 to 5'],
           }
         : all;
     }),
@@ -269,7 +269,7 @@ export function grid(
     ],
     done,
   );
-  return { ...result, verdict: 'invalid' };
+  return { ...result, verdict: 'fail' };
 }
 
 export const range = (from: number, step: number, count: number): number[] =>

@@ -65,28 +65,28 @@ export function healthyRun(options: RunOptions = {}): ReportData {
       question: 'Does a 5-node Raft store stay linearizable, and for how long can nobody write?',
       version: '0.1.0',
       seeds: Array.from({ length: runs }, (_, i) => String(i + 1)),
-      verdict: 'valid',
+      verdict: 'pass',
       reasons: [],
       digest: '9f3c01d2a4b5e677',
       judged: [],
       expectations: [
         {
           text: 'linearizable(app)',
-          verdict: 'valid',
+          verdict: 'pass',
           observed: `${ok} of ${ok} operations`,
           judged: operations.length * runs,
           seeds: [],
         },
         {
           text: 'p99(app.write) < 50ms outside faults',
-          verdict: 'valid',
+          verdict: 'pass',
           observed: '6.1 ms',
           judged: 71840,
           seeds: [],
         },
         {
           text: 'availability(app) > 90%',
-          verdict: 'valid',
+          verdict: 'pass',
           observed: '99.41 %',
           judged: operations.length * runs,
           seeds: [],
@@ -165,13 +165,13 @@ export function staleRead(options: RunOptions = {}): ReportData {
     result: {
       ...healthy.result,
       scenario: options.scenario ?? 'Raft whose lease ignores clock drift',
-      verdict: 'invalid',
-      reasons: ['linearizable(app) is invalid in 1 of 5 runs: seed 3'],
+      verdict: 'fail',
+      reasons: ['linearizable(app) fails in 1 of 5 runs: seed 3'],
       expectations: healthy.result.expectations.map((row, i) =>
         i === 0
           ? {
               ...row,
-              verdict: 'invalid',
+              verdict: 'fail',
               observed: 'a read of key 3 returned 471 after 502 was written',
               seeds: ['3'],
             }
@@ -216,14 +216,14 @@ export function emptyRun(): ReportData {
       question: '',
       version: '0.1.0',
       seeds: ['only'],
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reasons: ['linearizable(app) judged no operation'],
       digest: '0000000000000000',
       judged: [],
       expectations: [
         {
           text: 'linearizable(app)',
-          verdict: 'unknown',
+          verdict: 'inconclusive',
           observed: 'no operation was judged',
           judged: 0,
           seeds: ['only'],

@@ -23,7 +23,7 @@ test('verdict and failures first, each with its story and the way to its own rep
   ]);
   const order = places(said(report), [
     'Does a 3-node Raft store stay linearizable under faults drawn at random?',
-    '**INVALID** 1,000 seeds, 213,452 operations, 2 different failures, 1 past failure back, 1 run not judged.',
+    '**FAIL** 1,000 seeds, 213,452 operations, 2 different failures, 1 past failure back, 1 run not judged.',
     '> - never reached: db: a torn entry is found after a crash',
     '## Failure 1: invariant(db): leader-completeness',
     'At 0.32 s db/3 had role leader and term 2.',
@@ -36,7 +36,7 @@ test('verdict and failures first, each with its story and the way to its own rep
     '[Its scenario file](./minimal.yaml)',
     '## Failure 2: linearizable(app)',
     '## Past failures',
-    '## Runs without a verdict',
+    '## Inconclusive runs',
     '| linearizable(app): ran out of budget | 1 | 41 |',
     '## What was covered',
     '3 of 5 conditions were reached in 1,000 runs.',
@@ -63,14 +63,14 @@ test('the same hunt gives the same bytes', async () => {
 
 test('a hunt that found nothing says what it ran, and what it never saw', async () => {
   const text = said(await renderHunt(cleanHunt()));
-  expect(text).toContain('**VALID** 1,000 seeds, 213,452 operations, no failure.');
+  expect(text).toContain('**PASS** 1,000 seeds, 213,452 operations, no failure.');
   expect(text).toContain('Warning: never reached: db: a torn entry is found after a crash.');
   expect(text).not.toContain('## Failure');
 });
 
 test('a part says which, and runs without a verdict are listed', async () => {
   const text = said(await renderHunt(partialHunt()));
-  expect(text).toContain('**UNKNOWN** part 2 of 4: 203 of 250 seeds');
+  expect(text).toContain('**INCONCLUSIVE** part 2 of 4: 203 of 250 seeds');
   expect(text).toContain('| stopped: 2,000,000 events before the end | 2 | 6, 10 |');
 });
 

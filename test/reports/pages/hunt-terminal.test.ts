@@ -7,9 +7,9 @@ const plain = { width: 80, color: false };
 const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
 /** Words that stand once in a golden file need not be looked for again. */
 const golden = [
-  ['invalid', failingHunt],
-  ['valid', cleanHunt],
-  ['unknown', partialHunt],
+  ['fail', failingHunt],
+  ['pass', cleanHunt],
+  ['inconclusive', partialHunt],
 ] as const;
 
 describe('in 80 columns', () => {
@@ -55,9 +55,9 @@ test('a hunt without anything to warn of does not warn', () => {
 
 test('runs that could not be judged are named, never counted as sound', () => {
   const text = huntSummary(partialHunt(), plain);
-  expect(text.startsWith('unknown')).toBe(true);
+  expect(text.startsWith('INCONCLUSIVE')).toBe(true);
   expect(text).toContain(
-    'part 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2 runs\n         not judged',
+    'part 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2\n              runs not judged',
   );
   expect(text).toContain('not judged: stopped: 2,000,000 events before the end (seeds 6, 10)');
 });
@@ -65,7 +65,7 @@ test('runs that could not be judged are named, never counted as sound', () => {
 test('a past failure that is back is not a new one', () => {
   const text = huntSummary(staleHunt(), plain);
   expect(text).toContain('0 seeds, 0 operations, no new failure, 1 past failure back');
-  expect(text).toContain('1 past failure run first, 1 not valid');
+  expect(text).toContain('1 past failure run first, 1 did not pass');
 });
 
 test('what could not be made smaller in time says so', () => {

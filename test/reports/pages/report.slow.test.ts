@@ -47,7 +47,7 @@ test('a failing report says what happened: cause, operations, faults, how to see
     const page = text(failing, file).replace(/\\(.)/g, '$1').replace(/&gt;/g, '>');
     for (const said of [
       '1 of 3 expectations did not hold in 5 runs.',
-      'linearizable(app) is invalid in 1 of 5 runs: seed 3',
+      'linearizable(app) fails in 1 of 5 runs: seed 3',
       'Stale read of key 3',
       'which had been cut off from the others since 10.000 s',
       'foretell run scenarios/consensus/raft-lease.yaml --seed 3',
@@ -66,14 +66,14 @@ test('a failing report says what happened: cause, operations, faults, how to see
 
 test('a healthy report tells no failure', () => {
   const page = text(healthy, 'report.md');
-  expect(page).toContain('> **VALID** Every expectation held in 20 runs.');
-  expect(page).not.toMatch(/What went wrong|invalid|failing|red outlines/i);
+  expect(page).toContain('> **PASS** Every expectation held in 20 runs.');
+  expect(page).not.toMatch(/What went wrong|\*\*FAIL\*\*|failing|red outlines/i);
 });
 
 test('a report on nothing says that there is nothing', async () => {
   const { files } = await renderReport(emptyRun());
   const page = String(files.get('report.md'));
-  expect(page).toContain('> **UNKNOWN** No verdict on 1 of 1 expectations in 1 run.');
+  expect(page).toContain('> **INCONCLUSIVE** 1 of 1 expectations is inconclusive in 1 run.');
   expect(page).toContain('Throughput: not drawn, because there are no operations that ended.');
   expect(page).toContain('No faults were injected.');
 });

@@ -32,7 +32,7 @@ const available = bound('availability(app) > 90%', { kind: 'availability' }, '>'
 const rare = bound('p99.9(app) < 1s', { kind: 'quantile', quantile: 0.999 }, '<', 1000 * MS);
 
 const late: LinearizabilityCheck = (operations) => ({
-  verdict: operations[1]!.completedAt! > 30 * MS ? 'invalid' : 'valid',
+  verdict: operations[1]!.completedAt! > 30 * MS ? 'fail' : 'pass',
   judged: operations.length,
   explanation: 'write 15 was acknowledged, but the read that followed it did not see it',
   window: [15, 16],
@@ -109,13 +109,13 @@ const golden = (name: string) => `../../golden/${name}`;
 describe('terminal summary', () => {
   test('of a failure says what, why and where, in 80 columns', async () => {
     await expect(summary(failing(), { width: 80, color: false })).toMatchFileSnapshot(
-      golden('summary-invalid.txt'),
+      golden('summary-fail.txt'),
     );
   });
 
   test('of a success is short', async () => {
     await expect(summary(passing(), { width: 80, color: false })).toMatchFileSnapshot(
-      golden('summary-valid.txt'),
+      golden('summary-pass.txt'),
     );
   });
 

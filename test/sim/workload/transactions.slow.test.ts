@@ -101,16 +101,16 @@ test.each([
   ['snapshot-isolation', 't: read-modify-write(forUpdate=true)', 'serializable(app)', 'shows(app.G2-item)'],
   ['two-phase-locking', 't: registers, u: read-only', 'strict-serializable(app)', 'deadlocks(app) <= 0%'],
 ])('%s with %s keeps %s, and not %s', (isolation, transactions, kept, broken) => {
-  expect(judged(store(isolation, transactions, `${kept}, ${broken}`)).verdicts).toEqual(['valid', 'invalid']);
+  expect(judged(store(isolation, transactions, `${kept}, ${broken}`)).verdicts).toEqual(['pass', 'fail']);
 });
 
 test.each([
   ['read-committed', 't: transfer, a: audit', 'money-is-kept', /a total of/],
-  ['snapshot-isolation', 't: transfer, u: transfer(by=add), a: audit', 'money-is-kept', /^valid/],
+  ['snapshot-isolation', 't: transfer, u: transfer(by=add), a: audit', 'money-is-kept', /^pass/],
   ['two-phase-locking', 'a: audit', 'money-is-kept', /judged nothing/],
   ['read-committed', 't: reserve(20)', 'never-oversold', /has a stock of 20/],
-  ['read-committed', 't: reserve(20, by=add)', 'never-oversold', /^valid 100 /],
-  ['read-committed', 't: reserve(20, by=for-update)', 'never-oversold', /^valid 100 /],
+  ['read-committed', 't: reserve(20, by=add)', 'never-oversold', /^pass 100 /],
+  ['read-committed', 't: reserve(20, by=for-update)', 'never-oversold', /^pass 100 /],
   ['snapshot-isolation', 't: reserve(3, rows=8)', 'never-oversold', /has a stock of 3/],
 ])('%s with %s: %s', (isolation, transactions, claim, expected) => {
   const { verdict, observed, reason } = judged(store(isolation, transactions, `${claim}(db)`)).judgements[0]!;
@@ -126,7 +126,7 @@ test.each(['null', '[["r",1,null]]', '[["r",1,null],["append",1,[1]]]', '[["r",1
       'serializable(app), shows(app.G0)',
     );
     for (const each of judgements)
-      expect(each).toMatchObject({ verdict: 'invalid', observed: 'a malformed answer' });
+      expect(each).toMatchObject({ verdict: 'fail', observed: 'a malformed answer' });
   },
 );
 
@@ -145,7 +145,7 @@ test('groups share short lists and unique values, and their history can be check
       model: 'list-append',
       levels: ['snapshot-isolation'],
     }),
-  ).toMatchObject({ result: { verdict: 'valid' } });
+  ).toMatchObject({ result: { verdict: 'pass' } });
 });
 
 test.each(TRANSACTIONS)(
@@ -153,7 +153,7 @@ test.each(TRANSACTIONS)(
   ({ example }) => {
     const text = store('optimistic', `t: ${example}, u: audit, v: audit`, 'throughput(app.t) > 0/s');
     const { scenario, verdicts } = judged(text, { duration: '200ms', 'clients.app.keys': 'uniform(1)' });
-    expect(verdicts).toEqual(['valid']);
+    expect(verdicts).toEqual(['pass']);
     expect(parsed(printScenario(scenario, models))).toMatchObject({ scenario });
   },
 );

@@ -30,7 +30,7 @@ export const bank: TallyChecker = {
     const groups = [...groupedBy(errors, ({ type }) => type).values()];
     const unsure = errors.length === 0 && expected.guessed;
     return {
-      verdict: errors.length > 0 ? 'invalid' : unsure || reads.length === 0 ? 'unknown' : 'valid',
+      verdict: errors.length > 0 ? 'fail' : unsure || reads.length === 0 ? 'inconclusive' : 'pass',
       ...(unsure && { reason: unsureOf(expected, reads) }),
       ...(reads.length === 0 && { reason: 'no read was answered' }),
       judged: reads.length,

@@ -54,7 +54,7 @@ export const causalReverse: TallyChecker = {
       wrong.push({ read, latest: latestWrite, before: wanted, missing: told });
     }
     return {
-      verdict: count === 0 ? 'valid' : 'invalid',
+      verdict: count === 0 ? 'pass' : 'fail',
       judged: reads.length,
       map: { errors: wrong.map(errorOf), 'error-count': count },
       failures: tellOnce(

@@ -56,7 +56,7 @@ export const counter: TallyChecker = {
       ({ operation, lower: low, upper: high }) => answerOf(operation) < low || answerOf(operation) > high,
     );
     return {
-      verdict: errors.length === 0 ? 'valid' : 'invalid',
+      verdict: errors.length === 0 ? 'pass' : 'fail',
       judged: reads.length,
       map: { reads: reads.map(tripleOf), errors: errors.map(tripleOf) },
       failures: tellOnce(

@@ -28,7 +28,7 @@ export const delivery = (name: DeliveryName | 'lag'): TallyChecker => ({
     const findings = checker.check([...messages.keys()], settingOf(operations, options));
     const { judged, violations } = findings;
     const unknown = (reason: string): Tally => ({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason,
       judged,
       map: { error: reason },
@@ -44,7 +44,7 @@ export const delivery = (name: DeliveryName | 'lag'): TallyChecker => ({
     if (summary !== undefined) {
       const window = [...new Set(summary.first.messages.flatMap((each) => messages.get(each)!))];
       window.sort((a, b) => a.start - b.start);
-      return { verdict: 'invalid', judged, map, failures: [{ explanation: summary.reason, window }] };
+      return { verdict: 'fail', judged, map, failures: [{ explanation: summary.reason, window }] };
     }
     const open = [...messages].filter(
       ([each, own]) => firstOk(each.publishes) && fateOf(each) === 'held' && !own.some(isListing),
@@ -53,7 +53,7 @@ export const delivery = (name: DeliveryName | 'lag'): TallyChecker => ({
       return unknown(
         `${formatCount(open.length, 'message')} never came out, but may still be in the queue: end the history with an answered drain, or use --checker total-queue if the queue was empty`,
       );
-    return judged === 0 ? unknown(checker.nothing) : { verdict: 'valid', judged, map, failures: [] };
+    return judged === 0 ? unknown(checker.nothing) : { verdict: 'pass', judged, map, failures: [] };
   },
 });
 

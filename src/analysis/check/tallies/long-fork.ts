@@ -34,7 +34,7 @@ export const longFork: TallyChecker = {
     };
     const judged = reads.length;
     const unknown = (reason: string, error: Json): Tally => ({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason,
       judged,
       map: { ...counts, error },
@@ -51,10 +51,10 @@ export const longFork: TallyChecker = {
       return unknown(reason, { type: 'illegal-history', msg, ops: accused.map(eventOf) });
     }
     const forks = groups.groups.flatMap(forksOf);
-    if (forks.length === 0) return { verdict: 'valid', judged, map: counts, failures: [] };
+    if (forks.length === 0) return { verdict: 'pass', judged, map: counts, failures: [] };
     forks.sort((a, b) => a[0].operation.end - b[0].operation.end || a[1].operation.end - b[1].operation.end);
     return {
-      verdict: 'invalid',
+      verdict: 'fail',
       judged,
       map: { ...counts, forks: forks.map(([a, b]) => [eventOf(a.operation), eventOf(b.operation)]) },
       failures: tellOnce(forks, (fork) => keysOf(fork).map(showJson).join(), tellFork),

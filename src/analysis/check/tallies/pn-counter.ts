@@ -25,11 +25,11 @@ export const pnCounter: TallyChecker = {
     const acceptable = sumsOf(definite, open.map(amountOf));
     if (acceptable === undefined) {
       const reason = `what ${open.length} unfinished changes can come to was too much to count`;
-      return { verdict: 'unknown', reason, judged, map: { 'final-reads': values }, failures: [] };
+      return { verdict: 'inconclusive', reason, judged, map: { 'final-reads': values }, failures: [] };
     }
     const errors = reads.filter(({ output }) => !holds(acceptable, output as number));
     return {
-      verdict: errors.length === 0 ? 'valid' : 'invalid',
+      verdict: errors.length === 0 ? 'pass' : 'fail',
       judged,
       map: { errors: errors.map(eventOf), 'final-reads': values, acceptable },
       failures: someOf(

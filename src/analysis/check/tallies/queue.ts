@@ -28,11 +28,11 @@ export const queue: TallyChecker = {
       },
     });
     if (first === undefined) {
-      return { verdict: 'valid', judged, map: { 'final-queue': valuesOf(held) }, failures: [] };
+      return { verdict: 'pass', judged, map: { 'final-queue': valuesOf(held) }, failures: [] };
     }
     const error = `can't dequeue ${showJson(first.value)}`;
     const failures = [fromNowhere(first.value, first.by, operations)];
-    return { verdict: 'invalid', judged, map: { error }, failures };
+    return { verdict: 'fail', judged, map: { error }, failures };
   },
 };
 

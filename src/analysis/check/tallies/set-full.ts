@@ -43,7 +43,7 @@ export const setFull: TallyChecker = {
     const isWrong = lost.length > 0 || duplicated.length > 0 || (linearizable && stale.length > 0);
     const byLatency = [...stale].sort((a, b) => b.latencyMs - a.latencyMs);
     return {
-      verdict: isWrong ? 'invalid' : stable.length === 0 ? 'unknown' : 'valid',
+      verdict: isWrong ? 'fail' : stable.length === 0 ? 'inconclusive' : 'pass',
       ...(stable.length === 0 && { reason: 'no read showed an element for good' }),
       judged: stable.length + lost.length,
       map: {

@@ -23,7 +23,7 @@ export const set: TallyChecker = {
     if (last === undefined || last.output === null) {
       const error = 'Set was never read';
       return {
-        verdict: 'unknown',
+        verdict: 'inconclusive',
         reason: 'the set was never read',
         judged: 0,
         map: { error },
@@ -41,7 +41,7 @@ export const set: TallyChecker = {
     const lost = where(added, (key) => !read.has(key));
     const recovered = where(read, (key) => tried.has(key) && !added.has(key));
     return {
-      verdict: lost.length === 0 && unexpected.length === 0 ? 'valid' : 'invalid',
+      verdict: lost.length === 0 && unexpected.length === 0 ? 'pass' : 'fail',
       judged: acknowledged.length + 1,
       map: {
         'attempt-count': tried.size,

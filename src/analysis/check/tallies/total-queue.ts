@@ -18,7 +18,7 @@ export const totalQueue: TallyChecker = {
     const crashed = operations.find(({ f, outcome }) => f === 'drain' && outcome === 'info');
     if (crashed !== undefined) {
       const reason = `a drain was never answered (event ${crashed.start}): nobody knows what it took out`;
-      return { verdict: 'unknown', reason, judged, map: { error: eventOf(crashed) }, failures: [] };
+      return { verdict: 'inconclusive', reason, judged, map: { error: eventOf(crashed) }, failures: [] };
     }
     const puts = operations.filter(({ f }) => f === 'enqueue');
     const acknowledged = new Map(
@@ -33,7 +33,7 @@ export const totalQueue: TallyChecker = {
     const lost = minus(enqueues, dequeues);
     const recovered = minus(ok, enqueues);
     return {
-      verdict: lost.size === 0 && unexpected.size === 0 ? 'valid' : 'invalid',
+      verdict: lost.size === 0 && unexpected.size === 0 ? 'pass' : 'fail',
       judged,
       map: {
         'attempt-count': sizeOf(attempts),

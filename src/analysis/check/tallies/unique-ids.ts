@@ -15,7 +15,7 @@ export const uniqueIds: TallyChecker = {
     const worst = [...twice].sort((a, b) => b.count - a.count).slice(0, SHOWN_MAX);
     worst.sort((a, b) => compareJson(a.value, b.value));
     return {
-      verdict: twice.length === 0 ? 'valid' : 'invalid',
+      verdict: twice.length === 0 ? 'pass' : 'fail',
       judged: ids.length,
       map: {
         'attempted-count': operations.length,

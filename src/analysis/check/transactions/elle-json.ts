@@ -10,7 +10,7 @@ import type { Anomaly, TransactionResult } from '../transactions.js';
 
 export function elleJson(result: TransactionResult, transactions: readonly Transaction[]) {
   const { verdict, types, anomalies, ruledOut, alsoRuledOut } = result;
-  const isValid = verdict === 'valid';
+  const isValid = verdict === 'pass';
   const shown = types.map((type) => {
     const examples = anomalies.filter((each) => each.type === type);
     return [

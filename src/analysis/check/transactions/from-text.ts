@@ -46,8 +46,8 @@ export function checkTransactionHistory(
   const isKnown = !initialUnknown && initial !== undefined;
   const judged = checkByLevels(transactions, { ...asked, ...(isKnown && { initial }) });
   const isWritten = transactions.some(({ steps }) => steps.some(([f]) => f !== 'r'));
-  const isEmpty = !isWritten && judged.verdict !== 'invalid';
-  const result = isEmpty ? { ...judged, verdict: 'unknown' as const, reason: NOTHING_WRITTEN } : judged;
+  const isEmpty = !isWritten && judged.verdict !== 'fail';
+  const result = isEmpty ? { ...judged, verdict: 'inconclusive' as const, reason: NOTHING_WRITTEN } : judged;
   const first = isKnown
     ? []
     : ['nobody knows what the store held at first: values that were never written may have been there'];

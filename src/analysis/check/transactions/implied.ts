@@ -27,7 +27,7 @@ export function checkByLevels(
   const promised = withWeaker(levels);
   const assumed = [...assume];
   for (const { by, assumption } of IMPLIED) {
-    if (result.verdict === 'invalid' || !promised.has(by)) break;
+    if (result.verdict === 'fail' || !promised.has(by)) break;
     if (assumed.includes(assumption)) continue;
     assumed.push(assumption);
     result = ruledOutFrom(by, checkTransactions(transactions, { ...options, assume: assumed }));

@@ -59,7 +59,7 @@ export function judgeSent(
 export function malformed(sent: Sent, expected: string): Judgement {
   const { node, input, output } = sent.operation;
   const reason = `${node} answered ${show(input)} with ${show(output)}; expected ${expected}`;
-  return judgement('invalid', MALFORMED, 1, { reason, window: [refOf(sent)] });
+  return judgement('fail', MALFORMED, 1, { reason, window: [refOf(sent)] });
 }
 
 function isWellFormed({ input, output }: Operation): boolean {

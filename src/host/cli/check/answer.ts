@@ -30,7 +30,7 @@ export const wrapped = (text: string): readonly string[] => wrap(text, 80);
 
 export const answerText = ({ verdict, title, reason, shown, counts, notes }: CheckText): string =>
   [
-    `${verdictWord(verdict).padEnd(8)} ${title}`,
+    `${verdictWord(verdict)}  ${title}`,
     '',
     ...(reason === undefined ? [] : [...wrapped(reason), '']),
     ...shown,

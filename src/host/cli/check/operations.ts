@@ -57,10 +57,10 @@ export function checkOperationsOf(
   );
   const { judged, failure } = result;
   const { idle, observed } = 'partitions' in result ? {} : result;
-  const isEmpty = judged === 0 && result.verdict === 'valid' && idle === undefined;
-  const verdict = isEmpty ? 'unknown' : result.verdict;
+  const isEmpty = judged === 0 && result.verdict === 'pass' && idle === undefined;
+  const verdict = isEmpty ? 'inconclusive' : result.verdict;
   const reason = result.reason ?? (isEmpty ? 'no operation could be judged' : undefined);
-  const claim = guarantee ?? (verdict === 'valid' ? 'linearizable' : undefined);
+  const claim = guarantee ?? (verdict === 'pass' ? 'linearizable' : undefined);
   const { operations, keys, ok, fail, info } = summary;
   return {
     verdict,

@@ -42,7 +42,7 @@ export function checkTallyOf(
     text: answerText({
       verdict,
       title: `${file} by ${checker}`,
-      reason: verdict === 'unknown' ? reason : undefined,
+      reason: verdict === 'inconclusive' ? reason : undefined,
       shown: [
         ...failures.slice(0, FAILURES_SHOWN).flatMap(failureText),
         ...(failures.length > FAILURES_SHOWN ? ['… and more (--json has them)', ''] : []),
@@ -55,7 +55,7 @@ export function checkTallyOf(
         ...(skippedEvents > 0
           ? [`${skippedEvents} events of processes that are no clients were skipped`]
           : []),
-        ...(judged === 0 && verdict === 'valid' ? ['nothing was there to be judged'] : []),
+        ...(judged === 0 && verdict === 'pass' ? ['nothing was there to be judged'] : []),
       ],
     }),
   };

@@ -57,7 +57,7 @@ export function checkTransactionsOf(
     text: answerText({
       verdict,
       title: `${file} as transactions of ${model}${asked}`,
-      reason: verdict === 'unknown' ? reason : undefined,
+      reason: verdict === 'inconclusive' ? reason : undefined,
       shown: [
         ...(found.length === 0 ? [] : wrapped(`Found: ${found.join(', ')}`)),
         ...(ruledOut.length === 0 ? [] : wrapped(`Ruled out: ${ruledOut.join(', ')}, and all stronger`)),

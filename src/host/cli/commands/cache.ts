@@ -40,7 +40,7 @@ export async function cache(args: readonly string[]): Promise<number> {
     cacheSummary,
     options,
   );
-  if (result.stopped === null) return EXIT.valid;
+  if (result.stopped === null) return EXIT.pass;
   if (result.stopped.reason === 'interrupted') return EXIT.interrupted;
   throw new UsageError(result.stopped.message);
 }

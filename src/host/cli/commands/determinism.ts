@@ -22,5 +22,5 @@ export async function determinism(file: string, options: DeterminismOptions): Pr
   const seed = options.seed ?? scenario.seed;
   const result = compareRuns(scenario, models, seed, against && { against: [against] });
   print(result, determinismText, json);
-  return result.same ? EXIT.valid : EXIT.invalid;
+  return result.same ? EXIT.pass : EXIT.fail;
 }

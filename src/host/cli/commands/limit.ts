@@ -46,6 +46,6 @@ export async function limit(file: string, options: LimitOptions): Promise<number
     options,
   );
   if (found.interrupted) return EXIT.interrupted;
-  if (result.answer !== null) return EXIT.valid;
-  return found.undecided ? EXIT.unknown : EXIT.invalid;
+  if (result.answer !== null) return EXIT.pass;
+  return found.undecided ? EXIT.inconclusive : EXIT.fail;
 }

@@ -50,6 +50,6 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
     options,
   );
   if (interrupted) return EXIT.interrupted;
-  if (result.answer !== null) return EXIT.valid;
-  return undecided ? EXIT.unknown : EXIT.invalid;
+  if (result.answer !== null) return EXIT.pass;
+  return undecided ? EXIT.inconclusive : EXIT.fail;
 }

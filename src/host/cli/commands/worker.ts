@@ -31,5 +31,5 @@ export async function worker({
   });
   await started.end();
   process.stderr.write(`${runs} runs\n`);
-  return process.exit(EXIT.valid); // BullMQ may still wait for a Redis that is gone
+  return process.exit(EXIT.pass); // BullMQ may still wait for a Redis that is gone
 }

@@ -26,9 +26,10 @@ export function createAnswers() {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s);
       rows = result.rows;
-      const verdict = stage === 'glimpse' ? 'unknown' : result.verdict;
+      const verdict = stage === 'glimpse' ? 'inconclusive' : result.verdict;
+      const label = verdict.toUpperCase();
       refill(byId('brief'), [
-        html('b', { class: `tag ${verdict}` }, stage === 'partial' ? `${verdict} so far` : verdict),
+        html('b', { class: `tag ${verdict}` }, stage === 'partial' ? `${label} so far` : label),
       ]);
       refill(byId('tiles'), tiles(rows, kept));
       byId('basis').textContent =
@@ -36,7 +37,7 @@ export function createAnswers() {
       if (stage !== 'refined')
         byId('as-written').textContent =
           stage === 'complete'
-            ? `The file’s ${runs}, as on the command line: ${result.verdict}, digest ${result.digest}`
+            ? `The file’s ${runs}, as on the command line: ${result.verdict.toUpperCase()}, digest ${result.digest}`
             : 'The runs of the file are not complete yet.';
       if (stage === 'glimpse') {
         const text = `A first look: only the first ${length}, warm-up included.`;

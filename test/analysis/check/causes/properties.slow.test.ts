@@ -49,18 +49,18 @@ describe.each([
     ['sequential', sequentialHistory],
     ['causal', sequentialHistory],
   ] as const)('%s: exactly as defined (%o)', (guarantee, create) => {
-    const counts = { valid: 0, invalid: 0 };
+    const counts = { pass: 0, fail: 0 };
     const wrong: number[] = [];
     for (let seed = 0; seed < effort(600, 1500); seed++) {
       const operations = create(randomFrom(seed), isList);
-      const expected = definitions[guarantee](operations, isList) ? 'valid' : 'invalid';
+      const expected = definitions[guarantee](operations, isList) ? 'pass' : 'fail';
       counts[expected]++;
       if (verdicts[guarantee](operations, { object }).verdict !== expected) wrong.push(seed);
     }
     expect(wrong).toEqual([]);
-    expect(counts.valid).toBeGreaterThan(100);
-    if (create === randomHistory) expect(counts.invalid).toBeGreaterThan(100);
-    else expect(counts.invalid).toBe(0);
+    expect(counts.pass).toBeGreaterThan(100);
+    if (create === randomHistory) expect(counts.fail).toBeGreaterThan(100);
+    else expect(counts.fail).toBe(0);
   });
 
   test('what is sequential is causal, and not the other way round', () => {
@@ -69,8 +69,8 @@ describe.each([
       const operations = randomHistory(randomFrom(seed), isList);
       const sequential = checkSequential(operations, { object }).verdict;
       const causal = checkCausal(operations, { object }).verdict;
-      if (sequential === 'valid') expect({ seed, causal }).toEqual({ seed, causal: 'valid' });
-      else if (causal === 'valid') weaker++;
+      if (sequential === 'pass') expect({ seed, causal }).toEqual({ seed, causal: 'pass' });
+      else if (causal === 'pass') weaker++;
     }
     expect(weaker).toBeGreaterThan(20);
   });
@@ -91,9 +91,9 @@ describe('linearizable histories', () => {
         expect({ seed, guarantee, verdict: check(operations) }).toEqual({
           seed,
           guarantee,
-          verdict: 'valid',
+          verdict: 'pass',
         });
-        if (check(changed) === 'invalid') broken[guarantee]++;
+        if (check(changed) === 'fail') broken[guarantee]++;
       }
     }
     expect(broken.sequential).toBeGreaterThan(20);

@@ -19,7 +19,7 @@ describe('what was recorded wrongly, or not at all', () => {
 
   it('a write that was reported as failed and was read did happen', () => {
     expect(told([of(0, ':write', '8', 'fail'), of(1, ':read', '8')].join('\n'))).toMatchObject({
-      verdict: 'invalid',
+      verdict: 'fail',
       explanation: expect.stringMatching(/"write 8" of process 0.*reported as failed.*as info, not as fail/),
     });
     const retried = [
@@ -28,32 +28,32 @@ describe('what was recorded wrongly, or not at all', () => {
       of(0, ':write', '9'),
       of(1, ':read', '8'),
     ];
-    expect(told(retried.join('\n'))).toMatchObject({ verdict: 'invalid', reason: '' });
+    expect(told(retried.join('\n'))).toMatchObject({ verdict: 'fail', reason: '' });
   });
 
   it('reads alone say nothing', () => {
     const reads = of(0, ':read', 'nil');
     expect(told(reads)).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: expect.stringContaining('nothing was ever written'),
     });
-    expect(told(of(0, ':read', '3')).verdict).toBe('invalid');
-    expect(told(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('valid');
+    expect(told(of(0, ':read', '3')).verdict).toBe('fail');
+    expect(told(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('pass');
   });
 
   it('a file that begins in the middle does not tell what there was before', () => {
     const middle = [edn(':process 5 :type :ok :f :read :value 2'), of(0, ':read', '2'), of(1, ':write', '3')];
     expect(told(middle.join('\n'))).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       notes: expect.stringContaining('first answers: 2'),
     });
-    expect(told(middle.join('\n'), { initial: null }).verdict).toBe('invalid');
+    expect(told(middle.join('\n'), { initial: null }).verdict).toBe('fail');
     // There can have been one value only, and none that was replaced comes back.
-    expect(told([...middle, of(0, ':read', '4')].join('\n')).verdict).toBe('invalid');
-    expect(told([...middle, of(0, ':read', '2')].join('\n')).verdict).toBe('invalid');
+    expect(told([...middle, of(0, ':read', '4')].join('\n')).verdict).toBe('fail');
+    expect(told([...middle, of(0, ':read', '2')].join('\n')).verdict).toBe('fail');
     expect(
       told([of(0, ':write', '3'), of(0, ':read', '2')].join('\n'), { initialUnknown: true }).verdict,
-    ).toBe('invalid');
+    ).toBe('fail');
   });
 
   it('one complaint for a history of another model, and which', () => {

@@ -66,7 +66,7 @@ describe('a message that is delivered twice', () => {
       [...both(0, 500), ...both(500, 501)],
       unorderedQueue(),
     );
-    expect({ verdict, steps }).toEqual({ verdict: 'invalid', steps: 0 });
+    expect({ verdict, steps }).toEqual({ verdict: 'fail', steps: 0 });
     expect(failure?.explanation).toBe(
       '0 was put in once, and came out 2 times: first by "dequeue 0" of process 500 (event 1000) at event ' +
         '1001, last by "dequeue 0" of process 1000 (event 2000) at event 2001.',
@@ -79,14 +79,14 @@ describe('a message that is delivered twice', () => {
     const empty = { ...both(1, 1)[0]!, id: 1201, start: 2402, end: 2403, output: null };
     const history = [...both(0, 500), ...both(500, 502), again, empty];
     const { verdict, steps } = checkLinearizable(history, unorderedQueue());
-    expect(verdict).toBe('invalid');
+    expect(verdict).toBe('fail');
     expect(steps).toBeLessThan(20_000);
   });
 
   test('is right if it was sent twice', () => {
     const again = { ...both(0, 1)[0]!, id: 500, start: 1000, end: 1001 };
     const later = both(501, 501);
-    expect(checkLinearizable([...both(0, 500), again, ...later], unorderedQueue()).verdict).toBe('valid');
+    expect(checkLinearizable([...both(0, 500), again, ...later], unorderedQueue()).verdict).toBe('pass');
   });
 });
 
@@ -107,7 +107,7 @@ test('the order before a violation is told at once, however many dequeues are un
     one(61, 'dequeue', 99, 'ok'),
   ];
   const { verdict, failure } = checkLinearizable(history, unorderedQueue());
-  expect(verdict).toBe('invalid');
+  expect(verdict).toBe('fail');
   expect(failure?.longestPrefixes).toMatchObject([{ from: '[]', state: '[]' }]);
   expect(failure?.longestPrefixes[0]?.order).toHaveLength(61);
 });

@@ -81,7 +81,7 @@ describe('the decision', () => {
   });
 
   it('agrees with the search on histories too long for trying all orders', () => {
-    const seen = { valid: 0, invalid: 0, unknown: 0 };
+    const seen = { pass: 0, fail: 0, inconclusive: 0 };
     const { decide: _, ...searched } = queue();
     for (let seed = 0; seed < 200; seed++) {
       const random = randomFrom(seed);
@@ -93,15 +93,15 @@ describe('the decision', () => {
       expect(checkLinearizable(history, queue())).toMatchObject({ verdict, steps: 0 });
       seen[verdict]++;
     }
-    expect(seen.unknown).toBe(0);
-    expect(seen.invalid).toBeGreaterThan(40);
+    expect(seen.inconclusive).toBe(0);
+    expect(seen.fail).toBeGreaterThan(40);
   });
 
   it('leaves to the search what may have come from several enqueues', () => {
     const again = ops('enqueue 1 0-1', 'enqueue 1 2-3', 'dequeue 1 4-5');
     expect(decide({ operations: again, initial: [] })).toBeUndefined();
     expect(decide({ operations: again.slice(1), initial: [1] })).toBeUndefined();
-    expect(checkLinearizable(again, queue()).verdict).toBe('valid');
+    expect(checkLinearizable(again, queue()).verdict).toBe('pass');
     // Nobody asks which of two it is that stays.
     expect(decide({ operations: again.slice(0, 2), initial: [] })?.kind).toBe('legal');
   });
@@ -114,8 +114,8 @@ describe('the decision', () => {
       'dequeue 1 5-6',
       'dequeue 2 7-8',
     );
-    expect(checkLinearizable(operations, queue(), { initial: [1] }).verdict).toBe('valid');
-    expect(checkLinearizable(operations, queue()).verdict).toBe('invalid');
+    expect(checkLinearizable(operations, queue(), { initial: [1] }).verdict).toBe('pass');
+    expect(checkLinearizable(operations, queue()).verdict).toBe('fail');
   });
 });
 
@@ -188,9 +188,9 @@ describe('many clients', () => {
   const busy = atomicHistory(many, randomFrom(3), atomicSequence('queue', true));
 
   it('are judged without a search', () => {
-    expect(checkLinearizable(busy, queue())).toMatchObject({ verdict: 'valid', judged: 20_000, steps: 0 });
+    expect(checkLinearizable(busy, queue())).toMatchObject({ verdict: 'pass', judged: 20_000, steps: 0 });
     const keyed = atomicHistory({ ...many, keys: 10 }, randomFrom(4), atomicSequence('queue', true));
-    expect(checkLinearizable(keyed, queue())).toMatchObject({ verdict: 'valid', judged: 20_000, steps: 0 });
+    expect(checkLinearizable(keyed, queue())).toMatchObject({ verdict: 'pass', judged: 20_000, steps: 0 });
   });
 
   it('one wrong answer near the end is found, and the order before it told', () => {
@@ -202,7 +202,7 @@ describe('many clients', () => {
       one === late ? { ...one, ...okDequeue(late, early?.output ?? 0) } : one,
     );
     const { verdict, failure, steps } = checkLinearizable(wrong, queue());
-    expect({ verdict, steps }).toEqual({ verdict: 'invalid', steps: 0 });
+    expect({ verdict, steps }).toEqual({ verdict: 'fail', steps: 0 });
     expect(failure?.stuckAt.id).toBe(late.id);
     const put = busy.find(({ f, input }) => f === 'enqueue' && input === early?.output);
     expect(new Set(failure?.window.map(({ id }) => id))).toEqual(new Set([put?.id, early?.id, late.id]));

@@ -27,7 +27,7 @@ describe('attempts to find an order quickly', () => {
     for (let seed = 0; seed < 6; seed++) {
       const operations = history(seed, 0);
       const [quick, plain] = [judge(operations, 4), judge(operations, Infinity)];
-      expect(quick.said).toEqual({ verdict: 'valid', failure: undefined });
+      expect(quick.said).toEqual({ verdict: 'pass', failure: undefined });
       expect(plain.said).toEqual(quick.said);
       expect(quick.steps).toBeLessThan(plain.steps);
     }
@@ -39,7 +39,7 @@ describe('attempts to find an order quickly', () => {
       const operations = history(seed, 8);
       const [quick, plain] = [judge(operations, 4), judge(operations, Infinity)];
       expect(quick.said).toEqual(plain.said);
-      if (plain.said.verdict !== 'invalid') continue;
+      if (plain.said.verdict !== 'fail') continue;
       wrong++;
       expect(quick.steps).toBeLessThan(1.5 * plain.steps + 5000);
     }

@@ -60,7 +60,7 @@ function accused(store: Store, guarantee: GuaranteeName, isList: boolean, seeds 
     const model = isList ? 'list-append' : 'register';
     const checked = checkHistoryGuarantee(text, { kind: 'session', name: guarantee }, { model, keyed: true });
     if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
-    if (checked.result.verdict === 'invalid') count++;
+    if (checked.result.verdict === 'fail') count++;
   }
   return count;
 }

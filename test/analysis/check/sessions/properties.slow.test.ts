@@ -22,7 +22,7 @@ import { randomHistory } from './random.js';
 const server = ({ process }: Operation) => `the server of ${process}`;
 
 const invalid = (operations: readonly Operation[], guarantee: GuaranteeName, object: string) =>
-  checkSessionGuarantee(operations, guarantee, { object, server }).verdict === 'invalid';
+  checkSessionGuarantee(operations, guarantee, { object, server }).verdict === 'fail';
 
 /**
  * Operations on servers that promise nothing but to grow: each session has its own, writes come to the others when
@@ -123,7 +123,7 @@ describe.each([
           guarantee,
           ...checkSessionGuarantee(operations, guarantee, { object, server }),
         }).toMatchObject({
-          verdict: 'valid',
+          verdict: 'pass',
         });
     }
   });

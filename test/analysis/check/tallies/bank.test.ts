@@ -26,7 +26,7 @@ const read = (balances: string) =>
 describe('bank', () => {
   test('every read shows the same total', () => {
     const { verdict, map } = judge('bank', read('{"a" 10 "b" 10}') + read('{"a" 3 "b" 17}'), TWO);
-    expect(verdict).toBe('valid');
+    expect(verdict).toBe('pass');
     expect(map).toEqual({
       'valid?': true,
       'read-count': 2,
@@ -64,28 +64,28 @@ describe('bank', () => {
     ['negative-value', '{"a" 25 "b" -5}', { negative: [-5] }, /balances below zero: -5/],
   ])('%s', (type, balances, what, said) => {
     const { verdict, map, told } = judge('bank', read(balances), TWO);
-    expect(verdict).toBe('invalid');
+    expect(verdict).toBe('fail');
     expect(map).toMatchObject({ 'first-error': { type, ...what } });
     expect(told[0]).toMatch(said);
   });
 
   test('accounts may be overdrawn where that is allowed', () => {
-    expect(judge('bank', read('{"a" 25 "b" -5}'), { ...TWO, negativeBalances: true }).verdict).toBe('valid');
+    expect(judge('bank', read('{"a" 25 "b" -5}'), { ...TWO, negativeBalances: true }).verdict).toBe('pass');
   });
 
   test('without options: as in Jepsen, eight accounts and a total of 100', () => {
     const balances = (last: number) => `{0 10 1 10 2 10 3 10 4 10 5 10 6 10 7 ${last}}`;
-    expect(judge('bank', read(balances(30))).verdict).toBe('valid');
-    expect(judge('bank', read(balances(29))).verdict).toBe('invalid');
+    expect(judge('bank', read(balances(30))).verdict).toBe('pass');
+    expect(judge('bank', read(balances(29))).verdict).toBe('fail');
   });
 
   test('another bank without options: reads that differ are wrong, reads that agree prove nothing', () => {
     const agreeing = read('{"a" 250 "b" 250}') + read('{"a" 240 "b" 260}');
     expect(judge('bank', agreeing)).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'inconclusive',
       reason: expect.stringContaining('--total-amount 500') as string,
     });
-    expect(judge('bank', agreeing + read('{"a" 240 "b" 250}')).verdict).toBe('invalid');
+    expect(judge('bank', agreeing + read('{"a" 240 "b" 250}')).verdict).toBe('fail');
   });
 });
 
@@ -109,6 +109,6 @@ describe('comments', () => {
   });
 
   test('an earlier one without a later one', () => {
-    expect(judge('comments', write(1) + write(2) + read('#{1}')).verdict).toBe('valid');
+    expect(judge('comments', write(1) + write(2) + read('#{1}')).verdict).toBe('pass');
   });
 });

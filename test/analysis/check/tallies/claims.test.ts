@@ -78,9 +78,9 @@ const CASES: readonly [ClaimedTally, readonly Step[], Step, string][] = [
 
 describe('claims on what is counted', () => {
   test.each(CASES)('%s', (checker, right, wrong, reason) => {
-    expect(judgedSteps(checker, right)).toMatchObject({ verdict: 'valid', reason: undefined });
+    expect(judgedSteps(checker, right)).toMatchObject({ verdict: 'pass', reason: undefined });
     const broken = judgedSteps(checker, [...right, wrong]);
-    expect(broken).toMatchObject({ verdict: 'invalid', reason: expect.stringContaining(reason) });
+    expect(broken).toMatchObject({ verdict: 'fail', reason: expect.stringContaining(reason) });
     expect(broken.window.map(({ id }) => id)).toContain(right.length);
   });
 
@@ -98,7 +98,7 @@ describe('claims on what is counted', () => {
 
   test('nothing answered is nothing judged', () => {
     for (const [checker] of CASES)
-      expect(judgedSteps(checker, []), checker).toMatchObject({ verdict: 'invalid', judged: 0 });
+      expect(judgedSteps(checker, []), checker).toMatchObject({ verdict: 'fail', judged: 0 });
   });
 
   test('only what is read when all others are done is a last look', () => {
@@ -109,11 +109,11 @@ describe('claims on what is counted', () => {
     ]);
     const late = (value: number) => doing([['read', null, value]], 10);
     expect(judged('pn-counter', { app: changes, last: late(-1) }, 'last')).toMatchObject({
-      verdict: 'valid',
+      verdict: 'pass',
       judged: 1,
     });
     const wrong = judged('pn-counter', { app: changes, last: late(2) }, 'last');
-    expect(wrong).toMatchObject({ verdict: 'invalid', window: [{ client: 'last', id: 0 }] });
+    expect(wrong).toMatchObject({ verdict: 'fail', window: [{ client: 'last', id: 0 }] });
     // The early read, which is wrong as well, is nobody's last look.
     const early = judged('pn-counter', { app: [...changes.slice(2), ...doing([['add', 1, 1]], 20)] }, 'app');
     expect(early.reason).toContain('judged nothing');

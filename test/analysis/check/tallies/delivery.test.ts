@@ -33,32 +33,32 @@ const check = (name: TallyName, events: object[][]) =>
 const [FRESH, AGAIN] = [{ redelivered: false }, { redelivered: true }];
 
 test.each<[TallyName, string, string, object[][]]>([
-  ['lag', 'unknown', 'there are no times', [put(1), take(1)]],
-  ['lag', 'valid', 'it takes just the bound', [at(1, put(1)), at(6, take(1))]],
-  ['lag', 'invalid', 'it takes longer', [at(1, put(1)), at(7, take(1))]],
-  ['lag', 'invalid', 'it still waits', [at(1, put(1)), at(7, put(2))]],
-  ['lag', 'unknown', 'nothing came out yet', [at(1, put(1)), at(2, put(2))]],
-  ['at-least-once', 'valid', 'the drain has it', [put(1), drain(1)]],
-  ['at-least-once', 'unknown', 'the queue was never emptied', [put(1), put(2), take(1)]],
-  ['at-least-once', 'unknown', 'it came after the drain', [put(1), drain(1), put(2)]],
-  ['at-least-once', 'invalid', 'the last dequeue finds nothing', [put(1), take(null)]],
-  ['at-least-once', 'valid', 'it was never confirmed', [put(1), put(2, { type: 'info' }), drain(1)]],
-  ['at-least-once', 'invalid', 'nobody published it', [take(7)]],
-  ['at-most-once', 'unknown', 'nothing was delivered', [put(1)]],
-  ['no-duplicates', 'invalid', 'it comes twice', [put(1), take(1), take(1)]],
-  ['duplicates-flagged', 'valid', 'the repeat is flagged', [put(1), take(1, FRESH), take(1, AGAIN)]],
-  ['duplicates-flagged', 'invalid', 'the third is not', [put(1), take(1), take(1, AGAIN), take(1)]],
+  ['lag', 'inconclusive', 'there are no times', [put(1), take(1)]],
+  ['lag', 'pass', 'it takes just the bound', [at(1, put(1)), at(6, take(1))]],
+  ['lag', 'fail', 'it takes longer', [at(1, put(1)), at(7, take(1))]],
+  ['lag', 'fail', 'it still waits', [at(1, put(1)), at(7, put(2))]],
+  ['lag', 'inconclusive', 'nothing came out yet', [at(1, put(1)), at(2, put(2))]],
+  ['at-least-once', 'pass', 'the drain has it', [put(1), drain(1)]],
+  ['at-least-once', 'inconclusive', 'the queue was never emptied', [put(1), put(2), take(1)]],
+  ['at-least-once', 'inconclusive', 'it came after the drain', [put(1), drain(1), put(2)]],
+  ['at-least-once', 'fail', 'the last dequeue finds nothing', [put(1), take(null)]],
+  ['at-least-once', 'pass', 'it was never confirmed', [put(1), put(2, { type: 'info' }), drain(1)]],
+  ['at-least-once', 'fail', 'nobody published it', [take(7)]],
+  ['at-most-once', 'inconclusive', 'nothing was delivered', [put(1)]],
+  ['no-duplicates', 'fail', 'it comes twice', [put(1), take(1), take(1)]],
+  ['duplicates-flagged', 'pass', 'the repeat is flagged', [put(1), take(1, FRESH), take(1, AGAIN)]],
+  ['duplicates-flagged', 'fail', 'the third is not', [put(1), take(1), take(1, AGAIN), take(1)]],
   [
     'duplicates-flagged',
-    'unknown',
+    'inconclusive',
     'the producer sent two',
     [put(1), put(1), take(1, FRESH), take(1, FRESH)],
   ],
-  ['duplicates-flagged', 'unknown', 'flags were not recorded', [put(1), take(1), take(1)]],
-  ['in-order', 'valid', 'only a repeat is late', [put(1), put(2), take(1), take(2), take(1)]],
+  ['duplicates-flagged', 'inconclusive', 'flags were not recorded', [put(1), take(1), take(1)]],
+  ['in-order', 'pass', 'only a repeat is late', [put(1), put(2), take(1), take(2), take(1)]],
   [
     'in-order',
-    'valid',
+    'pass',
     'another key overtakes',
     [put(1), put(2), put(3, { key: 'b' }), take(3), take(1), take(2)],
   ],
@@ -123,7 +123,7 @@ test.skipIf(!existsSync(RABBIT))(
   'a real quorum queue lost nothing and repeated 20 messages (skipped where the file is absent)',
   () => {
     const text = readFileSync(RABBIT, 'utf8');
-    expect(checkText('at-least-once', text).verdict).toBe('valid');
+    expect(checkText('at-least-once', text).verdict).toBe('pass');
     expect(checkText('at-most-once', text).map['violation-count']).toBe(20);
   },
 );

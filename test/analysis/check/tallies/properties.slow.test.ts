@@ -141,11 +141,11 @@ describe('the definitions and the checkers', () => {
       const history = historyOf(random, DRAWS[name]);
       const right = DEFINITIONS.get(title)!(history);
       counts[`${right}`]++;
-      const expected = right === 'unknown' ? 'unknown' : right ? 'valid' : 'invalid';
+      const expected = right === 'unknown' ? 'inconclusive' : right ? 'pass' : 'fail';
       const { verdict, failures } = checkTally(history, name, options);
       if (verdict !== expected)
         expect.fail(`${verdict}, not ${expected}: ${JSON.stringify(history, null, 1)}`);
-      expect(failures.length > 0).toBe(verdict === 'invalid');
+      expect(failures.length > 0).toBe(verdict === 'fail');
     }
     // Neither answer is rare, so that one who always says the same would be found out.
     expect(Math.min(counts.true, counts.false)).toBeGreaterThan(TRIED / 50);
@@ -194,7 +194,7 @@ describe('what shows a failure', () => {
       if (failure === undefined) continue;
       tried++;
       const { verdict } = checkTally(failure.window, name);
-      if (verdict !== 'invalid') expect.fail(`${verdict}: ${JSON.stringify(failure, null, 1)}`);
+      if (verdict !== 'fail') expect.fail(`${verdict}: ${JSON.stringify(failure, null, 1)}`);
     }
     expect(tried).toBeGreaterThan(20);
   });
@@ -213,10 +213,10 @@ describe('objects that are atomic', () => {
     for (let n = 0; n < 200; n++) {
       const history = atomicHistory(shape, random, object).filter(({ f }) => functions.includes(f));
       const { verdict, judged: seen } = checkTally(history, name, { linearizable: true });
-      expect(verdict).not.toBe('invalid');
+      expect(verdict).not.toBe('fail');
       judged += seen;
       const changed = withOneAnswerChanged(history, random, object());
-      if (checkTally(changed, name, { linearizable: true }).verdict === 'invalid') accused++;
+      if (checkTally(changed, name, { linearizable: true }).verdict === 'fail') accused++;
     }
     expect(judged).toBeGreaterThan(200);
     expect(accused).toBeGreaterThan(10);

@@ -168,7 +168,7 @@ describe('each anomaly, and a history that nearly shows it', () => {
     test(type, () => {
       const bad = judge(shows, asked);
       expect(found(bad)).toEqual([type, ...also].sort());
-      expect(bad.verdict).toBe('invalid');
+      expect(bad.verdict).toBe('fail');
       expect([...bad.ruledOut].sort()).toEqual([...not].sort());
       const good = judge(nearly, asked);
       expect(found(good)).not.toContain(type);
@@ -178,7 +178,7 @@ describe('each anomaly, and a history that nearly shows it', () => {
   test('near misses are valid', () => {
     const verdicts = Object.entries(ANOMALIES).flatMap(([type, { nearly, asked = SERIALIZABLE, model }]) => {
       const result = (model === 'register' ? registers : lists)(nearly, asked);
-      return result.verdict === 'valid' ? [] : [[type, found(result)]];
+      return result.verdict === 'pass' ? [] : [[type, found(result)]];
     });
     expect(Object.fromEntries(verdicts)).toEqual({});
   });
@@ -222,9 +222,9 @@ describe('registers', () => {
   });
   test('a value that was written twice tells nothing', () => {
     const result = registers(['x=1 y:1', 'y=1 x:1', 'x=1'], { levels: ['serializable'] });
-    expect([result.verdict, result.types]).toEqual(['unknown', ['duplicate-writes']]);
+    expect([result.verdict, result.types]).toEqual(['inconclusive', ['duplicate-writes']]);
     const lone = lists(['x+1', 'x+1', 'x:1,1'], { levels: ['serializable'] });
-    expect([lone.verdict, found(lone)]).toEqual(['unknown', []]);
+    expect([lone.verdict, found(lone)]).toEqual(['inconclusive', []]);
   });
 });
 
@@ -232,15 +232,15 @@ describe('verdicts', () => {
   test('nothing to judge by is unknown', () => {
     for (const texts of [[], ['x+1'], ['x:'], ['fail| x+1', 'y:']]) {
       expect(lists(texts).types).toEqual(['empty-transaction-graph']);
-      expect(lists(texts).verdict).toBe('unknown');
+      expect(lists(texts).verdict).toBe('inconclusive');
     }
   });
   test('only what was asked for decides, but all is told', () => {
     const texts = ['x: y+1', 'y: x+1'];
     const weak = lists(texts, { levels: ['snapshot-isolation'] });
-    expect([weak.verdict, weak.types, weak.ruledOut]).toEqual(['valid', [], ['repeatable-read']]);
+    expect([weak.verdict, weak.types, weak.ruledOut]).toEqual(['pass', [], ['repeatable-read']]);
     expect(lists(texts, { anomalies: ['G2'] }).types).toEqual(['G2-item']);
-    expect(lists(texts, { anomalies: ['G-single'] }).verdict).toBe('valid');
+    expect(lists(texts, { anomalies: ['G-single'] }).verdict).toBe('pass');
   });
   test('what may have happened counts once it was seen', () => {
     expect(found(lists(['info| x+1 y+1', 'x:1 y:']))).toEqual(['G-single-item']);
@@ -249,20 +249,17 @@ describe('verdicts', () => {
   test('without a budget a cycle is still known to exist', () => {
     const texts = ['x+1 y+1', 'x+2 y+2', 'x:1,2', 'y:2,1'];
     const result = lists(texts, { levels: ['read-uncommitted'], steps: 0 });
-    expect([result.verdict, result.types]).toEqual([
-      'invalid',
-      ['PL-1-cycle-exists', 'cycle-search-timeout'],
-    ]);
+    expect([result.verdict, result.types]).toEqual(['fail', ['PL-1-cycle-exists', 'cycle-search-timeout']]);
     expect(lists(texts, { anomalies: ['G0'], steps: 0 }).types).toEqual(['cycle-search-timeout']);
     const stronger = lists(['x: y+1', 'y: x+1'], { levels: ['snapshot-isolation'], steps: 0 });
-    expect(stronger.verdict).toBe('valid');
+    expect(stronger.verdict).toBe('pass');
   });
   test('an anti-dependency between transactions that are ordered in time breaks strong snapshot isolation', () => {
     const texts = ['@0-1| x: y+1', '@2-3| y: x+1'];
     const result = lists(texts, { levels: ['strong-snapshot-isolation'] });
     expect(result.types).toEqual(['strong-snapshot-isolation-cycle-exists']);
     expect(lists(['@0-2| x: y+1', '@1-3| y: x+1'], { levels: ['strong-snapshot-isolation'] }).verdict).toBe(
-      'valid',
+      'pass',
     );
   });
   test('cycles are told in words', () => {

@@ -84,7 +84,7 @@ function judge(
 
 function expectLabels(events: readonly HistoryEvent[], model: TransactionModel, check: Check): void {
   const result = judge(events, model, check);
-  const valid = { valid: true, invalid: false, unknown: 'unknown' }[result.verdict];
+  const valid = { pass: true, fail: false, inconclusive: 'unknown' }[result.verdict];
   expect({ valid, types: result.types, not: valid === true ? [] : [...result.ruledOut].sort() }).toEqual({
     valid: check.valid,
     types: [...(check.anomaly_types ?? [])].sort(),

@@ -114,8 +114,8 @@ describe('what a level implies, and what there was before', () => {
 
   test('a process that reads what it had replaced breaks session order, not serializability', () => {
     const { verdict, ruledOut } = registers(stale);
-    expect([verdict, ruledOut]).toEqual(['invalid', ['strong-session-snapshot-isolation']]);
-    expect(registers(stale, { levels: ['serializable'] }).verdict).toBe('valid');
+    expect([verdict, ruledOut]).toEqual(['fail', ['strong-session-snapshot-isolation']]);
+    expect(registers(stale, { levels: ['serializable'] }).verdict).toBe('pass');
   });
 
   test('two that replaced what they had read cannot have read each other', () => {
@@ -124,8 +124,8 @@ describe('what a level implies, and what there was before', () => {
       line(['r', 'x', 1], ['r', 'y', 1]),
       line(['w', 'y', 1]),
     ];
-    expect(registers(texts, { levels: ['serializable'] }).verdict).toBe('invalid');
-    expect(registers(texts, { levels: ['read-uncommitted'] }).verdict).toBe('valid');
+    expect(registers(texts, { levels: ['serializable'] }).verdict).toBe('fail');
+    expect(registers(texts, { levels: ['read-uncommitted'] }).verdict).toBe('pass');
   });
 
   test.each(['read-uncommitted', 'strong-serializable'] as const)(
@@ -134,8 +134,8 @@ describe('what a level implies, and what there was before', () => {
       const texts = [line(['w', 'x', 1]), line(['r', 'x', 1], ['r', 'y', 7])];
       const levels = [level];
       expect(registers(texts, { levels }).types).toEqual(['garbage-read']);
-      expect(registers(texts, { levels, initial: { y: 7 } }).verdict).toBe('valid');
-      expect(registers(texts, { levels, initialUnknown: true }).verdict).toBe('valid');
+      expect(registers(texts, { levels, initial: { y: 7 } }).verdict).toBe('pass');
+      expect(registers(texts, { levels, initialUnknown: true }).verdict).toBe('pass');
       expect(registers(texts, { levels, initial: { y: 8 } }).types).toEqual(['garbage-read']);
     },
   );
@@ -145,7 +145,7 @@ describe('what a level implies, and what there was before', () => {
     const lists = (options: Partial<TransactionHistoryOptions>) =>
       registers(texts, { model: 'list-append', ...options });
     expect(lists({}).types).toEqual(['garbage-read']);
-    expect(lists({ initial: [9] }).verdict).toBe('valid');
+    expect(lists({ initial: [9] }).verdict).toBe('pass');
     expect(lists({ initial: { x: [9, 8] } }).types).toEqual(['incompatible-order']);
   });
 });

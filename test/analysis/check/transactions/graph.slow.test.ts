@@ -163,6 +163,6 @@ describe('large histories', () => {
       model: 'list-append',
       levels: ['serializable'],
     });
-    expect([result.verdict, result.types]).toEqual(['unknown', ['dependencies-omitted']]);
+    expect([result.verdict, result.types]).toEqual(['inconclusive', ['dependencies-omitted']]);
   });
 });

@@ -67,10 +67,10 @@ function campaign(lists: boolean, inRealTime: boolean, assume: readonly Assumpti
     });
     if (hasSerialOrder(history, lists, inRealTime)) {
       counts.serial++;
-      if (verdict === 'invalid') counts.accused++;
+      if (verdict === 'fail') counts.accused++;
     } else {
       counts.other++;
-      if (verdict === 'invalid') counts.found++;
+      if (verdict === 'fail') counts.found++;
     }
   }
   return counts;

@@ -16,6 +16,6 @@ test.each([
 ] as const)('its %s, judged as %s, shows %j', (name, level, types) => {
   const history = readHistory(readFileSync(new URL(`postgresql/${name}.jsonl`, import.meta.url), 'utf8'));
   expect(checkTransactionHistory(history, { model: 'list-append', levels: [level] })).toMatchObject({
-    result: { verdict: types.length === 0 ? 'valid' : 'invalid', types },
+    result: { verdict: types.length === 0 ? 'pass' : 'fail', types },
   });
 });

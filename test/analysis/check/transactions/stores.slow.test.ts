@@ -49,7 +49,7 @@ describe('a store is never accused at its own level', () => {
     for (const lists of [true, false]) {
       test(`${name}, ${lists ? 'lists' : 'registers'}`, () => {
         const { verdicts, types } = judge(store, lists, level, lists ? [] : assume);
-        expect([...verdicts].sort()).toEqual(['valid']);
+        expect([...verdicts].sort()).toEqual(['pass']);
         if (store === SERIAL) expect(types).toEqual({});
       });
     }

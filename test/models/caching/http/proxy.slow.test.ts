@@ -139,7 +139,7 @@ test.each([
   ['origin-503', { proxy: 'nginx' }, 'availability(users) < 75%'],
   ['origin-503', { proxy: 'Varnish that abandons a 5xx' }, 'availability(users) > 99%'],
 ])('%s with %o: %s', (file, variant, claim) => {
-  expect(pointOf(`cdn/${file}.yaml`, variant, { runs: 1, expect: [claim] }).verdict).toBe('valid');
+  expect(pointOf(`cdn/${file}.yaml`, variant, { runs: 1, expect: [claim] }).verdict).toBe('pass');
 });
 
 test('the examples of the guide hold', () => {

@@ -30,6 +30,6 @@ test.each([
   ['daily-import', 'nodes.jobs.params.prefetch', '200', 'max(jobs.done) < 5s'],
 ])('%s with %s=%s breaks %s', (name, path, value, claim) => {
   expect(pointOf(`messaging/${name}.yaml`, { [path]: value }, { runs: 1, expect: [claim] }).verdict).toBe(
-    'invalid',
+    'fail',
   );
 });

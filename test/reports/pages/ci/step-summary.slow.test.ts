@@ -11,11 +11,11 @@ test('a failing hunt, as it is written', async () => {
 
 test('the worst verdict first, then a line for each scenario, in order', () => {
   const text = stepSummaryOf(Object.values(suites).map((make) => make()));
-  expect(text.startsWith('## Foretell: INVALID\n')).toBe(true);
-  const rows = text.split('\n').filter((line) => /^\| \*\*(VALID|INVALID|UNKNOWN)\*\* \|/.test(line));
+  expect(text.startsWith('## Foretell: FAIL\n')).toBe(true);
+  const rows = text.split('\n').filter((line) => /^\| \*\*(PASS|FAIL|INCONCLUSIVE)\*\* \|/.test(line));
   expect(rows).toHaveLength(Object.keys(suites).length);
-  expect(stepSummaryOf([suites['clean hunt']!()]).startsWith('## Foretell: VALID\n')).toBe(true);
-  expect(stepSummaryOf([suites['part of a hunt']!()]).startsWith('## Foretell: UNKNOWN\n')).toBe(true);
+  expect(stepSummaryOf([suites['clean hunt']!()]).startsWith('## Foretell: PASS\n')).toBe(true);
+  expect(stepSummaryOf([suites['part of a hunt']!()]).startsWith('## Foretell: INCONCLUSIVE\n')).toBe(true);
 });
 
 const markup = (text: string) =>

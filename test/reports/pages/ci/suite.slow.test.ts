@@ -24,13 +24,13 @@ describe('a hunt', () => {
   test('has a check for each claim, past failure and required condition, and one for all runs', () => {
     const { checks } = suiteOfHunt(failingHunt());
     expect(checks.map((check) => [check.name, verdictOf(check)])).toEqual([
-      ['invariant(db)', 'invalid'],
-      ['linearizable(app)', 'invalid'],
-      ['every run is judged', 'unknown'],
-      ['past failure: scenarios/regressions/old-term.yaml', 'valid'],
-      ['past failure: scenarios/regressions/lost-vote.yaml', 'invalid'],
-      ['reached: db: a torn entry is found after a crash', 'invalid'],
-      ['reached: db: a leader is elected during partition', 'valid'],
+      ['invariant(db)', 'fail'],
+      ['linearizable(app)', 'fail'],
+      ['every run is judged', 'inconclusive'],
+      ['past failure: scenarios/regressions/old-term.yaml', 'pass'],
+      ['past failure: scenarios/regressions/lost-vote.yaml', 'fail'],
+      ['reached: db: a torn entry is found after a crash', 'fail'],
+      ['reached: db: a leader is elected during partition', 'pass'],
     ]);
   });
 
@@ -64,7 +64,7 @@ describe('a hunt', () => {
     const [first] = failingHunt().failures;
     const hunt = failingHunt({
       failures: [{ ...first!, signature: 'invariant(cache): no-exception' }],
-      ...{ regressions: [], required: [], unknown: [] },
+      ...{ regressions: [], required: [], inconclusive: [] },
     });
     expect(failed(suiteOfHunt(hunt))).toEqual(['invariant(cache): no-exception']);
   });
@@ -74,7 +74,9 @@ describe('a hunt', () => {
       { claim: 'linearizable(app)', judged: 0 },
       { claim: 'linearizable(app) 2', judged: 1 },
     ];
-    expect(failed(suiteOfHunt(cleanHunt({ claims, verdict: 'unknown' })))).toEqual(['linearizable(app)']);
+    expect(failed(suiteOfHunt(cleanHunt({ claims, verdict: 'inconclusive' })))).toEqual([
+      'linearizable(app)',
+    ]);
     expect(failed(suiteOfHunt(staleHunt()))).toEqual([
       'every run is judged',
       'past failure: scenarios/regressions/stale-read.yaml',
@@ -82,7 +84,7 @@ describe('a hunt', () => {
   });
 
   test('a verdict that no check explains becomes a check', () => {
-    const suite = suiteOfHunt(cleanHunt({ verdict: 'invalid', reasons: ['something else'] }));
+    const suite = suiteOfHunt(cleanHunt({ verdict: 'fail', reasons: ['something else'] }));
     expect(failed(suite)).toEqual(['verdict']);
     expect(suite.checks.at(-1)!.problems[0]!.message).toBe('something else');
   });
@@ -128,7 +130,7 @@ describe('a run', () => {
     const reasons = ['db.one-leader broken on db/2 at 3 s (seed 4): two leaders'];
     const suite = suiteOfRun(FILE, {
       ...run,
-      result: { ...run.result, verdict: 'invalid', reasons, faults: idle },
+      result: { ...run.result, verdict: 'fail', reasons, faults: idle },
     });
     expect(idle.length).toBeGreaterThan(0);
     expect(failed(suite)).toEqual([

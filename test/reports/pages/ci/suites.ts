@@ -24,7 +24,7 @@ export const EVIL =
 
 /** Every text of a suite begins with it. */
 export function poisoned<T>(value: T): T {
-  const kept = new Set(['valid', 'invalid', 'unknown', 'table', 'left', 'right', 'paragraph', 'note']);
+  const kept = new Set(['pass', 'fail', 'inconclusive', 'table', 'left', 'right', 'paragraph', 'note']);
   const walk = (it: unknown): unknown => {
     if (typeof it === 'string') return kept.has(it) ? it : `${EVIL}${it}`;
     if (Array.isArray(it)) return it.map(walk);
