@@ -87,7 +87,7 @@ function spec(data: ReportData): Spec {
   const worst = rows.filter((row) => row.of === of);
   const theory = worst.flatMap((row) => (row.theory === undefined ? [] : { ...row, ...row.theory }));
   const course = `The backlog of ${of} ${courseOf(worst)}`;
-  const failed = bounds.find(({ verdict }) => verdict === 'invalid');
+  const failed = bounds.find(({ verdict }) => verdict === 'fail');
   const subtitle = [
     failed !== undefined && `${course}.`,
     rows.some((row) => row.theory !== undefined) && 'Dashed: the fluid model.',

@@ -140,7 +140,7 @@ function step(
     load,
     ...(resource !== undefined && { resource }),
     runs,
-    ...(verdict === 'undecided' && runsNeeded > runs && { runsNeeded }),
+    ...(verdict === 'inconclusive' && runsNeeded > runs && { runsNeeded }),
     ...(duration === asked ? {} : { duration_s: duration / NS_PER_S }),
   };
 }

@@ -132,7 +132,7 @@ test('limit: a load at which no operation arrives does not fail', () => {
   const text = paused('availability(users) > 99.99%').replace('constant(50/s)', 'poisson(5/s)');
   const { said, status, json } = ask('limit', text, '--runs', '5', '--set', 'nodes.api.params.threads=1');
   const empty = limitResult.parse(json).steps.filter(({ observed }) => observed.includes('no operation'));
-  expect(new Set(empty.map(({ verdict }) => verdict))).toEqual(new Set(['undecided']));
+  expect(new Set(empty.map(({ verdict }) => verdict))).toEqual(new Set(['inconclusive']));
   expect(said).toContain('runs are needed');
   expect(status).toBe(2);
 });
@@ -154,7 +154,7 @@ test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
     result.parse(ask('run', queue(rate, 'p95(jobs.done) < 1s')).json).expectations[0]!;
   expect(observedOf(9).observed).toMatch(/too few figures \(\d+\) for p95, which needs 100/);
-  expect(observedOf(11).verdict).toBe('valid');
+  expect(observedOf(11).verdict).toBe('pass');
 });
 
 /** Compares a file that expects `p90(jobs.done) < 300ms` with another one. */
@@ -172,7 +172,7 @@ test('compare judges both designs against a bound on a measure that only one sta
   expect(rows.find(({ metric }) => metric === 'p90(jobs.done)')?.pairs).toHaveLength(3);
   expect(said).toContain('B does not expect p90(jobs.done) < 300ms');
   expect(said).not.toContain('Not evaluated');
-  expect([b.verdict, status]).toEqual(['valid', 0]);
+  expect([b.verdict, status]).toEqual(['pass', 0]);
 });
 
 test('compare does not judge a design against a measure that it does not record', () => {
