@@ -77,6 +77,7 @@ export {
   names,
   nodes,
   operationNames,
+  orNone,
   overTime,
   rate,
   ratio,

@@ -9,7 +9,10 @@ import type { Ask, CallResult, NodeId } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
 
-export type ParamSpec =
+/** The definition of one parameter. `none`: see {@link orNone}. */
+export type ParamSpec = KindSpec & { readonly none?: number };
+
+type KindSpec =
   | {
       readonly kind: 'duration';
       readonly default: string;
@@ -25,7 +28,7 @@ export type ParamSpec =
   | { readonly kind: 'bandwidth'; readonly default: string; readonly doc: string }
   | {
       readonly kind: 'count';
-      readonly default: number | 'unlimited';
+      readonly default: CountDefault;
       readonly min?: number;
       readonly max?: number;
       readonly unlimited?: boolean;
@@ -49,6 +52,8 @@ export type ParamSpec =
       readonly doc: string;
     }
   | { readonly kind: 'steps'; readonly default: string; readonly doc: string };
+
+type CountDefault = number | 'unlimited' | 'none';
 
 /**
  * A condition on a parameter: it has one of these values, it is a number `above` this one, it is not `unlimited`
@@ -125,6 +130,12 @@ export interface Limit {
   readonly unlimited?: boolean;
 }
 
+/**
+ * Lets a scenario turn a feature off by writing `none`, as in `orNone(duration('none', '…'), Infinity)`. The model then
+ * receives the value `off`, usually 0 or `Infinity`.
+ */
+export const orNone = <const S extends KindSpec>(spec: S, off: number): S => ({ ...spec, none: off });
+
 /** A measure: how often something is true, as in `share('reads answered from the cache')`. */
 export const share = (doc: string): MeasureSpec => ({ kind: 'share', doc });
 
@@ -180,10 +191,10 @@ export const bandwidth = <const D extends string>(byDefault: D, doc: string) =>
 /** A parameter: a whole number. Without a default: a measure that is a number. */
 export function count(doc: string): MeasureSpec & { readonly kind: 'count' };
 export function count(
-  byDefault: number | 'unlimited',
+  byDefault: CountDefault,
   doc: string,
   range?: Range,
-): { readonly kind: 'count'; readonly default: number | 'unlimited'; readonly doc: string } & Range;
+): { readonly kind: 'count'; readonly default: CountDefault; readonly doc: string } & Range;
 export function count(first: number | string, doc?: string, range: Range = {}): object {
   return doc === undefined
     ? { kind: 'count', doc: first }

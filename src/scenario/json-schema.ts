@@ -322,10 +322,12 @@ function paramsSchema(model: AnyModel): Schema {
 
 function paramSchema(spec: ParamSpec): Schema {
   const common: Schema = { description: spec.doc, default: spec.default };
-  const orUnlimited = (schema: Schema): Schema =>
-    'unlimited' in spec && spec.unlimited === true
-      ? { ...common, anyOf: [schema, { const: 'unlimited' }] }
-      : { ...common, ...schema };
+  const keywords = [
+    ...('unlimited' in spec && spec.unlimited === true ? [{ const: 'unlimited' }] : []),
+    ...(spec.none === undefined ? [] : [{ const: 'none' }]),
+  ];
+  const orKeyword = (schema: Schema): Schema =>
+    keywords.length > 0 ? { ...common, anyOf: [schema, ...keywords] } : { ...common, ...schema };
   const distribution = expressionRef('distribution');
   switch (spec.kind) {
     case 'duration':
@@ -333,15 +335,15 @@ function paramSchema(spec: ParamSpec): Schema {
     case 'rate':
     case 'size':
     case 'bandwidth':
-      return orUnlimited({ type: ['string', 'number'], pattern: quantityPattern(spec.kind) });
+      return orKeyword({ type: ['string', 'number'], pattern: quantityPattern(spec.kind) });
     case 'delay':
-      return { ...common, ...distribution };
+      return orKeyword(distribution);
     case 'delays': {
       const byOperation = { additionalProperties: distribution, required: ['other'] };
       return { ...common, anyOf: [distribution, { ...namedValues, ...byOperation }] };
     }
     case 'count': {
-      return orUnlimited({ type: 'integer', minimum: spec.min ?? 0, maximum: spec.max ?? COUNT_MAX });
+      return orKeyword({ type: 'integer', minimum: spec.min ?? 0, maximum: spec.max ?? COUNT_MAX });
     }
     case 'flag':
       return { ...common, type: 'boolean' };

@@ -128,9 +128,7 @@ function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, count
     : [];
   const params = Object.entries(group.params)
     .filter(([name]) => !unused.some(({ param }) => param === name))
-    .filter(
-      ([name, setting]) => setting !== Infinity || spec[name]?.default !== 'unlimited' || 'like' in spec,
-    )
+    .filter(([name, setting]) => !isOffByDefault(setting, spec[name]) || 'like' in spec)
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
   return {
     model: group.model,
@@ -155,8 +153,12 @@ function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, count
   };
 }
 
+const isOffByDefault = (setting: ParamSetting, spec: ParamSpec | undefined): boolean =>
+  spec?.default === 'none' ? setting === spec.none : spec?.default === 'unlimited' && setting === Infinity;
+
 function paramTree(setting: ParamSetting, spec: ParamSpec | undefined): Tree {
   if (typeof setting === 'object') return paramSection(setting);
+  if (setting === spec?.none) return 'none';
   if (setting === Infinity) return 'unlimited';
   if (typeof setting !== 'number' || spec === undefined) return setting;
   const { kind } = spec;

@@ -154,13 +154,14 @@ function readParam(
   return undefined;
 }
 
-/** Reads a parameter with a single value, or `unlimited` if allowed. */
+/** Reads a parameter with a single value, or `unlimited` or `none` if allowed. */
 function settingOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Groups): Setting {
   const limitless = 'unlimited' in spec && spec.unlimited === true;
   if (limitless && given === 'unlimited') return { ok: true, value: Infinity };
+  if (spec.none !== undefined && given === 'none') return { ok: true, value: spec.none };
   const setting = singleOf(spec, given, outside, groups);
-  if (setting.ok || !limitless) return setting;
-  const expected = `${setting.problem.expected}, or unlimited`;
+  if (setting.ok || !(limitless || spec.none !== undefined)) return setting;
+  const expected = `${setting.problem.expected}, or ${limitless ? 'unlimited' : 'none'}`;
   return { ok: false, problem: { ...setting.problem, expected } };
 }
 

@@ -121,7 +121,12 @@ const defaultOf = (spec: ParamSpec): string =>
   spec.default === undefined || spec.default === '' ? '' : `; default: ${spec.default}`;
 
 function kindOf(spec: ParamSpec): string {
-  const orUnlimited = 'unlimited' in spec && spec.unlimited === true ? ', or unlimited' : '';
+  const orUnlimited =
+    'unlimited' in spec && spec.unlimited === true
+      ? ', or unlimited'
+      : spec.none === undefined
+        ? ''
+        : ', or none';
   switch (spec.kind) {
     case 'choice':
       return spec.options.join(' | ');

@@ -1,0 +1,139 @@
+/**
+ * Every former name that scenario files and the command line still accept, with its current name.
+ *
+ * Using a former name prints a deprecation warning. Nothing else in the code knows these names.
+ */
+import type { Rename } from '../scenario/rename.js';
+
+const PARTICIPANTS = ['transactions/ledger', 'transactions/stock', 'transactions/task'];
+const CACHES = ['caching/cache', 'caching/service'];
+
+/** Parameters of these models: the current name by former name. */
+const params = (models: string | readonly string[], names: Readonly<Record<string, string>>): Rename[] =>
+  Object.entries(names).map(([from, to]) => ({ kind: 'param', models: [models].flat(), from, to }));
+
+/** Values of a parameter, which is given by its current name. */
+const values = (model: string, param: string, names: Readonly<Record<string, string>>): Rename[] =>
+  Object.entries(names).map(([from, to]) => ({ kind: 'value', models: [model], param, from, to }));
+
+const measures = (model: string, names: Readonly<Record<string, string>>): Rename[] =>
+  Object.entries(names).map(([from, to]) => ({ kind: 'measure', models: [model], from, to }));
+
+export const RENAMES: readonly Rename[] = [
+  // Keys and keywords of scenario files
+
+  // Consensus, replication and clocks
+  ...params('consensus/raft', { members: 'initialMembers' }),
+  ...params('replication/leader-follower', {
+    timeout: 'electionTimeout',
+    threshold: 'phiThreshold',
+    collect: 'electionWait',
+    laggardAfter: 'syncTimeout',
+  }),
+  ...params('replication/multi-leader', { stamps: 'timestamps' }),
+  ...params('replication/leaderless', {
+    versions: 'conflicts',
+    answers: 'readResult',
+    patience: 'replicaTimeout',
+    grace: 'tombstoneTtl',
+    send: 'sendTo',
+  }),
+  ...measures('replication/leaderless', {
+    sees: 'visible',
+    apart: 'divergent-reads',
+    differ: 'divergent-keys',
+  }),
+  ...measures('clocks/stamps', { off: 'offset' }),
+
+  // Partitioning
+  ...params('partitioning/sharded-store', {
+    members: 'initialMembers',
+    points: 'virtualNodes',
+    goneAfter: 'nodeTimeout',
+  }),
+  ...measures('partitioning/sharded-store', { short: 'under-replicated', handed: 'forwarded' }),
+  ...params('partitioning/placement', {
+    algorithm: 'partitioner',
+    points: 'virtualNodes',
+    cached: 'cacheKeys',
+    figures: 'metrics',
+    above: 'maxImbalance',
+  }),
+  ...measures('partitioning/placement', { looks: 'probes' }),
+  ...params('partitioning/shard', { servers: 'threads', memory: 'cacheKeys', remembered: 'cacheService' }),
+  ...params('partitioning/hot-keys', {
+    shards: 'upstream',
+    algorithm: 'partitioner',
+    points: 'virtualNodes',
+    watched: 'topK',
+  }),
+  ...params('partitioning/tablets', { servers: 'upstream' }),
+  ...values('partitioning/tablets', 'keyedBy', { asked: 'request' }),
+  ...params('partitioning/tenants', {
+    workers: 'upstream',
+    isolation: 'sharding',
+    each: 'workersPerTenant',
+    settled: 'measureFrom',
+  }),
+  ...measures('partitioning/tenants', { touched: 'affected' }),
+  ...params('partitioning/secondary-index', { shards: 'upstream' }),
+
+  // Queueing and examples
+  ...params('queueing/station', { patience: 'queueTimeout', answer: 'reply' }),
+  ...params('queueing/source', { targets: 'upstream', route: 'balance', operations: 'operationNames' }),
+  ...params('queueing/dispatcher', { servers: 'upstream', policy: 'balance' }),
+  ...values('queueing/dispatcher', 'balance', { 'least-outstanding': 'least-connections' }),
+  ...params('queueing/fork-join', { leaves: 'upstream', need: 'quorum' }),
+  ...params('examples/station', { answer: 'reply' }),
+
+  // Services and traffic
+  ...params(['service', 'caching/service'], { queue: 'queueLimit' }),
+  ...params('traffic/load-balancer', { servers: 'upstream', queue: 'queueScope', per: 'balancePer' }),
+  ...values('traffic/load-balancer', 'balance', { 'least-time': 'peak-ewma' }),
+  ...params('traffic/gateway', {
+    servers: 'upstream',
+    store: 'limiterStore',
+    per: 'limitPer',
+    delay: 'undelayedBurst',
+    retryAfter: 'retryAfterHeader',
+  }),
+
+  // Caching
+  ...params(CACHES, {
+    store: 'upstream',
+    reads: 'cachedOperations',
+    sets: 'setOperations',
+    policy: 'eviction',
+    writes: 'writePolicy',
+    versions: 'versionStore',
+  }),
+  ...params('caching/http-proxy', {
+    origin: 'upstream',
+    cached: 'cachedOperations',
+    policy: 'eviction',
+    grace: 'staleWhileRevalidate',
+  }),
+  ...params('caching/http-origin', { workers: 'threads', backend: 'upstream' }),
+
+  // Transactions
+  ...params('transactions/saga', { patience: 'stepDeadline', otherAmount: 'onKeyConflict' }),
+  ...params(PARTICIPANTS, { servers: 'threads', refuses: 'rejectShare', keysKept: 'idempotencyKeyTtl' }),
+  ...params('transactions/store', { timeout: 'waitTimeout' }),
+  ...measures('transactions/store', { doubt: 'in-doubt' }),
+
+  // Messaging
+  ...params('messaging/database', { to: 'upstream', batch: 'maxBatch' }),
+  ...params('messaging/read-model', { of: 'upstream', patience: 'maxWait' }),
+  ...values('messaging/read-model', 'whenBehind', { answer: 'read-stale', 'ask-database': 'read-database' }),
+  ...params('messaging/queue', {
+    maxLength: 'queueLimit',
+    lengthOf: 'queueLimitCounts',
+    fanOut: 'copyPer',
+    delay: 'deliveryDelay',
+    measured: 'measuredOperations',
+  }),
+
+  // Pauses before retries
+
+  // Options of commands
+];
