@@ -98,9 +98,12 @@ const sessions = [
   ['cas-register', '100 keys', generate({ ...shape, keys: 100 }, registerAtom('distinct', true))],
   ['list-append', '20,000 keys', generate({ ...shape, keys: 20_000 }, listAtom)],
 ] as const;
-function judged(name: string, judge: () => { readonly verdict?: string; readonly judged: number }): void {
+function evaluated(
+  name: string,
+  evaluate: () => { readonly verdict?: string; readonly checked: number },
+): void {
   const start = process.hrtime.bigint();
-  const { verdict = 'measured', judged: count } = judge();
+  const { verdict = 'measured', checked: count } = evaluate();
   const seconds = Number(process.hrtime.bigint() - start) / 1e9;
   console.log(
     [
@@ -114,11 +117,11 @@ function judged(name: string, judge: () => { readonly verdict?: string; readonly
 
 for (const [object, keys, operations] of sessions) {
   for (const guarantee of GUARANTEE_NAMES)
-    judged(`${guarantee}, ${object}, ${keys}`, () =>
+    evaluated(`${guarantee}, ${object}, ${keys}`, () =>
       checkSessionGuarantee(operations, guarantee, { object }),
     );
-  judged(`causal, ${object}, ${keys}`, () => checkCausal(operations, { object }));
-  judged(`staleness, ${object}, ${keys}`, () => measureStaleness(operations, { object }));
-  judged(`no-lost-updates, ${object}, ${keys}`, () => checkLostUpdates(operations, { object }));
-  judged(`sequential, ${object}, ${keys}`, () => checkSequential(operations, { object }));
+  evaluated(`causal, ${object}, ${keys}`, () => checkCausal(operations, { object }));
+  evaluated(`staleness, ${object}, ${keys}`, () => measureStaleness(operations, { object }));
+  evaluated(`no-lost-updates, ${object}, ${keys}`, () => checkLostUpdates(operations, { object }));
+  evaluated(`sequential, ${object}, ${keys}`, () => checkSequential(operations, { object }));
 }

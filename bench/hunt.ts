@@ -8,7 +8,7 @@
  * each. Medians over rounds of 50 seeds, and over failures. Seconds are the processor's, so that other work on the
  * machine counts for nothing.
  */
-import type { Cases } from '../src/experiment/hunt/draw.js';
+import type { Cases } from '../src/experiment/hunt/generate.js';
 import type { Scenario } from '../src/scenario/scenario.js';
 import { HUNT } from './beside/scenarios.js';
 import { load } from './load.js';
@@ -18,7 +18,7 @@ const SECONDS = Number(process.argv[2] ?? 5);
 const FAILURES = 5;
 const SEEDS_MAX = 5000;
 
-const { builtinModels, drawScenario, parseScenario, runCase, shrink } = await load();
+const { builtinModels, generateScenario, parseScenario, runCase, shrink } = await load();
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 
 function casesOf(text: string): Cases {
@@ -33,7 +33,7 @@ function hunt(cases: Cases): void {
   const operations: number[] = [];
   const events: number[] = [];
   const rate = seedsPerSecond((seed) => {
-    const outcome = runCase(drawScenario(cases, models, seed), models);
+    const outcome = runCase(generateScenario(cases, models, seed), models);
     if (outcome.failures.length > 0) throw new Error(`seed ${seed}: ${outcome.failures[0]!.explanation}`);
     operations.push(outcome.operations);
     events.push(outcome.events);
@@ -80,7 +80,7 @@ interface Row {
 function shrinkFailures(name: string, cases: Cases): void {
   const rows: Row[] = [];
   for (let seed = 1; seed <= SEEDS_MAX && rows.length < FAILURES; seed++) {
-    const before = drawScenario(cases, models, String(seed));
+    const before = generateScenario(cases, models, String(seed));
     const [failure] = runCase(before, models).failures;
     if (failure === undefined) continue;
     const began = usedMs();
@@ -92,7 +92,7 @@ function shrinkFailures(name: string, cases: Cases): void {
     });
     rows.push({ seed, ms: usedMs() - began, tried, before, after: scenario });
   }
-  const figures = [
+  const metrics = [
     rows.length,
     (rows.at(-1)?.seed ?? SEEDS_MAX) / rows.length,
     median(rows.map(({ ms }) => ms)) / 1000,
@@ -103,7 +103,7 @@ function shrinkFailures(name: string, cases: Cases): void {
     median(rows.map(({ after }) => after.duration)) / 1e9,
   ];
   const digits = [0, 0, 2, 2, 0, 0, 0, 2];
-  console.log(name.padEnd(42), ...figures.map((figure, i) => figure.toFixed(digits[i]).padStart(9)));
+  console.log(name.padEnd(42), ...metrics.map((metric, i) => metric.toFixed(digits[i]).padStart(9)));
 }
 
 hunt(RAFT);

@@ -11,7 +11,7 @@ const MODULES = [
   'src/check/linearizability.js',
   'src/check/objects/register.js',
   'src/experiment/hunt/case.js',
-  'src/experiment/hunt/draw.js',
+  'src/experiment/hunt/generate.js',
   'src/experiment/hunt/shrink.js',
   'src/experiment/simulate.js',
   'src/scenario/parse.js',

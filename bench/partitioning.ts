@@ -58,8 +58,8 @@ function row(name: string, algorithm: string, settings: Partial<Settings>): void
   const building = seconds(() => {
     partitioner = partitionerOf(layout);
   });
-  const { asksAll = false } = ALGORITHMS.find(({ name }) => name === algorithm)!;
-  const lookups = asksAll ? LOOKUPS / 1000 : LOOKUPS;
+  const { probesAll = false } = ALGORITHMS.find(({ name }) => name === algorithm)!;
+  const lookups = probesAll ? LOOKUPS / 1000 : LOOKUPS;
   const looking = (seconds(loopOver(partitioner!, lookups)) * LOOKUPS) / lookups;
   const cells = [
     name.padEnd(36),

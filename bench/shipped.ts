@@ -3,7 +3,7 @@ export { builtinModels } from '../models/index.js';
 export { checkLinearizable } from '../src/analysis/check/linearizability.js';
 export { casRegister, register } from '../src/analysis/check/objects/register.js';
 export { runCase } from '../src/experiment/hunt/case.js';
-export { drawScenario } from '../src/experiment/hunt/draw.js';
+export { generateScenario } from '../src/experiment/hunt/generate.js';
 export { shrink } from '../src/experiment/hunt/shrink.js';
 export { simulate } from '../src/experiment/simulate.js';
 export { parseScenario } from '../src/host/builtin.js';

@@ -4,7 +4,7 @@
  * Run with `node dist/bench/store.js [isolation] [kind of transaction]`.
  */
 import { store } from '../models/transactions/store.js';
-import { judgeLevel } from '../src/analysis/check/isolation.js';
+import { evaluateLevel } from '../src/analysis/check/isolation.js';
 import { simulate } from '../src/experiment/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 import type { AnyModel } from '../src/model/index.js';
@@ -28,8 +28,10 @@ function timed<T>(work: () => T): [T, number] {
 }
 
 const [{ record }, runS] = timed(() => simulate(scenario, models, { seed: '1' }));
-const [{ verdict, observed }, judgeS] = timed(() => judgeLevel('serializable', 'app', { scenario, record }));
+const [{ verdict, observed }, checkS] = timed(() =>
+  evaluateLevel('serializable', 'app', { scenario, record }),
+);
 console.log(`${isolation}, ${kind}: ${verdict}, ${observed}, ${record.events} events`);
 console.log(
-  `run ${runS.toFixed(2)} s, judge ${judgeS.toFixed(2)} s: together ${(1 + runS / judgeS).toFixed(1)} times the judging`,
+  `run ${runS.toFixed(2)} s, judge ${checkS.toFixed(2)} s: together ${(1 + runS / checkS).toFixed(1)} times the judging`,
 );

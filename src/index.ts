@@ -14,18 +14,23 @@ export {
   renderSizing,
 } from '../reports/pages/index.js';
 export { summary } from '../reports/pages/run-page.js';
+export { type CheckedCountingHistory, checkCountingHistory } from './analysis/check/counting/from-text.js';
+export {
+  type CountingOptions,
+  type CountingResult,
+  checkCounting,
+  mapWithVerdict,
+} from './analysis/check/counting.js';
 export { checkLinearizable, type LinearizabilityResult } from './analysis/check/linearizability.js';
 export { specificationOf } from './analysis/check/objects/index.js';
 export { ILLEGAL, type Specification } from './analysis/check/objects/specification.js';
-export { type CheckedTally, checkTallyHistory } from './analysis/check/tallies/from-text.js';
-export { checkTally, mapWithVerdict, type Tally, type TallyOptions } from './analysis/check/tallies.js';
+export { COUNTING_CHECKER_NAMES, type CountingCheckerName } from './analysis/history/counting-names.js';
 export { readEdnHistory, writeEdnHistory } from './analysis/history/edn.js';
 export type { HistoryEvent, Operation } from './analysis/history/history.js';
 export { readJsonlHistory, writeJsonlHistory } from './analysis/history/jsonl.js';
 export { isObjectName, OBJECT_NAMES } from './analysis/history/object-names.js';
 export { pairOperations } from './analysis/history/pair.js';
 export { historyEdn, historyJsonl, recordEvents } from './analysis/history/record-history.js';
-export { TALLY_NAMES, type TallyName } from './analysis/history/tally-names.js';
 export type { ReportData, Result } from './analysis/results/result.js';
 export type { ComparisonResult, SizingResult, SweepResult } from './analysis/results/sweep.js';
 export type { RunRecord } from './analysis/run-record.js';

@@ -7,22 +7,23 @@
  *
  * Parts for charts are in `foretell/plugin/charts`, and parts for checkers and metrics in `foretell/plugin/analysis`.
  */
+
+export { type Evaluation, evaluation, nothingChecked } from './analysis/check/evaluation.js';
 export type { Explainer } from './analysis/check/explainer.js';
-export { type Judgement, judgedNothing, judgement } from './analysis/check/judgement.js';
 export { type Emitted, eventsOf, resultOf } from './analysis/observed.js';
 export type { Chart, Span, Spec } from './analysis/results/chart.js';
 export type { ReportData, Row } from './analysis/results/result.js';
 export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
 export type { FaultRecord, RunRecord } from './analysis/run-record.js';
-export { groupsAskedBy } from './experiment/hunt/asks.js';
+export { groupsCalledBy } from './experiment/hunt/called-groups.js';
 export { afterName } from './experiment/theory/row-key.js';
 export { oneOf as pickOne } from './kernel/choose.js';
 export { countHolding, greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { andThen, numberOf, quantityOf, wholeOf } from './language/arguments.js';
 export type { ArrivalProcess } from './language/arrivals/process.js';
 export { mean } from './language/distributions/index.js';
-export type { Distribution, DistributionWord } from './language/distributions/types.js';
-export { plainWord } from './language/distributions/word.js';
+export { plainKeyword } from './language/distributions/keyword.js';
+export type { Distribution, DistributionKeyword } from './language/distributions/types.js';
 export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
 export { byDefault, field } from './language/field.js';
 export type { KeyChoice } from './language/keys/key-choice.js';
@@ -31,18 +32,18 @@ export type { QuantityProblem } from './language/quantity.js';
 export { durationNotation } from './language/quantity-format.js';
 export { didYouMean, oneOf } from './language/suggest.js';
 export type { MeasuresSpec } from './model/params.js';
+export { transactionsAt, unseenWrites } from './scenario/expectations/client-keywords.js';
 export {
   type BoundedMetric,
-  type ClaimData,
-  type ClaimWord,
   type Evidence,
+  type ExpectationData,
+  type ExpectationKeyword,
   type Misuse,
   wholeGroup,
   withoutBound,
-} from './scenario/expectations/claim.js';
-export { transactionsAt, unseenWrites } from './scenario/expectations/client-claims.js';
+} from './scenario/expectations/keyword.js';
 export { readWithin } from './scenario/expectations/within.js';
-export { defineDataset, defineFamily, defineWord, type FamilyDefinition } from './scenario/family.js';
+export { defineDataset, defineFamily, defineKeyword, type FamilyDefinition } from './scenario/family.js';
 export type {
   Dataset,
   DatasetRun,
@@ -55,14 +56,14 @@ export type {
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';
 export type { Active } from './sim/faults/action.js';
-export { drawTargets } from './sim/faults/drawing/nodes.js';
-export type { FaultWord } from './sim/faults/fault.js';
+export type { FaultKeyword } from './sim/faults/fault.js';
+export { generateTargets } from './sim/faults/generate/nodes.js';
 export { applyEffect, hitsNodes, ids, type OnNodes } from './sim/faults/hits-nodes.js';
 export { callFor, readCallee } from './sim/steps/callee.js';
 export { nothing } from './sim/steps/execution.js';
-export { allSteps, groupsAsked } from './sim/steps/parts.js';
+export { allSteps, groupsCalled } from './sim/steps/parts.js';
 export { stepsIn } from './sim/steps/shared-syntax.js';
-export type { Step, StepWord } from './sim/steps/step.js';
+export type { Step, StepKeyword } from './sim/steps/step.js';
 export type { ClientGroup } from './sim/workload/client-group.js';
 export {
   defineObserver,

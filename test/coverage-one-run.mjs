@@ -9,7 +9,7 @@
  * The length asked for: a run of 30 s says how long it would have to be; one of that length may ask for more.
  */
 
-import { CURVE_QUANTILES } from '../dist/src/experiment/aggregate/figures.js';
+import { CURVE_QUANTILES } from '../dist/src/experiment/aggregate/statistics.js';
 import { createAggregate } from '../dist/src/experiment/aggregate.js';
 import { watchPrecision } from '../dist/src/experiment/precision.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
@@ -18,7 +18,7 @@ import { theoryOf } from '../dist/src/experiment/theory.js';
 import { builtinModels, parseScenario } from '../dist/src/index.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
-const FIGURES = ['p50', 'p99', 'mean'];
+const METRICS = ['p50', 'p99', 'mean'];
 const TIMES_MAX = 5;
 const RUNS_MAX = 1000;
 const measured = process.argv.includes('measured');
@@ -96,8 +96,8 @@ function truthOf(scenario, { load, stations }) {
 }
 
 function report(label, runs, truth) {
-  const cells = FIGURES.map((name, i) => {
-    const shown = runs.map(({ figures }) => figures[i]).filter(({ ciLow }) => ciLow !== null);
+  const cells = METRICS.map((name, i) => {
+    const shown = runs.map(({ figures: metrics }) => metrics[i]).filter(({ ciLow }) => ciLow !== null);
     const held = shown.filter(({ ciLow, ciHigh }) => ciLow <= truth[i] && truth[i] <= ciHigh).length;
     const share = Math.round((100 * shown.length) / runs.length);
     const hold = shown.length === 0 ? '' : `${((100 * held) / shown.length).toFixed(0)} % hold`;
@@ -110,7 +110,7 @@ function report(label, runs, truth) {
 function reportLengths(asked) {
   const lengths = asked.map(({ seconds }) => seconds).sort((a, b) => a - b);
   const median = lengths[Math.floor(asked.length / 2)];
-  const p99 = asked.flatMap(({ figures }) => figures[1].value ?? []);
+  const p99 = asked.flatMap(({ figures: metrics }) => metrics[1].value ?? []);
   const centre = p99.reduce((sum, x) => sum + x, 0) / p99.length;
   const deviation = Math.sqrt(p99.reduce((sum, x) => sum + (x - centre) ** 2, 0) / (p99.length - 1));
   const ten = median * ((1.96 * deviation) / centre / 0.1) ** 2;

@@ -14,8 +14,8 @@ const FILE = 'scenarios/replication/guarantees.yaml';
 
 const CONDITIONS = 'condition=healthy,partition,crash,skew';
 
-function cellOf(claim, points, conditions) {
-  const found = points.map(({ judged }) => judged.find(({ text }) => text === claim));
+function cellOf(expectation, points, conditions) {
+  const found = points.map(({ checked: evaluated }) => evaluated.find(({ text }) => text === expectation));
   if (found.every(({ finding }) => finding === 'not asked')) return '–';
   const broken = found.flatMap(({ finding, seeds }, i) =>
     finding === 'holds'
@@ -55,6 +55,8 @@ const [mode, condition] = ['mode', 'condition'].map((name) =>
 const conditions = parameters[condition].values.map((value) => value.text);
 parameters[mode].values.forEach(({ text: name }, i) => {
   const own = conditions.map((_, j) => points.find(({ at }) => at[mode] === i && at[condition] === j));
-  const claims = own[0].judged.map(({ text: claim }) => cellOf(claim, own, conditions));
-  console.log(`| ${[name, ...claims, ...costs(own)].join(' | ')} |`);
+  const expectations = own[0].informational.map(({ text: expectation }) =>
+    cellOf(expectation, own, conditions),
+  );
+  console.log(`| ${[name, ...expectations, ...costs(own)].join(' | ')} |`);
 });

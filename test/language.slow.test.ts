@@ -50,7 +50,7 @@ test('every word of the schema is on the page', () => {
 });
 
 test('every word of an expression has a meaning', () => {
-  for (const { words } of Object.values(EXPRESSION_KINDS))
+  for (const { keywords: words } of Object.values(EXPRESSION_KINDS))
     for (const { name, about, example } of words) expect([name, about, example]).not.toContain(undefined);
 });
 

@@ -130,11 +130,11 @@ test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, 
 });
 
 test('a finding that is not so is not found', () => {
-  const claims = ['p99(users) < 45ms', 'utilisation(server) > 60%'];
+  const expectations = ['p99(users) < 45ms', 'utilisation(server) > 60%'];
   const { verdict, reasons } = pointOf(
     'queueing/hockey-stick.yaml',
     { [USERS]: 'poisson(55/s)' },
-    { runs: 2, expect: claims },
+    { runs: 2, expect: expectations },
   );
   expect(verdict).toBe('fail');
   expect(reasons).toHaveLength(2);

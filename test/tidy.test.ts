@@ -10,7 +10,7 @@ interface Source {
   readonly text: string;
 }
 
-interface Habit {
+interface ProbedBehaviour {
   readonly name: string;
   readonly applies: (path: string) => boolean;
   /** What is wrong with a file, if anything. */
@@ -35,7 +35,7 @@ const forbids =
   ({ text }: Source) =>
     code(text).match(pattern)?.[0];
 
-const HABITS: readonly Habit[] = [
+const HABITS: readonly ProbedBehaviour[] = [
   {
     name: 'no wall clock and no randomness but our own',
     applies: isPure,

@@ -61,20 +61,20 @@ export const ROWS: Readonly<Record<string, Row>> = {
     unit: 'operation',
     target: 1.05,
     rounds: 4,
-    prepare: (build) => judging(build.checkLinearizable, build.casRegister(), 5, registerAtom(5, true)),
+    prepare: (build) => evaluating(build.checkLinearizable, build.casRegister(), 5, registerAtom(5, true)),
   },
   register: {
     unit: 'operation',
     target: 0.5,
     rounds: 1,
-    prepare: (build) => judging(build.checkLinearizable, build.register(), 50, registerAtom(5, false)),
+    prepare: (build) => evaluating(build.checkLinearizable, build.register(), 50, registerAtom(5, false)),
   },
   distinct: {
     unit: 'operation',
     target: 0.5,
     rounds: 1,
     prepare: (build) =>
-      judging(build.checkLinearizable, build.register(), 50, registerAtom('distinct', false)),
+      evaluating(build.checkLinearizable, build.register(), 50, registerAtom('distinct', false)),
   },
   service: {
     unit: 'request',
@@ -117,13 +117,13 @@ function hunting(build: Build): Work {
   const { models, parsed } = read(build, HUNT);
   const cases = { variants: [parsed.scenario], hunting: parsed.hunt };
   return (seed) => {
-    const { failures } = build.runCase(build.drawScenario(cases, models, seed), models);
+    const { failures } = build.runCase(build.generateScenario(cases, models, seed), models);
     if (failures.length > 0) throw new Error(`seed ${seed}: ${failures[0]!.explanation}`);
     return 1;
   };
 }
 
-function judging(
+function evaluating(
   check: Build['checkLinearizable'],
   spec: ReturnType<Build['register']>,
   clients: number,

@@ -22,9 +22,9 @@ import {
 } from '../kit/partitioners/index.js';
 import { rule } from '../kit/rule.js';
 import { serveAside } from './cache/aside.js';
-import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
+import { common, handlers, requestThrough, serveInvalidate } from './cache/node.js';
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
-import { answerPeer } from './cache/replicas.js';
+import { respondToPeer } from './cache/replicas.js';
 import { type Caching, createState, isRead } from './cache/state.js';
 
 const params = {
@@ -86,13 +86,13 @@ export const cache: Model<Server> = {
   on: {
     ...handlers,
     *request(state, request, ctx) {
-      if (answerPeer(state, request, ctx)) return;
+      if (respondToPeer(state, request, ctx)) return;
       const holders = state.placement.holders(request.key ?? null);
       if (!holders.includes(ctx.self)) return yield* passOn(request, holders, ctx);
       yield* ctx.work('threads', ctx.params.service());
       if (request.f === 'invalidate') yield* serveInvalidate(state, request, ctx);
       else if (ctx.params.store.length === 0) yield* serveAside(state, request, ctx);
-      else ctx.answer(request, yield* askThrough(state, request, request, ctx));
+      else ctx.answer(request, yield* requestThrough(state, request, request, ctx));
     },
   },
 };

@@ -9,7 +9,7 @@ import { fetchFromOrigin } from './http-proxy/fetch.js';
 import { PURGES, pass, purge } from './http-proxy/invalidate.js';
 import { lookUp, poll } from './http-proxy/look-up.js';
 import { checkParams, DEFAULTS_LIKE, params } from './http-proxy/params.js';
-import { HABITS } from './http-proxy/programs.js';
+import { PROGRAM_DEFAULTS } from './http-proxy/programs.js';
 import { urlOf } from './http-proxy/store.js';
 import type { HttpProxy } from './http-proxy/types.js';
 
@@ -43,10 +43,10 @@ export const httpProxy: Model<HttpProxy> = {
   resources: () => ({ queue: OWN_QUEUE }),
   init(_durable, ctx) {
     const { like, policy, capacity, memory, valueSize, cached } = ctx.params;
-    const habits = HABITS[like];
-    const size = Math.ceil(valueSize / habits.blockBytes) * habits.blockBytes;
+    const programDefaults = PROGRAM_DEFAULTS[like];
+    const size = Math.ceil(valueSize / programDefaults.blockBytes) * programDefaults.blockBytes;
     return {
-      habits,
+      programDefaults,
       cached: [...READS, ...cached],
       store: createCache({ policy, capacity, memory, valueSize: size }, ctx),
       flights: new Map(),

@@ -2,9 +2,9 @@
 import type { Model } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
-import { askThrough, common, handlers, serveInvalidate } from './cache/node.js';
+import { common, handlers, requestThrough, serveInvalidate } from './cache/node.js';
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
-import { answerPeer } from './cache/replicas.js';
+import { respondToPeer } from './cache/replicas.js';
 import { type Caching, createState } from './cache/state.js';
 
 const params = { ...serviceParams, ...patternParams };
@@ -32,13 +32,13 @@ export const cachingService: Model<CachingService> = {
   on: {
     ...handlers,
     request(state, request, ctx) {
-      if (answerPeer(state, request, ctx)) return undefined;
+      if (respondToPeer(state, request, ctx)) return undefined;
       if (request.f === 'invalidate') return serveInvalidate(state, request, ctx);
       return serve(request, ctx, {
-        call: (to, ask) =>
+        call: (to, spec) =>
           typeof to !== 'number' && to[0] === ctx.params.store[0]
-            ? askThrough(state, ask, request, ctx)
-            : ctx.call(to, ask),
+            ? requestThrough(state, spec, request, ctx)
+            : ctx.call(to, spec),
       });
     },
   },

@@ -22,8 +22,8 @@ export const frontend = defineModel({
       const { profiles, recommendations, timeout, render } = ctx.params;
       const ask = { f: 'read', key: request.key };
       const [profile, recommended] = yield* ctx.callAll([
-        { to: profiles, ask, policy: { timeout } },
-        { to: recommendations, ask, policy: { timeout } },
+        { to: profiles, request: ask, policy: { timeout } },
+        { to: recommendations, request: ask, policy: { timeout } },
       ]);
       if (!profile!.ok) return ctx.answer(request, profile!);
       yield* ctx.sleep(render());

@@ -76,10 +76,10 @@ export function operationOf({ f, session: client, sequence, key, value }: Reques
 
 /** Applies an operation, unless it was applied before. */
 export const applyOperation = (machine: Machine, operation: Operation): Outcome | NoOutcome =>
-  applyAndTell(machine, operation).outcome;
+  applyAndReport(machine, operation).outcome;
 
 /** Like {@link applyOperation}, but also returns the new value of the key, if it changed. */
-export function applyAndTell(
+export function applyAndReport(
   machine: Machine,
   operation: Operation,
 ): { readonly outcome: Outcome | NoOutcome; readonly left: Json | undefined } {

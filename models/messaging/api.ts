@@ -2,7 +2,7 @@
  * What a model of a broker declares and reports, so that `at-least-once` and the other expectations about messages can be
  * checked. Published as `foretell/families/messaging`.
  *
- * Publishes, deliveries and acknowledgements are observed on the network. The id of a message is the `dice` of the
+ * Publishes, deliveries and acknowledgements are observed on the network. The id of a message is the `operationSeed` of the
  * request that published it, and every request that delivers it has the entry {@link delivery} in its `meta`.
  */
 import {
@@ -38,7 +38,7 @@ export const broker = <Params, State>(declared: Broker<Params, State>): TraitVal
 
 /** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
 export interface Delivery {
-  /** The `dice` of the request that published the message. It becomes the `dice` of this request. */
+  /** The `operationSeed` of the request that published the message. It becomes the `operationSeed` of this request. */
   readonly id: number;
   /** The broker's warning that a consumer may have seen the message before. */
   readonly redelivered: boolean;
@@ -47,7 +47,7 @@ export interface Delivery {
 export const delivery = defineMeta<Delivery>('delivery');
 
 /** The `meta` of a request that delivers a message. */
-export const delivering = (message: Delivery): Meta => ({ dice: message.id, delivery: message });
+export const delivering = (message: Delivery): Meta => ({ operationSeed: message.id, delivery: message });
 
 /** A broker has discarded a message on purpose. */
 export interface Dropped {

@@ -59,7 +59,11 @@ export const database: Model<Database> = {
       const operation = operationOf(request);
       if (typeof operation === 'string') return ctx.fail(request, operation);
       if (operation.f === 'read') return ctx.ok(request, lookUp(state.machine, operation.key), state.version);
-      const write = { position: state.applied + state.pending.length + 1, id: request.dice, operation };
+      const write = {
+        position: state.applied + state.pending.length + 1,
+        id: request.operationSeed,
+        operation,
+      };
       state.pending.push({ write, request });
       ctx.disk.append('log', write);
       commit(state, ctx);

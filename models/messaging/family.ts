@@ -3,7 +3,7 @@ import { defineFamily } from '../../src/plugin.js';
 import { database } from './database.js';
 import { backlog } from './plugin/backlog-chart.js';
 import { deliveriesChart } from './plugin/deliveries-chart.js';
-import { DELIVERY_CLAIMS, lag } from './plugin/expectations.js';
+import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
 import { deliveries } from './plugin/observer.js';
 import { publish } from './plugin/publish.js';
@@ -14,7 +14,7 @@ export const messaging = defineFamily({
   name: 'messaging',
   models: [database, readModel, queue],
   steps: [publish, ifRedelivered, ifFirstDelivery],
-  expectations: [...DELIVERY_CLAIMS, lag],
+  expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
   charts: [backlog, deliveriesChart],
 });

@@ -93,7 +93,7 @@ export const readModel: Model<ReadModel> = {
     },
     stored: (_state, { request }, ctx) => ctx.ok(request, null),
     impatient(state, { request }, ctx) {
-      if (state.waiting.delete(request)) askDatabase(request, ctx);
+      if (state.waiting.delete(request)) callDatabase(request, ctx);
     },
   },
 };
@@ -106,7 +106,7 @@ function read(state: State, request: Request, ctx: Ctx): void {
   ctx.measure('behind', isBehind);
   if (isBehind) ctx.sometimes('a read finds the copy behind');
   if (!isBehind || whenBehind === 'answer') answer(request, needed, ctx);
-  else if (whenBehind === 'ask-database') askDatabase(request, ctx);
+  else if (whenBehind === 'ask-database') callDatabase(request, ctx);
   else {
     state.waiting.set(request, needed);
     ctx.after(patience, { kind: 'impatient', request });
@@ -119,7 +119,7 @@ function answer(request: Request, needed: number, ctx: Ctx): void {
   ctx.ok(request, value, Math.max(needed, version));
 }
 
-function askDatabase(request: Request, ctx: Ctx): void {
+function callDatabase(request: Request, ctx: Ctx): void {
   ctx.measure('forwarded', true);
   ctx.forward(request, ctx.params.of);
 }

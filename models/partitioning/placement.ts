@@ -14,9 +14,9 @@ import {
   partitionerOf,
   type Settings,
 } from '../kit/partitioners/index.js';
-import { CHANGES, type Figures, measure } from './placement/measure.js';
+import { CHANGES, measure, type PlacementMetrics } from './placement/measure.js';
 import { monitor } from './placement/monitor.js';
-import { looksExpected, movedExpected, standardErrorExpected } from './placement/theory.js';
+import { movedExpected, probesExpected, standardErrorExpected } from './placement/theory.js';
 import { type Ctx, measures, type Placement, params, RULES } from './placement/types.js';
 
 const ON_RING = ['ring', 'bounded', 'ketama'];
@@ -65,9 +65,9 @@ export const placement: Model<Placement> = {
     const texts = Array.from({ length: params.keys }, () => textOf(ctx.random()));
     const keys = { length: texts.length, at: (i: number) => keyOf(texts[i]!, settings.hash) };
     const place = Math.floor(ctx.random() * params.members);
-    const figures = measure(layout, keys, place, params.figures, params.cached);
-    report(layout, figures, ctx);
-    return { layout, figures };
+    const metrics = measure(layout, keys, place, params.figures, params.cached);
+    report(layout, metrics, ctx);
+    return { layout, figures: metrics };
   },
   on: {
     request(state, request, ctx) {
@@ -80,7 +80,11 @@ export const placement: Model<Placement> = {
 };
 
 /** Records the measures, with closed forms where they exist. */
-function report(layout: Layout, { keys, balance, busiest, moves, looks }: Figures, ctx: Ctx): void {
+function report(
+  layout: Layout,
+  { keys, balance, busiest, moves, looks: probes }: PlacementMetrics,
+  ctx: Ctx,
+): void {
   if (balance !== undefined) {
     ctx.measure('error', balance.standardError, { theory: standardErrorExpected(layout, keys) });
     ctx.measure('fullest', balance.maxOverMean);
@@ -91,7 +95,7 @@ function report(layout: Layout, { keys, balance, busiest, moves, looks }: Figure
     if (change !== undefined)
       ctx.measure(kind, change.moved / change.least, { theory: expected && expected.moved / expected.least });
   }
-  if (looks !== undefined) ctx.measure('looks', looks, { theory: looksExpected(layout) });
+  if (probes !== undefined) ctx.measure('looks', probes, { theory: probesExpected(layout) });
 }
 
 /** A layout of randomly named members, because names determine their positions. */

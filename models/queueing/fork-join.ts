@@ -88,7 +88,9 @@ export const forkJoin = defineModel({
       const { fanOut, need } = ctx.params;
       const width = fanOut === 0 ? drawn.length : Math.min(fanOut, drawn.length);
       if (width < drawn.length) shuffleFront(drawn, width, () => ctx.random());
-      const calls = drawn.slice(0, width).map((leaf) => ({ to: callees.get(leaf)!, ask: request, policy }));
+      const calls = drawn
+        .slice(0, width)
+        .map((leaf) => ({ to: callees.get(leaf)!, request: request, policy }));
       const enough = need === 0 ? width : Math.min(need, width);
       const join = (yield* ctx.acquire('join'))!;
       const results = yield* ctx.firstOf(enough, calls);

@@ -22,7 +22,7 @@ import { monitor } from './leaderless/monitor.js';
 import { params } from './leaderless/params.js';
 import { quorums } from './leaderless/quorums.js';
 import { onGet, onKeep, onLook, onPut, onSynced } from './leaderless/replica.js';
-import { onPatience } from './leaderless/silence.js';
+import { onTimeoutExpired } from './leaderless/silence.js';
 import { armPurge, onPurge, start } from './leaderless/store.js';
 import { assumes, sometimes } from './leaderless/testing.js';
 import { type Leaderless, type LeaderlessMessage, measures, RULES, type State } from './leaderless/types.js';
@@ -79,7 +79,7 @@ export const leaderless: Model<Leaderless> = {
     handed: (state, { name, serial }, ctx) => onHanded(state, name, serial, ctx),
     tree: onTree,
     leaves: onLeaves,
-    patience: (state, { id, phase }, ctx) => onPatience(state, id, phase, ctx),
+    patience: (state, { id, phase }, ctx) => onTimeoutExpired(state, id, phase, ctx),
     timeout: (state, { id }, ctx) => onTimeout(state, id, ctx),
     handoff: (state, _message, ctx) => onHandoff(state, ctx),
     exchange: (state, _message, ctx) => onExchange(state, ctx),

@@ -73,7 +73,7 @@ export const gateway: Model<Gateway> = {
     request(state, request, ctx) {
       if (ctx.params.limit === Infinity) return forward(state, request, ctx);
       state.meter!.offered();
-      if (ctx.params.store.length > 0) return askStore(state, request, ctx);
+      if (ctx.params.store.length > 0) return callStore(state, request, ctx);
       return obey(state, request, decide(state, request, ctx), ctx);
     },
   },
@@ -110,7 +110,7 @@ const decide = ({ limiter, rule }: State, request: Request, ctx: Ctx): Decision 
 const forward = ({ toServer }: State, request: Request, ctx: Ctx): void =>
   ctx.forward(request, ctx.params.servers, toServer);
 
-function* askStore(state: State, request: Request, ctx: Ctx): Process {
+function* callStore(state: State, request: Request, ctx: Ctx): Process {
   const { store, onStoreFailure } = ctx.params;
   const ask = { f: 'throttle', key: keyOf(request, ctx), value: state.rule };
   const result = yield* ctx.call(store, ask, state.toStore);

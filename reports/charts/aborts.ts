@@ -3,15 +3,15 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { figureScale } from './axes.js';
+import { valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
 import { frame, notDrawn } from './frame.js';
-import { figuresIn, marksTold } from './marks.js';
+import { marksLegend, metricsIn } from './marks.js';
 import { rowAt } from './sweep-times.js';
 import { axisOf, parameterTitle, setting, variantsOf, variantTitle } from './sweep-variants.js';
 import { curvePanel, type SweptRow } from './swept-panel.js';
+import { capital, quantity } from './text.js';
 import { latencyOf, latencyText, raised } from './unanswered.js';
-import { capital, quantity } from './words.js';
 
 const VARIANTS_MAX = 7;
 const HOW_TO_READ = 'Latency includes all restarts of a transaction. Aborts are a share of all starts.';
@@ -83,7 +83,7 @@ function spec(result: SweepResult): Spec {
     );
   const panel = (rows: readonly SweptRow[], title: string, log: boolean): Spec =>
     axis === undefined || axis.values.length === 1
-      ? dotPanel({ rows, names, x: figureScale(figuresIn(rows), title), axis: { title: legend } })
+      ? dotPanel({ rows, names, x: valueScale(metricsIn(rows), title), axis: { title: legend } })
       : curvePanel({
           rows,
           names,
@@ -102,7 +102,7 @@ function spec(result: SweepResult): Spec {
       title: finding(result),
       subtitle: [
         HOW_TO_READ,
-        ...marksTold(latencies, 'Dashed lines', 'Shaded, or the bar through a mark'),
+        ...marksLegend(latencies, 'Dashed lines', 'Shaded, or the bar through a mark'),
         notDrawn(all.length - VARIANTS_MAX, 'more variant'),
       ],
     },

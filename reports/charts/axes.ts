@@ -76,7 +76,7 @@ export function spreadsWidely(values: readonly number[]): boolean {
  * The scale of figures: linear from 0, or logarithmic. Values outside a logarithmic scale, such as 0, are drawn at its
  * edge.
  */
-export function figureScale(
+export function valueScale(
   values: readonly number[],
   title: string | null,
   log = spreadsWidely(values),
@@ -96,7 +96,7 @@ export function figureScale(
 }
 
 /** A linear axis from 0 to slightly above the highest figure; `room` leaves space for labels. */
-export const figuresUpTo = (highest: number, title: string | null, room = 1.04): Spec => ({
+export const metricsUpTo = (highest: number, title: string | null, room = 1.04): Spec => ({
   type: 'quantitative',
   scale: { domain: [0, tidy(room * highest || 1)], nice: false },
   axis: { title, tickCount: 5 },

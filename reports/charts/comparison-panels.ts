@@ -2,12 +2,12 @@
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
-import { figureScale, figuresUpTo, highest, nameAxis, spreadsWidely, tidy } from './axes.js';
-import { comparedName, type Known, mainPairs, mainRow, sideText, signed } from './comparison-words.js';
+import { highest, metricsUpTo, nameAxis, spreadsWidely, tidy, valueScale } from './axes.js';
+import { comparedName, type Known, mainPairs, mainRow, sideText, signed } from './comparison-text.js';
 import { byName } from './frame.js';
 import { dots, group, type Row } from './marks.js';
+import { quantileName, short, shortNames } from './text.js';
 import { alignAt, INK, OKABE_ITO, textWidth } from './theme.js';
-import { quantileName, short, shortNames } from './words.js';
 
 const ROW_HEIGHT = 46;
 const WIDTH = 330;
@@ -47,7 +47,7 @@ export function block(rows: readonly Known[], domain: Domain, first: boolean, la
   });
   return {
     hconcat: [
-      panel('Figures of A and B', figures(rows, names)),
+      panel('Figures of A and B', metrics(rows, names)),
       panel('B compared with A', differences(rows, names, domain, last)),
     ],
     spacing: 24,
@@ -70,11 +70,11 @@ const SIDES = [
 ] as const;
 
 /** Both figures of each row, on a common scale. */
-function figures(rows: readonly Known[], names: readonly string[]): Spec[] {
+function metrics(rows: readonly Known[], names: readonly string[]): Spec[] {
   const { by, title } = unitOf(rows[0]!);
   const all = rows.flatMap(({ a, b, bounds }) => [a, b, ...bounds].map((value) => by * value));
   const log = spreadsWidely(all) && highest(all) > 0;
-  const x = log ? figureScale(all, title, true) : figuresUpTo(highest(all), title, 1.06);
+  const x = log ? valueScale(all, title, true) : metricsUpTo(highest(all), title, 1.06);
   const domain = (x.scale as unknown as { domain: Domain }).domain;
   const y = nameAxis('name', names, NAMES);
   const pairs = rows.map((row, i) => ({ name: names[i]!, a: by * row.a, b: by * row.b }));
@@ -187,7 +187,7 @@ export function pairsPanel(result: ComparisonResult): Spec[] {
   const all = pairs.flatMap(({ a, b }) => [by * a, by * b]);
   const title = `${row.quantile === undefined ? row.metric : quantileName(row.quantile)} (${unit})`;
   const y = spreadsWidely(all)
-    ? figureScale(all, title)
+    ? valueScale(all, title)
     : {
         type: 'quantitative',
         scale: { domain: [...padded(all)], nice: true, zero: false },

@@ -7,10 +7,10 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { block, padded, pairsPanel, relative } from './comparison-panels.js';
-import { comparisonFinding, drawable, isUnanswered, mainPairs } from './comparison-words.js';
+import { comparisonFinding, drawable, isUnanswered, mainPairs } from './comparison-text.js';
 import { frame, sentences } from './frame.js';
-import { ARROWS_TOLD } from './unanswered.js';
-import { listed, quantity, shortNames } from './words.js';
+import { listed, quantity, shortNames } from './text.js';
+import { ARROWS_LEGEND } from './unanswered.js';
 
 const ROWS_MAX = 12;
 
@@ -23,7 +23,7 @@ export const comparison: Chart<ComparisonResult> = {
       'Left: each figure of A and of B. Right: how much more (right of the line) or less (left of it) B has, in percent of A; the bar is the 95 % confidence interval of the difference over pairs of runs with the same seed. A bar that crosses the line shows no difference.',
       mainPairs(result).length > 0 &&
         'Below: each thin line is one seed, run with both designs; if nearly all slope the same way, the difference is no accident.',
-      drawable(result).some(isUnanswered) && ARROWS_TOLD,
+      drawable(result).some(isUnanswered) && ARROWS_LEGEND,
     ),
   needs: 'figures that both designs have',
   applies: (result) => drawable(result).length > 0,
@@ -54,7 +54,7 @@ function spec(result: ComparisonResult): Spec {
       title: comparisonFinding(result),
       subtitle: [
         bounds.length > 0 && `Black tick: the bound of ${listed(bounds)}.`,
-        rows.some(isUnanswered) && ARROWS_TOLD,
+        rows.some(isUnanswered) && ARROWS_LEGEND,
         left > 0 && `Not drawn: ${left} more figures, see the table.`,
       ],
       key: [`A: ${a}.  B: ${b}.`, ...slopes(result)],

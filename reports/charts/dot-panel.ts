@@ -15,14 +15,23 @@ export interface DotPanel {
   readonly axis?: Spec;
   /** Colours and shapes, if lines have several dots. */
   readonly marks?: Spec;
-  readonly figure?: string;
+  readonly statistic?: string;
   readonly heading?: string;
   readonly width?: number;
 }
 
 const ROW_HEIGHT = 28;
 
-export function dotPanel({ rows, names, x, axis, marks, figure, heading, width = WIDTH }: DotPanel): Spec {
+export function dotPanel({
+  rows,
+  names,
+  x,
+  axis,
+  marks,
+  statistic: metric,
+  heading,
+  width = WIDTH,
+}: DotPanel): Spec {
   const encoding = {
     x,
     y: nameAxis('series', names, axis),
@@ -32,6 +41,6 @@ export function dotPanel({ rows, names, x, axis, marks, figure, heading, width =
     ...(heading !== undefined && { title: heading }),
     width,
     height: Math.max(70, ROW_HEIGHT * names.length),
-    layer: dots(rows, encoding, figure === undefined ? {} : { figure }),
+    layer: dots(rows, encoding, metric === undefined ? {} : { statistic: metric }),
   };
 }

@@ -4,10 +4,10 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf, counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { figureScale, highest } from './axes.js';
+import { highest, valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
 import { frame, notDrawn, type Remarks, runFrame, sentences } from './frame.js';
-import { figuresIn, group, has, type Row } from './marks.js';
+import { group, has, metricsIn, type Row } from './marks.js';
 import {
   axisOf,
   parameterTitle,
@@ -17,8 +17,8 @@ import {
   varyingParameters,
 } from './sweep-variants.js';
 import { curvePanel } from './swept-panel.js';
+import { counted, MAXIMUM_REPORTED, quantity, short, withUnit } from './text.js';
 import { INK, SERIES } from './theme.js';
-import { counted, MAXIMUM_TOLD, quantity, short, withUnit } from './words.js';
 
 const DOTS_MAX = 30;
 const COMMON = { name: 'expectation', title: 'Expectation', needs: 'values of a bounded metric' };
@@ -103,7 +103,7 @@ function spec(result: SweepResult): Spec {
   const found = variants.flatMap(({ name, points }) =>
     points.map(({ x, point }) => ({ series: name || metric.name, x, ...marksOf(metricAt(point, subject)) })),
   );
-  const top = 1.3 * highest([...figuresIn(found), shown(metric, metric.bound)]);
+  const top = 1.3 * highest([...metricsIn(found), shown(metric, metric.bound)]);
   const rows = found.map((row) => (row.missing === undefined ? row : { ...row, value: top }));
   const legend = variantTitle(result, axis);
   const body = isCurve
@@ -126,7 +126,7 @@ function spec(result: SweepResult): Spec {
 const remarks = ({ better, maximum }: MetricResult, rows: readonly Row[]): Remarks => [
   sentences(
     `${better === 'lower' ? 'Lower' : 'Higher'} is better.`,
-    maximum && MAXIMUM_TOLD,
+    maximum && MAXIMUM_REPORTED,
     has(rows, 'missing') &&
       'Arrows: larger than any bound, because work is not completed or a backlog grows.',
   ),
@@ -153,7 +153,7 @@ function dotsAgainst(
 ): Spec {
   const rows = all.filter(({ value }) => value !== null);
   const bound = shown(metric, metric.bound);
-  const x = figureScale([...figuresIn(rows), bound], withUnit(metric.name, metric.unit));
+  const x = valueScale([...metricsIn(rows), bound], withUnit(metric.name, metric.unit));
   const panel = dotPanel({
     rows,
     names: all.map(({ series }) => series),

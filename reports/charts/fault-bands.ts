@@ -5,8 +5,8 @@ import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { joined } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
+import { seconds, short } from './text.js';
 import { INK, textWidth, WIDTH } from './theme.js';
-import { seconds, short } from './words.js';
 
 /** Maximum number of faults in the legend; the table of faults has all. */
 const SPELLED_MAX = 4;

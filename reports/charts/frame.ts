@@ -3,8 +3,8 @@
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { faultKey } from './fault-bands.js';
+import { counted, type Source, source, wrap } from './text.js';
 import { CONFIG, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
-import { counted, type Source, source, wrap } from './words.js';
 
 /** Sentences; `false` if not applicable. */
 export type Remarks = readonly (string | false)[];

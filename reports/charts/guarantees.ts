@@ -9,18 +9,18 @@ import type { Finding } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { nameAxis } from './axes.js';
 import { type CellRow, cells } from './cells.js';
-import { frame, notDrawn, type Remarks, sentences } from './frame.js';
 import {
   type Block,
-  type Claim,
   counts,
   designsOf,
+  type ExpectationGrid,
+  expectationGrid,
   findingAt,
-  type JudgedGrid,
-  judgedGrid,
-} from './judged-grid.js';
+  type GridExpectation,
+} from './expectation-grid.js';
+import { frame, notDrawn, type Remarks, sentences } from './frame.js';
+import { counted, listed, short, shortNames } from './text.js';
 import { LABEL_SIZE, textWidth, WIDTH } from './theme.js';
-import { counted, listed, short, shortNames } from './words.js';
 
 /** Light enough for dark text, and distinguishable in greyscale, where violations are darkest. */
 const COLORS = { holds: '#d6ecf7', violated: '#f2a27a', unknown: '#f6e9a8', 'not asked': '#f1f1f1' };
@@ -34,8 +34,8 @@ export const guarantees: Chart<SweepResult> = {
   title: 'Guarantees',
   question: 'Which guarantee holds for which variant, under which conditions?',
   howToRead: (result) => {
-    const { condition, claims } = judgedGrid(result)!;
-    const key = claims.map(({ initials, name }) => `${initials} ${name}`).join(', ');
+    const { condition, expectations } = expectationGrid(result)!;
+    const key = expectations.map(({ initials, name }) => `${initials} ${name}`).join(', ');
     return sentences(
       `Each line is a variant, each column a guarantee (${key}).`,
       condition !== '' && `There is one such table for each ${condition}.`,
@@ -43,57 +43,61 @@ export const guarantees: Chart<SweepResult> = {
     );
   },
   needs: 'claims in a section judge',
-  applies: (result) => judgedGrid(result) !== undefined,
+  applies: (result) => expectationGrid(result) !== undefined,
   finding,
   spec,
 };
 
 /** `All 6 guarantees hold for 3 of 16 variants whatever the condition: Raft, chain and CRAQ`. */
 function finding(result: SweepResult): string {
-  const grid = judgedGrid(result)!;
+  const grid = expectationGrid(result)!;
   const all = designsOf(grid);
   const full = all.filter((name) => keepsAll(grid, name, ['holds']));
   // If not every design is checked for all claims, only the checked ones count.
   const keeping = full.length > 0 ? full : all.filter((name) => keepsAll(grid, name, ['holds', 'not asked']));
   const which =
     keeping.length > 0 && keeping.length <= 4 ? `: ${listed(keeping.map((name) => short(name, 40)))}` : '';
-  const [only] = grid.claims;
-  const claims =
-    grid.claims.length === 1
+  const [only] = grid.expectations;
+  const expectations =
+    grid.expectations.length === 1
       ? `${only!.name} holds`
       : full.length === keeping.length
-        ? `All ${grid.claims.length} guarantees hold`
+        ? `All ${grid.expectations.length} guarantees hold`
         : 'All that is asked holds';
   const where = grid.condition === '' ? '' : ` whatever the ${grid.condition}`;
-  return `${claims} for ${keeping.length} of ${counted(all.length, 'variant')}${where}${which}`;
+  return `${expectations} for ${keeping.length} of ${counted(all.length, 'variant')}${where}${which}`;
 }
 
 /** Whether no claim of the design has another finding, and each point has one. */
-function keepsAll({ blocks, claims }: JudgedGrid, name: string, kept: readonly Finding[]): boolean {
+function keepsAll(
+  { blocks, expectations }: ExpectationGrid,
+  name: string,
+  kept: readonly Finding[],
+): boolean {
   const points = blocks.flatMap(({ lines }) => lines.filter((line) => line.name === name));
   return points.every(({ point }) => {
-    const found = claims.map((claim) => findingAt(point, claim)?.finding ?? 'not asked');
+    const found = expectations.map((expectation) => findingAt(point, expectation)?.finding ?? 'not asked');
     return found.includes('holds') && found.every((each) => kept.includes(each));
   });
 }
 
 function spec(result: SweepResult): Spec {
-  const grid = judgedGrid(result)!;
-  const { claims, condition } = grid;
+  const grid = expectationGrid(result)!;
+  const { expectations, condition } = grid;
   const designs = designsOf(grid).slice(0, DESIGNS_MAX);
   const names = shortNames(designs, NAME_MAX);
   const blocks = grid.blocks.slice(0, BLOCKS_MAX);
   const labels = names.reduce((max, name) => Math.max(max, textWidth(name, LABEL_SIZE)), 0);
   const columns = blocks.length > 1 ? 2 : 1;
   const room = (WIDTH + 100 - labels - (columns - 1) * GAP) / columns;
-  const width = Math.max(CELL_MIN, Math.min(CELL_MAX, room / claims.length));
+  const width = Math.max(CELL_MIN, Math.min(CELL_MAX, room / expectations.length));
   const bare = { ticks: false, domain: false, grid: false };
   const view = (block: Block, place: number): Spec => {
     const axis = nameAxis('design', names, { ...bare, labelOverlap: false });
     const encoding = {
       x: nameAxis(
-        'claim',
-        claims.map(({ initials }) => initials),
+        'expectation',
+        expectations.map(({ initials }) => initials),
         { ...bare, orient: 'top' },
       ),
       y: place % columns === 0 ? axis : { ...axis, axis: null },
@@ -101,9 +105,9 @@ function spec(result: SweepResult): Spec {
     const title = { text: `${condition}: ${block.title}`, anchor: 'middle', fontSize: 13, offset: 8 };
     return {
       ...(condition !== '' && { title }),
-      width: Math.round(width * claims.length),
+      width: Math.round(width * expectations.length),
       height: ROW * designs.length,
-      layer: cells(rowsOf(block, claims, designs, names, width), encoding, undefined, 1.5),
+      layer: cells(rowsOf(block, expectations, designs, names, width), encoding, undefined, 1.5),
     };
   };
   const rows = blocks
@@ -111,14 +115,14 @@ function spec(result: SweepResult): Spec {
     .flatMap((_, i, views) => (i % columns === 0 ? [{ hconcat: views.slice(i, i + columns) }] : []));
   return frame(
     result,
-    { title: finding(result), subtitle: remarks(grid, designs.length), key: [keyOf(claims)] },
+    { title: finding(result), subtitle: remarks(grid, designs.length), key: [keyOf(expectations)] },
     { vconcat: rows },
   );
 }
 
 function rowsOf(
   { lines }: Block,
-  claims: readonly Claim[],
+  expectations: readonly GridExpectation[],
   designs: readonly string[],
   names: readonly string[],
   width: number,
@@ -126,12 +130,12 @@ function rowsOf(
   const rows = lines
     .filter(({ name }) => designs.includes(name))
     .flatMap(({ name, point }) =>
-      claims.map((claim) => {
-        const { finding: found = 'not asked', seeds = [] } = findingAt(point, claim) ?? {};
+      expectations.map((expectation) => {
+        const { finding: found = 'not asked', seeds = [] } = findingAt(point, expectation) ?? {};
         const design = names[designs.indexOf(name)]!;
         return {
           design,
-          claim: claim.initials,
+          expectation: expectation.initials,
           finding: found,
           fill: COLORS[found],
           text: textOf(found, seeds[0]),
@@ -148,13 +152,13 @@ function textOf(finding: Finding, seed: string | undefined): string {
   return { holds: 'holds', unknown: '?', 'not asked': '–' }[finding];
 }
 
-const keyOf = (claims: readonly Claim[]): string =>
-  `${claims
+const keyOf = (expectations: readonly GridExpectation[]): string =>
+  `${expectations
     .filter(({ initials, name }) => initials !== name)
     .map(({ initials, name }) => `${initials}: ${short(name, 40)}`)
     .join('; ')}.`;
 
-function remarks(grid: JudgedGrid, designs: number): Remarks {
+function remarks(grid: ExpectationGrid, designs: number): Remarks {
   const found = counts(grid);
   return [
     'Orange cells: violated, as in the run with that seed.',

@@ -8,14 +8,14 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { logTicks, nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
+import { expectationGrid } from './expectation-grid.js';
 import { frame, type Remarks, sentences } from './frame.js';
 import { type Combination, type HeatView, heatView, ordinals } from './heat-view.js';
-import { judgedGrid } from './judged-grid.js';
 import { group } from './marks.js';
 import { type Level, levelName, subjectName } from './sweep-times.js';
 import { parameterTitle, valueText } from './sweep-variants.js';
+import { counted, listed, number, quantity, short, shortNames } from './text.js';
 import { textWidth, WIDTH } from './theme.js';
-import { counted, listed, number, quantity, short, shortNames } from './words.js';
 
 const EMPTY = '#f1f1f1';
 const BUSY = '#3a3a3a';
@@ -39,7 +39,7 @@ export const heatMap: Chart<SweepResult> = {
     );
   },
   needs: 'latencies over two swept parameters',
-  applies: (result) => judgedGrid(result) === undefined && heatView(result) !== undefined,
+  applies: (result) => expectationGrid(result) === undefined && heatView(result) !== undefined,
   finding,
   spec,
 };

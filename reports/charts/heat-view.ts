@@ -45,11 +45,11 @@ export function heatView(result: SweepResult): HeatView | undefined {
   const all = rows.flatMap((row, y) =>
     columns.map((column, x): Combination => {
       const point = result.points.find(({ at }) => at[across] === column && at[up] === row);
-      const figure = point && rowAt(point, subject, level);
-      const value = figure?.value ?? null;
+      const metric = point && rowAt(point, subject, level);
+      const value = metric?.value ?? null;
       return {
-        ...{ x, y, value, why: value === null ? whyNot(point, figure) : '' },
-        unanswered: figure?.at_least_ms !== undefined,
+        ...{ x, y, value, why: value === null ? whyNot(point, metric) : '' },
+        unanswered: metric?.at_least_ms !== undefined,
         saturated: point !== undefined && isSaturated(point),
       };
     }),

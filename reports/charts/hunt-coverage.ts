@@ -5,8 +5,8 @@ import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/h
 import { nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
 import { frame, sentences } from './frame.js';
+import { counted, percent, short, shortNames } from './text.js';
 import { textWidth, WIDTH } from './theme.js';
-import { counted, percent, short, shortNames } from './words.js';
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';

@@ -7,9 +7,9 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
+import { kneesOf, loadFinding, unansweredOf } from './load-text.js';
 import { kneeAt, type LoadView, loadView } from './load-view.js';
-import { kneesOf, loadFinding, unansweredOf } from './load-words.js';
-import { marksTold } from './marks.js';
+import { marksLegend } from './marks.js';
 import {
   isSaturated,
   type Level,
@@ -29,9 +29,9 @@ import {
   variantTitle,
 } from './sweep-variants.js';
 import { curvePanel, type SweptPanel, type SweptRow } from './swept-panel.js';
+import { counted, listed, quantity } from './text.js';
 import { LEVELS, SERIES } from './theme.js';
 import { latencyOf, raised } from './unanswered.js';
-import { counted, listed, quantity } from './words.js';
 
 export const latencyAgainstLoad: Chart<SweepResult> = {
   name: 'latency-against-load',
@@ -107,8 +107,8 @@ function rowsOf({ points }: Variant, subject: Subject, level: Level, series: str
     const row = rowAt(point, subject, level);
     const { latency_ms: value = null, missing } = latencyOf(row) ?? {};
     const interval = row?.value == null ? { low: null, high: null } : { low: row.ciLow, high: row.ciHigh };
-    const figures = { value, ...interval, theory: row?.theory ?? null, ...(missing && { missing }) };
-    return { series, x, ...figures, hollow: isSaturated(point) };
+    const metrics = { value, ...interval, theory: row?.theory ?? null, ...(missing && { missing }) };
+    return { series, x, ...metrics, hollow: isSaturated(point) };
   });
 }
 
@@ -127,7 +127,7 @@ function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPane
     variants.length > 1 && kneesOf(view),
     variants.length > 1 && unansweredOf(view),
     variantsAll > variants.length && `${variants.length} of ${variantsAll} variants are drawn.`,
-    ...marksTold(rows, theoryMark(view)),
+    ...marksLegend(rows, theoryMark(view)),
     notDrawn(view.subjectsLeft, 'more client group or station'),
     rows.some((row) => row.hollow && row.value !== null) && 'Hollow points: servers were busy all the time.',
     few.length > 0 && `Not drawn for too few operations: ${listed(few)} of ${result.points.length} points.`,
@@ -149,7 +149,7 @@ function howToRead(result: SweepResult): string {
       : 'Each line is one percentile: at p99, one operation in a hundred is slower';
   return sentences(
     `${line}; to the right, ${view.axis.parameter.label} grows.`,
-    ...marksTold(rows, theoryMark(view), 'Shaded around a line'),
+    ...marksLegend(rows, theoryMark(view), 'Shaded around a line'),
     panels.some(({ knees = [] }) => knees.length > 0) &&
       `The circle marks the knee, the first point at which ${levelName(view.main)} is twice its lowest; keep the load on the flat side of it.`,
     panels.some(({ limit }) => limit !== undefined) &&

@@ -2,11 +2,11 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import { figureScale } from './axes.js';
+import { valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
+import { expectationGrid } from './expectation-grid.js';
 import { byName, frame, notDrawn, sentences } from './frame.js';
-import { judgedGrid } from './judged-grid.js';
-import { figuresIn, marksTold } from './marks.js';
+import { marksLegend, metricsIn } from './marks.js';
 import {
   isSaturated,
   type Level,
@@ -18,12 +18,12 @@ import {
   subjectsOf,
 } from './sweep-times.js';
 import { axisOf, variantsAlone, variantTitle } from './sweep-variants.js';
+import { capital, counted, listed, quantity } from './text.js';
 import { LEVELS } from './theme.js';
 import { latencyOf, raised, slower } from './unanswered.js';
-import { capital, counted, listed, quantity } from './words.js';
 
 const VARIANTS_MAX = 30;
-const TOLD_MAX = 3;
+const REPORTED_MAX = 3;
 
 export const latencyByVariant: Chart<SweepResult> = {
   name: 'latency-by-variant',
@@ -32,11 +32,11 @@ export const latencyByVariant: Chart<SweepResult> = {
   howToRead: (result) =>
     sentences(
       'Each line is one design, each mark a percentile: at p99, one operation in a hundred is slower. The further left, the faster.',
-      ...marksTold(rowsOf(result), 'Upright strokes', 'The bar through a mark'),
+      ...marksLegend(rowsOf(result), 'Upright strokes', 'The bar through a mark'),
     ),
   needs: 'latencies of variants at one and the same load',
   applies: (result) =>
-    judgedGrid(result) === undefined && variantsAlone(result).length > 1 && rowsOf(result).length > 0,
+    expectationGrid(result) === undefined && variantsAlone(result).length > 1 && rowsOf(result).length > 0,
   finding,
   spec,
 };
@@ -69,17 +69,17 @@ function finding(result: SweepResult): string {
   const subject = subjectsOf(result)[0]!;
   const level = mainLevel(result.points, subject);
   const all = variantsAlone(result);
-  const figures = all
+  const metrics = all
     .flatMap(({ told, points }) => {
       const latency = points.flatMap(({ point }) => latencyOf(rowAt(point, subject, level)) ?? [])[0];
       return latency === undefined ? [] : [{ told, ...latency }];
     })
     .sort((a, b) => slower(b, a) || (a.told < b.told ? -1 : 1));
-  const answered = figures.filter(({ missing }) => missing === undefined);
-  const unanswered = figures.filter(({ missing }) => missing !== undefined);
+  const answered = metrics.filter(({ missing }) => missing === undefined);
+  const unanswered = metrics.filter(({ missing }) => missing !== undefined);
   const times = answered.map(({ latency_ms, told }) => `${quantity(latency_ms, 'ms')} for ${told}`);
-  const said = times.length > TOLD_MAX ? `between ${listed([times[0]!, times.at(-1)!])}` : listed(times);
-  const names = unanswered.length > TOLD_MAX ? '' : ` (${unanswered.map(({ told }) => told).join('; ')})`;
+  const said = times.length > REPORTED_MAX ? `between ${listed([times[0]!, times.at(-1)!])}` : listed(times);
+  const names = unanswered.length > REPORTED_MAX ? '' : ` (${unanswered.map(({ told }) => told).join('; ')})`;
   const texts = [
     answered.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${said}`,
     unanswered.length > 0 &&
@@ -108,20 +108,20 @@ function spec(result: SweepResult): Spec {
     {
       title: finding(result),
       subtitle: [
-        ...marksTold(rows, 'Upright strokes'),
+        ...marksLegend(rows, 'Upright strokes'),
         few.length > 0 && `Not drawn for too few operations: ${listed(few)}.`,
         short.length > 0 &&
-          `Runs are too short to tell with ${listed(short.slice(0, TOLD_MAX).map(({ told }) => told))}.`,
+          `Runs are too short to tell with ${listed(short.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
         busy.length > 0 &&
-          `Servers were busy all the time with ${listed(busy.slice(0, TOLD_MAX).map(({ told }) => told))}.`,
+          `Servers were busy all the time with ${listed(busy.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
         notDrawn(all.length - VARIANTS_MAX, 'more variant'),
       ],
     },
     dotPanel({
       rows,
       names: [...new Set(all.slice(0, VARIANTS_MAX).map(({ name }) => name))],
-      figure: 'latency_ms',
-      x: figureScale(figuresIn(rows, 'latency_ms'), `${subjectName(subject)} (ms)`),
+      statistic: 'latency_ms',
+      x: valueScale(metricsIn(rows, 'latency_ms'), `${subjectName(subject)} (ms)`),
       axis: { title: variantTitle(result, axisOf(result)) },
       marks: {
         color: byName(

@@ -1,9 +1,9 @@
 /** Latency by quantile over a whole run: one curve for each operation of each client. */
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { Row } from './marks.js';
+import { short } from './text.js';
 import { SERIES } from './theme.js';
 import { type Latency, raised, upToUnanswered } from './unanswered.js';
-import { short } from './words.js';
 
 /** Maximum number of points per curve. */
 const POINTS_MAX = 500;
@@ -28,8 +28,8 @@ export function latencyCurves({ latencyPercentiles }: ReportData): LatencyCurves
     const own = new Set(all.filter((row) => row.client === client).map((row) => row.operation));
     if (own.size === 2 && own.has('all') && operation !== 'all') continue;
     const series = short(several ? `${client} ${operation}` : operation, 40);
-    const figures = { latency_ms, low: ciLow_ms, high: ciHigh_ms, theory: theory_ms ?? null };
-    const row = { series, quantile, ...figures, ...(missing && { missing }) };
+    const metrics = { latency_ms, low: ciLow_ms, high: ciHigh_ms, theory: theory_ms ?? null };
+    const row = { series, quantile, ...metrics, ...(missing && { missing }) };
     curves.set(series, [...(curves.get(series) ?? []), row]);
   }
   const names = [...curves.keys()].slice(0, SERIES.length);

@@ -5,12 +5,12 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { figuresUpTo, highest, logTicks, shareAxis, spreadsWidely, tidy } from './axes.js';
+import { highest, logTicks, metricsUpTo, shareAxis, spreadsWidely, tidy } from './axes.js';
 import { byName, notDrawn, runFrame, sentences } from './frame.js';
 import { type LatencyRow, latencyCurves } from './latency-curves.js';
-import { curves, figuresIn, marksTold } from './marks.js';
+import { curves, marksLegend, metricsIn } from './marks.js';
+import { quantity } from './text.js';
 import { WIDTH } from './theme.js';
-import { quantity } from './words.js';
 
 export const latencyDistribution: Chart = {
   name: 'latency-distribution',
@@ -20,7 +20,7 @@ export const latencyDistribution: Chart = {
     sentences(
       'Above: the share of operations (upwards) that is answered within a time (to the right).',
       'Below: the share that takes longer, each line across ten times rarer; a curve that reaches far to the right has a heavy tail.',
-      ...marksTold(latencyCurves(data).rows, 'Dashed', 'Shaded'),
+      ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
     ),
   needs: 'operations that were answered, or too few for quantiles',
   applies: (data) => new Set(latencyCurves(data).rows.map(({ quantile }) => quantile)).size > 1,
@@ -58,12 +58,12 @@ function spec(data: ReportData): Spec {
       order: { field: 'share', type: 'quantitative' },
     };
     const shares = rows.map((row) => ({ ...row, share: shareOf(row.quantile) }));
-    const layer = curves(shares, encoding, { figure: 'latency_ms', along: 'x' });
+    const layer = curves(shares, encoding, { statistic: 'latency_ms', along: 'x' });
     return { width: WIDTH, height: 210, layer };
   };
   return runFrame(
     data,
-    { title: finding(data), subtitle: [...marksTold(rows, 'Dashed'), notDrawn(left, 'more operation')] },
+    { title: finding(data), subtitle: [...marksLegend(rows, 'Dashed'), notDrawn(left, 'more operation')] },
     {
       vconcat: [
         panel(false, shareAxis('share answered'), (quantile) => quantile),
@@ -74,10 +74,10 @@ function spec(data: ReportData): Spec {
 }
 
 function latencyAxis(rows: readonly LatencyRow[], title: string | null): Spec {
-  const latencies = figuresIn(rows, 'latency_ms').filter((latency) => latency > 0);
+  const latencies = metricsIn(rows, 'latency_ms').filter((latency) => latency > 0);
   const high = highest(latencies);
   if (!spreadsWidely(latencies)) {
-    const { axis, ...scale } = figuresUpTo(high, title);
+    const { axis, ...scale } = metricsUpTo(high, title);
     return { ...scale, axis: { ...(axis as Spec), tickCount: 10 } };
   }
   const low = latencies.reduce((a, b) => Math.min(a, b));

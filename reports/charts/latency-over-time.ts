@@ -2,13 +2,13 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { figureScale } from './axes.js';
+import { valueScale } from './axes.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
-import { figuresIn } from './marks.js';
+import { metricsIn } from './marks.js';
+import { atMost, listed, number, quantileName, seconds } from './text.js';
 import { SERIES } from './theme.js';
-import { ARROWS_TOLD, latencyText, raised, slower } from './unanswered.js';
+import { ARROWS_LEGEND, latencyText, raised, slower } from './unanswered.js';
 import { timelineOf, windowPanels } from './windows.js';
-import { atMost, listed, number, quantileName, seconds } from './words.js';
 
 type Window = ReportData['latencyOverTime'][number];
 
@@ -40,7 +40,7 @@ function howToRead({ latencyOverTime: rows }: ReportData): string {
   return sentences(
     `Each line is one operation; ${panels} ${listed(meanings)}.`,
     'A quantile is drawn where a window has enough operations for it; a line has a gap where there were none or too few.',
-    rows.some(isMissing) && ARROWS_TOLD,
+    rows.some(isMissing) && ARROWS_LEGEND,
     'Grey bands are faults.',
   );
 }
@@ -56,7 +56,7 @@ function spec(data: ReportData): Spec {
       const { time_s, latency_ms, missing } = row;
       return { series: nameOf(row), time_s, latency_ms, ...(missing && { missing }) };
     });
-    return { rows, y: figureScale(figuresIn(rows, 'latency_ms'), `${quantileName(quantile)} latency (ms)`) };
+    return { rows, y: valueScale(metricsIn(rows, 'latency_ms'), `${quantileName(quantile)} latency (ms)`) };
   });
   return runFrame(
     data,
@@ -64,12 +64,17 @@ function spec(data: ReportData): Spec {
       title: `Latency of ${names.length === 1 ? names[0] : 'operations'} over time, by ${listed(quantiles.map(quantileName))} in windows of ${seconds(timeline.step)}`,
       subtitle: [
         peak(kept, quantiles.at(-1)!, nameOf, timeline.step),
-        kept.some(isMissing) && ARROWS_TOLD,
+        kept.some(isMissing) && ARROWS_LEGEND,
         notDrawn(dropped, 'more operation'),
       ],
       span: timeline.span,
     },
-    windowPanels(data, timeline, panels, { names, legend: 'operation', figure: 'latency_ms', height: 190 }),
+    windowPanels(data, timeline, panels, {
+      names,
+      legend: 'operation',
+      statistic: 'latency_ms',
+      height: 190,
+    }),
   );
 }
 

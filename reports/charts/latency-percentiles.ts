@@ -2,13 +2,13 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { figureScale, tidy } from './axes.js';
+import { tidy, valueScale } from './axes.js';
 import { byName, notDrawn, runFrame, sentences } from './frame.js';
 import { type LatencyRow, latencyCurves } from './latency-curves.js';
-import { curves, figuresIn, marksTold } from './marks.js';
+import { curves, marksLegend, metricsIn } from './marks.js';
+import { quantileName } from './text.js';
 import { WIDTH } from './theme.js';
 import { latencyText } from './unanswered.js';
-import { quantileName } from './words.js';
 
 /** Up to this many percentiles, all are labelled. */
 const TICKS_MAX = 8;
@@ -20,7 +20,7 @@ export const latencyPercentiles: Chart = {
   howToRead: (data) =>
     sentences(
       'At p99, one operation in a hundred is slower than the line; each further nine is ten times rarer.',
-      ...marksTold(latencyCurves(data).rows, 'Dashed', 'Shaded'),
+      ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
     ),
   needs: 'operations that were answered',
   applies: (data) => latencyCurves(data).rows.length > 0,
@@ -38,19 +38,19 @@ function spec(data: ReportData): Spec {
       scale: { type: 'log', nice: false },
       axis: nines(rows.map((row) => row.one_in)),
     },
-    y: figureScale(figuresIn(rows, 'latency_ms'), 'latency (ms)'),
+    y: valueScale(metricsIn(rows, 'latency_ms'), 'latency (ms)'),
     color: byName('series', names, 'operation'),
   };
   return runFrame(
     data,
     {
       title: 'Latency by percentile: from the typical operation to the rarest',
-      subtitle: [highest(all), ...marksTold(rows, 'Dashed'), notDrawn(left, 'more operation')],
+      subtitle: [highest(all), ...marksLegend(rows, 'Dashed'), notDrawn(left, 'more operation')],
     },
     {
       width: WIDTH,
       height: 300,
-      layer: curves(rows, encoding, { figure: 'latency_ms', mark: { point: { size: 40 } } }),
+      layer: curves(rows, encoding, { statistic: 'latency_ms', mark: { point: { size: 40 } } }),
     },
   );
 }

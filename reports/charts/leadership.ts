@@ -11,8 +11,8 @@ import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
+import { atMost, capital, listed, number, seconds, shortNames } from './text.js';
 import { INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
-import { atMost, capital, listed, number, seconds, shortNames } from './words.js';
 
 type Point = RunDetail['series'][number];
 

@@ -2,11 +2,11 @@
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import { figuresUpTo, highest, nameAxis, shareAxis, timeAxis } from './axes.js';
+import { highest, metricsUpTo, nameAxis, shareAxis, timeAxis } from './axes.js';
 import { byName, frame, sentences, stacked } from './frame.js';
-import { afterText, detailTexts, limitFinding, loadText, resourceName } from './limit-words.js';
+import { afterText, detailTexts, limitFinding, loadText, resourceName } from './limit-text.js';
 import { group } from './marks.js';
-import { GROWING_TOLD, isGrowing, searchPanel, sizing } from './sizing.js';
+import { GROWING_REPORTED, isGrowing, searchPanel, sizing } from './sizing.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 const RESOURCES_MAX = 5;
@@ -33,7 +33,7 @@ export const limit: Chart<LimitResult> = {
         subtitle: [],
         key: [
           ...detailTexts(result).map((text) => `${text}.`),
-          ...(result.steps.some(isGrowing) ? [GROWING_TOLD] : []),
+          ...(result.steps.some(isGrowing) ? [GROWING_REPORTED] : []),
         ],
       },
       stacked([searchPanel(result, 220), ...resourcePanel(result), ...overloadPanel(result)]),
@@ -77,7 +77,7 @@ function overloadPanel(result: LimitResult): Spec[] {
   );
   const encoding = {
     x: timeAxis([0, rows.at(-1)!.time_s], 'time_s'),
-    y: figuresUpTo(highest(rows.map((row) => row.offered_per_s)), 'operations (per s)'),
+    y: metricsUpTo(highest(rows.map((row) => row.offered_per_s)), 'operations (per s)'),
     color: byName('peak', names, null, [OKABE_ITO.blue, OKABE_ITO.vermillion]),
   };
   const line = { type: 'line', interpolate: 'step-after' };

@@ -4,9 +4,9 @@ import { highest, isLogAxis, spreadsWidely } from './axes.js';
 import { type Knee, kneeOf, type LogScales } from './knee.js';
 import { type Level, mainLevel, meanAloneHasTheory, rowAt, type Subject, subjectsOf } from './sweep-times.js';
 import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
+import { atMost } from './text.js';
 import { SERIES } from './theme.js';
 import { latencyOf } from './unanswered.js';
-import { atMost } from './words.js';
 
 /** Maximum number of panels for further subjects. */
 const OTHERS_MAX = 2;
@@ -49,7 +49,7 @@ export function loadView(result: SweepResult): LoadView {
   const main = mainLevel(points, subject);
   // All panels have the same kind of scale, to be comparable. Linear if the main figures allow it, because a
   // logarithmic scale hides the knee.
-  const mainFigures = variants.flatMap((variant) => figuresAt(variant, subject, main).map(({ y }) => y));
+  const mainMetrics = variants.flatMap((variant) => metricsAt(variant, subject, main).map(({ y }) => y));
   return {
     ...{ axis, subject, others, variants, main, variantsAll: told.length },
     subjectsLeft: subjects.length - 1 - others.length,
@@ -58,7 +58,7 @@ export function loadView(result: SweepResult): LoadView {
       subject.metric === 'latency'
         ? result.limits?.find(({ client }) => client === subject.of)?.limit_ms
         : undefined,
-    log: { x: isLogAxis(axis.values), y: spreadsWidely(mainFigures) },
+    log: { x: isLogAxis(axis.values), y: spreadsWidely(mainMetrics) },
   };
 }
 
@@ -78,7 +78,7 @@ function evenly<T>(items: readonly T[], count: number): readonly T[] {
 }
 
 /** The values of one percentile, without points at which it was not answered. */
-export const figuresAt = ({ points }: Variant, subject: Subject, level: Level): { x: number; y: number }[] =>
+export const metricsAt = ({ points }: Variant, subject: Subject, level: Level): { x: number; y: number }[] =>
   points.flatMap(({ x, point }) => {
     const y = rowAt(point, subject, level)?.value;
     return y == null ? [] : [{ x, y }];
@@ -86,4 +86,4 @@ export const figuresAt = ({ points }: Variant, subject: Subject, level: Level): 
 
 /** The knee of a variant's main figure. */
 export const kneeAt = ({ subject, main, log }: LoadView, variant: Variant): Knee | undefined =>
-  kneeOf(figuresAt(variant, subject, main), log);
+  kneeOf(metricsAt(variant, subject, main), log);

@@ -7,7 +7,7 @@
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue } from '../../src/analysis/results/result.js';
 import { INK } from './theme.js';
-import { ARROWS_TOLD, arrows } from './unanswered.js';
+import { ARROWS_LEGEND, arrows } from './unanswered.js';
 
 /** A row of chart data. The figure is in a column named with its unit; `series` is the name of its curve. */
 export interface Row extends Spec {
@@ -21,7 +21,7 @@ export interface Row extends Spec {
 
 export interface Reading {
   /** Name of the column with the figure. */
-  readonly figure?: string;
+  readonly statistic?: string;
   /** The axis of the figure. */
   readonly along?: 'x' | 'y';
   /** Properties of the curve or the dots. */
@@ -30,7 +30,7 @@ export interface Reading {
 
 /** One curve per `series`, with its interval shaded and theory dashed. */
 export function curves(rows: readonly Row[], encoding: Spec, reading: Reading = {}): Spec[] {
-  const { figure = 'value', along = 'y', mark = {} } = reading;
+  const { statistic: metric = 'value', along = 'y', mark = {} } = reading;
   const { shape, ...shared } = encoding;
   const orient = along === 'x' ? { orient: 'horizontal' } : {};
   const theory = { color: { value: INK.text }, detail: { field: 'series', type: 'nominal' } };
@@ -39,20 +39,20 @@ export function curves(rows: readonly Row[], encoding: Spec, reading: Reading = 
       has(rows, 'low') && { mark: { type: 'area', ...orient }, encoding: interval(along) },
       {
         mark: { type: 'line', ...mark },
-        encoding: { [along]: { field: figure }, ...(shape !== undefined && { shape }) },
+        encoding: { [along]: { field: metric }, ...(shape !== undefined && { shape }) },
       },
       has(rows, 'theory') && {
         mark: { type: 'line', style: 'theory' },
         encoding: { [along]: { field: 'theory' }, ...theory },
       },
     ]),
-    ...arrows(rows, shared, { figure, along }),
+    ...arrows(rows, shared, { statistic: metric, along }),
   ];
 }
 
 /** One dot per row, with a bar for its interval and a stroke for theory. */
 export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}): Spec[] {
-  const { figure = 'value', along = 'x', mark = {} } = reading;
+  const { statistic: metric = 'value', along = 'x', mark = {} } = reading;
   const { shape, ...shared } = encoding;
   const orient = along === 'x' ? 'vertical' : 'horizontal';
   const answered = rows.filter(({ missing }) => missing === undefined);
@@ -64,14 +64,14 @@ export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}
       },
       {
         mark: { type: 'point', ...mark },
-        encoding: { [along]: { field: figure }, ...(shape !== undefined && { shape }) },
+        encoding: { [along]: { field: metric }, ...(shape !== undefined && { shape }) },
       },
       has(rows, 'theory') && {
         mark: { type: 'tick', orient, size: 22 },
         encoding: { [along]: { field: 'theory' }, color: { value: INK.text } },
       },
     ]),
-    ...arrows(rows, shared, { figure, along }),
+    ...arrows(rows, shared, { statistic: metric, along }),
   ];
 }
 
@@ -96,14 +96,14 @@ const interval = (along: 'x' | 'y'): Spec => ({
 export const has = (rows: readonly Row[], column: string): boolean => rows.some((row) => row[column] != null);
 
 /** All numbers that the scale must include. */
-export const figuresIn = (rows: readonly Row[], figure = 'value'): number[] =>
+export const metricsIn = (rows: readonly Row[], metric = 'value'): number[] =>
   rows.flatMap((row) =>
-    [row[figure], row.low, row.high, row.theory].filter((each) => typeof each === 'number'),
+    [row[metric], row.low, row.high, row.theory].filter((each) => typeof each === 'number'),
   );
 
 /** Explains the marks that are drawn, except intervals, which the text below the chart explains. */
-export const marksTold = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
+export const marksLegend = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
   bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
   has(rows, 'theory') && `${theory}: theory, from a closed form.`,
-  has(rows, 'missing') && ARROWS_TOLD,
+  has(rows, 'missing') && ARROWS_LEGEND,
 ];

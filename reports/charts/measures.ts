@@ -2,11 +2,11 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
-import { figureScale, highest, shareAxis, tidy } from './axes.js';
+import { highest, shareAxis, tidy, valueScale } from './axes.js';
 import { byName, runFrame } from './frame.js';
-import { dots, figuresIn } from './marks.js';
+import { dots, metricsIn } from './marks.js';
+import { capital, quantity } from './text.js';
 import { OKABE_ITO, SERIES, WIDTH } from './theme.js';
-import { capital, quantity } from './words.js';
 
 export const measures: Chart = {
   name: 'measures',
@@ -73,7 +73,7 @@ function distribution(rows: readonly MeasureRow[]): Spec {
 /** One dot per group, with its interval. */
 function shares(rows: readonly MeasureRow[]): Spec {
   const values = rows.map(({ of, value, ciLow, ciHigh }) => ({ group: of, value, low: ciLow, high: ciHigh }));
-  const { axis, ...y } = figureScale(figuresIn(values), rows[0]!.measure, false);
+  const { axis, ...y } = valueScale(metricsIn(values), rows[0]!.measure, false);
   const encoding = {
     x: { field: 'group', type: 'nominal', sort: null },
     y: { ...y, axis: { ...(axis as Spec), format: '.0%' } },
@@ -87,9 +87,9 @@ function finding(rows: readonly MeasureRow[]): string | false {
   const { measure, unit } = rows[0]!;
   const typical = rows.filter(({ quantile }) => quantile === (unit === 'ratio' ? null : 0.5)).slice(0, 8);
   const parts = typical
-    .map(({ of, value, figures, unfinished }) => {
+    .map(({ of, value, samples: metrics, unfinished }) => {
       const lost =
-        unfinished === undefined ? '' : ` (${quantity(unfinished / figures, 'ratio')} never finished)`;
+        unfinished === undefined ? '' : ` (${quantity(unfinished / metrics, 'ratio')} never finished)`;
       return `${of} ${value === null ? 'none' : quantity(value, unit)}${lost}`;
     })
     .join(', ');

@@ -3,14 +3,14 @@
 import { formatBytes, formatCount, formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
-import { figuresUpTo, highest, sweptAxis } from './axes.js';
+import { highest, metricsUpTo, sweptAxis } from './axes.js';
 import { byName, frame, sentences, stacked } from './frame.js';
-import { curves, figuresIn, group, has } from './marks.js';
+import { curves, group, has, metricsIn } from './marks.js';
 import { SHAPES } from './swept-panel.js';
 import { SERIES, WIDTH } from './theme.js';
 
 /** The columns of a row that hold one figure. */
-export interface Figure {
+export interface Metric {
   readonly title: string;
   readonly of: 'requests' | 'bytes';
   readonly value: 'missRatio' | 'byteMissRatio';
@@ -18,13 +18,13 @@ export interface Figure {
   readonly high: 'high' | 'byteHigh';
 }
 
-export const FIGURES: readonly Figure[] = [
+export const METRICS: readonly Metric[] = [
   { title: 'Miss ratio', of: 'requests', value: 'missRatio', low: 'low', high: 'high' },
   { title: 'Byte miss ratio', of: 'bytes', value: 'byteMissRatio', low: 'byteLow', high: 'byteHigh' },
 ];
 
 /** Bytes are shown only where they tell something new. */
-export const isShown = ({ of }: Figure, { rows }: CacheResult): boolean =>
+export const isShown = ({ of }: Metric, { rows }: CacheResult): boolean =>
   of === 'requests' ||
   rows.some(({ missRatio, byteMissRatio }) => Math.abs((byteMissRatio ?? missRatio) - missRatio) > 1e-5);
 
@@ -38,30 +38,30 @@ export const distinct = <K extends keyof CacheRow>(rows: readonly CacheRow[], co
 export const sizeText = ({ unit }: CacheResult, size: number): string =>
   unit === 'bytes' ? formatBytes(size) : formatCount(size);
 
-export const missRatioCharts = FIGURES.map(
-  (figure): Chart<CacheResult> => ({
-    name: figure.title.toLowerCase().replaceAll(' ', '-'),
-    title: figure.title,
-    question: `What share of the ${figure.of} goes past the cache, by policy and size?`,
+export const missRatioCharts = METRICS.map(
+  (metric): Chart<CacheResult> => ({
+    name: metric.title.toLowerCase().replaceAll(' ', '-'),
+    title: metric.title,
+    question: `What share of the ${metric.of} goes past the cache, by policy and size?`,
     howToRead: ({ rows }) =>
       sentences(
         'Lower is better. Where a curve is flat, more memory buys nothing. Only the marked sizes were simulated.',
-        figure.of === 'requests' &&
+        metric.of === 'requests' &&
           rows[0]!.che !== null &&
           'Che’s line leaves out the first miss of each key, so for a short trace it can lie below all policies.',
         rows.some(({ policy }) => policy === 'belady') &&
           'Belady knows the future, so no real cache can follow it.',
       ),
     needs: 'requests of different sizes',
-    applies: (result) => isShown(figure, result),
-    finding: (result) => findingOf(result, figure),
-    spec: (result) => specOf(result, figure),
+    applies: (result) => isShown(metric, result),
+    finding: (result) => findingOf(result, metric),
+    spec: (result) => specOf(result, metric),
   }),
 );
 
 /** The curve of the real policy that misses least over all sizes. */
-export function findingOf(result: CacheResult, { value, high, low, of }: Figure): string {
-  const sum = (curve: readonly CacheRow[], column: Figure['value' | 'low' | 'high']) =>
+export function findingOf(result: CacheResult, { value, high, low, of }: Metric): string {
+  const sum = (curve: readonly CacheRow[], column: Metric['value' | 'low' | 'high']) =>
     curve.reduce((total, row) => total + (row[column] ?? row[value]!), 0);
   const [best, second] = distinct(result.rows, 'policy')
     .filter((policy, _, all) => policy !== 'belady' || all.length === 1)
@@ -70,35 +70,35 @@ export function findingOf(result: CacheResult, { value, high, low, of }: Figure)
   const ends = [...new Set([best[0]!, best.at(-1)!])].map(
     (row) => `${row.sample < 1 ? 'about ' : ''}${formatRatio(row[value]!)} at ${sizeText(result, row.size)}`,
   );
-  const figures = `${ends.join(', ')}${result.unit === 'entries' ? ' entries' : ''}`;
+  const metrics = `${ends.join(', ')}${result.unit === 'entries' ? ' entries' : ''}`;
   const { policy } = best[0]!;
-  if (second === undefined) return `The share of ${of} that ${policy} misses is ${figures}`;
+  if (second === undefined) return `The share of ${of} that ${policy} misses is ${metrics}`;
   const tie = sum(best, high) >= sum(second, low) ? `, with no clear lead over ${second[0]!.policy}` : '';
   const apart = result.rows.some((row) => row.policy === 'belady') ? 'Apart from belady, ' : '';
-  return `${apart}${policy} misses the fewest ${of}${best.length > 1 ? ' on average' : ''}${tie}: ${figures}`;
+  return `${apart}${policy} misses the fewest ${of}${best.length > 1 ? ' on average' : ''}${tie}: ${metrics}`;
 }
 
-function specOf(result: CacheResult, figure: Figure): Spec {
+function specOf(result: CacheResult, metric: Metric): Spec {
   const sampled = result.rows.some(({ sample }) => sample < 1);
   const rows = result.rows.map((row) => ({
     series: row.policy,
     x: row.size,
-    value: row[figure.value],
+    value: row[metric.value],
     ...(sampled && {
-      low: row[figure.low] ?? row[figure.value],
-      high: row[figure.high] ?? row[figure.value],
+      low: row[metric.low] ?? row[metric.value],
+      high: row[metric.high] ?? row[metric.value],
     }),
   }));
   const sizes = distinct(result.rows, 'size');
   const theory = result.rows
-    .slice(0, figure.of === 'requests' ? sizes.length : 0)
+    .slice(0, metric.of === 'requests' ? sizes.length : 0)
     .flatMap(({ size, che }) => (che === null ? [] : [{ x: size, theory: che }]));
   const x = sweptAxis(sizes, result.unit === 'bytes' ? 'size of the cache' : 'entries in the cache', null);
   const labels = JSON.stringify(Object.fromEntries(sizes.map((size) => [size, sizeText(result, size)])));
-  const y = figuresUpTo(highest(figuresIn([...rows, ...theory])), null);
+  const y = metricsUpTo(highest(metricsIn([...rows, ...theory])), null);
   const axes = {
     x: { ...x, axis: { ...(x.axis as Spec), values: sizes, labelExpr: `${labels}[datum.value]` } },
-    y: { ...y, axis: { title: `${figure.of} missed`, format: '~%', tickCount: 6 } },
+    y: { ...y, axis: { title: `${metric.of} missed`, format: '~%', tickCount: 6 } },
   };
   const policies = distinct(result.rows, 'policy');
   const panels = Array.from({ length: Math.ceil(policies.length / SERIES.length) }, (_, i) => {
@@ -127,5 +127,5 @@ function specOf(result: CacheResult, figure: Figure): Spec {
     seeds: `${requests}, seed ${result.seed}`,
     version: result.version,
   };
-  return frame(source, { title: findingOf(result, figure), subtitle }, stacked(panels));
+  return frame(source, { title: findingOf(result, metric), subtitle }, stacked(panels));
 }

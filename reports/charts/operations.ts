@@ -9,8 +9,8 @@ import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
+import { operationText, processName, seconds, short, shortNames } from './text.js';
 import { FAILING, INK, OUTCOMES, WIDTH } from './theme.js';
-import { operationText, processName, seconds, short, shortNames } from './words.js';
 
 const BARS_MAX = 400;
 /** Maximum number of operations in a failing window, which must be shown completely. */

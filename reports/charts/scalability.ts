@@ -7,13 +7,13 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ScalabilityFit, SweepResult } from '../../src/analysis/results/sweep.js';
-import { figuresUpTo, highest, sweptAxis } from './axes.js';
+import { highest, metricsUpTo, sweptAxis } from './axes.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { dots, group, has, type Row } from './marks.js';
 import { parameterTitle } from './sweep-variants.js';
 import { ruleAt } from './swept-panel.js';
+import { number, quantity, short } from './text.js';
 import { INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-import { number, quantity, short } from './words.js';
 
 const PANELS_MAX = 4;
 
@@ -106,7 +106,7 @@ function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean):
   const top = highest([...rows.map((row) => row.high ?? row.value), ...curve.map(({ value }) => value)]);
   // Always linear, because that shows the shape of the law.
   const x = sweptAxis(xs, last ? parameterTitle(parameter) : null, parameter.unit, true);
-  const y = figuresUpTo(top, 'operations per second', 1.12);
+  const y = metricsUpTo(top, 'operations per second', 1.12);
   const encoding = { x, y: { ...y, field: 'value' } };
   const reach = Math.min(high, (1.12 * top || 1) / fit.lambda_per_s);
   const ideal = [low, reach].map((n) => ({ x: n, value: n * fit.lambda_per_s }));

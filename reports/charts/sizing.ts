@@ -2,13 +2,13 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
-import { figureScale, highest, spreadsWidely, sweptAxis } from './axes.js';
+import { highest, spreadsWidely, sweptAxis, valueScale } from './axes.js';
 import { byName, frame, sentences } from './frame.js';
-import { dots, figuresIn, group } from './marks.js';
+import { dots, group, metricsIn } from './marks.js';
 import { parameterTitle, setting } from './sweep-variants.js';
+import { counted, listed, MAXIMUM_REPORTED, quantity, range, short, withUnit } from './text.js';
 import { alignAt, INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-import { ARROWS_TOLD, latencyOf, raised } from './unanswered.js';
-import { counted, listed, MAXIMUM_TOLD, quantity, range, short, withUnit } from './words.js';
+import { ARROWS_LEGEND, latencyOf, raised } from './unanswered.js';
 
 const VERDICTS = {
   pass: { label: 'PASS', color: OKABE_ITO.blue, shape: 'circle' },
@@ -27,8 +27,8 @@ export const sizing: Chart<Search> = {
       }.`,
       `The line across is the bound. A value passes or fails only if that is at least ${quantity(result.confidence, 'ratio')} sure.`,
       result.answer !== null && 'Ringed: the value chosen.',
-      lastSteps(result).some(isUnanswered) && ARROWS_TOLD,
-      lastSteps(result).some(isGrowing) && GROWING_TOLD,
+      lastSteps(result).some(isUnanswered) && ARROWS_LEGEND,
+      lastSteps(result).some(isGrowing) && GROWING_REPORTED,
     ),
   needs: 'values that were tried and measured',
   applies: (result) => lastSteps(result).some(({ value }) => value !== null),
@@ -38,7 +38,7 @@ export const sizing: Chart<Search> = {
 
 const isUnanswered = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
 export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
-export const GROWING_TOLD = 'Arrows at the top: the backlog grows without end, and the figure with it.';
+export const GROWING_REPORTED = 'Arrows at the top: the backlog grows without end, and the figure with it.';
 
 /** `p99(users) < 90ms despite crash(api/1)`. */
 export const sloText = ({ slo, expected = [], surviving }: Search): string =>
@@ -72,7 +72,7 @@ export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
   if (answer !== null)
-    return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${figureOf(answer, result)}, ${surenessText(answer.sureness)}`;
+    return `The ${goal} value that meets ${slo} is ${setting(parameter, answer.number)}: ${metricOf(answer, result)}, ${confidenceText(answer.confidenceReached)}`;
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
   const { violated } = steps.findLast((step) => step.violated !== undefined) ?? {};
@@ -92,26 +92,26 @@ export function nextCheaperText(result: Search): string | undefined {
   const next = result.goal === 'smallest' ? 'cheaper' : 'larger';
   if (nextCheaper === null) return `No ${next} value lies in the range`;
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
-  const figure = figureOf(nextCheaper, result);
+  const metric = metricOf(nextCheaper, result);
   const fails = nextCheaper.verdict === 'fail';
-  const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is inconclusive'}: ${figure}`;
-  if (nextCheaper.sureness === null) return told;
-  const sure = surenessText(nextCheaper.sureness);
+  const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
+  if (nextCheaper.confidenceReached === null) return told;
+  const sure = confidenceText(nextCheaper.confidenceReached);
   return fails ? `${told}, ${sure}` : `${told}, no more than ${sure} either way`;
 }
 
 /** The confidence, rounded down: `99.3 % sure`. */
-export function surenessText(sureness: number | null): string {
-  if (sureness === null) return 'with a sureness that cannot be told';
-  if (sureness >= 0.9999) return 'more than 99.99 % sure';
-  return `${Number((Math.floor(sureness * 10_000) / 100).toFixed(2))} % sure`;
+export function confidenceText(confidenceReached: number | null): string {
+  if (confidenceReached === null) return 'with a sureness that cannot be told';
+  if (confidenceReached >= 0.9999) return 'more than 99.99 % sure';
+  return `${Number((Math.floor(confidenceReached * 10_000) / 100).toFixed(2))} % sure`;
 }
 
-function figureOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, result: Search): string {
+function metricOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, result: Search): string {
   if (value === null || violated !== undefined) return observed;
   const { unit, deciding } = result;
-  const figure = `${deciding === undefined ? '' : `${metricName(result)} is `}${quantity(value, unit)}`;
-  return ciLow === null || ciHigh === null ? figure : `${figure} (${range(ciLow, ciHigh, unit)})`;
+  const metric = `${deciding === undefined ? '' : `${metricName(result)} is `}${quantity(value, unit)}`;
+  return ciLow === null || ciHigh === null ? metric : `${metric} (${range(ciLow, ciHigh, unit)})`;
 }
 
 /** Sorted by value; if a value was tried repeatedly, its last result. */
@@ -134,9 +134,9 @@ function spec(result: Search): Spec {
       subtitle: [
         next !== undefined && `${next}.`,
         `Asked for: ${quantity(confidence, 'ratio')} sure.`,
-        result.maximum === true && MAXIMUM_TOLD,
-        all.some(isUnanswered) && ARROWS_TOLD,
-        all.some(isGrowing) && GROWING_TOLD,
+        result.maximum === true && MAXIMUM_REPORTED,
+        all.some(isUnanswered) && ARROWS_LEGEND,
+        all.some(isGrowing) && GROWING_REPORTED,
         untold.length > 0 && `Not drawn: ${short(listed(untold), 160)}.`,
       ],
     },
@@ -163,21 +163,21 @@ export function searchPanel(result: Search, height: number): Spec {
     'y',
   );
   const bound = { y: by * result.bound, label: `SLO: ${short(result.deciding ?? slo, 60)}` };
-  const figures = [...figuresIn(measured, 'y'), bound.y];
-  const log = spreadsWidely(figures);
+  const metrics = [...metricsIn(measured, 'y'), bound.y];
+  const log = spreadsWidely(metrics);
   // High enough for a label between the arrows and the bound.
-  const top = (log ? 4 : 1.3) * highest(figures);
+  const top = (log ? 4 : 1.3) * highest(metrics);
   const growing = all
     .filter(isGrowing)
     .map((step) => ({ x: step.number, y: top, verdict: VERDICTS.fail.label, missing: 'growing' as const }));
   const rows = [...measured, ...growing].sort((a, b) => a.x - b.x);
   // Room for labels above the highest and below the lowest.
-  const roomy = [...figures, ...figuresIn(growing, 'y')].flatMap((value) =>
+  const roomy = [...metrics, ...metricsIn(growing, 'y')].flatMap((value) =>
     log ? [value / 1.6, 1.6 * value] : [1.12 * value],
   );
   const xs = rows.map((row) => row.x);
   const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
-  const y = { ...figureScale(roomy, axisTitle(result), log), field: 'y' };
+  const y = { ...valueScale(roomy, axisTitle(result), log), field: 'y' };
   const kinds = Object.values(VERDICTS);
   const byVerdict = (look: 'color' | 'shape') =>
     byName(
@@ -198,7 +198,7 @@ export function searchPanel(result: Search, height: number): Spec {
     ...dots(
       rows,
       { x, y, color: byVerdict('color'), shape: byVerdict('shape') },
-      { along: 'y', figure: 'y', mark: { size: 110 } },
+      { along: 'y', statistic: 'y', mark: { size: 110 } },
     ),
     ...group(
       rows.filter((row) => row.x === answer?.number),
@@ -224,17 +224,17 @@ function labels(
   const [low, high] = [xs[0]!, xs.at(-1)!];
   const isOver = (answer?.value ?? 0) > bound;
   const said = [
-    { step: answer, word: 'chosen', above: isOver },
+    { step: answer, keyword: 'chosen', above: isOver },
     {
       step: nextCheaper,
-      word: nextCheaper?.verdict === 'fail' ? 'fails' : 'is inconclusive',
+      keyword: nextCheaper?.verdict === 'fail' ? 'fails' : 'is inconclusive',
       above: !isOver,
     },
   ];
-  return said.flatMap(({ step, word, above }): Spec[] => {
+  return said.flatMap(({ step, keyword: word, above }): Spec[] => {
     if (step === null || (step.value === null && !isGrowing(step))) return [];
-    const figure = step.value === null ? 'the backlog grows' : quantity(step.value, unit);
-    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${word}: ${figure}`;
+    const metric = step.value === null ? 'the backlog grows' : quantity(step.value, unit);
+    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${word}: ${metric}`;
     const share = high === low ? 0.5 : (step.number - low) / (high - low);
     const side =
       step.value === null

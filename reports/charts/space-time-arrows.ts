@@ -2,7 +2,7 @@
 
 import type { Span } from '../../src/analysis/results/chart.js';
 import type { MessageRow } from '../../src/analysis/results/result.js';
-import { atMost, seconds } from './words.js';
+import { atMost, seconds } from './text.js';
 
 export interface Grid {
   readonly nodes: readonly string[];

@@ -3,8 +3,8 @@
  * there is space.
  */
 import type { Arrow, Grid } from './space-time-arrows.js';
+import { short } from './text.js';
 import { textWidth } from './theme.js';
-import { short } from './words.js';
 
 interface Mark {
   readonly node: string;

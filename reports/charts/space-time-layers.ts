@@ -9,8 +9,8 @@ import { byName } from './frame.js';
 import { group } from './marks.js';
 import type { Arrow, Grid } from './space-time-arrows.js';
 import { type PlacedMark, placeMarks, placeSaid, SAID_SIZE, type Said } from './space-time-labels.js';
+import { shortNames } from './text.js';
 import { FAILING, INK, SERIES } from './theme.js';
-import { shortNames } from './words.js';
 
 const LOST = 'never arrived';
 const CROSS = 'M-.7,-.7L.7,.7M.7,-.7L-.7,.7';

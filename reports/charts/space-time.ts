@@ -8,8 +8,8 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import { runFrame } from './frame.js';
 import { type Arrow, arrows, type Grid, nearest, typicalFlight } from './space-time-arrows.js';
 import { diagram } from './space-time-layers.js';
+import { atMost, number, seconds } from './text.js';
 import { WIDTH } from './theme.js';
-import { atMost, number, seconds } from './words.js';
 
 const MESSAGES_MAX = 160;
 const NODES_MAX = 14;

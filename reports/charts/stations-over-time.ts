@@ -2,11 +2,11 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { figureScale, shareAxis, tidy } from './axes.js';
+import { shareAxis, tidy, valueScale } from './axes.js';
 import { runFrame, sentences } from './frame.js';
+import { atMost, counted, number, quantity, seconds, short, shortNames } from './text.js';
 import { SERIES } from './theme.js';
 import { timelineOf, windowPanels, windowStep } from './windows.js';
-import { atMost, counted, number, quantity, seconds, short, shortNames } from './words.js';
 
 type Window = ReportData['stationsOverTime'][number];
 
@@ -46,8 +46,8 @@ function finding({ stationsOverTime: windows, busiestNodes = [] }: ReportData): 
   if (!(worst.waiting > 0)) return 'No customer waited at any station';
   const own = windows.filter(({ station }) => station === worst.station);
   const name = short(worst.station, 40);
-  const mean = (figure: 'busy' | 'utilisation') =>
-    own.reduce((sum, row) => sum + (row[figure] ?? 0), 0) / own.length;
+  const mean = (metric: 'busy' | 'utilisation') =>
+    own.reduce((sum, row) => sum + (row[metric] ?? 0), 0) / own.length;
   const busy = isLimited(worst) ? `${share(mean('utilisation'))} busy` : `${number(mean('busy'))} at work`;
   const uneven = busiestNodes.find(({ station }) => station === worst.station);
   const about =
@@ -73,11 +73,11 @@ function spec(data: ReportData): Spec {
   const windows = data.stationsOverTime.filter(({ station }) => stations.includes(station));
   const names = shortNames(stations, NAME_LENGTH);
   const timeline = timelineOf(data, windows);
-  const rows = (some: readonly Window[], figure: 'busy' | 'utilisation' | 'waiting') =>
+  const rows = (some: readonly Window[], metric: 'busy' | 'utilisation' | 'waiting') =>
     some.map((row) => ({
       series: names[stations.indexOf(row.station)]!,
       time_s: row.time_s,
-      value: row[figure],
+      value: row[metric],
     }));
   const shares = rows(windows.filter(isLimited), 'utilisation');
   const numbers = rows(
@@ -89,8 +89,8 @@ function spec(data: ReportData): Spec {
   const log = waiting.every((value) => value > 0) ? undefined : false;
   const panels = [
     { rows: shares, y: shareAxis('servers at work') },
-    { rows: numbers, y: figureScale([1], 'at work, no limit') },
-    { rows: rows(windows, 'waiting'), y: figureScale(waiting, 'customers waiting', log) },
+    { rows: numbers, y: valueScale([1], 'at work, no limit') },
+    { rows: rows(windows, 'waiting'), y: valueScale(waiting, 'customers waiting', log) },
   ].filter((panel) => panel.rows.length > 0);
   const left = all.length - stations.length;
   return runFrame(
@@ -103,6 +103,6 @@ function spec(data: ReportData): Spec {
       ],
       span: timeline.span,
     },
-    windowPanels(data, timeline, panels, { names, legend: 'station', figure: 'value', height: 170 }),
+    windowPanels(data, timeline, panels, { names, legend: 'station', statistic: 'value', height: 170 }),
   );
 }

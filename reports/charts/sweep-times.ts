@@ -1,8 +1,8 @@
 /** Which latencies charts of sweeps show: subjects and percentiles. */
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { quantileName, short } from './text.js';
 import { latencyOf } from './unanswered.js';
-import { quantileName, short } from './words.js';
 
 /** From this utilisation on, servers count as saturated. */
 const SATURATED = 0.995;

@@ -1,10 +1,10 @@
 /** How the points of a sweep differ: the number on the axis, and the variants that are compared. */
 import type { SweepParameter, SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { quantity, shortNames } from './words.js';
+import { quantity, shortNames } from './text.js';
 
 const NAME_LENGTH = 36;
 /** Titles wrap, so they cut only values such as whole lists of steps. */
-const TOLD_LENGTH = 100;
+const REPORTED_LENGTH = 100;
 
 /** A value of a parameter, by indices: `fifo`. */
 export const valueText = ({ parameters }: SweepResult, parameter: number, at: number | undefined): string =>
@@ -72,7 +72,7 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
   const [names, told] = [undefined, true].map((labelled) =>
     shortNames(
       all.map(({ at }) => settingsText(result, others, at, labelled)),
-      labelled ? TOLD_LENGTH : NAME_LENGTH,
+      labelled ? REPORTED_LENGTH : NAME_LENGTH,
     ),
   );
   return all.map(({ points }, i) => ({

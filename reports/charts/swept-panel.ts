@@ -4,11 +4,11 @@
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import { figureScale, figuresUpTo, highest, spreadsWidely, sweptAxis } from './axes.js';
+import { highest, metricsUpTo, spreadsWidely, sweptAxis, valueScale } from './axes.js';
 import { byName } from './frame.js';
-import { curves, dots, figuresIn, group, type Row } from './marks.js';
+import { curves, dots, group, metricsIn, type Row } from './marks.js';
+import { capital } from './text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
-import { capital } from './words.js';
 
 export interface SweptRow extends Row {
   readonly series: string;
@@ -58,12 +58,12 @@ const LIMIT_MAX = 4;
 export function curvePanel(panel: SweptPanel): Spec {
   const { rows, names, legend, xs, heading, height, knees = [] } = panel;
   const x = sweptAxis(xs, panel.xTitle, panel.xUnit);
-  const values = figuresIn(rows);
+  const values = metricsIn(rows);
   const limits = [panel.limit ?? []]
     .flat()
     .filter((limit) => limit.isRequired || limit.y <= LIMIT_MAX * highest(values));
-  const figures = [...values, ...limits.map((limit) => limit.y)];
-  const y = figureScale(figures, panel.title, panel.log ?? spreadsWidely(figures));
+  const metrics = [...values, ...limits.map((limit) => limit.y)];
+  const y = valueScale(metrics, panel.title, panel.log ?? spreadsWidely(metrics));
   const color = byName('series', names, legend, panel.colors);
   const encoding = { x, y, color, shape: byName('series', names, legend, SHAPES) };
   const size = xs.length > 60 ? 14 : 44;
@@ -115,8 +115,8 @@ const TICKS_MAX = 4;
  * Quantitative Information", 1983.
  */
 export function smallMultiples({ rows, names, title, heading, xs, xTitle, xUnit }: SweptPanel): Spec {
-  const figures = figuresIn(rows);
-  const y = spreadsWidely(figures) ? figureScale(figures, title) : figuresUpTo(highest(figures), title);
+  const metrics = metricsIn(rows);
+  const y = spreadsWidely(metrics) ? valueScale(metrics, title) : metricsUpTo(highest(metrics), title);
   const { title: unit } = y.axis as Spec;
   // A series without a figure has no panel.
   const drawn = names.filter((name) => rows.some(({ series, value }) => series === name && value !== null));

@@ -3,8 +3,8 @@ import type { Chart } from '../../src/analysis/results/chart.js';
 import { criticalPathSpec } from './system/critical-path.js';
 import { graphSpec } from './system/graph.js';
 import { hopByHopSpec } from './system/hop-by-hop.js';
-import type { Variant } from './system/words.js';
-import type { Source } from './words.js';
+import type { Variant } from './system/text.js';
+import type { Source } from './text.js';
 
 /** Maximum number of variants that get a graph each. */
 const GRAPHS_MAX = 6;

@@ -5,14 +5,14 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import { highest, tidy, timeAxis } from './axes.js';
 import { timePanel } from './fault-bands.js';
 import { byName, notDrawn, runFrame } from './frame.js';
+import { number, seconds } from './text.js';
 import { OUTCOMES } from './theme.js';
 import { timelineOf } from './windows.js';
-import { number, seconds } from './words.js';
 
 const PANELS_MAX = 6;
 
 /** Outcomes in legends. `no` is an answer. */
-const TOLD = { ok: 'answered', fail: 'refused or failed', info: 'outcome unknown' } as const;
+const REPORTED = { ok: 'answered', fail: 'refused or failed', info: 'outcome unknown' } as const;
 const KINDS = ['ok', 'fail', 'info'] as const;
 
 type Window = ReportData['throughputOverTime'][number];
@@ -76,11 +76,11 @@ export function bars(
     .map((row) => ({
       from_s: row.time_s,
       to_s: tidy(row.time_s + step, 12),
-      outcome: TOLD[row.outcome],
+      outcome: REPORTED[row.outcome],
       order: KINDS.indexOf(row.outcome),
       rate_per_s: row.rate_per_s,
     }));
-  const [names, colors] = [KINDS.map((kind) => TOLD[kind]), KINDS.map((kind) => OUTCOMES[kind].color)];
+  const [names, colors] = [KINDS.map((kind) => REPORTED[kind]), KINDS.map((kind) => OUTCOMES[kind].color)];
   return {
     data: { values },
     mark: { type: 'bar', binSpacing: 0, stroke: null },

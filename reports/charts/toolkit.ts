@@ -1,13 +1,13 @@
 /** The parts that the charts of families are made of, published as `foretell/plugin/charts`. Unstable. */
 export {
-  figureScale,
-  figuresUpTo,
   highest,
+  metricsUpTo,
   nameAxis,
   shareAxis,
   spreadsWidely,
   tidy,
   timeAxis,
+  valueScale,
 } from './axes.js';
 export { colorIn } from './cells.js';
 export { dotPanel } from './dot-panel.js';
@@ -21,7 +21,7 @@ export {
   sentences,
   stacked,
 } from './frame.js';
-export { curves, figuresIn, group, has, marksTold, type Row } from './marks.js';
+export { curves, group, has, marksLegend, metricsIn, type Row } from './marks.js';
 export { levelName } from './sweep-times.js';
 export {
   axisOf,
@@ -34,7 +34,7 @@ export {
   varyingParameters,
 } from './sweep-variants.js';
 export { curvePanel } from './swept-panel.js';
+export { counted, listed, number, percent, quantity, seconds, wrap } from './text.js';
 export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
-export { ARROWS_TOLD, type Latency, latencyOf, raised } from './unanswered.js';
+export { ARROWS_LEGEND, type Latency, latencyOf, raised } from './unanswered.js';
 export { windowStep } from './windows.js';
-export { counted, listed, number, percent, quantity, seconds, wrap } from './words.js';

@@ -7,8 +7,8 @@
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue, Row, Unanswered } from '../../src/analysis/results/result.js';
+import { quantity } from './text.js';
 import { INK } from './theme.js';
-import { quantity } from './words.js';
 
 /** A latency to draw; a lower bound if it is `missing`. */
 export interface Latency {
@@ -17,7 +17,7 @@ export interface Latency {
 }
 
 /** Explanation below the title if there are arrows. */
-export const ARROWS_TOLD = 'Arrows: not answered (timed out or refused), so slower than any number.';
+export const ARROWS_LEGEND = 'Arrows: not answered (timed out or refused), so slower than any number.';
 
 /** The latency of a row of results; `undefined` if there is nothing to draw. */
 export function latencyOf(
@@ -37,10 +37,10 @@ export const latencyText = ({ latency_ms, missing }: Latency): string =>
 /** The same rows, with those that were refused as high as the highest of all. */
 export function raised<T extends { readonly missing?: NoValue }>(
   rows: readonly T[],
-  figure = 'latency_ms',
+  metric = 'latency_ms',
 ): readonly T[] {
-  const top = rows.reduce((most, row) => Math.max(most, Number((row as Spec)[figure] ?? 0)), 0) || 1;
-  return rows.map((row) => (row.missing === 'not answered' ? { ...row, [figure]: top } : row));
+  const top = rows.reduce((most, row) => Math.max(most, Number((row as Spec)[metric] ?? 0)), 0) || 1;
+  return rows.map((row) => (row.missing === 'not answered' ? { ...row, [metric]: top } : row));
 }
 
 /** The points of a curve up to the first without an answer, because all later ones have none either. */
@@ -60,7 +60,7 @@ const HALF = 9;
 export function arrows(
   rows: readonly Spec[],
   encoding: Spec,
-  { figure, along }: { readonly figure: string; readonly along: 'x' | 'y' },
+  { statistic: metric, along }: { readonly statistic: string; readonly along: 'x' | 'y' },
 ): Spec[] {
   const open = rows.filter(({ missing }) => missing !== undefined).reverse();
   if (open.length === 0) return [];
@@ -69,7 +69,7 @@ export function arrows(
     {
       data: { values: open },
       mark: { type: 'point', shape: 'arrow', size: 340, stroke: INK.text, strokeWidth: 0.7, ...turned },
-      encoding: { ...encoding, [along]: { ...(encoding[along] as Spec), field: figure } },
+      encoding: { ...encoding, [along]: { ...(encoding[along] as Spec), field: metric } },
     },
   ];
 }

@@ -58,23 +58,26 @@ export function windowPanels(
   {
     names,
     legend,
-    figure,
+    statistic: metric,
     height,
-  }: { names: readonly string[]; legend: string; figure: string; height: number },
+  }: { names: readonly string[]; legend: string; statistic: string; height: number },
 ): Spec {
   const size = span[1] / step <= POINTS_UP_TO ? 22 : 9;
   return {
     vconcat: panels.map(({ rows, y }, i) => {
       const x = timeAxis(span, 'time_s', i === panels.length - 1 ? undefined : null);
       const encoding = { x, y, color: byName('series', names, legend) };
-      const lines = curves(withGaps(rows, step, figure), encoding, { figure, mark: { point: { size } } });
+      const lines = curves(withGaps(rows, step, metric), encoding, {
+        statistic: metric,
+        mark: { point: { size } },
+      });
       return timePanel(data, span, height, i === 0, lines);
     }),
   };
 }
 
 /** One point in the middle of each window; `null` without a value, which interrupts the line. */
-function withGaps(rows: readonly WindowRow[], step: number, figure: string): Row[] {
+function withGaps(rows: readonly WindowRow[], step: number, metric: string): Row[] {
   const indexOf = ({ time_s }: WindowRow): number => Math.round(time_s / step);
   const known = new Map(rows.map((row) => [`${indexOf(row)} ${row.series}`, row]));
   const first = rows.reduce((min, row) => Math.min(min, indexOf(row)), WINDOWS_MAX);
@@ -84,7 +87,7 @@ function withGaps(rows: readonly WindowRow[], step: number, figure: string): Row
     Array.from(
       { length: count },
       (_, i): Row => ({
-        ...{ series, time_s: tidy((first + i + 0.5) * step, 12), [figure]: null },
+        ...{ series, time_s: tidy((first + i + 0.5) * step, 12), [metric]: null },
         ...withoutTime(known.get(`${first + i} ${series}`)),
       }),
     ),

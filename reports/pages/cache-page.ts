@@ -2,7 +2,7 @@
 
 import { formatBytes, formatCount } from '../../src/analysis/format.js';
 import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js';
-import { CHE, distinct, FIGURES, type Figure, findingOf, isShown, sizeText } from '../charts/miss-ratio.js';
+import { CHE, distinct, findingOf, isShown, METRICS, type Metric, sizeText } from '../charts/miss-ratio.js';
 import { type Block, chartBlocks, type Drawn, note, only, type Page, right, table, titled } from './page.js';
 import { printed } from './terminal.js';
 
@@ -11,16 +11,16 @@ const ROOM = 64;
 
 export function composeCache(result: CacheResult, drawn: Drawn): Page {
   const { stopped, workingSet, columns } = result;
-  const figures = FIGURES.filter((figure) => isShown(figure, result));
+  const metrics = METRICS.filter((metric) => isShown(metric, result));
   const requests = formatCount(result.requests, 'request');
   const bytes = workingSet.bytes === null ? '' : `, ${formatBytes(workingSet.bytes)}`;
   const incomplete = stopped === null ? [] : [`Only the first ${requests}: ${stopped.message}`];
   return {
     title: result.trace,
     blocks: [
-      { kind: 'answer', texts: [...incomplete, ...figures.map((figure) => findingOf(result, figure))] },
+      { kind: 'answer', texts: [...incomplete, ...metrics.map((metric) => findingOf(result, metric))] },
       ...chartBlocks({ ...drawn, missing: [] }),
-      ...figures.flatMap((figure) => titled(figure.title, figure.of, tables(result, figure))),
+      ...metrics.flatMap((metric) => titled(metric.title, metric.of, tables(result, metric))),
       ...(result.notes.length === 0 ? [] : [{ kind: 'warnings', texts: result.notes } as const]),
       { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
       ...only('pages', [{ kind: 'code', about: 'Run it again', text: result.rerun }]),
@@ -43,7 +43,7 @@ export const cacheSummary = printed(composeCache);
 const percent = (ratio: number): string => (100 * ratio).toFixed(2);
 
 /** A row for each size and a column for each policy, in as many tables as the policies need. */
-function tables(result: CacheResult, { of, value, low, high }: Figure): Block[] {
+function tables(result: CacheResult, { of, value, low, high }: Metric): Block[] {
   const { rows } = result;
   const sizes = distinct(rows, 'size');
   const error = (row: CacheRow) => Math.max(row[high]! - row[value]!, row[value]! - row[low]!);

@@ -39,17 +39,17 @@ export function* sweepLines(
   }
 }
 
-const JUDGED = ['claim', 'finding', 'seed', 'against', 'runs', 'judged', 'observed'] as const;
+const CHECKED = ['expectation', 'finding', 'seed', 'against', 'runs', 'checked', 'observed'] as const;
 
 /** Judged claims at every point; `against`: number of runs that violate it, or have no verdict. */
-export function* judgedLines(
+export function* informationalLines(
   parameters: readonly SweepParameter[],
   points: Iterable<SweepPoint>,
 ): Iterable<string> {
-  yield line([...parameters.map(columnOf), ...JUDGED]);
-  for (const { at, seeds: runs, judged } of points) {
+  yield line([...parameters.map(columnOf), ...CHECKED]);
+  for (const { at, seeds: runs, informational } of points) {
     const values = parameters.map(({ values: all }, i) => all[at[i] ?? -1]?.text);
-    for (const { text, finding, seeds, judged: count, observed } of judged)
+    for (const { text, finding, seeds, checked: count, observed } of informational)
       yield line([...values, text, finding, seeds[0], seeds.length, runs.length, count, observed]);
   }
 }

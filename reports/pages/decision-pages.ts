@@ -17,17 +17,17 @@ import {
   sideOf,
   signed,
   signedRange,
-} from '../charts/comparison-words.js';
+} from '../charts/comparison-text.js';
 import {
+  confidenceText,
   metricName,
   nextCheaperText,
   runsNeededTexts,
   sizingFinding,
-  surenessText,
   unevaluatedTexts,
 } from '../charts/sizing.js';
-import { MAXIMUM_TOLD, quantity } from '../charts/words.js';
-import { measuredCell, withKey } from './figure-cells.js';
+import { MAXIMUM_REPORTED, quantity } from '../charts/text.js';
+import { measuredCell, withKey } from './metric-cells.js';
 import {
   type Block,
   type Cell,
@@ -163,9 +163,9 @@ export function composeSizing(result: SizingResult, drawn: Drawn): Page {
 /** Terminal output of `foretell size`. */
 export const sizingSummary = printed(composeSizing);
 
-function surenessCell({ sureness }: SizingStep): Cell {
-  if (sureness === null) return { text: '–' };
-  const text = surenessText(sureness);
+function confidenceCell({ confidenceReached }: SizingStep): Cell {
+  if (confidenceReached === null) return { text: '–' };
+  const text = confidenceText(confidenceReached);
   return { text, brief: text.replace(' sure', '').replace('more than', '>') };
 }
 
@@ -186,7 +186,7 @@ export function searchBlocks(result: Search): Block[] {
     step.value === null && !isBrief(step) ? step.observed : measuredCell({ ...step, unit }),
     loadCell(step),
     String(step.runs),
-    surenessCell(step),
+    confidenceCell(step),
     verdictCell(step.verdict, step === chosen ? { small: '(chosen)' } : {}),
   ]);
   const columns = [
@@ -203,6 +203,6 @@ export function searchBlocks(result: Search): Block[] {
     note(
       `Every value that was tried, in this order, against ${slo}. A verdict needs ${quantity(confidence, 'ratio')} sureness.`,
     ),
-    ...(result.maximum ? [note(MAXIMUM_TOLD)] : []),
+    ...(result.maximum ? [note(MAXIMUM_REPORTED)] : []),
   ]);
 }

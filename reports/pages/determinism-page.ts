@@ -10,7 +10,7 @@ import type {
   EventDifference,
   EventSeen,
 } from '../../src/analysis/results/determinism.js';
-import { listed } from '../charts/words.js';
+import { listed } from '../charts/text.js';
 import { type Block, note, type Page, paragraph, titled } from './page.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 

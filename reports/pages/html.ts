@@ -2,7 +2,7 @@
  * Writes a page as a self-contained HTML file without scripts, fonts or requests, which works offline, in mails and
  * under a strict content security policy. All text is escaped by {@link escapeHtml}.
  */
-import { seconds } from '../charts/words.js';
+import { seconds } from '../charts/text.js';
 import { STYLE } from './html-style.js';
 import {
   addressOf,
@@ -11,9 +11,9 @@ import {
   type ChartBlock,
   factTable,
   type Page,
-  type StoryLine,
   shownOn,
   type Table,
+  type TimelineLine,
 } from './page.js';
 import { printable } from './printable.js';
 
@@ -84,7 +84,7 @@ function block(item: Block): string {
     case 'answer':
       return box('answer', item.texts[0]!, item.texts.slice(1));
     case 'story':
-      return `<ol class="story">${item.lines.map(storyLine).join('')}</ol>`;
+      return `<ol class="story">${item.lines.map(timelineLine).join('')}</ol>`;
     case 'warnings':
       return item.texts.map((text) => `<p class="note">Warning: ${escapeHtml(text)}.</p>`).join('');
     case 'code': {
@@ -110,7 +110,7 @@ function box(word: string, text: string, more: readonly string[]): string {
   return `<section class="verdict ${word}"><p><strong>${word}</strong> ${escapeHtml(text)}</p>${list}</section>`;
 }
 
-function storyLine(line: StoryLine): string {
+function timelineLine(line: TimelineLine): string {
   return `<li class="${line.tone}"><time>${escapeHtml(seconds(line.time_s))}</time><span>${escapeHtml(line.text)}</span></li>`;
 }
 

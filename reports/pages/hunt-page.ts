@@ -3,7 +3,7 @@
 import { formatCount } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { findings, huntCharts } from '../charts/index.js';
-import { capital } from '../charts/words.js';
+import { capital } from '../charts/text.js';
 import {
   conditionBlocks,
   faultBlocks,
@@ -11,7 +11,7 @@ import {
   requiredBlocks,
   unknownBlocks,
 } from './hunt-tables.js';
-import { howOften, regressionsText, seedsText, shrunkText, tallyText, warningsOf } from './hunt-words.js';
+import { howOften, regressionsText, seedsText, shrunkText, totalsText, warningsOf } from './hunt-text.js';
 import {
   type Block,
   capped,
@@ -42,7 +42,7 @@ export function composeHunt(result: HuntResult, drawn: Drawn): Page {
     title: result.scenario,
     blocks: [
       ...question(result),
-      { kind: 'verdict', verdict: result.verdict, text: `${tallyText(result)}.`, reasons: result.reasons },
+      { kind: 'verdict', verdict: result.verdict, text: `${totalsText(result)}.`, reasons: result.reasons },
       ...shown.flatMap((group, i) => failure(group, i + 1, result)),
       ...(more > 0 ? [note(`${formatCount(more, 'more failure')} in result.json.`)] : []),
       ...titled('Past failures', 'past', [
@@ -60,7 +60,7 @@ export function composeHunt(result: HuntResult, drawn: Drawn): Page {
       ...conditionBlocks(result),
       ...requiredBlocks(result),
       ...faultBlocks(result),
-      ...only('pages', titled('What was judged', 'claims', claims(result))),
+      ...only('pages', titled('What was judged', 'claims', expectations(result))),
       ...reproduceHunt(result, seedsText(result)),
     ],
   };
@@ -113,10 +113,10 @@ function smallest(minimal: Minimal, result: HuntResult): Block[] {
   ];
 }
 
-function claims({ claims: all }: HuntResult): Block[] {
-  const rows = all.map(({ claim, judged }) => [
-    claim,
-    judged === 0 ? verdictCell('inconclusive', { text: 'nothing' }) : formatCount(judged),
+function expectations({ expectations: all }: HuntResult): Block[] {
+  const rows = all.map(({ expectation, checked }) => [
+    expectation,
+    checked === 0 ? verdictCell('inconclusive', { text: 'nothing' }) : formatCount(checked),
   ]);
   return capped(table(['Claim', right('Operations or checks')], rows), Infinity);
 }

@@ -2,7 +2,7 @@
 import { conditionName, formatCount, formatRatio } from '../../src/analysis/format.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
 import { firstFew } from '../../src/kernel/text.js';
-import { hitText, lengthsText, lengthText, seedList, unjudged } from './hunt-words.js';
+import { hitText, lengthsText, lengthText, seedList, unchecked } from './hunt-text.js';
 import { type Block, type Cell, capped, left, only, paragraph, right, table, verdictCell } from './page.js';
 
 const ROWS_MAX = 200;
@@ -87,6 +87,6 @@ export function regressionBlocks({ regressions }: HuntResult): Block[] {
 
 /** One line per cause. */
 export function unknownBlocks(result: HuntResult): Block[] {
-  const rows = unjudged(result).map(({ why, seeds }) => [why, formatCount(seeds.length), seedList(seeds)]);
+  const rows = unchecked(result).map(({ why, seeds }) => [why, formatCount(seeds.length), seedList(seeds)]);
   return capped(table(['Why they could not be judged', right('Runs'), 'Seeds'], rows), ROWS_MAX);
 }

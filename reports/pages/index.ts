@@ -18,8 +18,8 @@ import {
   sizingCharts,
 } from '../charts/index.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
-import type { Variant } from '../charts/system/words.js';
-import type { Source } from '../charts/words.js';
+import type { Variant } from '../charts/system/text.js';
+import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
 import { cacheCsv, comparisonCsv, huntCsv, rowsCsv, sizingCsv, sweepCsv } from './csv.js';
 import { composeComparison, composeSizing } from './decision-pages.js';

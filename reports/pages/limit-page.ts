@@ -9,10 +9,10 @@ import {
   loadText,
   resourceName,
   timeText,
-} from '../charts/limit-words.js';
+} from '../charts/limit-text.js';
 import { runsNeededTexts, unevaluatedTexts } from '../charts/sizing.js';
 import { searchBlocks } from './decision-pages.js';
-import { measuredCell, withKey } from './figure-cells.js';
+import { measuredCell, withKey } from './metric-cells.js';
 import {
   type Block,
   capped,

@@ -2,7 +2,7 @@
  * Writes a page as Markdown (CommonMark with tables) with charts as separate files. All text is escaped by {@link
  * escapeMarkdown}.
  */
-import { seconds } from '../charts/words.js';
+import { seconds } from '../charts/text.js';
 import { addressOf, type Block, type Cell, factTable, type Page, shownOn, type Table } from './page.js';
 import { printable } from './printable.js';
 

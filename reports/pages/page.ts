@@ -5,11 +5,11 @@
  * terminals.
  */
 
-import type { JudgedResult } from '../../src/analysis/results/result.js';
+import type { InformationalResult } from '../../src/analysis/results/result.js';
 import type { Verdict } from '../../src/analysis/verdict.js';
 import type { FamilyCharts } from '../charts/index.js';
 import { printable } from './printable.js';
-import { verdictWord } from './terminal-text.js';
+import { verdictLabel } from './terminal-text.js';
 
 export interface Page {
   readonly title: string;
@@ -37,7 +37,7 @@ type Content =
     }
   /** The answer to a question that is not about validity. */
   | { readonly kind: 'answer'; readonly texts: readonly string[] }
-  | { readonly kind: 'story'; readonly lines: readonly StoryLine[] }
+  | { readonly kind: 'story'; readonly lines: readonly TimelineLine[] }
   /** Reasons why the result may mean less than it seems. */
   | { readonly kind: 'warnings'; readonly texts: readonly string[] }
   /** Text to copy, which is never wrapped. */
@@ -55,7 +55,7 @@ type Content =
   | { readonly kind: 'details'; readonly summary: string; readonly blocks: readonly Block[] };
 
 /** An event in seconds since the start. */
-export interface StoryLine {
+export interface TimelineLine {
   readonly time_s: number;
   readonly text: string;
   readonly tone: 'plain' | 'fault' | 'failing';
@@ -113,7 +113,7 @@ export const table = (
 });
 
 /** A finding, in the colour of the corresponding verdict. */
-export function findingCell({ finding, seeds }: Pick<JudgedResult, 'finding' | 'seeds'>): Cell {
+export function findingCell({ finding, seeds }: Pick<InformationalResult, 'finding' | 'seeds'>): Cell {
   const verdicts = {
     holds: 'pass',
     violated: 'fail',
@@ -146,7 +146,7 @@ export const right = (title: string, weight = 5, more: More = {}): Column => ({
 
 /** A verdict in its colour. */
 export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell => ({
-  ...{ text: verdictWord(verdict), verdict, ...more },
+  ...{ text: verdictLabel(verdict), verdict, ...more },
 });
 
 /** The question of a scenario, if it has one, and what was set beside what its file says. */

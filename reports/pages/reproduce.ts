@@ -3,7 +3,7 @@
 import { formatCount } from '../../src/analysis/format.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
 import type { Provenance } from '../../src/analysis/results/sweep.js';
-import { seedsText } from '../charts/words.js';
+import { seedsText } from '../charts/text.js';
 import { type Block, only } from './page.js';
 
 const SEEDS_MAX = 2000;

@@ -11,7 +11,7 @@ import type { Failure, OperationRow, ReportData } from '../../src/analysis/resul
 import { firstFew } from '../../src/kernel/text.js';
 import { expectation, failedBound } from '../charts/expectation.js';
 import { period } from '../charts/fault-bands.js';
-import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/words.js';
+import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import {
   type Block,
   type Cell,
@@ -33,10 +33,10 @@ import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { sensitivityBlocks } from './sensitivity.js';
 import { clientRates } from './stations.js';
-import { tellStory } from './story.js';
 import { summaryTables } from './summary.js';
 import { systemAtAGlance, systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
+import { formatTimeline } from './timeline.js';
 import { yearlyBlocks } from './yearly.js';
 
 const FAILING_MAX = 50;
@@ -57,7 +57,7 @@ export function composePage(data: ReportData, drawn: Drawn): Page {
       ...failures(data, lead),
       ...systemAtAGlance(data, drawn),
       ...expectations(data),
-      ...judged(data),
+      ...informational(data),
       ...data.tables.flatMap(familyTable),
       ...sensitivityBlocks(result.sensitivity),
       ...yearlyBlocks(result.yearly),
@@ -155,7 +155,7 @@ function failures({ result, detail }: ReportData, lead: readonly Block[]): Block
 }
 
 function failure(
-  story: Failure,
+  timeline: Failure,
   rows: readonly OperationRow[],
   isDemanded: boolean,
   id: string,
@@ -176,33 +176,39 @@ function failure(
       ]),
   );
   return [
-    { kind: 'heading', text: `${wrong}: ${story.title}`, id },
+    { kind: 'heading', text: `${wrong}: ${timeline.title}`, id },
     ...(cause === undefined ? [] : [paragraph(cause)]),
-    ...(story.context === '' ? [] : [paragraph(story.context)]),
+    ...(timeline.context === '' ? [] : [paragraph(timeline.context)]),
     // On a terminal, the reasons of an invalid run contain it.
-    ...(isDemanded ? only('pages', [paragraph(story.explanation)]) : [paragraph(story.explanation)]),
+    ...(isDemanded ? only('pages', [paragraph(timeline.explanation)]) : [paragraph(timeline.explanation)]),
     ...only('pages', [
       ...(rows.length === 0
         ? []
         : [paragraph('No order of these operations explains their answers:'), operations]),
       ...(rows.length > FAILING_MAX ? [note(`The first ${FAILING_MAX} of ${rows.length}.`)] : []),
     ]),
-    ...(story.steps
+    ...(timeline.steps
       ? [
           table(
             [right('Time'), 'Event'],
-            story.steps.map(({ time_s, text }) => [seconds(time_s, 6), text]),
+            timeline.steps.map(({ time_s, text }) => [seconds(time_s, 6), text]),
           ),
         ]
       : []),
-    { kind: 'code', about: 'See it again', text: story.replay },
+    { kind: 'code', about: 'See it again', text: timeline.replay },
   ];
 }
 
-type Judged = Pick<ReportData['result']['judged'][number], 'text' | 'observed' | 'judged' | 'seeds'>;
+type EvaluatedExpectation = Pick<
+  ReportData['result']['informational'][number],
+  'text' | 'observed' | 'checked' | 'seeds'
+>;
 
 /** A row for a claim: name, finding, and what was observed. */
-const judgedRow = ({ text, observed, judged: count, seeds }: Judged, found: Cell): (Cell | string)[] => [
+const evaluatedRow = (
+  { text, observed, checked: count, seeds }: EvaluatedExpectation,
+  found: Cell,
+): (Cell | string)[] => [
   ...[text, found, observed, number(count)],
   seeds.length === 0 ? '–' : seedsText(seeds),
 ];
@@ -212,18 +218,18 @@ function expectations({ result }: ReportData): Block[] {
   return titled('Expectations', 'expectations', [
     table(
       ['Expected', 'Verdict', 'Observed', right('Judged', 0), left('Not passed in', 0)],
-      result.expectations.map((row) => judgedRow(row, verdictCell(row.verdict))),
+      result.expectations.map((row) => evaluatedRow(row, verdictCell(row.verdict))),
     ),
     note('Judged: how many operations or checks the verdict rests on, over all runs.', 'pages'),
   ]);
 }
 
-function judged({ result }: ReportData): Block[] {
-  if (result.judged.length === 0) return [];
+function informational({ result }: ReportData): Block[] {
+  if (result.informational.length === 0) return [];
   return titled('Judged, not demanded', 'judged', [
     table(
       ['Judged, not demanded', 'Finding', 'Observed', right('Judged', 0), left('Seeds', 0)],
-      result.judged.map((row) => judgedRow(row, findingCell(row))),
+      result.informational.map((row) => evaluatedRow(row, findingCell(row))),
     ),
     note('These checks do not affect the verdict.', 'pages'),
   ]);
@@ -239,7 +245,7 @@ const familyTable = ({ title, id, columns, rows, note: text }: DataTable): Block
   ]);
 
 function whatHappened(data: ReportData): Block[] {
-  const { lines, dropped } = tellStory(data);
+  const { lines, dropped } = formatTimeline(data);
   if (lines.length === 0) return [];
   const { seed, why } = data.detail;
   const runs = data.result.seeds.length;
@@ -274,11 +280,11 @@ function faults({ result, detail }: ReportData): Block[] {
 }
 
 /** What a fault affected; marked as invalid if it affected nothing in some run. */
-function touchedCell({ touched, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
-  const text = touched === 0 ? 'the run ended before' : formatPlural(touched, unit);
+function touchedCell({ affected, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
+  const text = affected === 0 ? 'the run ended before' : formatPlural(affected, unit);
   if (idleSeeds.length === 0) return { text };
   const idle = `nothing with ${seedsText(idleSeeds)}`;
-  return { text: touched === 0 ? idle : `${text}, ${idle}`, verdict: 'fail' };
+  return { text: affected === 0 ? idle : `${text}, ${idle}`, verdict: 'fail' };
 }
 
 /** The first few items, and the number of others. */

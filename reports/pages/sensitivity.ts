@@ -14,7 +14,7 @@ const answerText = ({ text, verdict }: Answer): string =>
 
 export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[] {
   if (sensitivity === undefined) return [];
-  const { figure, base, guesses, notes } = sensitivity;
+  const { statistic: metric, base, guesses, notes } = sensitivity;
   const differs = (end: GuessEnd) => end.shown || (end.value !== null && end.text !== base?.text);
   const endText = (end: GuessEnd) => {
     const text = end.verdict === base?.verdict ? end.text : answerText(end);
@@ -28,12 +28,12 @@ export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[]
   return titled('Which guess decides', 'sensitivity', [
     ...(base === null
       ? []
-      : [paragraph(`With the numbers as they are, ${figure} is ${answerText(base)}. ${varied}`)]),
+      : [paragraph(`With the numbers as they are, ${metric} is ${answerText(base)}. ${varied}`)]),
     ...named.map(({ label, ends }, i) =>
       paragraph(`(${i + 1}) ${label}: ${ends.map((end) => `${end.to} gives ${endText(end)}`).join('; ')}.`),
     ),
     ...only('pages', [
-      ...capped(table(['Number', 'Changed to', figure], rows), ROWS_MAX),
+      ...capped(table(['Number', 'Changed to', metric], rows), ROWS_MAX),
       note(
         'Each number is changed alone, with the same seeds: by 20 % (a count by at least 1), or to the ends of its range under sweep or hunt.',
       ),

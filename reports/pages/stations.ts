@@ -39,7 +39,7 @@ export function isStationRow(row: Row, stations: ReadonlySet<string>): boolean {
   return stations.has(row.of) && (ORDER.includes(row.metric) || row.metric.startsWith('dropped'));
 }
 
-export interface StationFigure {
+export interface StationMetric {
   readonly station: string;
   /** Number of nodes in the group; figures are totals. */
   readonly nodes: number;
@@ -49,13 +49,13 @@ export interface StationFigure {
 }
 
 /** Figures of all stations, classes last. */
-export function stationFigures(rows: readonly Row[]): readonly StationFigure[] {
+export function stationMetrics(rows: readonly Row[]): readonly StationMetric[] {
   return stationNames(rows).flatMap((station) => {
     const all = rows.filter(({ of }) => of === station);
     // Omits further resources without a limit, because no request waits for them.
     if (station.includes(' ') && !all.some(({ metric }) => metric === 'utilisation')) return [];
-    const nodes = figureOf(all, 'nodes') ?? 1;
-    const uneven = (figureOf(all, BUSIEST) ?? 0) * nodes > UNEVEN * (figureOf(all, 'in system') ?? 0);
+    const nodes = metricOf(all, 'nodes') ?? 1;
+    const uneven = (metricOf(all, BUSIEST) ?? 0) * nodes > UNEVEN * (metricOf(all, 'in system') ?? 0);
     const own = all.filter(({ metric }) => metric !== BUSIEST || uneven);
     const classes = [...new Set(own.map(({ operation }) => operation))].filter((name) => name !== 'all');
     return ['all', ...classes.slice(0, CLASSES_MAX)].flatMap((operation) =>
@@ -67,10 +67,10 @@ export function stationFigures(rows: readonly Row[]): readonly StationFigure[] {
   });
 }
 
-const figureOf = (rows: readonly Row[], metric: string) => rows.find((row) => row.metric === metric)?.value;
+const metricOf = (rows: readonly Row[], metric: string) => rows.find((row) => row.metric === metric)?.value;
 
 /** `api`, or `api (8 nodes, all together)`. */
-export const stationLabel = ({ station, nodes }: StationFigure): string =>
+export const stationLabel = ({ station, nodes }: StationMetric): string =>
   nodes > 1 ? `${station} (${formatCount(nodes)} nodes, all together)` : station;
 
 /** Sort position of the figure; negative if it is not one of a station. */

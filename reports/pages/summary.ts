@@ -7,8 +7,8 @@ import { formatExactness } from '../../src/analysis/format.js';
 import { AT_PEAK, ENDINGS, FAILURE_LATENCY } from '../../src/analysis/metrics/metrics.js';
 import type { MeasureRow, ReportData, Row } from '../../src/analysis/results/result.js';
 import { groupedBy } from '../../src/kernel/collect.js';
-import { listed, namesGroup, number, quantileName } from '../charts/words.js';
-import { figureText, measuredCell, withKey } from './figure-cells.js';
+import { listed, namesGroup, number, quantileName } from '../charts/text.js';
+import { measuredCell, metricText, withKey } from './metric-cells.js';
 import {
   type Block,
   type Cell,
@@ -24,9 +24,9 @@ import {
 import {
   clientRates,
   isStationRow,
-  type StationFigure,
-  stationFigures,
+  type StationMetric,
   stationLabel,
+  stationMetrics,
   stationNames,
 } from './stations.js';
 
@@ -54,13 +54,13 @@ export function summaryTables(data: Data): Block[] {
   return [...tables, note(`Every figure with its interval is in rows.csv.${interval}`, 'pages')];
 }
 
-interface Figure {
+interface Metric {
   readonly metric: string;
   readonly quantile?: number;
 }
 
 /** Columns: title, figure, and priority on a terminal. */
-const FIGURES: readonly (readonly [title: string, figure: Figure, weight: number])[] = [
+const METRICS: readonly (readonly [title: string, figure: Metric, weight: number])[] = [
   ['per s', { metric: 'throughput' }, 10],
   ['answered', { metric: 'availability' }, 9],
   ['aborted', { metric: 'aborted' }, 6.8],
@@ -85,22 +85,22 @@ function operations(rows: readonly Row[]): Block[] {
   const mayAbort = rows.some(
     ({ metric, of }) => metric === 'aborted' && lines.some((line) => line.of === of),
   );
-  const shown = FIGURES.filter(([title]) => mayAbort || (title !== 'aborted' && title !== 'deadlocks'));
+  const shown = METRICS.filter(([title]) => mayAbort || (title !== 'aborted' && title !== 'deadlocks'));
   const body = lines.flatMap(({ of, operation }) => {
     const own = rows.filter((row) => row.of === of && row.operation === operation);
-    const find = ({ metric, quantile }: Figure) =>
+    const find = ({ metric, quantile }: Metric) =>
       own.find((row) => row.metric === metric && row.quantile === quantile);
-    const figures = shown.map(([, figure]) => find(figure));
+    const metrics = shown.map(([, metric]) => find(metric));
     const counts = ENDINGS.map((metric) => find({ metric })?.value);
-    const theory = figures.some((row) => row?.theory !== undefined);
+    const theory = metrics.some((row) => row?.theory !== undefined);
     return [
       [
         operation === 'all' ? of : `${of}.${operation}`,
-        ...figures.map(measuredCell),
+        ...metrics.map(measuredCell),
         counts.map((count) => (count == null ? '–' : number(count))).join(' / '),
       ],
-      ...successful(figures).map((cells) => [SUCCESSFUL, ...cells, '']),
-      ...(theory ? [['in theory', ...figures.map(theoryCell), '']] : []),
+      ...successful(metrics).map((cells) => [SUCCESSFUL, ...cells, '']),
+      ...(theory ? [['in theory', ...metrics.map(theoryCell), '']] : []),
     ];
   });
   const hasTheory = body.some(([label]) => label === 'in theory');
@@ -130,7 +130,7 @@ const NOT_FINISHED: Cell = { text: 'not finished', brief: 'none' };
 function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> | undefined)[]): string[][] {
   if (rows.every((row) => row?.successful_ms === undefined)) return [];
   const cells = rows.map((row) => {
-    if (row?.successful_ms !== undefined) return figureText(row.successful_ms, 'ms');
+    if (row?.successful_ms !== undefined) return metricText(row.successful_ms, 'ms');
     return row?.at_least_ms === undefined ? '' : 'too few';
   });
   return [cells];
@@ -143,7 +143,7 @@ function failures(rows: readonly Row[]): Block[] {
     const told = latencies.flatMap(({ value, unit, quantile }) =>
       value === null || quantile === undefined
         ? []
-        : [`${figureText(value, unit)} (${quantileName(quantile)})`],
+        : [`${metricText(value, unit)} (${quantileName(quantile)})`],
     );
     return told.length === 0
       ? []
@@ -171,9 +171,9 @@ const BRIEF = [
 ];
 
 function stations(rows: readonly Row[], theories: ReportData['theories']): Block[] {
-  const figures = stationFigures(rows);
-  if (figures.length === 0) return [];
-  const names = [...new Set(figures.map(({ station }) => station))];
+  const metrics = stationMetrics(rows);
+  if (metrics.length === 0) return [];
+  const names = [...new Set(metrics.map(({ station }) => station))];
   const isMany = names.length > STATIONS_OPEN;
   const sources = theories
     .filter(({ of }) => !isMany || names.indexOf(of) < STATIONS_OPEN)
@@ -181,64 +181,64 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
       (theory) =>
         `theory of ${theory.of}: ${theory.name}, ${formatExactness(theory)} (${theory.source.replace(/\.$/, '')})`,
     );
-  const isFilling = figures.some(
+  const isFilling = metrics.some(
     ({ row: { metric, missing } }) => metric === 'throughput' && missing === 'too short',
   );
   const notes = [...sources, ...(isFilling ? [FILLING] : [])].map((text) => note(text));
   if (!isMany) {
-    const brief = withoutZeros(figures);
+    const brief = withoutZeros(metrics);
     const left = note('Figures that are 0 are left out.', 'terminal');
     return [
-      ...only('pages', withKey(everyFigure(figures))),
-      ...only('terminal', withKey(everyFigure(brief))),
-      ...(brief.length < figures.length ? [left] : []),
+      ...only('pages', withKey(everyMetric(metrics))),
+      ...only('terminal', withKey(everyMetric(brief))),
+      ...(brief.length < metrics.length ? [left] : []),
       ...notes,
     ];
   }
   const all: Block = {
     kind: 'details',
     summary: `Figures of ${names.length} stations`,
-    blocks: capped(everyFigure(figures), FOLDED_MAX),
+    blocks: capped(everyMetric(metrics), FOLDED_MAX),
   };
-  return [...withKey(lineEach(names, figures)), ...notes, ...only('pages', [all])];
+  return [...withKey(lineEach(names, metrics)), ...notes, ...only('pages', [all])];
 }
 
 /** Omits figures that are 0 in all runs and have no theory; of an idle station the first one stays. */
-function withoutZeros(figures: readonly StationFigure[]): readonly StationFigure[] {
-  const isZero = ({ row: { value, ciHigh, theory, unit } }: StationFigure) =>
+function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric[] {
+  const isZero = ({ row: { value, ciHigh, theory, unit } }: StationMetric) =>
     value === 0 && (!ciHigh || unit === 'ratio') && theory === undefined;
-  const told = figures.filter((figure) => !isZero(figure));
-  const idle = (figure: StationFigure) => told.every(({ station }) => station !== figure.station);
-  return figures.filter(
-    (figure, i) => !isZero(figure) || (idle(figure) && figures[i - 1]?.station !== figure.station),
+  const told = metrics.filter((metric) => !isZero(metric));
+  const idle = (metric: StationMetric) => told.every(({ station }) => station !== metric.station);
+  return metrics.filter(
+    (metric, i) => !isZero(metric) || (idle(metric) && metrics[i - 1]?.station !== metric.station),
   );
 }
 
 /** Reasons for missing figures that may apply to many at once. */
-const UNTOLD: readonly string[] = ['too short', 'growing', 'too few'];
-const UNTOLD_MIN = 3;
+const UNREPORTED: readonly string[] = ['too short', 'growing', 'too few'];
+const UNREPORTED_MIN = 3;
 
 /** Combines missing figures without theory into one line at the end of their station. */
-function joinMissing(figures: readonly StationFigure[]): readonly StationFigure[] {
-  const stations = [...new Set(figures.map(({ station }) => station))];
+function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[] {
+  const stations = [...new Set(metrics.map(({ station }) => station))];
   return stations.flatMap((station) => {
-    const own = figures.filter((figure) => figure.station === station);
+    const own = metrics.filter((metric) => metric.station === station);
     const untold = own.filter(
-      ({ row: { missing = '', theory } }) => theory === undefined && UNTOLD.includes(missing),
+      ({ row: { missing = '', theory } }) => theory === undefined && UNREPORTED.includes(missing),
     );
-    if (untold.length < UNTOLD_MIN) return own;
+    if (untold.length < UNREPORTED_MIN) return own;
     // If runs are too short for a figure, it is also too rare.
     const reason = untold.find(({ row }) => row.missing !== 'too few') ?? untold[0]!;
-    return [...own.filter((figure) => !untold.includes(figure)), { ...reason, name: 'all other figures' }];
+    return [...own.filter((metric) => !untold.includes(metric)), { ...reason, name: 'all other figures' }];
   });
 }
 
 /** One line per figure of each station, with theory. */
-function everyFigure(figures: readonly StationFigure[]): Table {
-  const theory = figures.some(({ row }) => row.theory !== undefined);
-  const rows = joinMissing(figures).map((figure) => [
-    ...[stationLabel(figure), figure.name, measuredCell(figure.row)],
-    ...(theory ? [theoryCell(figure.row)] : []),
+function everyMetric(metrics: readonly StationMetric[]): Table {
+  const theory = metrics.some(({ row }) => row.theory !== undefined);
+  const rows = joinMissing(metrics).map((metric) => [
+    ...[stationLabel(metric), metric.name, measuredCell(metric.row)],
+    ...(theory ? [theoryCell(metric.row)] : []),
   ]);
   const measuredColumn = right('measured', 9, { interval: '95 % interval' });
   return table(
@@ -247,12 +247,12 @@ function everyFigure(figures: readonly StationFigure[]): Table {
   );
 }
 
-function lineEach(stations: readonly string[], figures: readonly StationFigure[]): Table {
+function lineEach(stations: readonly string[], metrics: readonly StationMetric[]): Table {
   const find = (station: string, name: string) =>
-    figures.find((figure) => figure.station === station && figure.name === name)?.row;
+    metrics.find((metric) => metric.station === station && metric.name === name)?.row;
   const names = BRIEF.filter((name) => stations.some((station) => find(station, name) !== undefined));
   const rows = stations.map((station) => [
-    stationLabel(figures.find((figure) => figure.station === station)!),
+    stationLabel(metrics.find((metric) => metric.station === station)!),
     ...names.map((name) => measuredCell(find(station, name))),
   ]);
   return table(
@@ -271,18 +271,18 @@ function measured(measures: readonly MeasureRow[]): Block[] {
   const names = [...new Set(means.map(({ measure }) => measure))];
   const grouped = names.flatMap((name) => means.filter(({ measure }) => measure === name));
   const rows = grouped.flatMap((mean) => {
-    const { measure, of, value, figures, unfinished = 0 } = mean;
+    const { measure, of, value, samples: metrics, unfinished = 0 } = mean;
     const quantiles = some.map((q) => at(mean, q));
     const line = (first: Cell) => [
       measure,
       of,
       first,
       ...quantiles.map((row) => (row?.value === null ? NOT_FINISHED : measuredCell(row))),
-      number(figures),
+      number(metrics),
     ];
     if (unfinished === 0 || value === null) return [line(measuredCell(mean))];
     const [cells = some.map(() => '')] = successful(quantiles);
-    return [line(NOT_FINISHED), [SUCCESSFUL, of, measuredCell(mean), ...cells, number(figures - unfinished)]];
+    return [line(NOT_FINISHED), [SUCCESSFUL, of, measuredCell(mean), ...cells, number(metrics - unfinished)]];
   });
   const columns = [
     'Measured by the models',
@@ -291,10 +291,10 @@ function measured(measures: readonly MeasureRow[]): Block[] {
     ...some.map((q) => right(quantileName(q))),
     right('Figures', 0),
   ];
-  const notes = grouped.flatMap(({ measure, of, figures, unfinished }) =>
+  const notes = grouped.flatMap(({ measure, of, samples: metrics, unfinished }) =>
     unfinished === undefined
       ? []
-      : note(`${of}, ${measure}: ${number(unfinished)} of ${number(figures)} never finished.`),
+      : note(`${of}, ${measure}: ${number(unfinished)} of ${number(metrics)} never finished.`),
   );
   return [...capped(table(columns, rows)), ...notes];
 }

@@ -10,9 +10,9 @@ import {
   valueText,
   varyingParameters,
 } from '../charts/sweep-variants.js';
-import { counted } from '../charts/words.js';
-import { measuredCell, withKey } from './figure-cells.js';
-import { judgedTables } from './judged-tables.js';
+import { counted } from '../charts/text.js';
+import { informationalTables } from './informational-tables.js';
+import { measuredCell, withKey } from './metric-cells.js';
 import {
   type Block,
   type Cell,
@@ -31,7 +31,7 @@ import {
   verdictCell,
 } from './page.js';
 import { reproduce } from './reproduce.js';
-import { busiestStations, type PointFigures, pointFigures, steadinessNotes } from './sweep-figures.js';
+import { busiestStations, type PointMetrics, pointMetrics, steadinessNotes } from './sweep-metrics.js';
 import { systemVariants, variantsOfSweep } from './system-page.js';
 import { printed } from './terminal.js';
 
@@ -49,7 +49,7 @@ const ACROSS_MAX = 7;
 
 export function composeSweep(result: SweepResult, drawn: Drawn): Page {
   const found = findings(sweepChartsFor(result, drawn.families ?? []), result);
-  const judged = judgedTables(result);
+  const informational = informationalTables(result);
   const points = pointTables(result);
   return {
     title: result.scenario,
@@ -58,10 +58,10 @@ export function composeSweep(result: SweepResult, drawn: Drawn): Page {
       verdict(result),
       ...(result.unlisted === undefined ? [] : [coarser(result)]),
       ...(found.length === 0 ? [] : [{ kind: 'answer', texts: found } as const]),
-      ...judged,
+      ...informational,
       ...chartBlocks(drawn),
       ...systemVariants(variantsOfSweep(result), drawn),
-      ...(judged.length > 0 ? only('pages', points) : points),
+      ...(informational.length > 0 ? only('pages', points) : points),
       ...only('pages', lost(result)),
       ...reproduce(result, {
         rerun: result.rerun,
@@ -135,8 +135,8 @@ function reasons(result: SweepResult): readonly string[] {
 
 function pointTables(result: SweepResult): Block[] {
   if (result.points.length === 0) return [paragraph('No point was done.')];
-  const figures = pointFigures(result);
-  const [grid, list] = [twoWays(result, figures), everyPoint(result, figures)];
+  const metrics = pointMetrics(result);
+  const [grid, list] = [twoWays(result, metrics), everyPoint(result, metrics)];
   return titled('Points', 'points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
 }
 
@@ -144,7 +144,7 @@ function pointTables(result: SweepResult): Block[] {
  * One figure by two parameters, with a column for each value of the parameter that has fewer; empty if there are too
  * many.
  */
-function twoWays(result: SweepResult, { main, what, isBounded }: PointFigures): Block[] {
+function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): Block[] {
   const varying = varyingParameters(result);
   if (varying.length !== 2 || main === undefined) return [];
   const valuesOf = (i: number) => [...new Set(result.points.map(({ at }) => at[i]!))].sort((a, b) => a - b);
@@ -156,7 +156,7 @@ function twoWays(result: SweepResult, { main, what, isBounded }: PointFigures): 
     valueText(result, line, y),
     ...across.map((x) => {
       const point = result.points.find(({ at }) => at[column] === x && at[line] === y);
-      return point === undefined ? 'not done' : figureCell(point, main.rowOf(point));
+      return point === undefined ? 'not done' : metricCell(point, main.rowOf(point));
     }),
   ]);
   const titles = across.map((x) => valueText(result, column, x));
@@ -171,19 +171,19 @@ function twoWays(result: SweepResult, { main, what, isBounded }: PointFigures): 
   return [paragraph(title), ...withKey(table(columns, rows))];
 }
 
-function everyPoint(result: SweepResult, { figures, what, main }: PointFigures): Block[] {
+function everyPoint(result: SweepResult, { statistics: metrics, what, main }: PointMetrics): Block[] {
   const varying = namingParameters(result);
   const columns = [
     ...varying.map((i) => left(result.parameters[i]!.label, 20)),
-    ...figures.map((figure) =>
-      right(figure.title, figure.weight, figure === main ? { interval: `95 % of ${main.title}` } : {}),
+    ...metrics.map((metric) =>
+      right(metric.title, metric.weight, metric === main ? { interval: `95 % of ${main.title}` } : {}),
     ),
     left('verdict', result.verdict === 'pass' ? 0 : 9.5),
     right('runs', 0),
   ];
   const rows = result.points.map((point) => [
     ...varying.map((i) => valueText(result, i, point.at[i])),
-    ...figures.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : measuredCell(rowOf(point)))),
+    ...metrics.map(({ rowOf }) => (point.seeds.length === 0 ? 'lost' : measuredCell(rowOf(point)))),
     verdictCell(
       point.verdict,
       point.reasons[0] === undefined ? {} : { small: point.reasons[0], brief: point.verdict.toUpperCase() },
@@ -192,7 +192,7 @@ function everyPoint(result: SweepResult, { figures, what, main }: PointFigures):
   ]);
   const times = what === undefined ? '' : `Times: ${what}. `;
   const busy = busiestStations(result.points);
-  const peak = figures.some(({ title }) => title === 'at peak')
+  const peak = metrics.some(({ title }) => title === 'at peak')
     ? '; at peak: in its busiest time window'
     : '';
   const notes = [
@@ -221,7 +221,7 @@ function lost(result: SweepResult): Block[] {
 }
 
 /** A figure or the reason why it is missing; marked if the point's verdict is not valid. */
-function figureCell(point: SweepPoint, row: Parameters<typeof measuredCell>[0]): Cell {
+function metricCell(point: SweepPoint, row: Parameters<typeof measuredCell>[0]): Cell {
   if (row === undefined && point.lost.length > 0) return { text: 'lost' };
   const cell = measuredCell(row);
   if (point.verdict === 'pass' || row?.value == null) return cell;

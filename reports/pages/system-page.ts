@@ -1,16 +1,16 @@
 /** The sections of a page that show a system, or several variants of it. */
 
-import { firstToGive } from '../../src/analysis/results/first-to-give.js';
+import { firstToFail } from '../../src/analysis/results/first-to-fail.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { ComparisonResult, SweepResult } from '../../src/analysis/results/sweep.js';
-import type { StoryEvent, System } from '../../src/analysis/results/system.js';
+import type { System, TimelineEvent } from '../../src/analysis/results/system.js';
 import { settingsText, varyingParameters } from '../charts/sweep-variants.js';
-import { longestHop, type Variant } from '../charts/system/words.js';
-import { seconds } from '../charts/words.js';
-import { type Block, type Drawn, left, note, only, type StoryLine, table, titled } from './page.js';
+import { longestHop, type Variant } from '../charts/system/text.js';
+import { seconds } from '../charts/text.js';
+import { type Block, type Drawn, left, note, only, type TimelineLine, table, titled } from './page.js';
 import { edgeTable, nodeTable, resourceTable } from './system-tables.js';
 
-const STORY_MAX = 40;
+const TIMELINE_MAX = 40;
 
 const followed = (name: string, system: System | undefined): Variant[] => (system ? [{ name, system }] : []);
 
@@ -64,9 +64,9 @@ export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn)
 /** One line for each variant, their critical paths, and the story and figures of each. */
 export function systemVariants(variants: readonly Variant[], drawn: Drawn): Block[] {
   if (variants.length === 0) return [];
-  const rows = variants.map(({ name, system: { story, paths } }) => {
-    const first = firstToGive(story);
-    const end = story.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
+  const rows = variants.map(({ name, system: { timeline, paths } }) => {
+    const first = firstToFail(timeline);
+    const end = timeline.find(({ kind }) => kind === 'recovered' || kind === 'not recovered');
     const brief = first && `${seconds(first.time_s, 1)}: ${first.at} (${first.kind})`;
     return [
       name,
@@ -80,15 +80,17 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
       kind: 'details',
       summary: `${name}: story, edges and nodes`,
       blocks: [
-        { kind: 'story', lines: storyLines(system.story).slice(0, STORY_MAX) },
-        ...(system.story.length > STORY_MAX ? [note(`And ${system.story.length - STORY_MAX} more.`)] : []),
+        { kind: 'story', lines: timelineLines(system.timeline).slice(0, TIMELINE_MAX) },
+        ...(system.timeline.length > TIMELINE_MAX
+          ? [note(`And ${system.timeline.length - TIMELINE_MAX} more.`)]
+          : []),
         ...picture(drawn, `system-graph-${i + 1}`),
         ...tables(system),
       ],
     }),
   );
   // A terminal has room either for what gave way, or for the hop.
-  const gave = Number(variants.some(({ system }) => firstToGive(system.story)));
+  const gave = Number(variants.some(({ system }) => firstToFail(system.timeline)));
   return titled('What gave first, and where the time goes', 'system', [
     table(
       [
@@ -104,9 +106,9 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
   ]);
 }
 
-export function storyLines(story: readonly StoryEvent[]): StoryLine[] {
-  const first = firstToGive(story);
-  return story.map((event) => {
+export function timelineLines(timeline: readonly TimelineEvent[]): TimelineLine[] {
+  const first = firstToFail(timeline);
+  return timeline.map((event) => {
     const { time_s, until_s, kind, text } = event;
     if (kind === 'fault' || kind === 'load') return { time_s, text, tone: 'fault' };
     const until = until_s === undefined ? '' : ` Until ${seconds(until_s, 2)}.`;

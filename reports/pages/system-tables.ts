@@ -2,19 +2,19 @@
 
 import { edgeName } from '../../src/analysis/format.js';
 import type {
-  EdgeFigures,
-  Figures,
-  NodeFigures,
-  ResourceFigures,
+  EdgeMetrics,
+  NodeMetrics,
+  ResourceMetrics,
+  SystemMetrics,
 } from '../../src/analysis/results/system.js';
-import { ms, percentileText } from '../charts/system/words.js';
-import { number, percent, seconds } from '../charts/words.js';
+import { ms, percentileText } from '../charts/system/text.js';
+import { number, percent, seconds } from '../charts/text.js';
 import { type Block, type Column, capped, left, right, table } from './page.js';
 
 const NONE = '–';
 
 type Field<Row> = readonly [Column, (row: Row) => string];
-type Served = NodeFigures['members'][number];
+type Served = NodeMetrics['members'][number];
 
 const some = (value: number, format: (value: number) => string): string =>
   value === 0 ? NONE : format(value);
@@ -29,7 +29,7 @@ function tableOf<Row>(rows: readonly Row[], fields: readonly Field<Row>[]): Bloc
   );
 }
 
-const FIGURES: readonly Field<Figures>[] = [
+const METRICS: readonly Field<SystemMetrics>[] = [
   [right('per s', 9), (row) => some(row.rate_per_s, number)],
   [right('failed', 9), (row) => some(row.failed, percent)],
   [right('fell back', 7), (row) => some(row.degraded, percent)],
@@ -41,12 +41,12 @@ const FIGURES: readonly Field<Figures>[] = [
   [right('network', 0), (row) => some(row.network_ms, ms)],
 ];
 
-const ERROR: Field<Figures> = [left('main error', 0), ({ errors }) => errors[0]?.error ?? NONE];
+const ERROR: Field<SystemMetrics> = [left('main error', 0), ({ errors }) => errors[0]?.error ?? NONE];
 
-export const edgeTable = (edges: readonly EdgeFigures[]): Block[] =>
+export const edgeTable = (edges: readonly EdgeMetrics[]): Block[] =>
   tableOf(edges, [
     [left('Edge'), edgeName],
-    ...FIGURES,
+    ...METRICS,
     [right('one way per s', 9, { brief: 'one way' }), (edge) => some(edge.oneWay_per_s, number)],
     [right('retries per call', 7, { brief: 'retries' }), (edge) => some(edge.retriesPerCall, number)],
     [right('hedges per call', 3, { brief: 'hedges' }), (edge) => some(edge.hedgesPerCall, number)],
@@ -60,13 +60,13 @@ export const edgeTable = (edges: readonly EdgeFigures[]): Block[] =>
 export const nodeTable = (nodes: readonly Served[]): Block[] =>
   tableOf(nodes, [
     [left('Node'), ({ name }) => name],
-    ...FIGURES,
+    ...METRICS,
     [right('wasted work'), ({ abandoned }) => some(abandoned, percent)],
     ERROR,
   ]);
 
-export function resourceTable(nodes: readonly Served[], edges: readonly EdgeFigures[]): Block[] {
-  const named = (at: string, resource: ResourceFigures) => ({
+export function resourceTable(nodes: readonly Served[], edges: readonly EdgeMetrics[]): Block[] {
+  const named = (at: string, resource: ResourceMetrics) => ({
     ...resource,
     name: `${resource.name} of ${at}`,
   });

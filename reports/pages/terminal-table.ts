@@ -77,16 +77,16 @@ function printed(
   const texts = cells.map(textOf);
   // Repeated texts are omitted.
   const distinct = place === 0 ? texts.map((text, i) => (text === texts[i - 1] ? '' : text)) : texts;
-  const figures = measured({
+  const metrics = measured({
     title: brief ?? title,
     align,
     weight,
     texts: distinct,
     tones: cells.map((it) => it.verdict),
   });
-  if (interval === undefined || cells.every((it) => it.interval === undefined)) return [figures];
+  if (interval === undefined || cells.every((it) => it.interval === undefined)) return [metrics];
   const ends = cells.map((it) => it.interval ?? '');
-  return [figures, measured({ title: interval, align, weight: INTERVAL_WEIGHT, texts: ends, tones: [] })];
+  return [metrics, measured({ title: interval, align, weight: INTERVAL_WEIGHT, texts: ends, tones: [] })];
 }
 
 function textOf({ text, brief, small }: Cell): string {

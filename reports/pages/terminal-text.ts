@@ -1,7 +1,7 @@
 /** Wraps and colours text for a terminal. */
 import type { Verdict } from '../../src/analysis/verdict.js';
 
-export { short as clip, wrap } from '../charts/words.js';
+export { short as clip, wrap } from '../charts/text.js';
 
 export interface Paint {
   readonly bold: (text: string) => string;
@@ -26,4 +26,4 @@ export const toneOf = (verdict: Verdict | undefined, paint: Paint): ((text: stri
     : { pass: paint.green, fail: paint.red, inconclusive: paint.yellow }[verdict];
 
 /** A verdict as a label: in capitals, to stand out without colour too. */
-export const verdictWord = (verdict: Verdict): string => verdict.toUpperCase();
+export const verdictLabel = (verdict: Verdict): string => verdict.toUpperCase();

@@ -7,7 +7,7 @@
 import { type Block, type Drawn, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
 import { tableLines } from './terminal-table.js';
-import { type Paint, painter, toneOf, verdictWord, wrap } from './terminal-text.js';
+import { type Paint, painter, toneOf, verdictLabel, wrap } from './terminal-text.js';
 
 export interface TerminalOptions {
   /** Number of columns, at least 40. */
@@ -61,7 +61,7 @@ export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): str
 function head({ title, blocks }: Page, width: number, paint: Paint): string[] {
   const textOf = (kind: 'question' | 'verdict') => blocks.find((block) => block.kind === kind);
   const [question, verdict] = [textOf('question'), textOf('verdict')] as const;
-  const label = verdict?.kind === 'verdict' ? `${verdictWord(verdict.verdict)}  ` : '';
+  const label = verdict?.kind === 'verdict' ? `${verdictLabel(verdict.verdict)}  ` : '';
   const margin = ' '.repeat(label.length);
   const texts = [question, verdict].flatMap((block) =>
     block !== undefined && 'text' in block ? [block.text] : [],

@@ -1,7 +1,7 @@
 /** The section on faults that state how often they happen: minutes lost per year, fault by fault. */
 import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
 import type { Loss, Yearly } from '../../src/analysis/results/yearly.js';
-import { intervalOf } from './figure-cells.js';
+import { intervalOf } from './metric-cells.js';
 import { type Block, type Cell, note, right, table, titled } from './page.js';
 
 const MINUTES_PER_YEAR = 365 * 24 * 60;

@@ -30,7 +30,7 @@ export function formatNumber(value: number, digits: number = DIGITS): string {
 }
 
 /** Drops the zeros at the end of a formatted figure's decimals, for labels and names: `1.5 s` for `1.50 s`. */
-export const trimZeros = (figure: string): string => figure.replace(/\.0+(?!\d)|(?<=\.\d*[1-9])0+(?!\d)/, '');
+export const trimZeros = (metric: string): string => metric.replace(/\.0+(?!\d)|(?<=\.\d*[1-9])0+(?!\d)/, '');
 
 /** Formats a duration in ns, which may be fractional: `850 ns`, `2.10 ms`, `31.2 s`, `15.8 h`. */
 export function formatDuration(ns: Duration, digits: number = DIGITS): string {

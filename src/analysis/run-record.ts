@@ -35,7 +35,7 @@ export interface RunRecord extends Observed {
   readonly measures: readonly MeasureRecord[];
   readonly violations: readonly ViolationRecord[];
   /** How often each rule of each group's monitor was checked. */
-  readonly rules: readonly { readonly group: string; readonly rule: string; readonly judged: number }[];
+  readonly rules: readonly { readonly group: string; readonly rule: string; readonly checked: number }[];
   /** The `sometimes` conditions of each group's model, whether reached or not. */
   readonly conditions: readonly ConditionRecord[];
   /** The order of versions, for groups with expectations about staleness. */
@@ -69,8 +69,8 @@ export interface FaultRecord {
   readonly syncedAt?: Instant;
   /** Names of the nodes that it hit. */
   readonly nodes: readonly string[];
-  readonly touched: number;
-  /** Unit of `touched`: `messages dropped`, `nodes crashed`, … */
+  readonly affected: number;
+  /** Unit of `affected`: `messages dropped`, `nodes crashed`, … */
   readonly unit: string;
   /** Why it touched nothing, if that is known. */
   readonly whyIdle?: string;
@@ -93,7 +93,8 @@ export interface Leftovers {
 }
 
 /** Whether a fault took place but affected nothing, so that the run tested less than planned. */
-export const isIdle = ({ touched, notReached }: FaultRecord): boolean => touched === 0 && notReached !== true;
+export const isIdle = ({ affected, notReached }: FaultRecord): boolean =>
+  affected === 0 && notReached !== true;
 
 /** A node's series has this value from this instant on. */
 export interface SeriesPoint {
@@ -134,7 +135,7 @@ export interface ContentsRecord {
   /** Interval between samples; there is one more at the end. */
   readonly every: Duration;
   /** When a member last started processing a request that may have changed something. */
-  readonly askedAt: Instant;
+  readonly requestedAt: Instant;
   readonly members: readonly {
     readonly node: string;
     /** A hash of its contents, from this sample on; `undefined` if it was down or holds no copy. */

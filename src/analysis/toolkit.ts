@@ -1,14 +1,14 @@
 /** Checkers, histories, metrics and theory for families, published as `foretell/plugin/analysis`. Unstable. */
 
+export { bank } from './check/counting/bank.js';
 export { nameOf, type Setting } from './check/delivery/checker.js';
-export { tellWait } from './check/delivery/lag.js';
+export { describeWait } from './check/delivery/lag.js';
 export { DELIVERY_CHECKERS, summaryOf } from './check/delivery.js';
 export { calmAt, overAt } from './check/healing.js';
 export { jsonKey } from './check/objects/value.js';
 export type { StaleRead } from './check/staleness.js';
-export { bank } from './check/tallies/bank.js';
 export {
-  judgeSent,
+  evaluateSent,
   refOf,
   type Sent,
   stepsOf,
@@ -16,6 +16,7 @@ export {
 } from './check/transactions/of-run.js';
 export { csvOf } from './csv.js';
 export { formatBeside, formatCount, formatDuration, formatInstant } from './format.js';
+export type { DeliveryName } from './history/counting-names.js';
 export {
   type Drop,
   type Fate,
@@ -32,10 +33,9 @@ export {
 } from './history/deliveries.js';
 export type { HistoryEvent, Operation } from './history/history.js';
 export { writeJsonlHistory } from './history/jsonl.js';
-export type { DeliveryName } from './history/tally-names.js';
 export { countOf, finiteCountOf, maxOf } from './metrics/histogram.js';
 export { measureQuantile } from './metrics/measure.js';
-export { type Metrics, type Tally, windowsOf } from './metrics/metrics.js';
+export { type Metrics, type OperationStats, windowsOf } from './metrics/metrics.js';
 export { wholeWindows } from './metrics/windows.js';
 export { list, number, numberOrNull, record, type TypeOf, text } from './results/definition.js';
 export { kStaleness, missProbability, type Quorum, type WarsResult, wars } from './stats/theory.js';

@@ -20,27 +20,27 @@ import { pushTo } from '../kernel/collect.js';
 import { combineDigests } from '../kernel/digest.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Expectation } from '../scenario/expectations/index.js';
-import { isFigure } from '../scenario/expectations/index.js';
+import { isMetric } from '../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../scenario/scenario.js';
 import { behindBacklog } from './aggregate/behind-backlog.js';
 import { boundedRows, metricResultOf } from './aggregate/bounded.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { extensionOf } from './aggregate/extension.js';
 import { failureRows } from './aggregate/failures.js';
-import { estimate, type Figure, figuresOf, readFigures } from './aggregate/figures.js';
-import { poolJudged } from './aggregate/judged.js';
+import { poolEvaluated } from './aggregate/informational.js';
 import { maximumRows, measureRows, tableRows } from './aggregate/measures.js';
 import { outageRows } from './aggregate/outages.js';
 import { peakRows } from './aggregate/peaks.js';
 import { type Heard, poolExpectation } from './aggregate/pool.js';
 import { outcomeOf, type RunFacts } from './aggregate/reasons.js';
 import { resourceResults } from './aggregate/resources.js';
-import { countsOf, type RunFigures, rowsOf } from './aggregate/rows.js';
+import { countsOf, type RunMetrics, rowsOf } from './aggregate/rows.js';
 import { createShares, isSteady } from './aggregate/shares.js';
+import { estimate, type Metric, metricsOf, readMetrics } from './aggregate/statistics.js';
 import { createTails } from './aggregate/tails.js';
 import { neverAnswered } from './aggregate/unanswered.js';
 import type { LostRun } from './run-one.js';
-import { backlogReasons, describeSteadiness } from './steadiness/words.js';
+import { backlogReasons, describeSteadiness } from './steadiness/text.js';
 import { type SteadinessWatch, watchSteadiness } from './steadiness.js';
 import type { RunSummary } from './summary.js';
 import { NO_THEORY, type ScenarioTheory } from './theory.js';
@@ -70,8 +70,8 @@ export interface Aggregate {
 }
 
 type Kept = RunFacts &
-  RunFigures &
-  Pick<RunSummary, 'digest' | 'endedAt' | 'judgements' | 'judged' | 'measures' | 'outages'>;
+  RunMetrics &
+  Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages'>;
 
 /** `theory`: predictions to show beside the rows. `steadiness`: decides which figures are reliable. */
 export function createAggregate(
@@ -82,7 +82,7 @@ export function createAggregate(
 ): Aggregate {
   const merged = emptyMetrics(scenario);
   /** Known after the first run, which shows which stations exist. */
-  let figures: readonly Figure[] = [];
+  let statistics: readonly Metric[] = [];
   let tails = createTails([]);
   let shares = createShares([]);
   const runs: Kept[] = [];
@@ -99,7 +99,7 @@ export function createAggregate(
     invariant(runs.length > 0, 'a result rests on at least one run');
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const pooled = scenario.expect.map((expectation, i) => {
-      const perRun = runs.map(({ seed, judgements }): Heard => ({ seed, judgement: judgements[i]! }));
+      const perRun = runs.map(({ seed, evaluations }): Heard => ({ seed, evaluation: evaluations[i]! }));
       return behindBacklog(
         expectation,
         poolExpectation(expectation, perRun, all),
@@ -111,14 +111,14 @@ export function createAggregate(
       ...backlogReasons(steadiness.steadiness, scenario),
       ...neverAnswered(scenario, pooled, merged),
     ]);
-    const rows = rowsOf(estimate(figures, runs, all), runs);
+    const rows = rowsOf(estimate(statistics, runs, all), runs);
     const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {
-      const perRun = runs.map(({ judgements }) => judgements[i]!);
-      const metric = metricResultOf(scenario.expect[i]!, perRun, all, { figures, rows });
+      const perRun = runs.map(({ evaluations }) => evaluations[i]!);
+      const metric = metricResultOf(scenario.expect[i]!, perRun, all, { statistics, rows });
       return {
         ...own,
         ...(own.verdict !== 'pass' && { reason }),
-        ...(metric && { metric: { ...metric, population: own.judged } }),
+        ...(metric && { metric: { ...metric, population: own.checked } }),
       };
     });
     const metrics = expectations.flatMap(({ metric }) => metric ?? []);
@@ -131,9 +131,11 @@ export function createAggregate(
       reasons: reasons.map(({ text }) => text),
       digest: combineDigests(runs.map(({ digest }) => digest)),
       expectations,
-      judged: scenario.judge.map((expectation, i) => {
-        const perRun = runs.map(({ seed, judged }): Heard => ({ seed, judgement: judged[i]! }));
-        return poolJudged(expectation, perRun, all);
+      informational: scenario.judge.map((expectation, i) => {
+        const perRun = runs.map(
+          ({ seed, informational }): Heard => ({ seed, evaluation: informational[i]! }),
+        );
+        return poolEvaluated(expectation, perRun, all);
       }),
       rows: [
         ...rows,
@@ -161,12 +163,13 @@ export function createAggregate(
 
   return {
     add(run) {
-      const { seed, digest, stopped, faults, measures, outages, violations, judgements, judged } = run;
-      invariant(judgements.length === scenario.expect.length, 'every expectation is judged in every run');
+      const { seed, digest, stopped, faults, measures, outages, violations, evaluations, informational } =
+        run;
+      invariant(evaluations.length === scenario.expect.length, 'every expectation is judged in every run');
       if (runs.length === 0) {
-        figures = figuresOf(scenario, [...run.metrics.stations.values()]);
+        statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
         const bounds = [...scenario.expect, ...scenario.judge].filter((each) => each.kind === 'bound');
-        const all = [...figures.map(({ what }) => what), ...bounds];
+        const all = [...statistics.map(({ what }) => what), ...bounds];
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
         shares = createShares(all);
       }
@@ -175,10 +178,20 @@ export function createAggregate(
       shares.add(run.metrics);
       steadiness.add(run.metrics);
       mergeMetrics(merged, run.metrics);
-      const own = readFigures(figures, run.metrics);
+      const own = readMetrics(statistics, run.metrics);
       const counts = countsOf(scenario, run);
-      const facts = { seed, digest, stopped, faults, measures, outages, violations, judgements, judged };
-      runs.push({ ...facts, figures: own, counts, endedAt: run.endedAt });
+      const facts = {
+        seed,
+        digest,
+        stopped,
+        faults,
+        measures,
+        outages,
+        violations,
+        evaluations,
+        informational,
+      };
+      runs.push({ ...facts, statistics: own, counts, endedAt: run.endedAt });
     },
     throughput: () => throughputOverTime(scenario, merged),
     datasets: (wanted) =>
@@ -194,7 +207,7 @@ export function createAggregate(
     },
     result,
     report(of, detail) {
-      const estimates = estimate(figures, runs, { merged, tails, shares, steadiness });
+      const estimates = estimate(statistics, runs, { merged, tails, shares, steadiness });
       return {
         result: of,
         detail,
@@ -206,7 +219,7 @@ export function createAggregate(
     },
     runToShow() {
       invariant(runs.length > 0, 'there is a run to show');
-      return mostTelling(scenario.expect, runs);
+      return mostInformative(scenario.expect, runs);
     },
   };
 }
@@ -230,17 +243,17 @@ function beside(row: Row, { predict, holds }: ScenarioTheory): Row {
  * Chooses the run to show, by priority: the first with a violated invariant or history, an idle fault, a violated bound, an early
  * stop, or a violation that is judged but not demanded; else the one with the longest outage; else the first.
  */
-function mostTelling(expectations: readonly Expectation[], runs: readonly Kept[]): Shown {
+function mostInformative(expectations: readonly Expectation[], runs: readonly Kept[]): Shown {
   const broke = (run: Kept, bounds: boolean) =>
-    run.judgements.some(({ verdict }, i) => verdict === 'fail' && isFigure(expectations[i]!) === bounds);
+    run.evaluations.some(({ verdict }, i) => verdict === 'fail' && isMetric(expectations[i]!) === bounds);
   const failed =
     runs.find((run) => run.violations.length > 0 || broke(run, false)) ??
     runs.find(({ faults }) => faults.some(isIdle)) ??
     runs.find((run) => broke(run, true)) ??
     runs.find(({ stopped }) => stopped !== undefined);
   if (failed !== undefined) return { seed: failed.seed, why: 'the first that was not as expected' };
-  const violating = runs.find(({ judged }) =>
-    judged.some(({ verdict, window }) => verdict === 'fail' && window.length > 0),
+  const violating = runs.find(({ informational }) =>
+    informational.some(({ verdict, window }) => verdict === 'fail' && window.length > 0),
   );
   if (violating !== undefined)
     return { seed: violating.seed, why: 'the first that violates what was judged' };
@@ -262,10 +275,10 @@ function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));
   return (perRun[0] ?? []).map(({ text }, i) => {
     const records = perRun.map((groups) => groups[i]!.occurrences);
-    const touching = records.flat().find(({ touched }) => touched > 0);
+    const touching = records.flat().find(({ affected }) => affected > 0);
     return {
       text,
-      touched: records.flat().reduce((sum, { touched }) => sum + touched, 0),
+      affected: records.flat().reduce((sum, { affected }) => sum + affected, 0),
       unit: (touching ?? records[0]![0]!).unit,
       idleSeeds: runs.filter((_, run) => records[run]!.some(isIdle)).map(({ seed }) => seed),
     };

@@ -3,7 +3,7 @@
  *
  * Every fault has its own random stream, so the remaining faults hit the same nodes unless the state of the system differs.
  */
-import type { Judgement } from '../analysis/check/judgement.js';
+import type { Evaluation } from '../analysis/check/evaluation.js';
 import { linearizableObject } from '../analysis/check/linearizable-object.js';
 import { formatCount } from '../analysis/format.js';
 import type { Cause } from '../analysis/results/cause.js';
@@ -11,19 +11,19 @@ import { groupRepeated } from '../analysis/results/repeated.js';
 import type { Result } from '../analysis/results/result.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import { firstFew } from '../kernel/text.js';
-import { isFigure } from '../scenario/expectations/index.js';
+import { isMetric } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { withoutFaults } from '../sim/faults/schedule.js';
 import type { Followed } from '../sim/spans/index.js';
-import type { Tested } from '../sim/spans/story/relevance.js';
+import type { Tested } from '../sim/spans/timeline/relevance.js';
 import { type Suspects, smallestRemoval } from './cause/search.js';
 import { type Findings, ofExpectation, type Symptom, symptomOf } from './cause/symptom.js';
+import { disturbanceOf } from './disturbance.js';
 import { simulateAndFollow } from './follow.js';
 import { isSystem } from './is-system.js';
 import type { RunOptions } from './run-one.js';
 import type { Models } from './simulate.js';
 import { summarise } from './summary.js';
-import { troubleOf } from './trouble.js';
 
 /** In a longer plan, the occurrences of a repeated fault are removed together. */
 const SEPARATE_MAX = 6;
@@ -32,7 +32,7 @@ const NAMED_MAX = 4;
 /** The run that the report shows. */
 export interface ShownRun extends Partial<Pick<Followed, 'system'>> {
   readonly record: RunRecord;
-  readonly judgements: readonly Judgement[];
+  readonly evaluations: readonly Evaluation[];
 }
 
 /** The cause, and the run as it must be explained in view of it. */
@@ -41,20 +41,24 @@ export interface Explained {
   /** With the faults marked that are not the cause. */
   readonly record: RunRecord;
   /** The same verdicts, with reasons that do not blame those faults. */
-  readonly judgements: readonly Judgement[];
+  readonly evaluations: readonly Evaluation[];
   /** For the story. Takes one more run at the first call. */
   tested(): Tested;
 }
 
 /** Returns a function that explains a run; `undefined` without faults or a symptom. It remembers its last answer. */
 export function createCauseFinder(scenario: Scenario, models: Models, options: RunOptions) {
-  const hasStory = isSystem(scenario, models);
+  const hasTimeline = isSystem(scenario, models);
   let last: Explained | undefined;
   return (run: ShownRun, result: Result): Explained | undefined => {
     if (scenario.faults.length === 0) return undefined;
-    const { record, judgements, system } = run;
-    const story = () => (hasStory ? (system?.story ?? []) : []);
-    const symptom = symptomOf(scenario.expect, result, { record, story, judgement: (i) => judgements[i]! });
+    const { record, evaluations, system } = run;
+    const timeline = () => (hasTimeline ? (system?.timeline ?? []) : []);
+    const symptom = symptomOf(scenario.expect, result, {
+      record,
+      timeline,
+      evaluation: (i) => evaluations[i]!,
+    });
     if (symptom === undefined) return undefined;
     if (last?.cause.seed !== record.seed || last.cause.symptom !== symptom.text)
       last = explain({ scenario, models, options }, run, symptom);
@@ -77,19 +81,19 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
       : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
   const indicesOf = (some: Suspects) =>
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
-  const isOfStory = symptom.kind === 'story';
+  const isOfTimeline = symptom.kind === 'story';
   const trial = (removed: Suspects, follow: boolean) =>
     trialOf(setup, run.record, indicesOf(removed), follow);
-  const claims = expect.flatMap((each, i) =>
-    !isFigure(each) && run.judgements[i]!.verdict === 'fail' ? i : [],
+  const expectations = expect.flatMap((each, i) =>
+    !isMetric(each) && run.evaluations[i]!.verdict === 'fail' ? i : [],
   );
   /** By removed suspects: the failed claims that still fail. Whole records are too large to keep. */
   const failing = new Map<string, readonly number[]>();
   const { removed, alternatives, complete } = smallestRemoval(suspects.length, (some) => {
-    const seen = trial(some, isOfStory);
+    const seen = trial(some, isOfTimeline);
     failing.set(
       some.join(),
-      claims.filter((i) => ofExpectation(expect[i]!, i, run.judgements[i]!).isIn(seen)),
+      expectations.filter((i) => ofExpectation(expect[i]!, i, run.evaluations[i]!).isIn(seen)),
     );
     if (symptom.isIn(seen)) return false;
     return seen.record.stopped === undefined ? true : undefined;
@@ -112,18 +116,18 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   const record = { ...run.record, faults: marked };
   // Another failed claim has the same cause if it comes and goes with the symptom.
   const still = failing.get(absent.join())!;
-  const isAlike = (i: number) => claims.includes(i) && still.includes(i) === (removed.length === 0);
-  const again = judgementsOf(setup, record);
+  const isAlike = (i: number) => expectations.includes(i) && still.includes(i) === (removed.length === 0);
+  const again = evaluationsOf(setup, record);
   const isMarked = marked.some(({ incidental }) => incidental);
   let without: Tested['without'] | undefined;
   return {
     cause,
     record,
-    judgements: run.judgements.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
+    evaluations: run.evaluations.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
     tested() {
       // Without any fault, a run shows only what began before the first one, so that run is not needed.
-      without ??= removed.length === suspects.length || !complete ? [] : trial(absent, true).story();
-      return { faults: marked, isConclusive: complete, without, ...(isOfStory && { text: cause.text }) };
+      without ??= removed.length === suspects.length || !complete ? [] : trial(absent, true).timeline();
+      return { faults: marked, isConclusive: complete, without, ...(isOfTimeline && { text: cause.text }) };
     },
   };
 }
@@ -141,18 +145,18 @@ function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>
   );
   return {
     record,
-    judgement: judgementsOf({ ...setup, scenario }, record),
-    story: () => retell?.({ tested: { faults, isConclusive: false, without: [] } }).story ?? [],
+    evaluation: evaluationsOf({ ...setup, scenario }, record),
+    timeline: () => retell?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
   };
 }
 
 /** Judges single expectations on demand. */
-function judgementsOf({ scenario, models, options }: Setup, record: RunRecord): Findings['judgement'] {
-  const trouble = troubleOf(scenario, record, models, options);
-  const known: Judgement[] = [];
+function evaluationsOf({ scenario, models, options }: Setup, record: RunRecord): Findings['evaluation'] {
+  const disturbance = disturbanceOf(scenario, record, models, options);
+  const known: Evaluation[] = [];
   return (i) => {
     const alone = { ...scenario, expect: [scenario.expect[i]!], judge: [] };
-    known[i] ??= summarise(alone, record, linearizableObject, trouble).judgements[0]!;
+    known[i] ??= summarise(alone, record, linearizableObject, disturbance).evaluations[0]!;
     return known[i];
   };
 }
@@ -178,12 +182,12 @@ function describe(
 }
 
 /** The result with the cause, and with the reasons of the shown run replaced by those that respect it. */
-export function withCause(result: Result, before: readonly Judgement[], explained: Explained): Result {
+export function withCause(result: Result, before: readonly Evaluation[], explained: Explained): Result {
   const reasons = result.reasons.map((text) => {
     const i = before.findIndex(({ reason }) => reason !== undefined && text.endsWith(reason));
     return i < 0
       ? text
-      : text.slice(0, text.length - before[i]!.reason!.length) + explained.judgements[i]!.reason;
+      : text.slice(0, text.length - before[i]!.reason!.length) + explained.evaluations[i]!.reason;
   });
   return { ...result, reasons, cause: explained.cause };
 }

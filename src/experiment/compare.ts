@@ -34,7 +34,7 @@ export interface Comparison {
   /** Seeds of the complete pairs. */
   readonly seeds: readonly string[];
   /** Precision of both sides' means, if `untilCi` is set. */
-  readonly precision: { readonly met: boolean; readonly figures: readonly Precision[] } | undefined;
+  readonly precision: { readonly met: boolean; readonly statistics: readonly Precision[] } | undefined;
   /** Results of both sides; at least one pair must be complete. */
   result(): { readonly results: Both<Result>; readonly rows: readonly ComparedRow[] };
 }
@@ -63,7 +63,7 @@ export function createComparison(
         aggregates[side]!.add(run.summary);
         watches[side]?.add(run.summary);
         const borrowing = borrowings[side];
-        const summary = borrowing?.judged(run.summary) ?? run.summary;
+        const summary = borrowing?.checked(run.summary) ?? run.summary;
         extended[side]?.add(summary);
         note(perRun[side]!, run.seed, alone(borrowing?.scenario ?? scenarios[side]!, version, summary));
       }
@@ -73,10 +73,10 @@ export function createComparison(
     seeds: paired,
     get precision() {
       if (untilCi === undefined) return undefined;
-      const figures = watches.flatMap((watch, side) =>
-        (watch?.figures ?? []).map((each) => ({ ...each, what: `${each.what} in ${'AB'[side]}` })),
+      const metrics = watches.flatMap((watch, side) =>
+        (watch?.statistics ?? []).map((each) => ({ ...each, what: `${each.what} in ${'AB'[side]}` })),
       );
-      return { met: watches.every((watch) => watch?.met ?? false), figures };
+      return { met: watches.every((watch) => watch?.met ?? false), statistics: metrics };
     },
     result() {
       invariant(paired.length > 0, 'a comparison rests on at least one pair');

@@ -3,8 +3,9 @@
  *
  * Converts times to seconds and latencies to milliseconds, and shortens long histories and series.
  */
+
+import type { Evaluation } from '../analysis/check/evaluation.js';
 import { explainersOf } from '../analysis/check/explainer.js';
-import type { Judgement } from '../analysis/check/judgement.js';
 import { notableOutages, outagesOf } from '../analysis/metrics/outages.js';
 import type { OutageRow, Result, RunDetail } from '../analysis/results/result.js';
 import type { FaultRecord, RunRecord } from '../analysis/run-record.js';
@@ -19,9 +20,9 @@ export interface DetailOptions {
   /** Path of the scenario file, for the command that reproduces the failure. */
   readonly file: string;
   /** The run's judgement of each expectation: `summarise(…).judgements`. */
-  readonly judgements: readonly Judgement[];
+  readonly evaluations: readonly Evaluation[];
   /** Judgements of claims that are not demanded. */
-  readonly judged: readonly Judgement[];
+  readonly informational: readonly Evaluation[];
   /** The result of all runs, whose verdict the explanation is about. */
   readonly result: Result;
   /** Why this run is shown. */
@@ -35,9 +36,14 @@ export interface DetailOptions {
 const NS_PER_S = 1e9;
 
 export function detailOf(scenario: Scenario, record: RunRecord, options: DetailOptions): RunDetail {
-  const { file, judgements, judged, result, flags = {} } = options;
+  const { file, evaluations, informational, result, flags = {} } = options;
   const replay = runCommand(file, record.seed, 1, flags);
-  const { failure, failing, violated } = evidenceOf(scenario, record, { judgements, judged, result, replay });
+  const { failure, failing, violated } = evidenceOf(scenario, record, {
+    evaluations,
+    informational,
+    result,
+    replay,
+  });
   const { rows, sampled } = operationRows(record, failing, scenario.duration);
   const tracked = seriesRows(record);
   return {
@@ -58,10 +64,10 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
 }
 
 function faultRow(fault: FaultRecord): RunDetail['faults'][number] {
-  const { text, kind, from, to, nodes, touched, unit } = fault;
+  const { text, kind, from, to, nodes, affected, unit } = fault;
   const left = leftBy(fault);
   const times = { from_s: from / NS_PER_S, to_s: to / NS_PER_S };
-  return { text, kind, ...times, nodes, touched, unit, ...(left.length > 0 && { left }) };
+  return { text, kind, ...times, nodes, affected, unit, ...(left.length > 0 && { left }) };
 }
 
 /** In order of time; of simultaneous ones, those of all operations first. */

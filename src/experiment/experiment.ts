@@ -10,7 +10,7 @@ import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Follow, Followed } from '../sim/spans/index.js';
-import { CURVE_QUANTILES } from './aggregate/figures.js';
+import { CURVE_QUANTILES } from './aggregate/statistics.js';
 import { createAggregate } from './aggregate.js';
 import { createCauseFinder, withCause } from './cause.js';
 import { reportWithDatasets } from './datasets.js';
@@ -63,7 +63,7 @@ export interface Collector {
 
 /** Data of a run in case the report shows it. */
 interface Kept extends Pick<FinishedRun, 'span'> {
-  readonly summary: Pick<RunSummary, 'judgements' | 'judged' | 'digest'>;
+  readonly summary: Pick<RunSummary, 'evaluations' | 'informational' | 'digest'>;
 }
 
 export function createExperiment(scenario: Scenario, models: Models, options: ExperimentOptions): Collector {
@@ -100,8 +100,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       done += 1;
       if (outcome.kind === 'lost') return aggregate.lose(outcome);
       const { seed, span, summary } = outcome;
-      const { judgements, judged, digest } = summary;
-      kept.set(seed, { summary: { judgements, judged, digest }, span });
+      const { evaluations, informational, digest } = summary;
+      kept.set(seed, { summary: { evaluations, informational, digest }, span });
       aggregate.add(summary);
     },
     conclude(interrupted = false, findsCause = !interrupted) {
@@ -114,7 +114,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const { record, traces } = again;
       if (record.digest !== summary.digest) throw unrepeatable(scenario, models, seed);
       const explained = findsCause
-        ? explain({ ...again, judgements: summary.judgements }, aggregated)
+        ? explain({ ...again, evaluations: summary.evaluations }, aggregated)
         : undefined;
       const system =
         options.follow &&
@@ -123,15 +123,23 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
           tested: explained?.tested(),
         });
       const result = {
-        ...(explained ? withCause(aggregated, summary.judgements, explained) : aggregated),
+        ...(explained ? withCause(aggregated, summary.evaluations, explained) : aggregated),
         ...(system && { system }),
       };
       const window = shown && again.trace && windowRows(shown, again.trace, again.names, nodes);
-      const { judgements, judged } = { ...summary, ...explained };
+      const { evaluations, informational } = { ...summary, ...explained };
       const flags = { shuffleTies, settings };
       // Without a failure, the report explains a judged claim, whose cause was not tested.
       const marked = explained && result.verdict === 'fail' ? explained.record : record;
-      const detail = detailOf(scenario, marked, { file, flags, why, judgements, judged, result, window });
+      const detail = detailOf(scenario, marked, {
+        file,
+        flags,
+        why,
+        evaluations,
+        informational,
+        result,
+        window,
+      });
       const report = reportWithDatasets(aggregate.report(result, detail), aggregate, { scenario, record });
       return { result, report, record, traces };
     },

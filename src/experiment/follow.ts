@@ -4,7 +4,7 @@ import type { Verdict } from '../analysis/verdict.js';
 import { groupOf } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Follow, type Followed, Spans } from '../sim/spans/index.js';
-import type { Focus } from '../sim/spans/story/relevance.js';
+import type { Focus } from '../sim/spans/timeline/relevance.js';
 import { isSystem } from './is-system.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 

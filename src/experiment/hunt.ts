@@ -10,7 +10,7 @@ import { sumDigests } from '../kernel/digest.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { type CaseOutcome, isClaim } from './hunt/case.js';
+import { type CaseOutcome, isExpectation } from './hunt/case.js';
 import type { OwnTime } from './hunt/own-times.js';
 import { type Counted, createTotals } from './hunt/totals.js';
 import { digestOfCase, huntResult, requiredOf } from './hunt/verdict.js';
@@ -132,14 +132,14 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
   };
 }
 
-const NOTHING = { claims: [], conditions: [], faults: [], operations: 0, events: 0 };
+const NOTHING = { expectations: [], conditions: [], faults: [], operations: 0, events: 0 };
 
 /** The counts of one case. Each kind of fault counts once, however often it occurred. */
 function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted {
-  const { seed, claims, conditions, faults, unknown, operations, events } = outcome;
+  const { seed, expectations, conditions, faults, unknown, operations, events } = outcome;
   const kinds = [...new Set(faults.map(({ kind }) => kind))];
   return {
-    ...{ claims, operations, events },
+    ...{ expectations, operations, events },
     conditions: conditions.map(({ group, condition, times, during }) => ({
       ...{ group, condition, seeds: times > 0 ? 1 : 0, first: times > 0 ? seed : null },
       during: times > 0 ? during.map((kind) => ({ kind, seeds: 1 })) : [],
@@ -158,4 +158,4 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
 
 /** Whether there is anything to check: a claim in the file, or a model with a monitor. */
 export const huntsForSomething = ({ expect, nodes }: Scenario, models: Models): boolean =>
-  expect.some(isClaim) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);
+  expect.some(isExpectation) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);

@@ -12,7 +12,7 @@
  */
 
 import { meanOf } from '../analysis/metrics/histogram.js';
-import { emptyMetrics, type Metrics, mergeMetrics, tallyOf } from '../analysis/metrics/metrics.js';
+import { emptyMetrics, type Metrics, mergeMetrics, statsOf } from '../analysis/metrics/metrics.js';
 import type { Row } from '../analysis/results/result.js';
 import { sectionedInterval } from '../analysis/stats/interval.js';
 import type { Duration } from '../kernel/time.js';
@@ -41,7 +41,7 @@ export interface PrecisionWatch {
   readonly over: boolean;
   /** True if every figure has the relative precision `ratio` and, with constant load, describes the steady state. */
   readonly met: boolean;
-  readonly figures: readonly Precision[];
+  readonly statistics: readonly Precision[];
   readonly steadiness: Steadiness;
   /** Recommended duration of each run, if more runs of this length would not help. */
   readonly longer: Duration | undefined;
@@ -60,14 +60,14 @@ export function watchPrecision(
   const steadiness = watchSteadiness(scenario, loads);
   const { duration, warmUp } = scenario;
   const span = duration - warmUp;
-  let [runs, nextLook] = [0, RUNS_MIN];
+  let [runs, nextCheckpoint] = [0, RUNS_MIN];
   let over = false;
   let longer: Duration | undefined;
 
-  const figures = () => (runs === 0 ? [] : watch.figures());
+  const metrics = () => (runs === 0 ? [] : watch.statistics());
   const isMet = () => {
     const { kind } = steadiness.steadiness;
-    const list = figures();
+    const list = metrics();
     const close = list.every(({ relative }) => relative !== null && relative <= ratio);
     return runs >= RUNS_MIN && list.length > 0 && close && (kind === 'steady' || kind === 'changing');
   };
@@ -75,11 +75,11 @@ export function watchPrecision(
     over = isMet() || steadiness.steadiness.kind === 'growing';
     if (over) return;
     // The width is proportional to 1 / sqrt(runs).
-    const off = figures().reduce((most, { relative }) => Math.max(most, (relative ?? ratio) / ratio), 1);
+    const off = metrics().reduce((most, { relative }) => Math.max(most, (relative ?? ratio) / ratio), 1);
     const worth = steadiness.spans(1).steady / span;
     const wanted = Math.ceil(MARGIN * Math.max(runs * off * off, worth));
     if (steadiness.spans(wanted).start <= span) {
-      nextLook = Math.max(runs + 1, wanted);
+      nextCheckpoint = Math.max(runs + 1, wanted);
       return;
     }
     const each = Math.max((wanted * span) / LONGER_RUNS, steadiness.spans(LONGER_RUNS).start);
@@ -90,7 +90,7 @@ export function watchPrecision(
       runs += 1;
       watch.add(run);
       steadiness.add(run.metrics);
-      if (runs === nextLook) look();
+      if (runs === nextCheckpoint) look();
     },
     get over() {
       return over;
@@ -98,8 +98,8 @@ export function watchPrecision(
     get met() {
       return isMet();
     },
-    get figures() {
-      return figures();
+    get statistics() {
+      return metrics();
     },
     get steadiness() {
       return steadiness.steadiness;
@@ -112,7 +112,7 @@ export function watchPrecision(
 
 interface Watch {
   add(run: RunSummary): void;
-  figures(): readonly Precision[];
+  statistics(): readonly Precision[];
 }
 
 function watchClients(scenario: Scenario): Watch {
@@ -125,7 +125,7 @@ function watchClients(scenario: Scenario): Watch {
         perRun[i]!.push(meanLatency(metrics, name));
       });
     },
-    figures: () =>
+    statistics: () =>
       scenario.clients.map(({ name }, i): Precision => {
         const [mean, values] = [meanLatency(merged, name), perRun[i]!];
         const known = values.flatMap((value) => value ?? []);
@@ -137,7 +137,7 @@ function watchClients(scenario: Scenario): Watch {
 }
 
 function meanLatency(metrics: Metrics, client: string): number | undefined {
-  const { latency } = tallyOf(metrics, client, undefined, 'always');
+  const { latency } = statsOf(metrics, client, undefined, 'always');
   return meanOf(latency);
 }
 
@@ -145,7 +145,7 @@ function watchStations(scenario: Scenario): Watch {
   const aggregate = createAggregate(scenario, '');
   return {
     add: (run) => aggregate.add(run),
-    figures: () => precisionOfStations(aggregate.result().rows),
+    statistics: () => precisionOfStations(aggregate.result().rows),
   };
 }
 

@@ -10,12 +10,12 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { ModelFiles, Models } from '../scenario/source.js';
 import { type Span, spanToShow } from './detail/window.js';
+import { disturbanceOf } from './disturbance.js';
 import { focusOf, simulateAndFollow } from './follow.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
-import { type Cases, drawScenario } from './hunt/draw.js';
+import { type Cases, generateScenario } from './hunt/generate.js';
 import type { SimulateOptions } from './simulate.js';
 import { type RunSummary, summarise } from './summary.js';
-import { troubleOf } from './trouble.js';
 import { needsPilots, type Pilot, pilot } from './warm-up.js';
 
 /** Options that must be the same for all runs of an experiment. */
@@ -68,7 +68,7 @@ export function runJob(
   seed: string,
   options: RunOptions = {},
 ): FinishedRun | PilotRun | CaseOutcome {
-  if (cases !== undefined) return portable(runCase(drawScenario(cases, models, seed), models, options));
+  if (cases !== undefined) return portable(runCase(generateScenario(cases, models, seed), models, options));
   if (!needsPilots(scenario))
     return runOne(scenario, models, seed, options, seed === followed ? 'system' : undefined);
   return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
@@ -94,13 +94,13 @@ export function runOne(
     scenario,
     record,
     linearizableObject,
-    troubleOf(scenario, record, models, options),
+    disturbanceOf(scenario, record, models, options),
   );
   return {
     kind: 'finished',
     seed,
     summary,
-    span: spanToShow(record, [...summary.judgements, ...summary.judged]),
-    ...(retell && { system: retell(focusOf(scenario, summary.judgements, record)) }),
+    span: spanToShow(record, [...summary.evaluations, ...summary.informational]),
+    ...(retell && { system: retell(focusOf(scenario, summary.evaluations, record)) }),
   };
 }

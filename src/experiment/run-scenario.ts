@@ -9,9 +9,9 @@ import { type PrecisionWatch, watchPrecision } from './precision.js';
 import { type Runner, runAll } from './runs.js';
 import { settingText } from './seeds.js';
 import { theoryOf } from './theory.js';
-import { precisionNote, type SeedOptions, seedsAsked } from './until-ci.js';
+import { precisionNote, type SeedOptions, seedsRequested } from './until-ci.js';
 
-export interface ScenarioAsked extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
+export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow'> {
   readonly settings?: readonly Setting[];
   readonly sensitivity?: boolean;
 }
@@ -30,7 +30,7 @@ const LONGER_MAX = 4;
 export async function runScenario(
   source: ScenarioFile,
   loaded: LoadedScenario,
-  asked: ScenarioAsked,
+  asked: ScenarioRequest,
   runner: Runner,
 ): Promise<Ran> {
   const { file } = source;
@@ -39,15 +39,15 @@ export async function runScenario(
   let ran = await runSeeds(file, loaded, asked, runner);
   for (let times = 0; times < LONGER_MAX && ran.watch?.longer !== undefined && !runner.stopped; times++) {
     const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.watch.longer / 1e9}s`];
-    runner.tell(`${file}: runs of ${before} are too short for this; going on with ${duration} each`);
+    runner.report(`${file}: runs of ${before} are too short for this; going on with ${duration} each`);
     const others = settings.filter(({ path }) => path !== 'duration');
     settings = [...others, { path: 'duration', value: duration }];
     ran = await runSeeds(file, await source.load(settings), { ...asked, settings }, runner);
   }
   const { scenario, seeds, experiment, watch } = ran;
   const { done, finished } = experiment;
-  if (runner.stopped) runner.tell(`interrupted after ${done} of ${seeds} runs`);
-  else if (watch && untilCi) runner.tell(precisionNote(file, done, untilCi, watch));
+  if (runner.stopped) runner.report(`interrupted after ${done} of ${seeds} runs`);
+  else if (watch && untilCi) runner.report(precisionNote(file, done, untilCi, watch));
   if (finished > 0) {
     const concluded = experiment.conclude(runner.stopped && done < seeds);
     let { result, detail } = concluded.report;
@@ -78,10 +78,10 @@ interface Runs {
 async function runSeeds(
   file: string,
   loaded: LoadedScenario,
-  asked: ScenarioAsked,
+  asked: ScenarioRequest,
   runner: Runner,
 ): Promise<Runs> {
-  const seeds = seedsAsked(asked, loaded.scenario);
+  const seeds = seedsRequested(asked, loaded.scenario);
   const [warm] = await warmedUp([{ ...loaded, name: file }], seeds, runner);
   const point = warm!;
   const { scenario, models } = point;

@@ -51,7 +51,7 @@ export interface Runner {
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
   /** Prints a line on stderr. */
-  tell(line: string): void;
+  report(line: string): void;
   /** Starts a time limit; the returned function tells whether it is not over yet. */
   within(ms: number): () => boolean;
 }
@@ -132,7 +132,8 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       const outcome = await promised;
       begun.shift();
       if (outcome.kind === 'lost' && outcome.isDropped) return;
-      if (outcome.kind === 'lost') runner.tell(`${job.point.name}: seed ${job.seed} is lost: ${outcome.why}`);
+      if (outcome.kind === 'lost')
+        runner.report(`${job.point.name}: seed ${job.seed} is lost: ${outcome.why}`);
       invariant(isOf(outcome, kind), `${outcome.kind} is what was asked for`);
       yield { outcome, job };
     }

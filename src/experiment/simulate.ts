@@ -46,7 +46,7 @@ import { seedAt } from './seeds.js';
 import { auditConservation } from './simulate/conservation.js';
 import { type Needs, needsOf } from './simulate/needs.js';
 import { compileParams } from './simulate/params.js';
-import { awaitAnswers, createLooking } from './simulate/run-to-end.js';
+import { awaitResponses, createLooking } from './simulate/run-to-end.js';
 import { momentsOf } from './theory/moments.js';
 
 export type { Models };
@@ -123,7 +123,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   const audits = world.stations.audits();
   const counters = countersOf(world);
   world.stations.endMeasuring();
-  awaitAnswers(scenario, { looking, clients, stations });
+  awaitResponses(scenario, { looking, clients, stations });
   const contents = looking.finish();
   for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
   const metrics = stations.metrics();
@@ -139,7 +139,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
       faults: faults.records(kernel.now),
       series: world.series,
       counters,
-      measures: world.figures.records(),
+      measures: world.measures.records(),
       violations: [...world.violations, ...audited(world, audits), ...auditConservation(world, clients)],
       rules: rulesOf(world),
       conditions: world.conditions.records(),
@@ -160,8 +160,9 @@ const NOTHING_OBSERVED: RunRecord['observed'] = new Map();
 function observersOf(world: World, wanted: Wanted): FamilyObservers {
   const { kernel, nodes, groups, callers } = world;
   const now = () => kernel.now;
-  const diceOf = (sender: NodeId, id: number) => callers.calls.attemptOf(sender, id)?.operation.question.dice;
-  return new FamilyObservers(wanted, { nodes, groups, now, diceOf }, (why) => world.giveUp(why));
+  const operationSeedOf = (sender: NodeId, id: number) =>
+    callers.calls.attemptOf(sender, id)?.operation.question.operationSeed;
+  return new FamilyObservers(wanted, { nodes, groups, now, operationSeedOf }, (why) => world.giveUp(why));
 }
 
 /** Clients that are active at the end continue until the last measured operation is answered, to keep the load constant. */
@@ -180,8 +181,8 @@ function countersOf({ nodes }: World): RunRecord['counters'] {
 
 function rulesOf({ groups }: World): RunRecord['rules'] {
   const all = [];
-  for (const { name, judged } of groups.values())
-    for (const rule in judged) all.push({ group: name, rule, judged: judged[rule]! });
+  for (const { name, checked: evaluated } of groups.values())
+    for (const rule in evaluated) all.push({ group: name, rule, checked: evaluated[rule]! });
   return all;
 }
 
@@ -238,7 +239,7 @@ function warmUpUntil(world: World, warmUp: Instant): void {
     world.stations.beginMeasuring();
     for (const { counters } of world.nodes) counters.clear();
   });
-  kernel.describe(over, { tell: () => 'the warm-up is over' });
+  kernel.describe(over, { describe: () => 'the warm-up is over' });
   kernel.schedule(warmUp, over, 0, 0, undefined);
 }
 
@@ -314,8 +315,8 @@ function buildWorld(
     byOperation: needs.byOperation,
   });
   const { duration, warmUp } = scenario;
-  world.figures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
-  world.meters.timing = world.figures.timing;
+  world.measures.timing = { duration, warmUp, step: windowStep(duration), clock: world.kernel };
+  world.meters.timing = world.measures.timing;
   const numbers = numberNodes(scenario.nodes);
   for (const group of scenario.nodes) {
     const model = models.get(group.model);

@@ -5,14 +5,14 @@
  * including Maps and typed arrays.
  */
 
-import type { Judgement, LinearizabilityCheck } from '../analysis/check/judgement.js';
-import type { Trouble } from '../analysis/check/recovery.js';
+import type { Evaluation, LinearizabilityCheck } from '../analysis/check/evaluation.js';
+import type { Disturbance } from '../analysis/check/recovery.js';
 import { createMetrics, type Metrics } from '../analysis/metrics/metrics.js';
 import { longestOutage, outagesOf } from '../analysis/metrics/outages.js';
 import { ALL_MOMENTS, stationKey } from '../analysis/metrics/station.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import type { Expectation } from '../scenario/expectations/index.js';
-import { judge } from '../scenario/expectations/index.js';
+import { evaluate } from '../scenario/expectations/index.js';
 import { datasetsIn } from '../scenario/family.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { LongestOutages } from './aggregate/outages.js';
@@ -27,9 +27,9 @@ export interface RunSummary
   /** What the datasets of families have collected, by their names. */
   readonly collected: ReadonlyMap<string, unknown>;
   /** In the order of the scenario's expectations. */
-  readonly judgements: readonly Judgement[];
+  readonly evaluations: readonly Evaluation[];
   /** Claims that are judged but not demanded, in the scenario's order. */
-  readonly judged: readonly Judgement[];
+  readonly informational: readonly Evaluation[];
 }
 
 /** Measures and judges one run. */
@@ -37,7 +37,7 @@ export function summarise(
   scenario: Scenario,
   record: RunRecord,
   linearizable: LinearizabilityCheck,
-  trouble?: Trouble,
+  disturbance?: Disturbance,
 ): RunSummary {
   const { seed, digest, events, endedAt, stopped, faults, counters, measures, violations } = record;
   const { duration, warmUp } = scenario;
@@ -55,9 +55,9 @@ export function summarise(
   }
   const all = (expectations: readonly Expectation[]) =>
     expectations.map((expectation) =>
-      judge(expectation, { scenario, record, metrics, linearizable, trouble }),
+      evaluate(expectation, { scenario, record, metrics, linearizable, disturbance }),
     );
-  const [judgements, judged] = [all(scenario.expect), all(scenario.judge)];
+  const [evaluations, informational] = [all(scenario.expect), all(scenario.judge)];
   const outages = outagesOf(record, scenario).map((own) => {
     const { client, operation } = own;
     return { client, operation, longest: longestOutage(own) };
@@ -68,5 +68,5 @@ export function summarise(
     const data = dataset.collect?.({ scenario, record, metrics });
     if (data !== undefined) collected.set(dataset.name, data);
   }
-  return { ...facts, metrics, outages, collected, judgements, judged };
+  return { ...facts, metrics, outages, collected, evaluations, informational };
 }

@@ -10,7 +10,6 @@ import { SERVERS_MAX } from '../analysis/stats/theory.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from './simulate.js';
 import type { StatedQueue } from './steadiness/station.js';
-import { answersOf } from './theory/answers.js';
 import { clientRows } from './theory/clients.js';
 import { closedTheories } from './theory/closed.js';
 import { type Flows, flowsOf } from './theory/flows.js';
@@ -18,6 +17,7 @@ import { type Behind, behindFront } from './theory/fronts.js';
 import { knownOf } from './theory/known.js';
 import { statedQueues } from './theory/loads.js';
 import { openTheories } from './theory/open.js';
+import { answersOf } from './theory/results.js';
 import { type RowName, rowKey } from './theory/row-key.js';
 import { stationsOf, type TheoryStation } from './theory/stations.js';
 

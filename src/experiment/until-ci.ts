@@ -21,7 +21,7 @@ export interface SeedOptions {
 const RUNS_MAX = 1000;
 
 /** All seeds that may be used. */
-export const seedsAsked = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>
+export const seedsRequested = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>
   seedsOf(seed ?? scenario.seed, runs ?? (untilCi === undefined ? scenario.runs : RUNS_MAX));
 
 /** One line about the least precise figure. */
@@ -29,9 +29,14 @@ export function precisionNote(
   what: string,
   runs: number,
   untilCi: number,
-  { met, figures, steadiness, longer }: Pick<PrecisionWatch, 'met' | 'figures'> & Partial<PrecisionWatch>,
+  {
+    met,
+    statistics: metrics,
+    steadiness,
+    longer,
+  }: Pick<PrecisionWatch, 'met' | 'statistics'> & Partial<PrecisionWatch>,
 ): string {
-  const [worst] = figures.toSorted((a, b) => (b.relative ?? Infinity) - (a.relative ?? Infinity));
+  const [worst] = metrics.toSorted((a, b) => (b.relative ?? Infinity) - (a.relative ?? Infinity));
   const after = `${what}: ${formatCount(runs, 'run')}`;
   if (worst === undefined) return `${after}: there is no mean latency`;
   if (steadiness?.kind === 'growing')

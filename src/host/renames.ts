@@ -75,7 +75,7 @@ export const RENAMES: readonly Rename[] = [
     each: 'workersPerTenant',
     settled: 'measureFrom',
   }),
-  ...measures('partitioning/tenants', { touched: 'affected' }),
+  ...measures('partitioning/tenants', { affected: 'affected' }),
   ...params('partitioning/secondary-index', { shards: 'upstream' }),
 
   // Queueing and examples

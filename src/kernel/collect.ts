@@ -96,8 +96,8 @@ export function joined(
   return apart;
 }
 
-export const sumOf = <T>(items: readonly T[], figure: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + figure(item), 0);
+export const sumOf = <T>(items: readonly T[], metric: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + metric(item), 0);
 
 /** Stores a value and returns it: `map.get(key) ?? put(map, key, create())`. */
 export function put<K, V>(map: Map<K, V>, key: K, value: V): V {

@@ -16,11 +16,11 @@ import { Timer } from './timers.js';
 export type EventHandler = (a: number, b: number, payload: unknown) => void;
 
 /** Describes a handler's events to observers. */
-export interface EventStory {
+export interface EventDescriber {
   /** Data that may differ between runs, JSON-shaped; its `kind`, if any, names the event. */
   readonly carries?: (a: number, b: number, payload: unknown) => unknown;
   /** A readable description. */
-  readonly tell: (a: number, b: number, kind: string) => string;
+  readonly describe: (a: number, b: number, kind: string) => string;
 }
 
 /** Identifies a pending event for {@link Kernel.cancel}. Stale handles are harmless. */
@@ -71,7 +71,7 @@ export class Kernel {
   private readonly digesting: boolean;
   private readonly shuffle: Stream | undefined;
   private readonly handlers = objectList<EventHandler>();
-  private readonly stories = objectList<EventStory | undefined>();
+  private readonly describers = objectList<EventDescriber | undefined>();
   private readonly timers = objectList<Timer>();
   /** By handler: number of events that were posted beyond the end of virtual time. */
   private readonly beyond = new Map<number, number>();
@@ -101,13 +101,13 @@ export class Kernel {
   }
 
   /** Adds a description of a handler's events, for observers. */
-  describe(handler: number, story: EventStory): void {
-    this.stories[handler] = story;
+  describe(handler: number, timeline: EventDescriber): void {
+    this.describers[handler] = timeline;
   }
 
   /** The description of the handler's events, if there is one. */
-  storyOf(handler: number): EventStory | undefined {
-    return this.stories[handler];
+  describerOf(handler: number): EventDescriber | undefined {
+    return this.describers[handler];
   }
 
   /** Schedules an event, not before now. Beyond the end of virtual time it never runs. */

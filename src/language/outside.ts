@@ -1,15 +1,15 @@
 /** What a scenario loads from outside its file: data files and the words of families. */
 import { invariant } from '../kernel/invariant.js';
 import type { ReadFile } from './data-file.js';
-import type { Word } from './word.js';
+import type { Keyword } from './keyword.js';
 
 export interface Outside {
   readonly readFile: ReadFile;
-  readonly words: OwnWords;
+  readonly keywords: OwnKeywords;
 }
 
 /** What plugins define: kinds of words, each of which has a folder with those of the core, and whole families. */
-export const WORD_KINDS = [
+export const KEYWORD_KINDS = [
   'distribution',
   'arrivals',
   'keys',
@@ -18,44 +18,45 @@ export const WORD_KINDS = [
   'step',
   'family',
 ] as const;
-export type WordKind = (typeof WORD_KINDS)[number];
+export type KeywordKind = (typeof KEYWORD_KINDS)[number];
 
-export type OwnWords = Readonly<Partial<Record<WordKind, readonly Word[]>>>;
+export type OwnKeywords = Readonly<Partial<Record<KeywordKind, readonly Keyword[]>>>;
 
 /** No files and no words: for defaults and documentation. */
-export const NOTHING_OUTSIDE: Outside = { readFile: () => undefined, words: {} };
+export const NOTHING_OUTSIDE: Outside = { readFile: () => undefined, keywords: {} };
 
 /** A user-defined word, as exported by a module. */
-export type OwnWord = Word & { readonly word: WordKind };
+export type OwnKeyword = Keyword & { readonly keyword: KeywordKind };
 
 /**
  * Replaces user-defined words by their kind and name, because functions cannot be sent between threads. {@link
  * withWords} restores them.
  */
-export const withoutWords = <T>(data: T): T => replaced(data, ({ word, name }) => ({ word, name }));
+export const withoutKeywords = <T>(data: T): T =>
+  replaced(data, ({ keyword: word, name }) => ({ keyword: word, name }));
 
-export const withWords = <T>(data: T, words: OwnWords): T =>
-  replaced(data, ({ word, name }) => {
-    const found = words[word]?.find((each) => each.name === name);
+export const withKeywords = <T>(data: T, keywords: OwnKeywords): T =>
+  replaced(data, ({ keyword: word, name }) => {
+    const found = keywords[word]?.find((each) => each.name === name);
     invariant(found !== undefined, `the ${word} ${name} is loaded before it is needed`);
     return found;
   });
 
-export const isOwnWord = (data: unknown): data is OwnWord =>
+export const isOwnKeyword = (data: unknown): data is OwnKeyword =>
   typeof data === 'object' &&
   data !== null &&
-  'word' in data &&
+  'keyword' in data &&
   'name' in data &&
-  WORD_KINDS.some((kind) => kind === data.word);
+  KEYWORD_KINDS.some((kind) => kind === data.keyword);
 
 /** The data with its words replaced; the same object if there are none. */
-function replaced<T>(data: T, other: (word: OwnWord) => object): T {
+function replaced<T>(data: T, other: (keyword: OwnKeyword) => object): T {
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data)) {
     const items = data.map((item) => replaced(item, other));
     return items.some((item, i) => item !== data[i]) ? (items as T) : data;
   }
-  if (isOwnWord(data)) return other(data) as T;
+  if (isOwnKeyword(data)) return other(data) as T;
   const entries = Object.entries(data).map(([key, value]) => [key, replaced(value, other)] as const);
   const changed = entries.some(([key, value]) => value !== (data as Record<string, unknown>)[key]);
   return changed ? (Object.fromEntries(entries) as T) : data;

@@ -7,12 +7,12 @@ import type { Json } from '../kernel/json.js';
 import type { ArgumentSpec, ArgumentSpecs } from './argument-spec.js';
 import { andThen, type Call, readArguments, readDefault } from './arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from './expression.js';
+import { type Keyword, readCall } from './keyword.js';
 import type { Read } from './problem.js';
 import { isQuantityKind, notation } from './quantity-format.js';
 import { readValue } from './read-value.js';
-import { readCall, type Word } from './word.js';
 
-export interface Variant extends Word {
+export interface Variant extends Keyword {
   readonly arguments: ArgumentSpecs;
   /** Changes the defaults that would override a written argument. */
   fit?(data: object, isWritten: (name: string) => boolean): object;
@@ -34,7 +34,7 @@ export function readVariant<T extends { readonly kind: string }>(
         : expression;
     return andThen(
       readCall(call, variants, what),
-      ({ word, call: found }) => readData(found, word) as Read<T>,
+      ({ keyword: word, call: found }) => readData(found, word) as Read<T>,
     );
   });
 }
@@ -137,7 +137,7 @@ export function defaultingTo(word: Variant, values: object): Variant {
 }
 
 /** All variants with default arguments. */
-export const withDefaults = (variants: readonly Variant[]): readonly Word[] =>
+export const withDefaults = (variants: readonly Variant[]): readonly Keyword[] =>
   variants.map((word) => {
     const defaults = Object.entries(word.arguments).flatMap(([key, { byDefault }]) =>
       byDefault === undefined ? [] : [`${key}=${byDefault}`],

@@ -9,7 +9,17 @@ import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
-import type { Ask, CallResult, Doubt, Failure, Message, NodeId, Relayed, Reply, Request } from './message.js';
+import type {
+  CallResult,
+  Failure,
+  Message,
+  NodeId,
+  Relayed,
+  Reply,
+  Request,
+  RequestSpec,
+  UnknownOutcome,
+} from './message.js';
 import type { Meter, MeterSpec } from './meter.js';
 import type {
   ConditionsOf,
@@ -50,7 +60,7 @@ export interface Disk<M extends Message> {
 }
 
 /** Optional data of a figure. */
-export interface FigureOptions {
+export interface MeasureOptions {
   /** For a curve over time: the time since the event. */
   readonly after?: Duration;
   /** The mean according to a closed form, shown beside the figure. The last value noted counts. */
@@ -108,7 +118,7 @@ export interface Context<T extends ModelTypes> {
    */
   fail(request: Request, error: string, failure?: Failure): void;
   /** Answers a request: it may have taken effect. */
-  unknown(request: Request, error: string | Doubt, failure?: Failure): void;
+  unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void;
   /** Answers a request with the result of a call, unchanged. */
   answer(request: Request, result: Relayed): void;
   /**
@@ -133,7 +143,7 @@ export interface Context<T extends ModelTypes> {
    */
   fault<Value>(effect: FaultEffect<Value>): Value | undefined;
   /** Sends a request and ignores the answer. */
-  tell(to: Callee, ask: Ask): void;
+  tell(to: Callee, request: RequestSpec): void;
 
   /** Arms the timer of `message.kind`; setting it again moves it. Runs on the node's monotonic clock. */
   setTimer(message: MessagesOf<T>, after: Duration): void;
@@ -185,7 +195,7 @@ export interface Context<T extends ModelTypes> {
    * Values of the warm-up are left out, unless the measure is recorded only at time 0.
    * The duration of work that will never finish is `Infinity`; it counts as slower than any bound.
    */
-  measure(measure: MeasuresOf<T>, value: number | boolean, options?: FigureOptions): void;
+  measure(measure: MeasuresOf<T>, value: number | boolean, options?: MeasureOptions): void;
   /** Reports an event on a channel. Does nothing unless an expectation or a chart needs the channel. */
   emit<Event>(channel: Channel<Event>, event: NoInfer<Event>): void;
   /** Records that one of the model's `sometimes` conditions was reached. */
@@ -211,7 +221,7 @@ export interface Context<T extends ModelTypes> {
    * precedence over `policy`. What applies to the callee as a whole (budget, hedge, breaker, limit, balance) is taken
    * from the first call.
    */
-  call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult>;
+  call(to: Callee, request: RequestSpec, policy?: Partial<Policy>): Process<CallResult>;
   /**
    * In a process: passes a request on unchanged, as {@link forward} does, but returns the result instead of answering.
    * For proxies: if the server crashes meanwhile, the connection is reset and the result is `unknown` at once.

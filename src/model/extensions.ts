@@ -52,8 +52,8 @@ export const enqueues = defineTrait<true>('enqueues');
 
 /** Data of families that travels with a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.answer` pass it on. */
 export interface Meta {
-  /** For a request that stands for an earlier one: its `dice`, which then stays the same under every call policy. */
-  readonly dice?: number;
+  /** For a request that stands for an earlier one: its `operationSeed`, which then stays the same under every call policy. */
+  readonly operationSeed?: number;
   readonly [slot: string]: unknown;
 }
 

@@ -19,10 +19,8 @@ export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './
 export { defineChannel, defineFaultEffect, defineMeta, defineTrait, enqueues } from './extensions.js';
 export type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
-  Ask,
   CallResult,
   ConnectionEvent,
-  Doubt,
   Failure,
   Message,
   NodeId,
@@ -31,8 +29,10 @@ export type {
   Relayed,
   Reply,
   Request,
+  RequestSpec,
+  UnknownOutcome,
 } from './message.js';
-export { CONNECT, doubt, READS } from './message.js';
+export { CONNECT, READS, unknownOutcome } from './message.js';
 export type { Meter, MeterSpec } from './meter.js';
 export type {
   AdminRequest,

@@ -21,7 +21,7 @@ export interface Message {
 export type Received<M extends Message> = M & { readonly from: NodeId };
 
 /** An operation to ask for. */
-export interface Ask {
+export interface RequestSpec {
   /** Name of the operation: `read`, `write`, `cas`, `append`, or any other that the model handles. */
   readonly f: string;
   readonly key?: Json | undefined;
@@ -35,7 +35,7 @@ export interface Ask {
  * Services need only `f`, `key` and `value`. Stores recognise a repeated request by `session` and `sequence`.
  * `ctx.call` and `ctx.forward` take care of the rest.
  */
-export interface Request extends Message, Ask {
+export interface Request extends Message, RequestSpec {
   readonly kind: 'request';
   /** Sender, who receives the reply. */
   readonly from: NodeId;
@@ -46,7 +46,7 @@ export interface Request extends Message, Ask {
   /** Number of the operation in its session, from 1; the same in every attempt. */
   readonly sequence: number;
   /** Seed of `ctx.draw`, the same in every attempt. */
-  readonly dice: number;
+  readonly operationSeed: number;
   /** The session's tokens by node group; see `ctx.token`. */
   readonly tokens?: Readonly<Record<string, Json>> | undefined;
   /** Priority; smaller is more urgent. */
@@ -109,18 +109,18 @@ export interface Failure {
  * Why it is unknown whether an operation took effect. An object instead of a string, so that it cannot be passed on as
  * the reason of a definite failure: `ctx.fail(request, result.error)` does not compile, and throws in a run.
  */
-export interface Doubt {
+export interface UnknownOutcome {
   readonly why: string;
   toString(): string;
 }
 
-export const doubt = (why: string): Doubt => ({ why, toString: () => why });
+export const unknownOutcome = (why: string): UnknownOutcome => ({ why, toString: () => why });
 
 /**
  * A TCP handshake: `ctx.call(node, CONNECT)`. The node's operating system answers, so a paused or failing node accepts,
  * a crashed one refuses, and one that is cut off is silent.
  */
-export const CONNECT: Ask = { f: 'connect' };
+export const CONNECT: RequestSpec = { f: 'connect' };
 
 /** A heartbeat on a connection. Any node that runs answers with `pong` and the same `id`; its model is not involved. */
 export type Ping = { readonly kind: 'ping'; readonly id: number };
@@ -151,7 +151,7 @@ export type CallResult =
   | {
       readonly ok: false;
       readonly status: 'unknown';
-      readonly error: Doubt;
+      readonly error: UnknownOutcome;
       readonly code?: ErrorCode | undefined;
     };
 

@@ -8,7 +8,7 @@
 import type { Json } from '../kernel/json.js';
 import type { Context, ParamsOf, SettingsOf } from './context.js';
 import type { TraitValue } from './extensions.js';
-import type { Ask, Message, NodeId, Received, Request } from './message.js';
+import type { Message, NodeId, Received, Request, RequestSpec } from './message.js';
 import type { Monitor, Watched } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { AppliesWhen, MeasureSpec, ParamProblem, ParamsSpec } from './params.js';
@@ -137,7 +137,7 @@ export interface NamedGroup {
 }
 
 /** Mishaps of nodes and messages that some protocols do not tolerate. */
-export type Mishap =
+export type FaultKind =
   | 'crash'
   | 'pause'
   | 'message-lost'
@@ -152,7 +152,7 @@ export type Mishap =
 /** Assumptions of a protocol. Its guarantees hold only under them, so hunts draw no fault that violates them. */
 export interface Assumptions {
   /** Mishaps that never happen; default `message-altered` and `record-lost`. */
-  readonly never?: readonly Mishap[];
+  readonly never?: readonly FaultKind[];
   /** Largest relative error of a clock's rate; no limit if omitted. */
   readonly clockDriftMax?: number;
   /** How many members may fail permanently while the others still make progress and agree; default a minority. */
@@ -173,7 +173,7 @@ export interface AdminRequest {
  * Immutable: an update returns a new one.
  */
 export interface Router {
-  readonly whom: (ask: Ask) => NodeId;
+  readonly whom: (request: RequestSpec) => NodeId;
   /** The router updated with the `news` of a redirect, which may arrive late. */
   readonly learn: (news: Json) => Router;
 }

@@ -4,7 +4,7 @@
  * A monitor checks invariants, and may measure what no single node can.
  */
 import type { Instant } from '../kernel/time.js';
-import type { FigureOptions } from './context.js';
+import type { MeasureOptions } from './context.js';
 import type { NodeId } from './message.js';
 import type { MeasuresOf, ModelTypes, RulesOf } from './names.js';
 
@@ -35,9 +35,9 @@ export interface Watched<T extends ModelTypes> {
    * How often each invariant was checked in a case where it could fail. {@link check} counts this; monitors that create
    * violations themselves must do so too. An invariant with count 0 does not count as held.
    */
-  readonly judged: Record<RulesOf<T>, number>;
+  readonly checked: Record<RulesOf<T>, number>;
   /** Records a value of a measure, as `ctx.measure` does. */
-  measure(measure: MeasuresOf<T>, value: number | boolean, options?: FigureOptions): void;
+  measure(measure: MeasuresOf<T>, value: number | boolean, options?: MeasureOptions): void;
 }
 
 /**

@@ -5,7 +5,7 @@
  * `quantity.ts` parses the notation.
  */
 import type { Duration } from '../kernel/time.js';
-import type { Ask, CallResult, NodeId } from './message.js';
+import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
 
@@ -98,7 +98,7 @@ export interface DrawByOperation {
 
 /** Makes the calls of steps; by default the node's `ctx`. */
 export interface Caller {
-  call(to: Callee, ask: Ask): Process<CallResult>;
+  call(to: Callee, request: RequestSpec): Process<CallResult>;
 }
 
 /** A node group that requests may be routed to next, with its share. */

@@ -137,7 +137,7 @@ export type Hedge =
  */
 export type Cancel = 'never' | 'on-answer' | 'on-start';
 
-interface BreakerHabits {
+interface BreakerLibraryDefaults {
   /** An answer that took longer than this counts as a failure; `Infinity` for no limit. */
   readonly slow: Duration;
   /** How long it stays open before it lets probes through. */
@@ -159,7 +159,7 @@ interface BreakerHabits {
 /** Circuit breaker: stops calls to a callee that fails. */
 export type Breaker =
   | { readonly kind: 'none' }
-  | ({ readonly kind: 'failures'; readonly inRow: number } & BreakerHabits)
+  | ({ readonly kind: 'failures'; readonly inRow: number } & BreakerLibraryDefaults)
   /** Opens by the share of failures among the last calls, or within a time window; at least `min` calls are needed. */
   | ({
       readonly kind: 'share';
@@ -171,7 +171,7 @@ export type Breaker =
       readonly window?: 'exact' | 'rolling' | 'sampled';
       /** Number of buckets of a rolling window. */
       readonly buckets?: number;
-    } & BreakerHabits);
+    } & BreakerLibraryDefaults);
 
 /** Limit of concurrent calls: a connection pool, or a bulkhead. */
 export type Limit =

@@ -7,13 +7,13 @@
  */
 import type { Duration } from '../kernel/time.js';
 import type { WorkOptions } from './job.js';
-import type { Ask, CallResult, Request } from './message.js';
+import type { CallResult, Request, RequestSpec } from './message.js';
 import type { Callee, Policy } from './policy.js';
 
 /** One outgoing call. */
 export interface Call {
   readonly to: Callee;
-  readonly ask: Ask;
+  readonly request: RequestSpec;
   /** Overrides of this node's policy for the callee. */
   readonly policy?: Partial<Policy> | undefined;
 }
@@ -23,7 +23,7 @@ export type Wait =
   | { readonly kind: 'sleep'; readonly duration: Duration }
   | ({ readonly kind: 'call' } & Call)
   /** A call that keeps the identity of the request. */
-  | ({ readonly kind: 'relay'; readonly ask: Request } & Call)
+  | ({ readonly kind: 'relay'; readonly request: Request } & Call)
   /** All calls, or until `need` of them are answered `ok`. */
   | { readonly kind: 'calls'; readonly calls: readonly Call[]; readonly need: number | undefined }
   | {

@@ -5,7 +5,7 @@
  * meets; these functions compute the rest.
  */
 import type { Json } from '../kernel/json.js';
-import type { Ask } from './message.js';
+import type { RequestSpec } from './message.js';
 
 /**
  * `r` reads; `r-for-update` reads and locks as a write does; `w` sets a register; `append` adds to a list. `add` adds
@@ -31,7 +31,7 @@ export type MicroOp = Access | Condition;
 export const TXN = 'txn';
 
 /** The micro-operations of a request. Throws if it is no transaction. */
-export function microOpsOf({ f, value }: Ask): readonly MicroOp[] {
+export function microOpsOf({ f, value }: RequestSpec): readonly MicroOp[] {
   if (!Array.isArray(value))
     throw new Error(`${f} is no transaction: define it under transactions of the clients`);
   return value;
@@ -81,7 +81,10 @@ export interface Buffered {
  * Runs a transaction with buffered writes. `read` is called once for each key whose stored value matters. Returns
  * `undefined` if a condition does not hold.
  */
-export function runBuffered(request: Ask, read: (key: number) => Json | undefined): Buffered | undefined {
+export function runBuffered(
+  request: RequestSpec,
+  read: (key: number) => Json | undefined,
+): Buffered | undefined {
   const answer: MicroOp[] = [];
   const values = new Map<number, Json>();
   const writes = new Map<number, Json>();
@@ -101,7 +104,7 @@ export function runBuffered(request: Ask, read: (key: number) => Json | undefine
 }
 
 /** The keys of a transaction, each once, in the order of their first use. */
-export const keysOf = (request: Ask): readonly number[] => [
+export const keysOf = (request: RequestSpec): readonly number[] => [
   ...new Set(microOpsOf(request).flatMap((op) => op[1])),
 ];
 

@@ -3,41 +3,44 @@
 import { isRecorded, type Observed } from '../analysis/observed.js';
 import { cached } from '../kernel/cached.js';
 import type { AnyProcess } from '../language/arrivals/index.js';
-import type { AnyWord } from '../language/distributions/index.js';
+import type { AnyKeyword } from '../language/distributions/index.js';
 import type { AnyKeyChoice } from '../language/keys/index.js';
-import { type OwnWord, type OwnWords, WORD_KINDS } from '../language/outside.js';
+import { KEYWORD_KINDS, type OwnKeyword, type OwnKeywords } from '../language/outside.js';
 import { didYouMean } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import type { AnyFault } from '../sim/faults/index.js';
-import type { AnyStep } from '../sim/steps/words.js';
-import type { AnyClaim } from './expectations/index.js';
+import type { AnyStep } from '../sim/steps/keywords.js';
+import type { AnyExpectation } from './expectations/index.js';
 import type { Dataset, Family } from './scenario.js';
 
 interface Definitions {
-  readonly distribution: AnyWord;
+  readonly distribution: AnyKeyword;
   readonly arrivals: AnyProcess;
   readonly keys: AnyKeyChoice;
-  readonly expectation: AnyClaim;
+  readonly expectation: AnyExpectation;
   readonly fault: AnyFault;
   readonly step: AnyStep;
 }
 
 /** Defines one word. A plugin may export it in place of a family, and a family may list it under `words`. */
-export const defineWord = <K extends keyof Definitions>(word: K, definition: Definitions[K]): OwnWord => ({
+export const defineKeyword = <K extends keyof Definitions>(
+  word: K,
+  definition: Definitions[K],
+): OwnKeyword => ({
   ...definition,
-  word,
+  keyword: word,
 });
 
-export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnWord>> {
+export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnKeyword>> {
   /** Unique. By convention the names of its models begin with it, as in `locks/lease`. */
   readonly name: string;
   readonly steps?: readonly AnyStep[];
-  readonly expectations?: readonly AnyClaim[];
+  readonly expectations?: readonly AnyExpectation[];
   readonly faults?: readonly AnyFault[];
 }
 
 const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
-  ...{ models: [], steps: [], expectations: [], faults: [], words: [] },
+  ...{ models: [], steps: [], expectations: [], faults: [], keywords: [] },
   ...{ observers: [], predictions: [], explanations: [], charts: [], sweepCharts: [] },
 };
 
@@ -53,15 +56,15 @@ export function defineFamily(definition: FamilyDefinition): Family {
       `defineFamily has no key ${unknown}; ${didYouMean(unknown, keys) ?? `it has ${keys.join(', ')}`}`,
     );
   }
-  const { name, steps, expectations, faults, words, ...parts } = { ...NO_PARTS, ...definition };
+  const { name, steps, expectations, faults, keywords, ...parts } = { ...NO_PARTS, ...definition };
   return {
-    ...{ word: 'family', name, about: '', example: name },
+    ...{ keyword: 'family', name, about: '', example: name },
     ...parts,
-    words: [
-      ...words,
-      ...steps.map((each) => defineWord('step', each)),
-      ...expectations.map((each) => defineWord('expectation', each)),
-      ...faults.map((each) => defineWord('fault', each)),
+    keywords: [
+      ...keywords,
+      ...steps.map((each) => defineKeyword('step', each)),
+      ...expectations.map((each) => defineKeyword('expectation', each)),
+      ...faults.map((each) => defineKeyword('fault', each)),
     ],
   };
 }
@@ -77,9 +80,11 @@ export const modelsOf = (families: readonly Family[]): Map<string, AnyModel> =>
   new Map(families.flatMap(({ models }) => models.map((model) => [model.name, model])));
 
 /** The words of the families by kind, and the families themselves. */
-export const wordsOf = cached((families: readonly Family[]): OwnWords => {
-  const all = [...families, ...families.flatMap(({ words }) => words)];
-  return Object.fromEntries(WORD_KINDS.map((kind) => [kind, all.filter(({ word }) => word === kind)]));
+export const keywordsOf = cached((families: readonly Family[]): OwnKeywords => {
+  const all = [...families, ...families.flatMap(({ keywords }) => keywords)];
+  return Object.fromEntries(
+    KEYWORD_KINDS.map((kind) => [kind, all.filter(({ keyword: word }) => word === kind)]),
+  );
 });
 
 const chartsOf = (families: readonly Family[]) =>

@@ -232,10 +232,10 @@ export const transactionField = field({
 export const weightField = field({ is: 'ratio', about: 'Share of the operations; all of them sum to 100%.' });
 
 /** Faults that hunts draw only if the file lists them. */
-const namedOnly = ({ fault }: Outside['words']): readonly string[] =>
+const namedOnly = ({ fault }: Outside['keywords']): readonly string[] =>
   faultsWith(fault).flatMap(({ name, isDrawnByDefault }) => (isDrawnByDefault === false ? name : []));
 
-const huntFields = ({ words }: Outside) => ({
+const huntFields = ({ keywords }: Outside) => ({
   faults: field({
     is: parseFaultCount,
     expected: 'a number of faults such as 3, or a range such as 0..4',
@@ -245,10 +245,10 @@ const huntFields = ({ words }: Outside) => ({
   kinds: list(
     field({
       is: 'name',
-      options: faultsWith(words.fault).map(({ name }) => name),
+      options: faultsWith(keywords.fault).map(({ name }) => name),
       about: 'A kind of fault.',
     }),
-    `Kinds of faults that are drawn; if left out, all but ${oneOf(namedOnly(words))}.`,
+    `Kinds of faults that are drawn; if left out, all but ${oneOf(namedOnly(keywords))}.`,
   ),
   targets: list(
     field({ is: 'text', expected: 'the name of a node group', about: 'A node group.' }),

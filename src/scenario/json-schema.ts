@@ -18,7 +18,7 @@ import { comparisonResult, sizingResult, sweepResult } from '../analysis/results
 import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
 import { quantityPattern } from '../language/field.js';
-import { NOTHING_OUTSIDE, type OwnWords, type WordKind } from '../language/outside.js';
+import { type KeywordKind, NOTHING_OUTSIDE, type OwnKeywords } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamSpec, ParamsSpec } from '../model/params.js';
@@ -26,7 +26,7 @@ import { COUNT_MAX } from '../model/params.js';
 import { faultsWith } from '../sim/faults/index.js';
 import { timeFields } from '../sim/faults/read.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
-import { datasetsOf, wordsOf } from './family.js';
+import { datasetsOf, keywordsOf } from './family.js';
 import { type AllFields, allFields, OPERATIONS_DEFAULT, weightField } from './fields.js';
 import type { Family } from './scenario.js';
 
@@ -45,10 +45,10 @@ export function scenarioJsonSchema(
   families: readonly Family[],
   options: { readonly charts?: readonly string[] } = {},
 ): Schema {
-  const outside = { ...NOTHING_OUTSIDE, words: wordsOf(families) };
+  const outside = { ...NOTHING_OUTSIDE, keywords: keywordsOf(families) };
   const fields = allFields(outside);
   const all = families.flatMap(({ models }) => models);
-  const faults = faultsWith(outside.words.fault);
+  const faults = faultsWith(outside.keywords.fault);
   const charts: Schema = options.charts === undefined ? {} : { enum: options.charts };
   const sections: Schema = {
     plugins: {
@@ -144,7 +144,7 @@ export function scenarioJsonSchema(
       fault: {
         anyOf: faults.map((word) => section({ ...word.fields(outside), ...timeFields(word) })),
       },
-      ...expressionSchemas(outside.words),
+      ...expressionSchemas(outside.keywords),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),
       ...Object.fromEntries(
         Object.entries({ ...RESULTS, sweep: sweepWith(families) }).map(([name, of]) => [name, published(of)]),
@@ -228,7 +228,7 @@ const withExamples = ([key, property]: [string, Json]): [string, Json] => {
   const rest: Schema = ifLeftOut === undefined ? own : { ...own, default: ifLeftOut };
   if (!Array.isArray(samples) || samples.length === 0) return [key, rest];
   const kind = EXPRESSIONS.find(
-    ([, { words }]) => String(words.map(({ example }) => example)) === String(samples),
+    ([, { keywords }]) => String(keywords.map(({ example }) => example)) === String(samples),
   )?.[0];
   if (kind === undefined) return [key, { ...rest, examples: samples }];
   const { type: _, anyOf, ...said } = rest;
@@ -243,10 +243,10 @@ const expressionRef = (kind: string): Schema => ({ $ref: `#/$defs/${kind}` });
 const listOf = (items: Schema): Schema => ({ type: 'array', minItems: 1, items });
 
 /** Definitions that accept any value: they document the words in editors, while the parser checks the syntax. */
-const expressionSchemas = (others: OwnWords): Schema =>
+const expressionSchemas = (others: OwnKeywords): Schema =>
   Object.fromEntries(
-    EXPRESSIONS.map(([kind, { about, words, type = ['string', 'number'] }]) => {
-      const anyOf = [...words, ...(others[kind as WordKind] ?? [])].map(
+    EXPRESSIONS.map(([kind, { about, keywords, type = ['string', 'number'] }]) => {
+      const anyOf = [...keywords, ...(others[kind as KeywordKind] ?? [])].map(
         ({ name, about: description, example }) => ({
           title: name,
           description,

@@ -21,7 +21,7 @@ import {
 import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import { readFaults } from '../sim/faults/read.js';
-import { wordsOf } from './family.js';
+import { keywordsOf } from './family.js';
 import { allFields, type ScenarioContext } from './fields.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
@@ -66,7 +66,7 @@ const MOST_PROBLEMS = 100;
 
 /** The part of parsing that settings do not change, and most of its cost. A sweep does it once for all points. */
 export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
-  const outside = { readFile, words: wordsOf(families) };
+  const outside = { readFile, keywords: keywordsOf(families) };
   return { document: readDocument(text), outside, fields: allFields(outside) };
 }
 

@@ -2,8 +2,8 @@
 import type { AnyModel } from '../model/model.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import type { Usage } from '../sim/calls/no-effect.js';
-import { allSteps, groupsAsked } from '../sim/steps/parts.js';
-import { wordOf } from '../sim/steps/words.js';
+import { keywordOf } from '../sim/steps/keywords.js';
+import { allSteps, groupsCalled } from '../sim/steps/parts.js';
 import type { NodeGroup } from './scenario.js';
 
 /** The size of a group; `undefined` if unknown. */
@@ -38,7 +38,7 @@ export function usageByNodes(
   const isOwn = model.startsWith('.');
   // Steps use the default timeout, while the code of a model may give its calls another.
   const isBySteps =
-    !isOwn && groupsAsked(stepsIn(params)).includes(callee) && !groupsIn(params).includes(callee);
+    !isOwn && groupsCalled(stepsIn(params)).includes(callee) && !groupsIn(params).includes(callee);
   return {
     members: Math.max(...sizes),
     repeats: isOwn,
@@ -53,10 +53,12 @@ export function calleesOf(
 ): ReadonlySet<string> | undefined {
   const steps = stepsIn(params);
   // The step of a plugin may call a group without declaring it.
-  const isOpaque = [...allSteps(steps)].some((step) => step.word !== undefined && !wordOf(step).asks);
+  const isOpaque = [...allSteps(steps)].some((step) => step.keyword !== undefined && !keywordOf(step).asks);
   if (model?.callees === undefined || isOpaque) return undefined;
   const callees = new Set(
-    model.callees.flatMap((kind) => (kind === 'peers' ? name : [...groupsIn(params), ...groupsAsked(steps)])),
+    model.callees.flatMap((kind) =>
+      kind === 'peers' ? name : [...groupsIn(params), ...groupsCalled(steps)],
+    ),
   );
   // The loop also visits the groups that it adds.
   for (const callee of callees) {

@@ -11,7 +11,7 @@ import { createParseContext, type PathProblem } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
 import type { Group, Groups } from '../sim/declared-groups.js';
 import type { Expectation } from './expectations/index.js';
-import { wordsOf } from './family.js';
+import { keywordsOf } from './family.js';
 import { readExpectations } from './read/expectations.js';
 import { summaryOf } from './read/transactions.js';
 import type { Scenario } from './scenario.js';
@@ -22,7 +22,7 @@ export function readExpectation(
   models: ReadonlyMap<string, AnyModel>,
 ): Read<Expectation> {
   const found: PathProblem[] = [];
-  const context = createParseContext({ ...NOTHING_OUTSIDE, words: wordsOf(scenario.families) }, found);
+  const context = createParseContext({ ...NOTHING_OUTSIDE, keywords: keywordsOf(scenario.families) }, found);
   const item: Node = { kind: 'scalar', value: text, text, offset: 0, exact: true };
   const list: Node = { kind: 'list', items: [item], offset: 0 };
   const [value] = readExpectations(context, list, groupsOf(scenario, models), scenario.nodes);

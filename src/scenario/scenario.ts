@@ -16,7 +16,7 @@ import type { RunRecord } from '../analysis/run-record.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Distribution } from '../language/distributions/index.js';
 import type { Link } from '../language/links/link.js';
-import type { OwnWord } from '../language/outside.js';
+import type { OwnKeyword } from '../language/outside.js';
 import type { Selector } from '../language/selectors/selector.js';
 import type { AnyModel } from '../model/model.js';
 import type { Policy } from '../model/policy.js';
@@ -55,10 +55,10 @@ export interface Scenario {
 }
 
 /** What a family contributes; see `defineFamily`, which makes it. Threads pass it by name. */
-export interface Family extends OwnWord {
+export interface Family extends OwnKeyword {
   readonly models: readonly AnyModel[];
   /** Its distributions, arrival processes, key choices, steps, faults and expectations. */
-  readonly words: readonly OwnWord[];
+  readonly keywords: readonly OwnKeyword[];
   readonly observers: readonly FamilyObserver[];
   readonly predictions: readonly Predictor[];
   readonly explanations: readonly Explainer[];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { Result, Row } from '../../src/analysis/results/result.js';
 import { mean } from '../../src/analysis/stats/interval.js';
 import { combineDigests } from '../../src/kernel/digest.js';
@@ -53,7 +53,7 @@ describe('verdict', () => {
   });
 
   test('a broken rule that an expectation asks for is told once', () => {
-    const rules = [{ group: 'db', rule: 'log matching', judged: 9 }];
+    const rules = [{ group: 'db', rule: 'log matching', checked: 9 }];
     const bad = { ...good('1'), violations: [violation()], rules };
     const result = aggregated(scenario([invariantOf(undefined)]), [bad]).result();
     expect(result.reasons).toEqual([
@@ -67,7 +67,7 @@ describe('verdict', () => {
     expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" touched nothing (seed 2)']);
     expect(result.faults).toEqual([
-      { text: 'crash db/1 at 400ms for 200ms', touched: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
+      { text: 'crash db/1 at 400ms for 200ms', affected: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
     ]);
   });
 
@@ -78,7 +78,7 @@ describe('verdict', () => {
     const result = aggregated(scenario(), [bad]).result();
     expect(result.reasons[0]).toMatch(/^db\.no-exception broken .* threw Error: x at kv\.js:7$/);
     expect(result.reasons).toHaveLength(2);
-    expect(result.faults[0]).toMatchObject({ touched: 0, idleSeeds: [] });
+    expect(result.faults[0]).toMatchObject({ affected: 0, idleSeeds: [] });
   });
 
   test('a run that was stopped is unknown, unless something is worse', () => {
@@ -96,8 +96,8 @@ describe('verdict', () => {
 
   test('rules that no run put to the test are named, and fail if expected by name', () => {
     const rules = (untested: number) => [
-      { group: 'db', rule: 'log matching', judged: 9 },
-      { group: 'db', rule: 'leader completeness', judged: untested },
+      { group: 'db', rule: 'log matching', checked: 9 },
+      { group: 'db', rule: 'leader completeness', checked: untested },
     ];
     const never = [good('1'), good('2')].map((run) => ({ ...run, rules: rules(0) }));
     const once = [never[0]!, { ...never[1]!, rules: rules(1) }];
@@ -107,9 +107,9 @@ describe('verdict', () => {
       verdict: 'pass',
       observed: '18 checks in 2 runs; never tested: leader completeness',
     });
-    expect(observed(once)).toMatchObject({ verdict: 'pass', observed: '19 checks in 2 runs', judged: 19 });
+    expect(observed(once)).toMatchObject({ verdict: 'pass', observed: '19 checks in 2 runs', checked: 19 });
     const named = aggregated(scenario([invariantOf('leader completeness')]), never).result();
-    expect(named).toMatchObject({ verdict: 'fail', expectations: [{ judged: 0, seeds: ['1', '2'] }] });
+    expect(named).toMatchObject({ verdict: 'fail', expectations: [{ checked: 0, seeds: ['1', '2'] }] });
     expect(named.reasons[0]).toContain('judged nothing: db.leader completeness was never checked');
   });
 
@@ -123,7 +123,7 @@ describe('expectations over runs', () => {
     (length: number): LinearizabilityCheck =>
     (operations, object) =>
       operations.length === length
-        ? { verdict: 'fail', judged: length, explanation: 'a stale read', window: [2] }
+        ? { verdict: 'fail', checked: length, explanation: 'a stale read', window: [2] }
         : content(operations, object);
 
   test('one broken history in many breaks them all, and its seed is named', () => {
@@ -135,7 +135,7 @@ describe('expectations over runs', () => {
         verdict: 'fail',
         observed: 'fails in 1 of 3 runs',
         reason: 'fails in 1 of 3 runs (seed 2); seed 2: a stale read',
-        judged: 303,
+        checked: 303,
         seeds: ['2'],
       },
     ]);
@@ -160,7 +160,7 @@ describe('expectations over runs', () => {
     });
     expect(together).toMatchObject({
       verdict: 'pass',
-      expectations: [{ judged: 1000, observed: '1.00 ms' }],
+      expectations: [{ checked: 1000, observed: '1.00 ms' }],
     });
   });
 
@@ -188,7 +188,7 @@ describe('expectations over runs', () => {
       ),
     );
     const { expectations, rows } = aggregated(scenario([p99]), runs).result();
-    expect(expectations[0]).toMatchObject({ verdict: 'fail', judged: 8000 });
+    expect(expectations[0]).toMatchObject({ verdict: 'fail', checked: 8000 });
     const [, value, half] = expectations[0]!.observed.match(/^([\d.]+) ms ± ([\d.]+) ms$/)!;
     expect(Math.abs(Number(value) - 60)).toBeLessThan(0.005 * 60);
     const {

@@ -143,7 +143,7 @@ test('a percentile that one side did not answer is higher than one that it did',
 test('runs go on until the means of both sides are known, and no further', () => {
   const comparison = compare({ ...shared, untilCi: 0.05, runs: 500 });
   expect(comparison.precision).toMatchObject({ met: true });
-  expect(comparison.precision!.figures.map(({ what }) => what)).toEqual([
+  expect(comparison.precision!.statistics.map(({ what }) => what)).toEqual([
     'mean latency of app in A',
     'mean latency of app in B',
   ]);

@@ -4,7 +4,7 @@ import { simulate } from '../../src/experiment/simulate.js';
 import { Kernel } from '../../src/kernel/kernel.js';
 import { Calls } from '../../src/sim/calls/calls.js';
 import { PassingRecorder } from '../../src/sim/workload/recorder.js';
-import { parsed } from '../support/judged.js';
+import { parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
 const SYSTEM = `duration: 3s

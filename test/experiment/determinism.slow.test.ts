@@ -192,7 +192,7 @@ describe('what events do not show', () => {
       const handler = kernel.handler((a) => {
         if (a === 7) kernel.digest.word(luck);
       });
-      kernel.describe(handler, { tell: (a) => `number ${a}` });
+      kernel.describe(handler, { describe: (a) => `number ${a}` });
       for (let i = 1; i <= 10; i++) kernel.post(i, handler, i, 0, undefined);
       kernel.run(100);
     };

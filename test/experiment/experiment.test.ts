@@ -7,8 +7,8 @@ import { createExperiment } from '../../src/experiment/experiment.js';
 import { type RunOutcome, runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
-import { withoutWords, withWords } from '../../src/language/outside.js';
-import { wordsOf } from '../../src/scenario/family.js';
+import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
+import { keywordsOf } from '../../src/scenario/family.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
@@ -84,6 +84,8 @@ test('every scenario of the gallery survives the way between threads', () => {
   expect(files.length).toBeGreaterThan(5);
   for (const file of files) {
     const scenario = parse(readFileSync(new URL(file, SCENARIOS), 'utf8'), file);
-    expect(withWords(structuredClone(withoutWords(scenario)), wordsOf(scenario.families))).toEqual(scenario);
+    expect(withKeywords(structuredClone(withoutKeywords(scenario)), keywordsOf(scenario.families))).toEqual(
+      scenario,
+    );
   }
 });

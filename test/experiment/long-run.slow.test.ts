@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parsed, type QueueText, queueText, resultOf } from './queues.js';
 
 /** A verdict and what is told of it, by the text of each expectation. */
-function judged(of: QueueText, ...expected: readonly string[]) {
+function evaluated(of: QueueText, ...expected: readonly string[]) {
   const more = `expect: [ ${expected.map((text) => `"${text}"`).join(', ')} ]`;
   const { expectations, reasons } = resultOf(parsed(queueText({ warmUp: '0s', more, ...of })), 1);
   return { verdicts: expectations.map(({ verdict }) => verdict), expectations, reasons };
@@ -12,18 +12,22 @@ function judged(of: QueueText, ...expected: readonly string[]) {
 describe('a backlog that grows', () => {
   const grows = { duration: '10s', arrivals: 'poisson(1300/s)' };
   test('keeps no bound from above, however far it is', () => {
-    const { verdicts, expectations, reasons } = judged(grows, 'mean(users) < 1h', 'queue(server) < 1000000');
+    const { verdicts, expectations, reasons } = evaluated(
+      grows,
+      'mean(users) < 1h',
+      'queue(server) < 1000000',
+    );
     expect(verdicts).toEqual(['fail', 'fail']);
     expect(expectations[0]!.observed).toMatch(/, and growing$/);
     expect(reasons[0]).toMatch(/ so far, but the backlog of server grows without end$/);
   });
 
   test('control: it keeps others, and a busy queue that does not grow keeps such a bound', () => {
-    expect(judged(grows, 'mean(users) > 100ms', 'utilisation(server) > 95%').verdicts).toEqual([
+    expect(evaluated(grows, 'mean(users) > 100ms', 'utilisation(server) > 95%').verdicts).toEqual([
       'pass',
       'pass',
     ]);
-    expect(judged({ duration: '10s', arrivals: 'poisson(950/s)' }, 'mean(users) < 1h').verdicts).toEqual([
+    expect(evaluated({ duration: '10s', arrivals: 'poisson(950/s)' }, 'mean(users) < 1h').verdicts).toEqual([
       'pass',
     ]);
   });
@@ -33,15 +37,15 @@ describe('a run that is too short', () => {
   // 46 ms in the long run, and anything from 15 to 60 ms in three seconds.
   const busy = { duration: '3s', arrivals: 'poisson(900/s)' };
   test('leaves a bound near its figure open, with what it may be', () => {
-    const { verdicts, expectations, reasons } = judged(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
+    const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
     expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
     expect(expectations[0]!.observed).toMatch(/ms, too short to tell$/);
     expect(reasons[0]).toMatch(/ in runs too short to tell; in the long run it may be .* to .*$/);
   });
 
   test('control: it decides those far from it, and a long one decides all', () => {
-    expect(judged(busy, 'p99(users) < 10s', 'p99(users) < 1ms').verdicts).toEqual(['pass', 'fail']);
+    expect(evaluated(busy, 'p99(users) < 10s', 'p99(users) < 1ms').verdicts).toEqual(['pass', 'fail']);
     const long = { ...busy, duration: '300s' };
-    expect(judged(long, 'p99(users) < 60ms', 'p99(users) > 35ms').verdicts).toEqual(['pass', 'pass']);
+    expect(evaluated(long, 'p99(users) < 60ms', 'p99(users) > 35ms').verdicts).toEqual(['pass', 'pass']);
   });
 });

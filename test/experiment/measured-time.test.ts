@@ -64,7 +64,7 @@ expect: [ "max(jobs.done) < 1s", "lag(workers) < 1s" ]`,
     ['6s', 40],
     ['2.9s', 71],
   ])('of %s is left out of measures and lag, with the messages published in it', (warmUp, count) => {
-    expect(afterOutage(warmUp)).toMatchObject([{ verdict: 'pass', judged: count }, { verdict: 'pass' }]);
+    expect(afterOutage(warmUp)).toMatchObject([{ verdict: 'pass', checked: count }, { verdict: 'pass' }]);
   });
 
   test('does not hide an outage after it', () => {
@@ -78,7 +78,7 @@ warmUp: 1s
 nodes:
   ring: { model: partitioning/placement, params: { keys: 100 } }
 expect: [ "mean(ring.fullest) >= 1" ]`);
-    expect(expectations).toMatchObject([{ verdict: 'pass', judged: 1 }]);
+    expect(expectations).toMatchObject([{ verdict: 'pass', checked: 1 }]);
   });
 });
 

@@ -24,7 +24,7 @@ test('nothing is decided by a few runs, though they all agree', () => {
     watch.add(runOf(one, 5));
     expect(watch.met).toBe(runs === RUNS_MIN);
   }
-  expect(watch.figures).toEqual([{ what: 'mean latency of app', relative: 0 }]);
+  expect(watch.statistics).toEqual([{ what: 'mean latency of app', relative: 0 }]);
 });
 
 test('runs that differ take more of them, and the half-width is that of the mean', () => {
@@ -34,15 +34,15 @@ test('runs that differ take more of them, and the half-width is that of the mean
   // t * s / sqrt(n) <= 2 % of 5 ms with s = 1 ms: n of about (1.98 / 0.1)^2
   expect(runs).toBeGreaterThan(380);
   expect(runs).toBeLessThan(410);
-  expect(watch.figures[0]!.relative).toBeLessThanOrEqual(0.02);
-  expect(watch.figures[0]!.relative).toBeGreaterThan(0.0195);
+  expect(watch.statistics[0]!.relative).toBeLessThanOrEqual(0.02);
+  expect(watch.statistics[0]!.relative).toBeGreaterThan(0.0195);
 });
 
 test('every group decides, and one of which nothing is known is never known closely', () => {
   const watch = watchPrecision(two, 0.5);
   for (let runs = 0; runs < 50; runs++) watch.add(runOf(two, 5));
   expect(watch.met).toBe(false);
-  expect(watch.figures).toEqual([
+  expect(watch.statistics).toEqual([
     { what: 'mean latency of app', relative: 0 },
     { what: 'mean latency of other', relative: null },
   ]);

@@ -1,7 +1,7 @@
 /** Scenarios of one station as text, for tests that lay simulations beside theory. */
 import { builtinModels } from '../../models/index.js';
 import type { ReportData, Result, Row } from '../../src/analysis/results/result.js';
-import { CURVE_QUANTILES } from '../../src/experiment/aggregate/figures.js';
+import { CURVE_QUANTILES } from '../../src/experiment/aggregate/statistics.js';
 import { createAggregate } from '../../src/experiment/aggregate.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { runOne } from '../../src/experiment/run-one.js';

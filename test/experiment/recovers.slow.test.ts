@@ -1,7 +1,7 @@
 /** Whether a system comes back after its last fault or peak of load: held against the same seed without them. */
 import { describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../src/experiment/hunt/generate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { huntingOf } from '../../src/scenario/read/hunt.js';
@@ -14,11 +14,11 @@ interface Parts {
   readonly others?: string;
   readonly faults?: string;
   readonly duration?: string;
-  readonly claims?: string;
+  readonly expectations?: string;
 }
 
 const SLOW = '{ at: 5s, for: 3s, slow: api, by: 4 }';
-const CLAIM = 'recovers(users) within 8s';
+const EXPECTATION = 'recovers(users) within 8s';
 
 /** Four servers at 60 % of what they can do, whose clients try again without a limit to it. */
 function storm(parts: Parts = {}): Scenario {
@@ -36,21 +36,21 @@ clients:
     ${parts.clients ?? 'attempts: 4'}
   ${parts.others ?? ''}
 faults: [${parts.faults ?? SLOW}]
-${parts.claims ?? `expect: ['${CLAIM}']`}
+${parts.expectations ?? `expect: ['${EXPECTATION}']`}
 `;
   const parsed = parseScenario(text, { file: 'test.yaml', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;
 }
 
-function judged(parts: Parts = {}, seed = '1') {
+function evaluated(parts: Parts = {}, seed = '1') {
   const { summary } = runOne(storm(parts), models, seed);
-  return [...summary.judgements, ...summary.judged][0]!;
+  return [...summary.evaluations, ...summary.informational][0]!;
 }
 
 describe('a retry storm', () => {
   test('outlasts its cause where nothing limits retries', () => {
-    const { verdict, reason } = judged();
+    const { verdict, reason } = evaluated();
     expect(verdict).toBe('fail');
     expect(reason).toMatch(
       /^8\.00 s after the last fault \(slow api by 4 at 5s for 3s, over at 8 s\) and later, [\d.]+ % of the operations of users were answered, 100 % without it; p99 not answered instead of [\d.]+ ms$/,
@@ -62,20 +62,20 @@ describe('a retry storm', () => {
     ['a breaker', "attempts: 4\n    breaker: 'share(50%, open=2s)'"],
     ['no retries', 'attempts: 1'],
   ])('is over with %s', (_, clients) => {
-    expect(judged({ clients })).toMatchObject({ verdict: 'pass' });
+    expect(evaluated({ clients })).toMatchObject({ verdict: 'pass' });
   });
 
   test('is found by hunts as well, and told where it is only judged', () => {
     const [failure] = runCase(storm(), models).failures;
-    expect(failure).toMatchObject({ signature: CLAIM });
-    expect(judged({ claims: `judge: ['${CLAIM}']` }).verdict).toBe('fail');
+    expect(failure).toMatchObject({ signature: EXPECTATION });
+    expect(evaluated({ expectations: `judge: ['${EXPECTATION}']` }).verdict).toBe('fail');
   });
 
   test('can show in every case that a hunt draws: faults end early enough', () => {
     const calm = storm({ faults: '' });
     const cases = { variants: [calm], hunting: huntingOf(calm) };
     const ends = Array.from({ length: 40 }, (_, seed) =>
-      drawScenario(cases, models, String(seed)).faults.map(({ at, duration = 0 }) => at + duration),
+      generateScenario(cases, models, String(seed)).faults.map(({ at, duration = 0 }) => at + duration),
     ).flat();
     expect(ends.length).toBeGreaterThan(40);
     expect(Math.max(...ends)).toBeLessThanOrEqual(10e9);
@@ -83,33 +83,33 @@ describe('a retry storm', () => {
 
   test('may come of a peak of load, of the same clients or of others', () => {
     const peak = 'profile(0s 240/s, 5s 240/s, 5001ms 900/s, 8s 900/s, 8001ms 240/s)';
-    expect(judged({ faults: '', arrivals: peak }).reason).toMatch(
+    expect(evaluated({ faults: '', arrivals: peak }).reason).toMatch(
       /after the last peak of load \(users, over at 8\.001 s\) and later/,
     );
     const others =
       'batch: { target: api, arrivals: poisson(700/s), from: 5s, until: 8s, attempts: 4, timeout: 200ms }';
-    expect(judged({ faults: '', others }).reason).toMatch(/\(batch, over at 8 s\) .* 100 % without it/);
+    expect(evaluated({ faults: '', others }).reason).toMatch(/\(batch, over at 8 s\) .* 100 % without it/);
   });
 });
 
 describe('inconclusive', () => {
   test('where nothing happened', () => {
-    expect(judged({ faults: '' })).toMatchObject({
+    expect(evaluated({ faults: '' })).toMatchObject({
       verdict: 'inconclusive',
       reason: 'no fault and no peak of load, so nothing to recover from',
     });
   });
 
   test('where the run ends too soon: then how long it would have to be', () => {
-    expect(judged({ duration: '12s' }).reason).toMatch(
+    expect(evaluated({ duration: '12s' }).reason).toMatch(
       /^the run ends sooner than 8\.00 s after .*; a run of 20 s would tell$/,
     );
   });
 
   test('of few operations, which a hunt does not take for a failure to judge', () => {
     const few = { arrivals: 'poisson(10/s)' };
-    expect(judged(few)).toMatchObject({ verdict: 'inconclusive', judged: 0 });
-    expect(judged(few).reason).toMatch(
+    expect(evaluated(few)).toMatchObject({ verdict: 'inconclusive', checked: 0 });
+    expect(evaluated(few).reason).toMatch(
       /^only \d+ operations 8\.00 s after .* and later; a run of \d+ s would tell$/,
     );
     expect(runCase(storm(few), models)).toMatchObject({ failures: [], unknown: undefined });
@@ -123,10 +123,10 @@ test('who is busy but was hardly disturbed is back, whatever the seed', () => {
     faults: '{ at: 1s, for: 10ms, slow: api, by: 2 }',
   };
   const seeds = ['1', '2', '3', '4', '5', '6'];
-  expect(seeds.map((seed) => judged(hardly, seed).verdict)).toEqual(seeds.map(() => 'pass'));
+  expect(seeds.map((seed) => evaluated(hardly, seed).verdict)).toEqual(seeds.map(() => 'pass'));
 });
 
 test('asking for it changes nothing in the run', () => {
-  const digest = (claims: string) => runOne(storm({ claims }), models, '1').summary.digest;
-  expect(digest(`expect: ['${CLAIM}']`)).toBe(digest(''));
+  const digest = (expectations: string) => runOne(storm({ expectations }), models, '1').summary.digest;
+  expect(digest(`expect: ['${EXPECTATION}']`)).toBe(digest(''));
 });

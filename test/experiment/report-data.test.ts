@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { RunRecord } from '../../src/analysis/run-record.js';
 import { OPERATIONS_MAX } from '../../src/experiment/detail/operations.js';
 import { detailOf } from '../../src/experiment/detail.js';
@@ -23,12 +23,12 @@ function reported(run: RunRecord, expect: readonly Expectation[] = [], check = c
   const of = scenario(expect);
   const aggregate = aggregated(of, [run], check);
   const result = aggregate.result();
-  const { judgements, judged } = summarise(of, run, check);
+  const { evaluations, informational } = summarise(of, run, check);
   const detail = detailOf(of, run, {
     file: 'scenarios/a b.yaml',
     why: 'the first',
-    judgements,
-    judged,
+    evaluations,
+    informational,
     result,
     window: undefined,
   });
@@ -36,7 +36,7 @@ function reported(run: RunRecord, expect: readonly Expectation[] = [], check = c
 }
 const failingAt =
   (...window: number[]): LinearizabilityCheck =>
-  (operations) => ({ verdict: 'fail', judged: operations.length, explanation: 'a stale read', window });
+  (operations) => ({ verdict: 'fail', checked: operations.length, explanation: 'a stale read', window });
 
 describe('charts', () => {
   test('latency over time, per window and quantile that the window can carry', () => {
@@ -197,12 +197,14 @@ describe('the story of a failure', () => {
   });
 
   test('else of a broken rule, an idle fault, a bound', () => {
-    const story = (parts: Partial<RunRecord>, expect: readonly Expectation[] = []) =>
+    const timeline = (parts: Partial<RunRecord>, expect: readonly Expectation[] = []) =>
       reported(record('1', many(10), parts), expect).detail.failure!;
-    expect(story({ violations: [violation()] }).title).toBe('db.log matching broken on db/2 at 0.25 s');
-    expect(story({ faults: [fault(0)] }).title).toBe('fault touched nothing: crash db/1 at 400ms for 200ms');
+    expect(timeline({ violations: [violation()] }).title).toBe('db.log matching broken on db/2 at 0.25 s');
+    expect(timeline({ faults: [fault(0)] }).title).toBe(
+      'fault touched nothing: crash db/1 at 400ms for 200ms',
+    );
     const slow = bound('max(app) < 1us', { kind: 'max' }, '<', 1000);
-    expect(story({}, [slow])).toMatchObject({
+    expect(timeline({}, [slow])).toMatchObject({
       title: 'max(app) < 1us',
       explanation: 'Observed 1.00 ms over all runs. Broken by these runs alone: seed 1.',
     });

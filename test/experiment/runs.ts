@@ -1,7 +1,7 @@
 /** Scenarios and run records for tests, from the little that a test says; everything else is plain. */
 
 import { builtinFamilies } from '../../models/index.js';
-import type { LinearizabilityCheck } from '../../src/analysis/check/judgement.js';
+import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { FaultRecord, RunRecord, ViolationRecord } from '../../src/analysis/run-record.js';
 import { type Aggregate, createAggregate } from '../../src/experiment/aggregate.js';
 import { summarise } from '../../src/experiment/summary.js';
@@ -94,13 +94,13 @@ export const record = (
 export const many = (count: number, brief: (i: number) => Partial<Brief> = () => ({})): Brief[] =>
   Array.from({ length: count }, (_, i) => ({ at: (i * 900) / count, took: 1, ...brief(i) }));
 
-export const fault = (touched: number, parts: Partial<FaultRecord> = {}): FaultRecord => ({
+export const fault = (affected: number, parts: Partial<FaultRecord> = {}): FaultRecord => ({
   text: 'crash db/1 at 400ms for 200ms',
   kind: 'crash',
   from: 400 * MS,
   to: 600 * MS,
   nodes: ['db/1'],
-  touched,
+  affected,
   unit: 'nodes crashed',
   ...parts,
 });
@@ -117,7 +117,7 @@ export const violation = (parts: Partial<ViolationRecord> = {}): ViolationRecord
 /** A checker that is content with whatever it is given. */
 export const content: LinearizabilityCheck = (operations) => ({
   verdict: 'pass',
-  judged: operations.length,
+  checked: operations.length,
   explanation: '',
   window: [],
 });

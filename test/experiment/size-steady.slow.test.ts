@@ -8,7 +8,7 @@ import { theoryOf } from '../../src/experiment/theory.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models, parsed, type QueueText, queueText } from './queues.js';
 
-interface Asked {
+interface SearchInput {
   /** What the scenario is at a number. */
   readonly at: (number: number) => QueueText;
   readonly range: readonly [from: number, to: number];
@@ -19,7 +19,14 @@ interface Asked {
   readonly goal?: SizingOptions['goal'];
 }
 
-function size({ at, range, slo, stated = true, runs = 20, goal = undefined }: Asked): Promise<SizingOutcome> {
+function size({
+  at,
+  range,
+  slo,
+  stated = true,
+  runs = 20,
+  goal = undefined,
+}: SearchInput): Promise<SizingOutcome> {
   return findSize({
     range: { from: range[0], to: range[1], whole: true, precision: 0.01, open: false },
     goal,
@@ -56,7 +63,7 @@ describe('a value whose backlog grows', () => {
       observed: 'the backlog of server grows without end',
     });
     expect(found.nextCheaper!.load).toBeGreaterThan(1.05);
-    expect(found.nextCheaper!.sureness).toBeGreaterThan(0.99);
+    expect(found.nextCheaper!.confidenceReached).toBeGreaterThan(0.99);
   });
 
   test('is found out by two runs where far more comes than is served, and by no fewer than five where it is close', async () => {
@@ -101,7 +108,7 @@ describe('runs that end before queues have settled', () => {
   test('leave a value undecided where no run that can be waited for would do', async () => {
     const found = await size({ at: () => rates(99.9), range: [1, 2], slo: 'mean(users) < 100s' });
     expect(found).toMatchObject({ answer: null, undecided: true });
-    expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short', sureness: null });
+    expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short', confidenceReached: null });
     expect(found.steps[0]!.observed).toMatch(/^runs are too short, each would have to last .*/);
   });
 });

@@ -63,7 +63,7 @@ test('the smallest that meets, why the next cheaper one does not, and everything
   expect({ goal, unit, limit, notes }).toEqual({ goal: 'smallest', unit: 'ms', limit: 10, notes: [] });
   expect(answer).toMatchObject({ text: '11 servers', number: 11, verdict: 'pass' });
   expect(answer!.value).toBeCloseTo(100 / 11, 1);
-  expect(answer!.sureness).toBeGreaterThanOrEqual(0.95);
+  expect(answer!.confidenceReached).toBeGreaterThanOrEqual(0.95);
   expect(nextCheaper).toMatchObject({ text: '10 servers', verdict: 'inconclusive', runs: 20 }); // 10 ms is the bound
   expect(steps).toContainEqual(answer);
   expect(steps).toContainEqual(nextCheaper);

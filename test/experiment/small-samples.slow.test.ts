@@ -6,13 +6,13 @@ import { findSize } from '../../src/experiment/size/run.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 
-const service = (steps: string, claim: string, { duration = '10s', more = '', params = '' } = {}) => `
+const service = (steps: string, expectation: string, { duration = '10s', more = '', params = '' } = {}) => `
 duration: ${duration}
 nodes:
   api: { model: service, params: { ${params} operations: [ ${steps} ] } }
 clients:
   users: { target: api, arrivals: constant(100/s), operations: { get: 100% }, history: false }
-expect: [ "${claim}" ]
+expect: [ "${expectation}" ]
 ${more}`;
 
 describe('a run without a failure', () => {
@@ -22,13 +22,13 @@ describe('a run without a failure', () => {
     'degraded(users) < 0.01%',
     'dropped(api) < 0.01%',
     'delayed(api) < 0.01%',
-  ])('does not prove %s, but the recommended duration does', (claim) => {
-    const short = resultOf(service('wait 1ms', claim));
+  ])('does not prove %s, but the recommended duration does', (expectation) => {
+    const short = resultOf(service('wait 1ms', expectation));
     expect(short.verdict).toBe('inconclusive');
     const [, duration] = /About 30,000 \w+ are needed: use --set duration=(\d+s) or --runs 3\d$/.exec(
       short.reasons[0]!,
     )!;
-    expect(resultOf(service('wait 1ms', claim, { duration: duration! })).verdict).toBe('pass');
+    expect(resultOf(service('wait 1ms', expectation, { duration: duration! })).verdict).toBe('pass');
   });
 
   test('has the interval of Clopper and Pearson', () => {
@@ -41,10 +41,10 @@ describe('a run without a failure', () => {
 
   test.each(['availability(users) >= 100%', 'errors(users) <= 0%', 'max(users) < 1s'])(
     'meets %s, and says that this describes the run only',
-    (claim) => {
-      const [found] = resultOf(service('wait 1ms', claim)).expectations;
+    (expectation) => {
+      const [found] = resultOf(service('wait 1ms', expectation)).expectations;
       expect(found).toMatchObject({ verdict: 'pass', observed: expect.stringMatching(/in this run only$/) });
-      expect(resultOf(service('wait 2s, fail 1%', claim)).verdict).toBe('fail');
+      expect(resultOf(service('wait 2s, fail 1%', expectation)).verdict).toBe('fail');
     },
   );
 });
@@ -56,14 +56,14 @@ test('a share that is clearly beyond its bound fails, even in a short run', () =
 });
 
 test('a measure that is a share needs enough values', () => {
-  const queue = (claim: string) => `
+  const queue = (expectation: string) => `
 duration: 10s
 nodes:
   jobs: { model: messaging/queue, params: { consumers: workers } }
   workers: { model: service, params: { operations: [ wait 1ms ] } }
 clients:
   api: { target: jobs, arrivals: constant(10/s), operations: { job: 100% } }
-expect: [ "${claim}" ]`;
+expect: [ "${expectation}" ]`;
   expect(resultOf(queue('mean(jobs.redelivered) < 0.1%')).reasons).toEqual([
     expect.stringContaining('About 3,000 values are needed'),
   ]);

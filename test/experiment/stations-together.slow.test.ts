@@ -6,18 +6,18 @@ import { effort } from '../support/effort.js';
 import { parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 
 /** Figures as the terminal prints them, in ms where they are times. */
-function printed(of: QueueText): { readonly text: string; readonly figure: (name: string) => number } {
+function printed(of: QueueText): { readonly text: string; readonly statistic: (name: string) => number } {
   const result = resultOf(parsed(queueText(of)), 2);
   const blocks = summaryTables({ result, measures: [], theories: [] });
   const text = writeTerminal({ title: '', blocks }, { width: 100, color: false });
-  const figure = (name: string) => {
+  const metric = (name: string) => {
     const found = new RegExp(` ${name} +([\\d.,]+)(?: (ns|µs|ms|s))?`).exec(text);
     if (found === null && name === 'queue length' && text.includes('that are 0 are left out')) return 0;
     if (found === null) throw new Error(`no ${name} in\n${text}`);
     const unit = { ns: 1e-6, µs: 1e-3, ms: 1, s: 1000 }[found[2] ?? 'ms']!;
     return Number(found[1]!.replaceAll(',', '')) * unit;
   };
-  return { text, figure };
+  return { text, statistic: metric };
 }
 
 describe('L = lambda W holds on the printed figures of four nodes together', () => {
@@ -39,12 +39,15 @@ describe('L = lambda W holds on the printed figures of four nodes together', () 
     'queueLimit: 2',
     'queueLimit: 1, retries: unlimited, retryAfter: exponential(1ms)',
   ])('%s', (station) => {
-    const { text, figure } = printed({ ...group, station: `${station}, service: exponential(1ms)` });
+    const { text, statistic: metric } = printed({
+      ...group,
+      station: `${station}, service: exponential(1ms)`,
+    });
     expect(text).toContain('4 nodes, all');
-    const perMs = figure('throughput') / 1000;
-    expect((perMs * figure('sojourn mean')) / figure('in system')).toBeCloseTo(1, 1.5);
-    if (figure('queue length') > 0)
-      expect((perMs * figure('wait mean')) / figure('queue length')).toBeCloseTo(1, 1.5);
+    const perMs = metric('throughput') / 1000;
+    expect((perMs * metric('sojourn mean')) / metric('in system')).toBeCloseTo(1, 1.5);
+    if (metric('queue length') > 0)
+      expect((perMs * metric('wait mean')) / metric('queue length')).toBeCloseTo(1, 1.5);
   });
 });
 
@@ -53,7 +56,7 @@ test('the busiest node is told of where nodes differ', () => {
   expect(printed({ ...group, clients: ', balance: random' }).text).not.toContain('busiest');
   // One client that sticks to one of the nodes.
   const uneven = printed({ ...group, clients: ', count: 1' });
-  expect(uneven.figure('in busiest node')).toBeCloseTo(uneven.figure('in system'), 1);
+  expect(uneven.statistic('in busiest node')).toBeCloseTo(uneven.statistic('in system'), 1);
 });
 
 test('the utilisation at the peak is told where the load changes', () => {

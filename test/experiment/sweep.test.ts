@@ -68,7 +68,7 @@ const point = (
   digest: at.join('').padEnd(16, '0'),
   seeds,
   lost: [],
-  judged: [],
+  informational: [],
   rows: [],
 });
 

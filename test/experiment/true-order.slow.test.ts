@@ -37,8 +37,8 @@ describe('reads from any follower', () => {
 
 describe('Raft', () => {
   test('is sequential, causal, never stale, and loses nothing', () => {
-    for (const claim of ['sequential', 'causal', 'no-lost-updates', 'staleness <= 0 versions'])
-      expect(raft).toSatisfy(claim);
+    for (const expectation of ['sequential', 'causal', 'no-lost-updates', 'staleness <= 0 versions'])
+      expect(raft).toSatisfy(expectation);
   });
 
   test('a changed answer is found out', () => {

@@ -55,7 +55,7 @@ test('a percentile that more than its rest has failed does not exist', () => {
 
 test('lines that a terminal has no room for are where they can be found', () => {
   const data = reported('timeout: 1s');
-  const one = { verdict: 'pass', observed: '', judged: 1, seeds: [] } as const;
+  const one = { verdict: 'pass', observed: '', checked: 1, seeds: [] } as const;
   const expectations = Array.from({ length: 500 }, (_, i) => ({ text: `expectation ${i}`, ...one }));
   const shown = (files: Readonly<Record<string, string>>) => {
     const text = summary(

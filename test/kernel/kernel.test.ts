@@ -171,7 +171,7 @@ describe('ends', () => {
 
 describe('shuffled ties', () => {
   /** Twenty ties at each of five instants, each leaving work without delay behind. */
-  function story(kernel: Kernel): [number, number][] {
+  function timeline(kernel: Kernel): [number, number][] {
     const { ran, note } = noting(kernel);
     const parent = kernel.handler((a) => {
       ran.push([kernel.now, a]);
@@ -183,10 +183,10 @@ describe('shuffled ties', () => {
   }
 
   test('one seed, one order; another seed, another; all of it runs, in the order of time', () => {
-    const once = story(shuffled('1'));
-    expect(story(shuffled('1'))).toEqual(once);
-    expect(story(shuffled('2'))).not.toEqual(once);
-    const inOrder = story(fresh());
+    const once = timeline(shuffled('1'));
+    expect(timeline(shuffled('1'))).toEqual(once);
+    expect(timeline(shuffled('2'))).not.toEqual(once);
+    const inOrder = timeline(fresh());
     expect(inOrder).not.toEqual(once); // the shuffle can be seen
     const sorted = (ran: [number, number][]) => ran.slice().sort((x, y) => x[0] - y[0] || x[1] - y[1]);
     expect(sorted(once)).toEqual(sorted(inOrder));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runOne } from '../../src/experiment/run-one.js';
 import { theoryOf } from '../../src/experiment/theory.js';
 import type { ParamsSpec } from '../../src/model/params.js';
-import { judged, parsed } from '../support/judged.js';
+import { evaluated, parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 
 const counts = [...models.values()].flatMap(({ name: model, params }) =>
@@ -43,12 +43,12 @@ test.each([
   [1000, 1],
   [1_000_001, 0],
 ])('a station with %i servers runs, with %i theories', (servers, theories) => {
-  const { scenario } = judged(station(`servers: ${servers}`) + CLIENTS);
+  const { scenario } = evaluated(station(`servers: ${servers}`) + CLIENTS);
   expect(theoryOf(scenario, models, [0.99]).theories).toHaveLength(theories);
   expect(() => runOne(scenario, models, '1')).not.toThrow();
 });
 
 test('a station without clients has no load', () => {
-  const { scenario } = judged(station(''));
+  const { scenario } = evaluated(station(''));
   expect(theoryOf(scenario, models, []).loads.get('it')!.load).toMatchObject({ load: 0, service: 0 });
 });

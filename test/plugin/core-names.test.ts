@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
 import { filesIn, ROOT } from '../support/repository.js';
 
-const NAMES = builtinFamilies.flatMap(({ models, words, charts, sweepCharts }) =>
+const NAMES = builtinFamilies.flatMap(({ models, keywords: words, charts, sweepCharts }) =>
   [...models.filter(({ name }) => name.includes('/')), ...words, ...charts, ...sweepCharts].map(
     ({ name }) => name,
   ),
@@ -18,12 +18,12 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/scenario/read/unsent.ts': 'the operation publish',
   'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',
   'src/host/cli/theory/quorums.ts': 'the formula t-visibility',
-  'src/analysis/history/tally-names.ts': 'checkers for recorded histories',
-  'src/analysis/check/tallies.ts': 'checkers for recorded histories',
-  'src/analysis/check/tallies/delivery.ts': 'checkers for recorded histories',
+  'src/analysis/history/counting-names.ts': 'checkers for recorded histories',
+  'src/analysis/check/counting.ts': 'checkers for recorded histories',
+  'src/analysis/check/counting/delivery.ts': 'checkers for recorded histories',
   'src/analysis/check/delivery.ts': 'checkers for recorded histories',
-  'src/host/cli/check/questions.ts': 'checkers for recorded histories',
-  'src/host/cli/check/tallies.ts': 'checkers for recorded histories',
+  'src/host/cli/check/checks.ts': 'checkers for recorded histories',
+  'src/host/cli/check/counting.ts': 'checkers for recorded histories',
 };
 
 /** Terms of the core that a family also uses as a name: any resource can have a backlog. */

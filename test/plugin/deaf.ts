@@ -1,11 +1,11 @@
 /** A fault: nodes hear nobody, and are heard. */
-import { defineWord, drawTargets, hitsNodes, ids, type OnNodes } from '../../src/plugin.js';
+import { defineKeyword, generateTargets, hitsNodes, ids, type OnNodes } from '../../src/plugin.js';
 
 interface Deaf extends OnNodes {
   readonly kind: 'deaf';
 }
 
-export default defineWord(
+export default defineKeyword(
   'fault',
   hitsNodes<Deaf>({
     name: 'deaf',
@@ -18,19 +18,19 @@ export default defineWord(
       const rule = {
         action: 'drop' as const,
         blocks: (_: number, to: number) => hit.has(to),
-        touched: 0,
+        affected: 0,
         held: [],
       };
       network.rules.push(rule);
       return {
         nodes: ids(nodes),
         unit: 'messages not heard',
-        touched: () => rule.touched,
+        affected: () => rule.affected,
         end: () => network.lift(rule),
       };
     },
     weight: 3,
     canDraw: (_, { never }) => !never.has('message-lost'),
-    draw: (choose, _, group, moment) => ({ kind: 'deaf', nodes: drawTargets(choose, group, moment) }),
+    draw: (choose, _, group, moment) => ({ kind: 'deaf', nodes: generateTargets(choose, group, moment) }),
   }),
 );

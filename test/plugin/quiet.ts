@@ -1,12 +1,19 @@
 /** An expectation: clients are never refused more often than so many times. */
-import { type ClaimData, type ClaimWord, defineWord, judgement, ok, wholeGroup } from '../../src/plugin.js';
+import {
+  defineKeyword,
+  type ExpectationData,
+  type ExpectationKeyword,
+  evaluation,
+  ok,
+  wholeGroup,
+} from '../../src/plugin.js';
 
-interface Quiet extends ClaimData {
+interface Quiet extends ExpectationData {
   readonly kind: 'quiet';
   readonly client: string;
 }
 
-const quiet: ClaimWord<Quiet> = {
+const quiet: ExpectationKeyword<Quiet> = {
   name: 'quiet',
   about: 'No operation is left without an answer.',
   example: 'quiet(app)',
@@ -14,15 +21,15 @@ const quiet: ClaimWord<Quiet> = {
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: 'quiet', text: subject.text, client: subject.of }),
   groupOf: ({ client }) => client,
-  judge({ client }, { record }) {
+  evaluate({ client }, { record }) {
     const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
     const open = operations.filter(({ outcome }) => outcome === 'info').length;
-    return judgement(open === 0 ? 'pass' : 'fail', `${open} open`, operations.length, {
+    return evaluation(open === 0 ? 'pass' : 'fail', `${open} open`, operations.length, {
       reason: `${open} operations were not answered`,
     });
   },
-  tells: 'operations',
+  summary: 'operations',
   needs: [],
 };
 
-export default defineWord('expectation', quiet);
+export default defineKeyword('expectation', quiet);

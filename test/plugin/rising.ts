@@ -1,9 +1,9 @@
 /** A distribution: the longer, the likelier. */
-import { defineWord, plainWord } from '../../src/plugin.js';
+import { defineKeyword, plainKeyword } from '../../src/plugin.js';
 
-export default defineWord(
+export default defineKeyword(
   'distribution',
-  plainWord<{ readonly kind: 'rising'; readonly high: number }>({
+  plainKeyword<{ readonly kind: 'rising'; readonly high: number }>({
     name: 'rising',
     about: 'The longer, the likelier.',
     example: 'rising(5ms)',

@@ -18,7 +18,7 @@ const files: Readonly<Record<string, string>> = {
   'empty.txt': '# nothing\n',
 };
 const readFile = (path: string): string | undefined => files[path];
-const outside = { readFile, words: {} };
+const outside = { readFile, keywords: {} };
 const distribution = (text: string) => parseDistribution(text, { of: 'duration', ...outside });
 const ms = 1e6;
 

@@ -133,9 +133,11 @@ const result: Result = {
   verdict: 'pass',
   reasons: [],
   digest: '0123456789abcdef',
-  judged: [{ text: 'linearizable(app)', finding: 'violated', observed: '…', judged: 12, seeds: ['3'] }],
+  informational: [
+    { text: 'linearizable(app)', finding: 'violated', observed: '…', checked: 12, seeds: ['3'] },
+  ],
   expectations: [
-    { text: 'linearizable(app)', verdict: 'inconclusive', observed: 'budget', judged: 3, seeds: ['2'] },
+    { text: 'linearizable(app)', verdict: 'inconclusive', observed: 'budget', checked: 3, seeds: ['2'] },
   ],
   rows: [
     {
@@ -151,7 +153,7 @@ const result: Result = {
     },
   ],
   steadiness: { kind: 'too short', text: 'Too short', needs_s: 240 },
-  faults: [{ text: 'crash db/1 at 1s', touched: 1, unit: 'nodes crashed', idleSeeds: [] }],
+  faults: [{ text: 'crash db/1 at 1s', affected: 1, unit: 'nodes crashed', idleSeeds: [] }],
   files: { report: 'out/raft/1/report.html' },
 };
 

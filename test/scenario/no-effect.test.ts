@@ -1,8 +1,8 @@
 /** Written settings that cannot take effect are errors, and defaults give way to written values. */
 import { describe, expect, test } from 'vitest';
 import { printScenario } from '../../src/scenario/print.js';
-import { simplerPolicies } from '../../src/sim/calls/policy.js';
-import { judged, parsed } from '../support/judged.js';
+import { shrinkPolicies } from '../../src/sim/calls/policy.js';
+import { evaluated, parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
 const calling = (policy: string, rest = '') => `duration: 10s
@@ -192,7 +192,7 @@ describe('an experiment may change the other setting', () => {
 
   test('and shrinking keeps a breaker that can open', () => {
     const scenario = scenarioOf(calling('breaker: share(50%, last=5, open=1s)'));
-    const simpler = [...simplerPolicies(scenario.clients[0]!)];
+    const simpler = [...shrinkPolicies(scenario.clients[0]!)];
     expect(simpler.length).toBeGreaterThan(0);
     for (const { policy } of simpler) {
       const clients = [{ ...scenario.clients[0]!, ...policy }];
@@ -226,14 +226,14 @@ describe('defaults do not override written values', () => {
     ['share(50%, within=60s, last=10)', 'fail'],
   ])('one bad second with %s', (breaker, verdict) => {
     const rest = 'faults: [{ at: 5s, for: 1s, fail: api }]\nexpect: [availability(users) > 70%]';
-    expect(judged(calling(`breaker: '${breaker}'`, rest)).verdicts).toEqual([verdict]);
+    expect(evaluated(calling(`breaker: '${breaker}'`, rest)).verdicts).toEqual([verdict]);
   });
 
   test.each([
     ['deadline: 5s', 'ok'],
     ['deadline: 5s, timeout: 1s', 'info'],
   ])('a call of two seconds with %s', (policy, outcome) => {
-    const { record } = judged(`duration: 10s
+    const { record } = evaluated(`duration: 10s
 nodes:
   web: { model: service, params: { operations: [call db] }, calls: { db: { ${policy} } } }
   db: { model: service, params: { operations: [wait 2s] } }

@@ -301,7 +301,7 @@ const mutated = fc
     changes.reduce((text, [at, length, by]) => text.slice(0, at) + by + text.slice(at + length), example),
   );
 
-function judge(text: string): void {
+function evaluate(text: string): void {
   const result = read(text);
   if (result.ok) return;
   expect(result.problems.length).toBeGreaterThan(0);
@@ -316,11 +316,11 @@ function judge(text: string): void {
 }
 
 test('text that was damaged never throws, and every problem has its place', () => {
-  fc.assert(fc.property(mutated, judge), { seed: 11, numRuns: effort(100, 200) });
+  fc.assert(fc.property(mutated, evaluate), { seed: 11, numRuns: effort(100, 200) });
 });
 
 test('any text never throws', () => {
-  fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), judge), { seed: 12, numRuns: 200 });
+  fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), evaluate), { seed: 12, numRuns: 200 });
 });
 
 test('control: most damaged files are refused, so the property above judges something', () => {

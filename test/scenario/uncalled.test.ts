@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/host/builtin.js';
 import { replies } from '../../src/host/page/engine/replies.js';
 import { printScenario } from '../../src/scenario/print.js';
-import { judged, parsed } from '../support/judged.js';
+import { evaluated, parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
 const system = (model: string, params: string, calls: string, rest = '') => `duration: 1s
@@ -74,9 +74,12 @@ test.each([
   ['operations: { read: [call api] }', 'api: { attempts: 2 }', 'params.operations.read', '[wait 1ms]'],
   [CALL, 'api: { fallback: ask(db) }, db: { attempts: 2 }', 'calls.api.fallback', 'none'],
   [CALL, 'api: { hedge: after(100ms) }', 'calls.api.timeout', '100ms'],
-])('with { %s } and { %s }, an experiment may change %s, and the printed file parses', (...[params, calls, path, value]) => {
-  expect(pathsOf(printed(system('service', params, calls), { [`nodes.it.${path}`]: value }))).toEqual([]);
-});
+])(
+  'with { %s } and { %s }, an experiment may change %s, and the printed file parses',
+  (...[params, calls, path, value]) => {
+    expect(pathsOf(printed(system('service', params, calls), { [`nodes.it.${path}`]: value }))).toEqual([]);
+  },
+);
 
 test('a hedge is compared with the default timeout only where the model gives no other', () => {
   const hedge = 'api: { hedge: after(2s) }';
@@ -87,7 +90,7 @@ test('a hedge is compared with the default timeout only where the model gives no
 test('a hedge that is left out of a printed file has caused no event', () => {
   const eventsWith = (hedge: string, timeout: string) => {
     const clients = `clients: { users: { target: api, arrivals: constant(10/s), hedge: ${hedge} } }`;
-    return judged(system('service', '', '', clients), { 'clients.users.timeout': timeout }).record.events;
+    return evaluated(system('service', '', '', clients), { 'clients.users.timeout': timeout }).record.events;
   };
   expect(eventsWith('after(100ms)', '100ms')).toBe(eventsWith('none', '100ms'));
   expect(eventsWith('after(100ms)', '101ms')).toBeGreaterThan(eventsWith('none', '101ms'));

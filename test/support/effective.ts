@@ -18,10 +18,12 @@ export function effective(scenario: Scenario, original: Scenario = scenario) {
   const nodes = scenario.nodes.map((group, i) => {
     const own = original.nodes[i]!;
     const callees = calleesOf(own, models.get(own.model));
-    const calls = Object.entries(group.calls).filter(([callee]) => callees?.has(callee) ?? true).map(([callee, policy]) => [
-      callee,
-      { ...policy, ...unusedKeys(own.calls[callee]!, usageByNodes(own, callee, countOf)) },
-    ]);
+    const calls = Object.entries(group.calls)
+      .filter(([callee]) => callees?.has(callee) ?? true)
+      .map(([callee, policy]) => [
+        callee,
+        { ...policy, ...unusedKeys(own.calls[callee]!, usageByNodes(own, callee, countOf)) },
+      ]);
     return { ...group, calls: Object.fromEntries(calls) };
   });
   return { ...scenario, clients, nodes };

@@ -1,6 +1,6 @@
 /** Short hunts of the repository's scenarios, for tests. */
 import { runCase } from '../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../src/experiment/hunt/generate.js';
 import type { Models } from '../../src/experiment/simulate.js';
 import { huntingOf } from '../../src/scenario/read/hunt.js';
 import { models as builtin, type Settings, scenarioOf } from './small-scenario.js';
@@ -10,7 +10,7 @@ export interface Hunted {
   readonly failures: Readonly<Record<string, number>>;
   readonly unknown: readonly string[];
   /** Claims that judged something in some run. */
-  readonly judged: ReadonlySet<string>;
+  readonly checked: ReadonlySet<string>;
   readonly reached: ReadonlySet<string>;
   /** Declared, not rare, and never reached. */
   readonly missed: readonly string[];
@@ -37,20 +37,24 @@ export function hunted(
   const hunting = huntingOf(scenario);
   const failures: Record<string, number> = {};
   const unknown: string[] = [];
-  const judged = new Set<string>();
+  const evaluated = new Set<string>();
   const reached = new Set<string>();
   const declared = new Set<string>();
   const missed = () => [...declared].filter((each) => !reached.has(each) && !rare.includes(each));
   for (let seed = 1; seed <= seeds && !(until !== undefined && until in failures); seed++) {
-    const outcome = runCase(drawScenario({ variants: [scenario], hunting }, models, String(seed)), models);
+    const outcome = runCase(
+      generateScenario({ variants: [scenario], hunting }, models, String(seed)),
+      models,
+    );
     for (const { signature } of outcome.failures) failures[signature] = (failures[signature] ?? 0) + 1;
     if (outcome.unknown !== undefined) unknown.push(`${seed}: ${outcome.unknown}`);
-    for (const { claim, judged: times } of outcome.claims) if (times > 0) judged.add(claim);
+    for (const { expectation, checked: times } of outcome.expectations)
+      if (times > 0) evaluated.add(expectation);
     for (const { condition, times } of outcome.conditions) {
       declared.add(condition);
       if (times > 0) reached.add(condition);
     }
     if (seed >= seedsMin && missed().length === 0) break;
   }
-  return { failures, unknown, judged, reached, missed: missed() };
+  return { failures, unknown, checked: evaluated, reached, missed: missed() };
 }

@@ -1,11 +1,11 @@
 /** The resources of one run of a scenario, as rates and means. */
 import { resourcesIn, utilisationOf } from '../../src/analysis/metrics/resource.js';
-import { judged } from './judged.js';
+import { evaluated } from './evaluated.js';
 import type { Settings } from './small-scenario.js';
 
 /** By `GROUP RESOURCE`. Counts are per second; `waiting` is the mean length of the queue. */
 export function metered(text: string, settings: Settings = {}) {
-  const entries = resourcesIn(judged(text, settings).metrics).map((resource) => {
+  const entries = resourcesIn(evaluated(text, settings).metrics).map((resource) => {
     const { group, name, capacity, time, offered, completed, rejected, waiting } = resource;
     const perS = (count: number) => (count * 1e9) / time;
     const rates = { offered: perS(offered), completed: perS(completed), rejected: perS(rejected) };

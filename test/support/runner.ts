@@ -17,7 +17,7 @@ export function runnerOf(executor: Executor = createInProcess({})): TestRunner {
     told,
     executor: async () => executor,
     progress: () => ({ update() {}, end() {} }),
-    tell: (line) => void told.push(line),
+    report: (line) => void told.push(line),
     within: () => () => true,
   };
 }

@@ -6,7 +6,10 @@ export function watched(model: AnyModel): {
   readonly group: AnyWatched;
   readonly figures: (readonly [measure: string, value: number | boolean])[];
 } {
-  const figures: [string, number | boolean][] = [];
-  const measure: AnyWatched['measure'] = (name, value) => void figures.push([name, value]);
-  return { group: watchedBy(model, { members: [0], name: (node) => `node ${node}`, measure }), figures };
+  const metrics: [string, number | boolean][] = [];
+  const measure: AnyWatched['measure'] = (name, value) => void metrics.push([name, value]);
+  return {
+    group: watchedBy(model, { members: [0], name: (node) => `node ${node}`, measure }),
+    figures: metrics,
+  };
 }

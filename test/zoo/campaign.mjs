@@ -9,12 +9,17 @@ import { signatureOf } from './catalogue.mjs';
  * Hunts from the seed `first` on; `triesMax`: runs that making a case smaller may take. `verdict` is `found`, `missed`, or `wrong` if a checker that is not expected
  * found it first.
  */
-export function campaign(mutant, { models, runCase, drawScenario, minimise }, cases, { first, triesMax }) {
+export function campaign(
+  mutant,
+  { models, runCase, generateScenario, minimise },
+  cases,
+  { first, triesMax },
+) {
   const begun = performance.now();
   const expected = mutant.foundBy.map(signatureOf);
   for (let done = 1; done <= mutant.seeds; done++) {
     const seed = String(first + done - 1);
-    const [failure] = runCase(drawScenario(cases, models, seed), models).failures;
+    const [failure] = runCase(generateScenario(cases, models, seed), models).failures;
     if (failure === undefined) continue;
     const { signature, explanation } = failure;
     const ms = performance.now() - begun;

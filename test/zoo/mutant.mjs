@@ -60,10 +60,10 @@ export async function loadParts(dist = join(ROOT, 'dist')) {
   const load = (path) => import(pathToFileURL(join(dist, path)).href);
   const { builtinFamilies: families, builtinModels } = await load('models/index.js');
   const { runCase } = await load('src/experiment/hunt/case.js');
-  const { drawScenario } = await load('src/experiment/hunt/draw.js');
+  const { generateScenario } = await load('src/experiment/hunt/generate.js');
   const { minimise } = await load('src/experiment/hunt/minimal.js');
   const models = new Map(builtinModels.map((model) => [model.name, model]));
-  return { models, families, runCase, drawScenario, minimise };
+  return { models, families, runCase, generateScenario, minimise };
 }
 
 function transpiled(text, file) {

@@ -15,19 +15,19 @@ export const headText = line(['mutant', 'found by', 'seeds', 'ms', 'shrink ms', 
 
 /** One mutant: over several campaigns medians, of those that found it. */
 export function rowText({ name, campaigns }) {
-  const { foundBy, seeds, ms, shrinkMs, faults, operations, missed, wrong } = figuresOf(campaigns);
+  const { foundBy, seeds, ms, shrinkMs, faults, operations, missed, wrong } = metricsOf(campaigns);
   const note = `${missed > 0 ? `  MISSED ${missed} times` : ''}${wrong > 0 ? `  NOT EXPECTED ${wrong} times` : ''}`;
   return `${line([name, foundBy, seeds, whole(ms), whole(shrinkMs), faults, operations])}${note}`;
 }
 
 const whole = (number) => (number === '-' ? number : Math.round(number));
 
-function figuresOf(campaigns) {
+function metricsOf(campaigns) {
   const found = campaigns.filter(({ verdict }) => verdict !== 'missed');
   const times = new Map();
   for (const { signature } of found) times.set(signature, (times.get(signature) ?? 0) + 1);
   const signatures = [...times].sort(([, a], [, b]) => b - a).map(([signature]) => signature);
-  const middle = (figure) => median(found.map((each) => each[figure]));
+  const middle = (metric) => median(found.map((each) => each[metric]));
   return {
     signatures,
     foundBy: signatures[0] ?? '-',
@@ -72,7 +72,7 @@ export function pageText(mutants, results, campaigns) {
     const members = mutants.filter((mutant) => mutant.family === family);
     const rows = members.map((mutant) => {
       const { campaigns: own } = results.find(({ name }) => name === mutant.name);
-      const { signatures, seeds, faults, operations } = figuresOf(own);
+      const { signatures, seeds, faults, operations } = metricsOf(own);
       const origin = mutant.seen === undefined ? mutant.source : `${mutant.source}. Seen: ${mutant.seen}`;
       const cells = [mutant.name, origin, signatures.map((each) => `\`${each}\``).join(', ')];
       return `| ${[...cells, seeds, faults, operations].join(' | ')} |`;

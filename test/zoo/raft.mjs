@@ -86,14 +86,14 @@ async function hunt(file, ms) {
 function rowOf(name, hunts) {
   const sum = (numbersOf) => hunts.flatMap(numbersOf).reduce((all, each) => all + each, 0);
   const failed = sum(({ failures }) => failures.map(({ seeds }) => seeds.length));
-  const unjudged = sum(
+  const unchecked = sum(
     ({ failures, inconclusive }) =>
       inconclusive.filter(({ seed }) => !failures.some(({ seeds }) => seeds.includes(seed))).length,
   );
   const counts = [
-    sum(({ seeds }) => seeds.done) - failed - unjudged,
+    sum(({ seeds }) => seeds.done) - failed - unchecked,
     failed,
-    unjudged,
+    unchecked,
     sum(({ operations }) => operations),
     sum(({ faults }) => faults.map(({ count }) => count)),
   ];

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../src/experiment/hunt/generate.js';
 import { casesOf } from '../experiment/hunt/systems.js';
 import { SHORT_LIVED } from '../support/foretell.js';
 import { models } from '../support/small-scenario.js';
@@ -109,7 +109,9 @@ test.each([...new Set(catalogue.map(({ scenario }) => scenario))])(
   (scenario) => {
     const cases = casesOf(readFileSync(join(ROOT, scenario), 'utf8'));
     for (let seed = 1; seed <= CLEAN_SEEDS; seed++)
-      expect(runCase(drawScenario(cases, models, String(seed)), models).failures, `seed ${seed}`).toEqual([]);
+      expect(runCase(generateScenario(cases, models, String(seed)), models).failures, `seed ${seed}`).toEqual(
+        [],
+      );
   },
 );
 

@@ -48,27 +48,27 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
     return ctx.ok(request, null);
   }
   const name = nameOf(key, version);
-  const askedAt = ctx.monotonicClock();
+  const requestedAt = ctx.monotonicClock();
   const cached = yield* lookUp(state, request, name, request, ctx);
   if (cached?.ok && cached.value === null) return ctx.answer(request, CACHED_NULL);
   if (cached !== undefined) return ctx.answer(request, cached);
   measureRead(ctx, false, true);
   const missedAt = ctx.monotonicClock();
   const leases = yield* takeLeases(state, key, name, ctx);
-  ctx.ok(request, null, [sequence, -missedAt, askedAt, version, ...leases] satisfies Miss);
+  ctx.ok(request, null, [sequence, -missedAt, requestedAt, version, ...leases] satisfies Miss);
 }
 
 /** Ignores a fill that follows no miss in the same operation. */
 function fill(state: State, request: Request, ctx: Ctx): void {
   const miss = ctx.token(request) as Miss | undefined;
   if (miss === undefined) return;
-  const [sequence, minusMissedAt, askedAt, version, ...leases] = miss;
+  const [sequence, minusMissedAt, requestedAt, version, ...leases] = miss;
   if (sequence !== request.sequence) return;
   const { key = null, value } = request;
   const name = nameOf(key, version);
   // The clock starts anew with a restart.
   const since = (time: number) => Math.max(0, ctx.monotonicClock() - time);
-  ctx.measure('wait', since(askedAt));
+  ctx.measure('wait', since(requestedAt));
   state.locks.delete(name);
   fillAll(state, key, name, { result: ok(value), took: since(-minusMissedAt) }, leases, ctx);
 }

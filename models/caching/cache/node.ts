@@ -1,5 +1,13 @@
 /** The parts of a model that a cache server and a service with a cache have in common. */
-import type { Ask, CallResult, Handler, Model, NodeId, Process, Request } from '../../../src/model/index.js';
+import type {
+  CallResult,
+  Handler,
+  Model,
+  NodeId,
+  Process,
+  Request,
+  RequestSpec,
+} from '../../../src/model/index.js';
 import { applyChange, fill } from './entries.js';
 import { measures } from './params.js';
 import { fetch, readThrough, shared } from './read.js';
@@ -7,8 +15,13 @@ import { type Caching, type Ctx, isRead, nameOf, type State } from './state.js';
 import { flush, invalidate, write } from './write.js';
 
 /** Asks the store through the cache. */
-export const askThrough = (state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> =>
-  isRead(ask, ctx) ? readThrough(state, ask, request, ctx) : write(state, ask, request, ctx);
+export const requestThrough = (
+  state: State,
+  spec: RequestSpec,
+  request: Request,
+  ctx: Ctx,
+): Process<CallResult> =>
+  isRead(spec, ctx) ? readThrough(state, spec, request, ctx) : write(state, spec, request, ctx);
 
 /** The operation `invalidate`, for writes that did not pass the cache. */
 export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {
@@ -29,8 +42,8 @@ export const handlers: Handlers = {
   event: (state, { change }, ctx) => applyChange(state, change, ctx),
   copy: (state, { name, item, lease }, ctx) => fill(state, name, item, lease, ctx),
   flush: (state, { name }, ctx) => flush(state, name, ctx),
-  *refresh(state, { ask, name }, ctx) {
-    yield* shared(state, name, () => fetch(state, ask, name, ctx), ctx);
+  *refresh(state, { request, name }, ctx) {
+    yield* shared(state, name, () => fetch(state, request, name, ctx), ctx);
   },
 };
 

@@ -1,12 +1,12 @@
 /** Reads: hits, fetches, and the protections against stampedes. */
 
 import {
-  type Ask,
   type CallResult,
   type Json,
   log,
   type Process,
   type Request,
+  type RequestSpec,
 } from '../../../src/model/index.js';
 import { cacheHits } from '../api.js';
 import { leaseOf } from './entries.js';
@@ -15,26 +15,31 @@ import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 
 /** Answers from the cache, or else from the store. `request`: the one that the read is part of. */
-export function* readThrough(state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> {
-  const unflushed = state.unflushed?.get(nameOf(ask.key));
+export function* readThrough(
+  state: State,
+  spec: RequestSpec,
+  request: Request,
+  ctx: Ctx,
+): Process<CallResult> {
+  const unflushed = state.unflushed?.get(nameOf(spec.key));
   if (unflushed !== undefined) {
     measureRead(ctx, true, false);
-    return ok(unflushed.ask.value);
+    return ok(unflushed.request.value);
   }
-  const version = yield* versionOf(ask.key ?? null, ctx);
+  const version = yield* versionOf(spec.key ?? null, ctx);
   if (version === undefined) {
     measureRead(ctx, false, true);
-    return yield* ctx.call(ctx.params.store, ask);
+    return yield* ctx.call(ctx.params.store, spec);
   }
-  const name = nameOf(ask.key, version);
+  const name = nameOf(spec.key, version);
   const began = ctx.monotonicClock();
-  const cached = yield* lookUp(state, ask, name, request, ctx);
+  const cached = yield* lookUp(state, spec, name, request, ctx);
   if (cached !== undefined) return cached;
   let fetches = false;
   const work = () => {
     fetches = true;
     measureRead(ctx, false, true);
-    return fetch(state, ask, name, ctx);
+    return fetch(state, spec, name, ctx);
   };
   const { result, took } = yield* shared(state, name, work, ctx);
   if (!fetches) {
@@ -52,14 +57,14 @@ export const shared = (state: State, name: Json, work: () => Process<Item>, ctx:
 /** The cached answer, perhaps after a wait for a lock; `undefined` if the caller must fetch. */
 export function* lookUp(
   state: State,
-  ask: Ask,
+  spec: RequestSpec,
   name: Json,
   request: Request,
   ctx: Ctx,
 ): Process<CallResult | undefined> {
   const { stampede, lockRetry, lockTimeout, refreshAhead, beta } = ctx.params;
   if (ctx.monotonicClock() < state.placement.warmFor && state.entries.peek(name) === undefined)
-    yield* warm(state, ask.key ?? null, name, ctx);
+    yield* warm(state, spec.key ?? null, name, ctx);
   let entry = state.entries.get(name);
   let waited = 0;
   while (entry === undefined) {
@@ -74,7 +79,7 @@ export function* lookUp(
   // Vattani, Chierichetti and Lowenstein, VLDB 2015, figure 3.
   if (stampede === 'xfetch' && -(took ?? 0) * beta * log(1 - ctx.random()) >= left) return undefined;
   const refreshes = left < refreshAhead && tryLock(state, name, ctx);
-  if (refreshes) ctx.after(0, { kind: 'refresh', name, ask: { f: ask.f, key: ask.key } });
+  if (refreshes) ctx.after(0, { kind: 'refresh', name, request: { f: spec.f, key: spec.key } });
   measureRead(ctx, waited === 0, refreshes);
   if (waited > 0) ctx.measure('wait', waited);
   if (result.ok) ctx.emit(cacheHits, { request, value: result.value, age: now - storedAt, took });
@@ -83,11 +88,11 @@ export function* lookUp(
 }
 
 /** Reads from the store, and fills the cache. Failures and degraded answers are not cached. */
-export function* fetch(state: State, ask: Ask, name: Json, ctx: Ctx): Process<Item> {
-  const { key = null } = ask;
+export function* fetch(state: State, request: RequestSpec, name: Json, ctx: Ctx): Process<Item> {
+  const { key = null } = request;
   const leases = yield* takeLeases(state, key, name, ctx);
   const began = ctx.monotonicClock();
-  const result = yield* ctx.call(ctx.params.store, ask);
+  const result = yield* ctx.call(ctx.params.store, request);
   const item = { result, took: ctx.monotonicClock() - began };
   state.locks.delete(name);
   if (result.ok ? !result.degraded : result.status === 'no') fillAll(state, key, name, item, leases, ctx);

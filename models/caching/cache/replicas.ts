@@ -1,12 +1,12 @@
 /** What the nodes of a cache ask each other: to apply a change, to grant a lease, or to share an entry. */
 import {
-  type Ask,
   type CallResult,
   type Json,
   MILLISECOND,
   type NodeId,
   type Process,
   type Request,
+  type RequestSpec,
 } from '../../../src/model/index.js';
 import { applyChange, fill, leaseOf, NO_LEASE } from './entries.js';
 import { type Change, type Ctx, type Item, ok, type State } from './state.js';
@@ -18,7 +18,7 @@ const BRIEFLY = { timeout: 50 * MILLISECOND };
 type Shared = Item & { readonly left: number | null };
 
 /** Answers a request of another node of the cache; false for all other requests. */
-export function answerPeer(state: State, request: Request, ctx: Ctx): boolean {
+export function respondToPeer(state: State, request: Request, ctx: Ctx): boolean {
   const { f, key: name = null, value } = request;
   if (f === 'peer-lease') ctx.ok(request, leaseOf(state, name, ctx));
   else if (f === 'peer-read') ctx.ok(request, sharedEntry(state, name, ctx) as Json);
@@ -39,14 +39,14 @@ function sharedEntry({ entries }: State, name: Json, ctx: Ctx): Shared | null {
 }
 
 /** The answers of these nodes in their order, with `own` as that of this node. */
-function* askAll(
+function* sendToAll(
   nodes: readonly NodeId[],
-  ask: Ask,
+  request: RequestSpec,
   own: Json,
   ctx: Ctx,
   policy = {},
 ): Process<readonly CallResult[]> {
-  const calls = nodes.filter((to) => to !== ctx.self).map((to) => ({ to, ask, policy }));
+  const calls = nodes.filter((to) => to !== ctx.self).map((to) => ({ to, request, policy }));
   const results = calls.length === 0 ? [] : yield* ctx.callAll(calls);
   return results.toSpliced(nodes.indexOf(ctx.self), 0, ok(own));
 }
@@ -54,7 +54,7 @@ function* askAll(
 /** Applies a change at all holders; false if one may have missed it. A crashed node restarts without the entry. */
 export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): Process<boolean> {
   applyChange(state, change, ctx);
-  const results = yield* askAll(
+  const results = yield* sendToAll(
     state.placement.holders(key),
     { f: 'peer-invalidate', key, value: change },
     null,
@@ -67,7 +67,7 @@ export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): P
 export function* takeLeases(state: State, key: Json, name: Json, ctx: Ctx): Process<readonly number[]> {
   if (!ctx.params.leases) return [];
   const own = leaseOf(state, name, ctx);
-  const results = yield* askAll(
+  const results = yield* sendToAll(
     state.placement.replicas(key),
     { f: 'peer-lease', key: name },
     own,
@@ -94,7 +94,7 @@ export function fillAll(
 
 /** Copies the entry from a replica, if one has it (Nishtala et al., §4.3). The copy expires with the original. */
 export function* warm(state: State, key: Json, name: Json, ctx: Ctx): Process {
-  const results = yield* askAll(
+  const results = yield* sendToAll(
     state.placement.replicas(key),
     { f: 'peer-read', key: name },
     null,

@@ -1,6 +1,5 @@
 /** The state and the messages of one node of a cache. */
 import {
-  type Ask,
   type CallResult,
   type Context,
   type Duration,
@@ -8,6 +7,7 @@ import {
   type NodeId,
   READS,
   type Request,
+  type RequestSpec,
 } from '../../../src/model/index.js';
 import { type Cache, createCache } from '../../kit/cache.js';
 import { keyInData } from '../../kit/key-value.js';
@@ -21,7 +21,7 @@ export interface Item {
 
 /** The last write of a key that the store has not confirmed, and how many it stands for. */
 interface Unflushed {
-  ask: Ask;
+  request: RequestSpec;
   writes: number;
 }
 
@@ -60,7 +60,7 @@ export interface Caching {
     | { readonly kind: 'event'; readonly change: Change }
     | { readonly kind: 'event-due'; readonly to: NodeId; readonly change: Change }
     | { readonly kind: 'copy'; readonly name: Json; readonly item: Item; readonly lease: number }
-    | { readonly kind: 'refresh'; readonly name: Json; readonly ask: Ask }
+    | { readonly kind: 'refresh'; readonly name: Json; readonly request: RequestSpec }
     | { readonly kind: 'flush'; readonly name: Json };
   measures: keyof typeof measures;
   conditions: 'a read hits' | 'a fill has lost its lease';
@@ -90,11 +90,11 @@ const unsharded = ({ members, self }: Ctx): Placement => ({
 export const nameOf = (key: Json = null, version = 0): Json =>
   keyInData(version === 0 ? key : [key, version]);
 
-export const isRead = ({ f }: Ask, { params: { reads } }: Ctx): boolean =>
+export const isRead = ({ f }: RequestSpec, { params: { reads } }: Ctx): boolean =>
   reads.length > 0 ? reads.includes(f) : READS.includes(f) || f === 'request';
 
 /** Whether the operation sets its key to its value, unlike `cas` or `append`. */
-export const isSet = ({ f }: Ask, { params: { sets } }: Ctx): boolean =>
+export const isSet = ({ f }: RequestSpec, { params: { sets } }: Ctx): boolean =>
   f === 'write' || f === 'put' || f === 'set' || sets.includes(f);
 
 export const ok = (value: Json = null): CallResult => ({ ok: true, value, degraded: false });

@@ -1,16 +1,16 @@
 /** Writes around, through and behind the cache, and the invalidation that follows them. */
 
 import {
-  type Ask,
   type CallResult,
-  doubt,
   isWrite,
   type Json,
   keysOf,
   microOpsOf,
   type Process,
   type Request,
+  type RequestSpec,
   TXN,
+  unknownOutcome,
 } from '../../../src/model/index.js';
 import { cacheHits } from '../api.js';
 import { applyChange } from './entries.js';
@@ -22,7 +22,7 @@ import { newVersion, versionOf } from './versions.js';
 const UNCONFIRMED: CallResult = {
   ok: false,
   status: 'unknown',
-  error: doubt('the invalidation was not confirmed'),
+  error: unknownOutcome('the invalidation was not confirmed'),
 };
 
 /** Its queue leaves out writes that only wait for `flushAfter`. */
@@ -30,26 +30,26 @@ const BUFFER = { name: 'write-behind buffer' };
 
 const UNFLUSHED: CallResult = { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
 
-export function* write(state: State, ask: Ask, request: Request, ctx: Ctx): Process<CallResult> {
-  if (ask.f === TXN && Array.isArray(ask.value)) return yield* transact(state, ask, ctx);
-  const name = nameOf(ask.key);
+export function* write(state: State, spec: RequestSpec, request: Request, ctx: Ctx): Process<CallResult> {
+  if (spec.f === TXN && Array.isArray(spec.value)) return yield* transact(state, spec, ctx);
+  const name = nameOf(spec.key);
   const earlier = state.unflushed?.get(name);
-  if (state.unflushed === undefined || !isSet(ask, ctx)) {
-    if (earlier === undefined) return yield* writeToStore(state, ask, ctx);
+  if (state.unflushed === undefined || !isSet(spec, ctx)) {
+    if (earlier === undefined) return yield* writeToStore(state, spec, ctx);
     return UNFLUSHED;
   }
-  state.unflushed.set(name, { ask, writes: (earlier?.writes ?? 0) + 1 });
+  state.unflushed.set(name, { request: spec, writes: (earlier?.writes ?? 0) + 1 });
   if (earlier === undefined) ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
-  ctx.emit(cacheHits, { request, value: ask.value ?? null, age: 0, took: null });
+  ctx.emit(cacheHits, { request, value: spec.value ?? null, age: 0, took: null });
   return ok();
 }
 
 /** A transaction goes around the cache, and then invalidates each key that it writes. */
-function* transact(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
-  if (keysOf(ask).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
-  let outcome = yield* ctx.call(ctx.params.store, ask);
+function* transact(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
+  if (keysOf(request).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
+  let outcome = yield* ctx.call(ctx.params.store, request);
   if (ctx.params.invalidation === 'ttl' || !(outcome.ok || outcome.status === 'unknown')) return outcome;
-  for (const key of keysOf({ ...ask, value: microOpsOf(ask).filter(isWrite) }))
+  for (const key of keysOf({ ...request, value: microOpsOf(request).filter(isWrite) }))
     if (!(yield* invalidate(state, key, { name: nameOf(key) }, false, ctx)).ok) outcome = UNCONFIRMED;
   return outcome;
 }
@@ -57,12 +57,12 @@ function* transact(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
 /** Sends the last write of a key to the store. A key has one flush at a time. */
 export function* flush(state: State, name: Json, ctx: Ctx): Process {
   const unflushed = state.unflushed!;
-  const { ask, writes } = unflushed.get(name)!;
+  const { request, writes } = unflushed.get(name)!;
   const { overdue } = state;
   const meter = ctx.meter(BUFFER);
   if (!overdue.has(name)) meter.offered();
   meter.queued(overdue.add(name).size);
-  const result = yield* writeToStore(state, ask, ctx);
+  const result = yield* writeToStore(state, request, ctx);
   const latest = unflushed.get(name)!;
   if (result.ok || result.status === 'no') {
     latest.writes -= writes;
@@ -74,14 +74,14 @@ export function* flush(state: State, name: Json, ctx: Ctx): Process {
   else ctx.after(ctx.params.flushAfter, { kind: 'flush', name });
 }
 
-function* writeToStore(state: State, ask: Ask, ctx: Ctx): Process<CallResult> {
+function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
   const { store, writes, leases, invalidation, reads } = ctx.params;
-  const { key = null, value = null } = ask;
-  const result = yield* ctx.call(store, ask);
+  const { key = null, value = null } = request;
+  const result = yield* ctx.call(store, request);
   if (!result.ok && result.status !== 'unknown') return result;
   const caches = writes !== 'around' && result.ok && !result.degraded;
   // Answers to concurrent writes may arrive in another order than the store's. Only a read tells which was last.
-  const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(ask, ctx));
+  const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(request, ctx));
   const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
   if (invalidation !== 'ttl') {
     const done = yield* invalidate(state, key, change, writes !== 'around', ctx);

@@ -1,9 +1,9 @@
 /** A fetch from the origin: what it stores, and what its client and the waiting reads get. */
 import { type Process, type Request, SECOND } from '../../../src/model/index.js';
-import { answer, answerWithCopy } from './answer.js';
 import { copyFor, copyOf, isPersonal, obeyed } from './freshness.js';
 import { lookUp, stopWaiting } from './look-up.js';
 import { NGINX, TRAFFICSERVER, VARNISH } from './programs.js';
+import { answer, respondWithCopy } from './respond.js';
 import { isError, type Response, responseOf, withStatus } from './response.js';
 import { find, replace } from './store.js';
 import type { Copy, Ctx, Fetch, Read, State } from './types.js';
@@ -32,7 +32,7 @@ export function* fetchFromOrigin(state: State, id: number, ctx: Ctx): Process {
   if (--flight.fetches === 0 && isCurrent) state.flights.delete(read.url);
 }
 
-function* ask({ habits }: State, request: Request, ctx: Ctx): Process<Response> {
+function* ask({ programDefaults }: State, request: Request, ctx: Ctx): Process<Response> {
   const { origin, timeout, attempts } = ctx.params;
   for (let attempt = 1; ; attempt++) {
     ctx.count('fetches');
@@ -41,7 +41,7 @@ function* ask({ habits }: State, request: Request, ctx: Ctx): Process<Response> 
     const date = ctx.wallClock();
     if (broken === undefined) return responseOf(result, date);
     if (broken === 'timeout' || attempt === attempts) {
-      const status = habits.failed[broken === 'timeout' ? 1 : 0];
+      const status = programDefaults.failed[broken === 'timeout' ? 1 : 0];
       return { ...withStatus({ status, headers: {}, date }, null), broken };
     }
   }
@@ -57,7 +57,7 @@ function substituteFor(state: State, { url }: Read, { http, broken }: Response, 
 
 function deliver(state: State, read: Read, { response, copy, substitute = copy }: Fetched, ctx: Ctx): void {
   if (substitute === undefined) answer(read, response, false, ctx);
-  else answerWithCopy(state, read, substitute, ctx);
+  else respondWithCopy(state, read, substitute, ctx);
 }
 
 function store(state: State, fetched: Fetched, ctx: Ctx): void {

@@ -5,8 +5,8 @@ import { NGINX, SQUID, VARNISH } from './programs.js';
 import { isNotFound, type Response } from './response.js';
 import type { Copy, Ctx, State } from './types.js';
 
-export const ignores = ({ habits }: State, name: string, ctx: Ctx): boolean =>
-  habits.ignores.includes(name) || ctx.params.ignoreHeaders.includes(name);
+export const ignores = ({ programDefaults }: State, name: string, ctx: Ctx): boolean =>
+  programDefaults.ignores.includes(name) || ctx.params.ignoreHeaders.includes(name);
 
 /** The headers that the proxy obeys. */
 export const obeyed = (state: State, { http }: Response, ctx: Ctx): HttpHeaders =>
@@ -23,7 +23,7 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
   const { status } = response.http;
   const lifetime = headers['no-cache'] ? 0 : lifetimeOf(state, status, headers, ctx);
   const { grace, ifError, ifDown } = staleTimesOf(headers, ctx);
-  const { countsFetch, expires, statuses } = state.habits;
+  const { countsFetch, expires, statuses } = state.programDefaults;
   const keepsExpired =
     like === SQUID
       ? statuses!.includes(status)
@@ -61,14 +61,14 @@ export function copyFor(response: Response | undefined, ttl: Duration, grace: Du
   };
 }
 
-function lifetimeOf({ habits }: State, status: number, headers: HttpHeaders, ctx: Ctx): Duration {
+function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHeaders, ctx: Ctx): Duration {
   const { defaultTtl, negativeTtl, errorTtl } = ctx.params;
   const ofFailure = status >= 500 ? errorTtl : isNotFound(status) ? negativeTtl : 0;
-  if (habits.statuses?.includes(status) === false) return ofFailure;
+  if (programDefaults.statuses?.includes(status) === false) return ofFailure;
   const stated = headers['s-maxage'] ?? headers['max-age'];
-  if (stated !== undefined || !habits.byDefault.includes(status)) return seconds(stated, ofFailure);
+  if (stated !== undefined || !programDefaults.byDefault.includes(status)) return seconds(stated, ofFailure);
   const unchanged = headers['last-modified'];
-  return seconds(unchanged && unchanged * habits.heuristic, defaultTtl);
+  return seconds(unchanged && unchanged * programDefaults.heuristic, defaultTtl);
 }
 
 /** A header takes the place of the parameter. In Squid the shorter counts; in nginx the longer, but never for a 5xx. */

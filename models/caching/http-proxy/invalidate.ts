@@ -13,7 +13,7 @@ export function* purge(state: State, request: Request, ctx: Ctx): Process {
   else
     forget(state, [...state.store.entries().map((entry) => String(entry.key)), ...state.flights.keys()], ctx);
   const others = request.f === 'purge' ? ctx.members.filter((member) => member !== ctx.self) : [];
-  const results = yield* ctx.callAll(others.map((to) => ({ to, ask: { f: 'purge-node', key } })));
+  const results = yield* ctx.callAll(others.map((to) => ({ to, request: { f: 'purge-node', key } })));
   if (results.every(({ ok }) => ok)) ctx.ok(request, null);
   else ctx.unknown(request, 'the purge did not reach every node');
 }

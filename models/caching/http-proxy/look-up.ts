@@ -1,6 +1,7 @@
 /** Decides what becomes of a read: an answer from the cache, a wait for the fetch of another read, or a fetch. */
-import { answerWithCopy } from './answer.js';
+
 import { NGINX, VARNISH } from './programs.js';
+import { respondWithCopy } from './respond.js';
 import { find } from './store.js';
 import type { Copy, Ctx, Fetch, Flight, Read, State, Waiter } from './types.js';
 
@@ -15,7 +16,7 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
   if (found?.response && (isFresh || (now < found.graceUntil && (isLocked || backgroundUpdate)))) {
     stopWaiting(state, waiter, ctx);
     if (!isFresh && !isLocked) startFetch(state, read, found, 'background', ctx);
-    answerWithCopy(state, read, found, ctx);
+    respondWithCopy(state, read, found, ctx);
     return false;
   }
   read.waited = true;

@@ -8,7 +8,7 @@ export const TRAFFICSERVER = 'trafficserver@9.2';
 /** The values of `like`. */
 export const PROGRAMS = ['none', VARNISH, NGINX, SQUID, TRAFFICSERVER] as const;
 
-export interface Habits {
+export interface ProgramDefaults {
   /** Headers without effect. */
   readonly ignores: readonly string[];
   /** The only statuses that are ever stored; `undefined`: any. */
@@ -26,7 +26,7 @@ export interface Habits {
   readonly blockBytes: number;
 }
 
-const RFC: Habits = {
+const RFC: ProgramDefaults = {
   ignores: [],
   statuses: undefined,
   byDefault: [200, 203, 204, 300, 301, 308],
@@ -37,7 +37,7 @@ const RFC: Habits = {
   blockBytes: 1,
 };
 
-export const HABITS: Readonly<Record<(typeof PROGRAMS)[number], Habits>> = {
+export const PROGRAM_DEFAULTS: Readonly<Record<(typeof PROGRAMS)[number], ProgramDefaults>> = {
   none: RFC,
   [VARNISH]: {
     ...RFC,

@@ -2,7 +2,7 @@
 import type { Context, Duration, Request, Ticket } from '../../../src/model/index.js';
 import type { Cache } from '../../kit/cache.js';
 import type { params } from './params.js';
-import type { Habits } from './programs.js';
+import type { ProgramDefaults } from './programs.js';
 import type { Response } from './response.js';
 
 /** A stored response. */
@@ -60,7 +60,7 @@ export interface Flight {
 }
 
 export interface State {
-  readonly habits: Habits;
+  readonly programDefaults: ProgramDefaults;
   readonly cached: readonly string[];
   /** By URL. The newest copy is the last; only Varnish keeps several. */
   readonly store: Cache<{ copies: Copy[]; usedAt: Duration }>;

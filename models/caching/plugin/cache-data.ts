@@ -1,6 +1,6 @@
 /** Chart data of a system with a cache: hits, fetches, the load on the store and what clients saw, over time. */
 
-import type { Metrics, Tally } from '../../../src/analysis/toolkit.js';
+import type { Metrics, OperationStats } from '../../../src/analysis/toolkit.js';
 import {
   countOf,
   finiteCountOf,
@@ -11,7 +11,14 @@ import {
 } from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
 import type { NodeGroup, RunRecord, Scenario } from '../../../src/plugin.js';
-import { allSteps, defineDataset, greatest, groupsAsked, groupsAskedBy, sumOf } from '../../../src/plugin.js';
+import {
+  allSteps,
+  defineDataset,
+  greatest,
+  groupsCalled,
+  groupsCalledBy,
+  sumOf,
+} from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
 
 /** What is kept of each run. */
@@ -89,8 +96,8 @@ function cacheOverTime(
 
 /** The fullest station of the nearest group that is called after a miss, has a station, and is no cache. */
 function storeOf({ nodes }: Scenario, { stations }: Metrics, cache: string, caches: ReadonlySet<string>) {
-  const calledBy = (name: string) => nodes.filter((group) => group.name === name).flatMap(groupsAskedBy);
-  const readers = nodes.filter((group) => groupsAskedBy(group).includes(cache));
+  const calledBy = (name: string) => nodes.filter((group) => group.name === name).flatMap(groupsCalledBy);
+  const readers = nodes.filter((group) => groupsCalledBy(group).includes(cache));
   const called = new Set([...calledBy(cache), ...readers.flatMap(calledIfMissing)]);
   // The loop also visits the groups that it adds.
   for (const name of called) {
@@ -105,9 +112,9 @@ const calledIfMissing = ({ params }: NodeGroup): readonly string[] =>
   Object.values(params)
     .flatMap((setting) => (typeof setting === 'object' && 'steps' in setting ? setting.steps : []))
     .flatMap(({ steps }) => [...allSteps(steps)])
-    .flatMap((step) => (step.kind === 'if missing' ? groupsAsked([step]) : []));
+    .flatMap((step) => (step.kind === 'if missing' ? groupsCalled([step]) : []));
 
-function seenBy(of: string, window: Tally | undefined) {
+function seenBy(of: string, window: OperationStats | undefined) {
   if (window === undefined || countOf(window.latency) === 0)
     return { answered: null, max_ms: null, p99_ms: null };
   const metric = { kind: 'quantile', quantile: 0.99 } as const;

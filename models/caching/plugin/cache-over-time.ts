@@ -3,11 +3,10 @@
 import type { Remarks } from '../../../reports/charts/toolkit.js';
 import {
   FAILING,
-  figureScale,
-  figuresUpTo,
   frame,
   highest,
   INK,
+  metricsUpTo,
   notDrawn,
   number,
   OKABE_ITO,
@@ -16,6 +15,7 @@ import {
   spreadsWidely,
   tidy,
   timeAxis,
+  valueScale,
   varyingParameters,
   WIDTH,
   windowStep,
@@ -100,14 +100,14 @@ function remarks(variants: readonly Variant[]): Remarks {
   ];
 }
 
-interface Figure {
+interface Metric {
   readonly title: readonly string[];
   readonly of: (window: Window) => number | null;
   readonly isShare?: true;
   readonly limit?: (variant: Variant) => number | null;
 }
 
-const figuresOf = ({ cache, store, clients }: Variant, latency: 'p99' | 'max'): readonly Figure[] => [
+const metricsOf = ({ cache, store, clients }: Variant, latency: 'p99' | 'max'): readonly Metric[] => [
   {
     title: ['hit ratio', `of ${cache}`],
     of: ({ hits, reads }) => (reads > 0 ? hits / reads : null),
@@ -130,19 +130,19 @@ const figuresOf = ({ cache, store, clients }: Variant, latency: 'p99' | 'max'): 
 
 function grid(variants: readonly Variant[]): Spec {
   const hasFew = (each: Window) => each.p99_ms === null && each.max_ms !== null;
-  const figures = figuresOf(variants[0]!, variants.flatMap(measuredOf).some(hasFew) ? 'max' : 'p99');
+  const metrics = metricsOf(variants[0]!, variants.flatMap(measuredOf).some(hasFew) ? 'max' : 'p99');
   const width = Math.floor((WIDTH + GAP) / variants.length) - GAP;
-  const concat = figures.flatMap((figure, row) => {
+  const concat = metrics.flatMap((metric, row) => {
     const values = variants
-      .flatMap((each) => [...measuredOf(each).map(figure.of), figure.limit?.(each) ?? null])
+      .flatMap((each) => [...measuredOf(each).map(metric.of), metric.limit?.(each) ?? null])
       .filter((value) => value !== null);
     const isLog = !values.includes(0) && spreadsWidely(values);
-    const numbers = isLog ? figureScale(values, '') : figuresUpTo(highest(values), '', 1.25);
-    const scale = figure.isShare ? shareAxis('') : numbers;
+    const numbers = isLog ? valueScale(values, '') : metricsUpTo(highest(values), '', 1.25);
+    const scale = metric.isShare ? shareAxis('') : numbers;
     return variants.map((variant, column): Spec => {
       const axis = {
         ...(scale.axis as Spec),
-        title: column === 0 ? [...figure.title] : null,
+        title: column === 0 ? [...metric.title] : null,
         labels: column === 0,
       };
       const title = {
@@ -151,7 +151,7 @@ function grid(variants: readonly Variant[]): Spec {
         offset: 6,
         frame: 'group',
       };
-      const layer = layers(variant, figure, { ...scale, axis, field: 'value' }, row);
+      const layer = layers(variant, metric, { ...scale, axis, field: 'value' }, row);
       return { width, height: 125, layer, ...(row === 0 && variant.name !== '' && { title }) };
     });
   });
@@ -181,7 +181,7 @@ function outagesOf(windows: readonly Window[], step: number) {
 const layer = (values: Spec[], mark: Spec, encoding: Spec) =>
   values.length === 0 ? [] : [{ data: { values }, mark, encoding }];
 
-function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] {
+function layers(variant: Variant, metric: Metric, y: Spec, row: number): Spec[] {
   const windows = measuredOf(variant);
   const step = windowStep(variant.windows);
   const span = [windows[0]!.time_s, tidy(windows.at(-1)!.time_s + step)] as const;
@@ -192,9 +192,9 @@ function layers(variant: Variant, figure: Figure, y: Spec, row: number): Spec[] 
     .flatMap((fault) => [fault, { at_s: fault.at_s + fault.for_s, text: '' }])
     .filter(({ at_s }) => at_s >= span[0] && at_s < span[1])
     .map(({ at_s, text }) => ({ time_s: at_s, text: text.replace(/ at \d.*/, '') }));
-  const limit = figure.limit?.(variant) ?? null;
+  const limit = metric.limit?.(variant) ?? null;
   const limits = limit === null ? [] : [{ value: limit }];
-  const line = windows.map((each) => ({ time_s: tidy(each.time_s + step / 2), value: figure.of(each) }));
+  const line = windows.map((each) => ({ time_s: tidy(each.time_s + step / 2), value: metric.of(each) }));
   const color = OKABE_ITO.blue;
   const label = { type: 'text', align: 'left', dx: 4, limit: 130 };
   const isLate = outages.length > 0 && outages[0]!.time_s > (span[0] + span[1]) / 2;

@@ -5,7 +5,7 @@ import {
   curvePanel,
   frame,
   listed,
-  marksTold,
+  marksLegend,
   notDrawn,
   parameterTitle,
   SERIES,
@@ -33,7 +33,7 @@ export const hitRatio: Chart<SweepResult> = {
     const [panels, policies] = [namesIn(rows, 'panel'), namesIn(rows, 'series')];
     const names = policies.slice(0, SERIES.length);
     const subtitle = [
-      ...marksTold(rows, 'Dashed', 'Shaded'),
+      ...marksLegend(rows, 'Dashed', 'Shaded'),
       notDrawn(panels.length - PANELS_MAX, 'more panel'),
       notDrawn(policies.length - names.length, 'more curve'),
     ];

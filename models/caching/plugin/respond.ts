@@ -5,9 +5,9 @@ import type { OnNodes } from '../../../src/plugin.js';
 import {
   applyEffect,
   byDefault,
-  drawTargets,
   durationNotation,
   field,
+  generateTargets,
   hitsNodes,
   pickOne,
 } from '../../../src/plugin.js';
@@ -65,11 +65,11 @@ export const respond = hitsNodes<Respond>({
   canDraw: (_, { model }) => model === ORIGIN,
   draw: (choose, _, group, moment) => ({
     kind: 'respond',
-    nodes: drawTargets(choose, group, moment),
+    nodes: generateTargets(choose, group, moment),
     ...PLAIN,
     ...pickOne(choose, DRAWN),
   }),
-  *simpler(action) {
+  *shrink(action) {
     if (action.service !== undefined) yield { ...action, service: undefined };
     for (const i of action.headers.keys()) yield { ...action, headers: action.headers.toSpliced(i, 1) };
   },

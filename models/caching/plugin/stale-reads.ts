@@ -11,7 +11,7 @@ type Hit = ReturnType<typeof hitsOf>[number];
 
 export const staleReads: Explainer = {
   needs: [cacheHits],
-  staleRead: (stale, record) => tellCache(stale, hitsOf(record)),
+  staleRead: (stale, record) => describeCache(stale, hitsOf(record)),
   versionSource(record) {
     const stores = record.orders.filter(({ reports }) => reports.length > 0);
     const hits = hitsOf(record);
@@ -34,7 +34,7 @@ const hitsOf = (record: Record) =>
     }));
 
 /** Sentences, each after a space; empty if no cache had a part in it. */
-function tellCache({ read, missed }: StaleRead, all: readonly Hit[]): string {
+function describeCache({ read, missed }: StaleRead, all: readonly Hit[]): string {
   const ofKey = all.filter(({ key }) => jsonKey(key) === jsonKey(read.key ?? null));
   const behind = ofKey.find(({ f, value }) => f === 'write' && jsonKey(value) === jsonKey(missed.input));
   const hits = ofKey.filter(({ f, value }) => f !== 'write' && jsonKey(value) === jsonKey(read.output));

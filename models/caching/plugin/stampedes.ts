@@ -1,9 +1,9 @@
 /** Protections against stampedes side by side: fetches, waits, and the load on the store. */
 
 import {
-  figuresUpTo,
   frame,
   highest,
+  metricsUpTo,
   nameAxis,
   notDrawn,
   number,
@@ -31,7 +31,7 @@ export const stampedes: FamilyChart<SweepResult> = {
   spec,
 };
 
-function figuresOf(variant: Variant) {
+function metricsOf(variant: Variant) {
   const windows = measuredOf(variant);
   const waits = sumOf(windows, ({ reads, hits }) => reads - hits);
   return {
@@ -57,15 +57,15 @@ function spec(result: SweepResult): Spec {
     ],
   ] as const;
   const names = drawn.map(({ name }) => name);
-  const hconcat = panels.map(([figure, text, subtitle], i): Spec => {
-    const values = drawn.map((variant) => figuresOf(variant)[figure]);
+  const hconcat = panels.map(([metric, text, subtitle], i): Spec => {
+    const values = drawn.map((variant) => metricsOf(variant)[metric]);
     return {
       title: { text, subtitle, frame: 'group' },
       width: 160,
       height: 30 * names.length,
       data: { values: values.map((value, j) => ({ name: names[j]!, value, label: number(value) })) },
       encoding: {
-        x: { ...figuresUpTo(highest(values), null, 1.45), field: 'value', axis: null },
+        x: { ...metricsUpTo(highest(values), null, 1.45), field: 'value', axis: null },
         y: nameAxis('name', names, { title: null, labels: i === 0, grid: false }),
       },
       layer: [

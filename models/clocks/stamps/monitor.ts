@@ -1,7 +1,7 @@
 /** Checks timestamps against the true order of events: the rules that each clock keeps, and the measures of all. */
 import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import type { Clock, ClockOf, Rule, Stamp } from './clocks.js';
-import { measureEvent } from './figures.js';
+import { measureEvent } from './measures.js';
 import { ASKS, type Known, type Test } from './rules.js';
 import { createTruth, type Happened } from './truth.js';
 import type { Stamps, State } from './types.js';
@@ -18,7 +18,7 @@ export const monitor =
     const answers = new Map<NodeId, number>();
     let known: Known = { truth, recent: [], answered: undefined, topmost: undefined };
 
-    function judge(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
+    function evaluate(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
       let found: Violation<Rule> | undefined;
       for (const rule of clock.keeps)
         for (const test of ASKS[rule](clock, it, known))
@@ -39,7 +39,7 @@ export const monitor =
       after(node, state, now) {
         const clock = clockOf(state.clock);
         const it = state.last && truth.take(state.last, now);
-        const violation = it && judge(clock, it);
+        const violation = it && evaluate(clock, it);
         if (it !== undefined) {
           measureEvent(measure, clock, it, known);
           known = { ...known, recent: [...known.recent, it].slice(-RECENT_MAX) };

@@ -19,12 +19,12 @@ export interface Test {
   readonly should: string;
 }
 
-type Ask = (clock: Clock<Stamp>, it: Happened, known: Known) => readonly Test[];
+type RequestMessage = (clock: Clock<Stamp>, it: Happened, known: Known) => readonly Test[];
 
 const isBefore = (clock: Clock<Stamp>, a: Happened, b: Happened): boolean =>
   clock.isBefore(a.event.stamp, b.event.stamp);
 
-export const ASKS: Readonly<Record<Rule, Ask>> = {
+export const ASKS: Readonly<Record<Rule, RequestMessage>> = {
   // Comparing with these two is enough, because the order is transitive.
   'clock-condition': (clock, it) =>
     it.after.map((other) => ({ holds: isBefore(clock, other, it), other, should: 'it should come after' })),

@@ -16,8 +16,8 @@ export { xxh64 } from './hash/xxh64.js';
 export { HASHES, type HashName } from './hash.js';
 export { bitsOf, keyOf, rawKey } from './key.js';
 export { algorithmOf, changed, DEFAULTS, layoutOf, member, partitionerOf } from './layout.js';
-export { looksOf } from './looks.js';
 export { type Movement, movementOf } from './movement.js';
+export { looksOf } from './probes.js';
 export { createReplicas, replicasOf } from './replicas.js';
 /** Set membership with false positives. */
 export * as bloom from './sketches/bloom.js';

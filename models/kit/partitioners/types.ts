@@ -99,7 +99,7 @@ export interface Algorithm {
   /** Whether only the last member can be removed, because members are numbered. */
   readonly removesLast?: boolean;
   /** Whether a lookup computes a value for every member. */
-  readonly asksAll?: boolean;
+  readonly probesAll?: boolean;
   /** Whether a key can be held only by certain members, even if all others have failed. */
   readonly confines?: boolean;
   readonly build: (layout: Layout) => Partitioner;

@@ -1,5 +1,5 @@
 /** Applies committed entries in order (§5.3), answers the waiting clients, and takes snapshots (§7). */
-import { answer, applyAndTell, type NoOutcome, type Outcome } from '../key-value.js';
+import { answer, applyAndReport, type NoOutcome, type Outcome } from '../key-value.js';
 import { entryAt, termAt } from './log.js';
 import type { Config, Snapshot } from './messages.js';
 import type { State } from './state.js';
@@ -14,16 +14,16 @@ export function applyCommitted(state: State, ctx: Ctx): void {
     state.lastApplied += 1;
     if (entry.command.kind !== 'operation') continue;
     if (entry.command.f === 'read' && state.pending.length === 0) continue; // no client waits for it here
-    const { outcome, left } = applyAndTell(state.machine, entry.command);
+    const { outcome, left } = applyAndReport(state.machine, entry.command);
     // A leader applies each entry before any follower does.
     if (left !== undefined && state.role === 'leader') ctx.version(entry.command.key, left, [entry.index]);
-    if (state.pending.length > 0) answerPending(state, entry.index, outcome, ctx);
+    if (state.pending.length > 0) respondToPending(state, entry.index, outcome, ctx);
   }
   const every = ctx.params.snapshotEvery;
   if (every > 0 && state.lastApplied - state.snapshot.index >= every) takeSnapshot(state, ctx);
 }
 
-function answerPending(state: State, index: number, outcome: Outcome | NoOutcome, ctx: Ctx): void {
+function respondToPending(state: State, index: number, outcome: Outcome | NoOutcome, ctx: Ctx): void {
   if (state.pending.first!.index === index) answer(state.pending.shift()!.request, outcome, ctx);
 }
 

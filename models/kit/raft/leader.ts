@@ -5,7 +5,7 @@ import { applyCommitted } from './apply.js';
 import { lastIndex, termAt } from './log.js';
 import { advanceChange, onCommitted } from './membership.js';
 import type { AppendReply, RaftMessage } from './messages.js';
-import { answerReads } from './reads.js';
+import { respondToReads } from './reads.js';
 import { advancePeer, appendCommand, backUp, isStaleRefusal, sendAppend, trackPeers } from './replication.js';
 import { becomeFollower, observeTerm } from './role.js';
 import { beginRound, confirmRounds, hasLostQuorum } from './rounds.js';
@@ -55,7 +55,7 @@ export function onHeartbeatTimer(state: State, ctx: Ctx): void {
   expireTransfer(state, ctx);
   advanceChange(state, ctx);
   beginRound(state, ctx);
-  answerReads(state, ctx);
+  respondToReads(state, ctx);
   ctx.setTimer(HEARTBEAT, ctx.params.heartbeat);
 }
 
@@ -66,7 +66,7 @@ export function onAppendReply(state: State, reply: Received<AppendReply>, ctx: C
   if (peer === undefined) return;
   if (reply.round > peer.round) {
     peer.round = reply.round;
-    if (reply.round > state.confirmedRound && confirmRounds(state)) answerReads(state, ctx);
+    if (reply.round > state.confirmedRound && confirmRounds(state)) respondToReads(state, ctx);
   }
   if (reply.success) {
     advancePeer(peer, reply.index);
@@ -94,7 +94,7 @@ function advanceCommit(state: State, ctx: Ctx): void {
   if (termAt(state.log, agreed) !== state.term) return; // §5.4.2: only entries of its own term by counting
   state.commitIndex = agreed;
   applyCommitted(state, ctx);
-  answerReads(state, ctx);
+  respondToReads(state, ctx);
   onCommitted(state, ctx);
 }
 

@@ -40,7 +40,7 @@ import {
   checkQuorumHeard,
   checkReadRounds,
   checkRoundAnswered,
-  noteAnswer,
+  noteResponse,
   noteRounds,
   roundNotBegun,
 } from './monitor/rounds.js';
@@ -48,12 +48,12 @@ import { endOf, type Found, lastOf, newSeen, type Seen, type Watch } from './mon
 import type { State } from './state.js';
 import type { Raft } from './types.js';
 
-export function monitor({ members, name, check, judged, measure }: Watched<Raft>): Monitor<Raft> {
+export function monitor({ members, name, check, checked: evaluated, measure }: Watched<Raft>): Monitor<Raft> {
   const watch: Watch = {
     members,
     name,
     check,
-    judged,
+    checked: evaluated,
     measure,
     nodes: new ByNode(),
     ledger: newLedger(),
@@ -210,7 +210,7 @@ function checkLeading(watch: Watch, seen: Seen, state: State, now: Instant): Fou
     const known = seen.followers.get(peer.id)!;
     if (peer.match !== known.match || peer.refused !== Infinity)
       found ??= checkFollower(watch, state, peer, known);
-    if (peer.round !== known.round) noteAnswer(watch, seen, peer, known);
+    if (peer.round !== known.round) noteResponse(watch, seen, peer, known);
     if (peer.round > state.round) found ??= roundNotBegun(watch, state, peer);
   }
   const { reads, confirmedRound } = state;

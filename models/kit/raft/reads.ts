@@ -31,14 +31,14 @@ export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
   state.reads.push({ request, index, round: state.round + 1 });
   // A round that began before the read arrived proves nothing for it; reads that arrive meanwhile share the next one.
   if (state.confirmedRound === state.round) beginRound(state, ctx);
-  answerReads(state, ctx);
+  respondToReads(state, ctx);
 }
 
 /** Whether an entry of this leader's term is committed and applied (§8). */
 const knowsCommits = (state: State): boolean => state.lastApplied >= state.noopIndex;
 
 /** Answers the reads whose round is complete and whose entry is applied. */
-export function answerReads(state: State, ctx: Ctx): void {
+export function respondToReads(state: State, ctx: Ctx): void {
   const { reads } = state;
   if (reads.length === 0) return;
   let done = 0;

@@ -50,7 +50,7 @@ function* publishBatch(state: State, ctx: Ctx): Process {
     const wave = withDistinctKeys(rows);
     const calls = wave.map(({ id, key, change }) => {
       const meta = delivering({ id, redelivered: change.version <= state.attempted });
-      return { to, ask: { f: 'publish', key, value: change, meta } };
+      return { to, request: { f: 'publish', key, value: change, meta } };
     });
     state.attempted = Math.max(state.attempted, wave.at(-1)!.change.version);
     const results = yield* ctx.callAll(calls);

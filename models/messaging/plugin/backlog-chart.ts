@@ -4,11 +4,11 @@ import {
   byName,
   counted,
   curves,
-  figuresIn,
-  figuresUpTo,
   group,
   highest,
   INK,
+  metricsIn,
+  metricsUpTo,
   notDrawn,
   number,
   runFrame,
@@ -57,31 +57,34 @@ function spec(data: ReportData): Spec {
       ? { text, verdict, observed, lag_s: metric.bound / 1000 }
       : [],
   );
-  const panels = PANELS.map(([figure, title], i) => {
+  const panels = PANELS.map(([metric, title], i) => {
     const values = rows.map((row) => ({
       series: row.of,
       time_s: row.time_s,
-      [figure]: tidy(row[figure]),
-      theory: row.theory === undefined ? null : tidy(row.theory[figure]),
+      [metric]: tidy(row[metric]),
+      theory: row.theory === undefined ? null : tidy(row.theory[metric]),
     }));
-    const top = highest(figuresIn(values, figure));
+    const top = highest(metricsIn(values, metric));
     // A bound far above the lag would flatten the curve.
     const limits = bounds
-      .filter(({ lag_s }) => figure === 'lag_s' && lag_s <= BOUND_NEAR * top)
+      .filter(({ lag_s }) => metric === 'lag_s' && lag_s <= BOUND_NEAR * top)
       .map(({ text, lag_s }) => ({ text, lag_s }));
     const encoding = {
       x: timeAxis(span, 'time_s', i === 0 ? null : undefined),
-      y: figuresUpTo(highest([top, ...limits.map(({ lag_s }) => 1.15 * lag_s)]), title),
+      y: metricsUpTo(highest([top, ...limits.map(({ lag_s }) => 1.15 * lag_s)]), title),
       color: byName('series', drawn, null),
     };
-    const rules = group(limits, { y: { ...encoding.y, field: figure } }, [
+    const rules = group(limits, { y: { ...encoding.y, field: metric } }, [
       { mark: { type: 'rule', strokeDash: [2, 3], strokeWidth: 1.5, color: INK.text } },
       {
         mark: { type: 'text', align: 'left', baseline: 'bottom', dy: -3 },
         encoding: { x: { value: 4 }, text: { field: 'text' } },
       },
     ]);
-    return timePanel(data, span, 170, i === 0, [...curves(values, encoding, { figure }), ...rules]);
+    return timePanel(data, span, 170, i === 0, [
+      ...curves(values, encoding, { statistic: metric }),
+      ...rules,
+    ]);
   });
   const { of } = greatest(rows, ({ messages }) => messages)!;
   const worst = rows.filter((row) => row.of === of);

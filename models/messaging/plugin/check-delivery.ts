@@ -15,14 +15,14 @@ import {
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant } from '../../../src/model/index.js';
-import type { FaultRecord, Judgement, RunRecord } from '../../../src/plugin.js';
-import { greatest, judgedNothing, judgement, resultOf, sumOf } from '../../../src/plugin.js';
+import type { Evaluation, FaultRecord, RunRecord } from '../../../src/plugin.js';
+import { evaluation, greatest, nothingChecked, resultOf, sumOf } from '../../../src/plugin.js';
 import { stepsOf } from './message-timeline.js';
 import { deliveries } from './observer.js';
 
 export type DeliveryRecord = Pick<RunRecord, 'observed' | 'faults' | 'endedAt'>;
 
-export interface DeliveryQuestion {
+export interface DeliveryCheckOptions {
   /** A group of consumers, or a broker. */
   readonly group: string;
   readonly source?: string;
@@ -31,11 +31,11 @@ export interface DeliveryQuestion {
   readonly unlessDropped?: true;
 }
 
-export function judgeDelivery(
+export function evaluateDelivery(
   name: DeliveryName,
-  asked: DeliveryQuestion,
+  asked: DeliveryCheckOptions,
   record: DeliveryRecord,
-): Judgement {
+): Evaluation {
   const flows = flowsAbout(asked, record);
   if (flows.length === 0) return noFlow(asked);
   const checker = DELIVERY_CHECKERS[name];
@@ -47,25 +47,25 @@ export function judgeDelivery(
       settingOf(record),
     );
   });
-  const judged = sumOf(found, (each) => each.judged);
+  const checked = sumOf(found, (each) => each.checked);
   for (const [i, findings] of found.entries()) {
     const summary = summaryOf(checker, findings);
     if (summary === undefined) continue;
     const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
     const { moment, suspects, messages } = summary.first;
     const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
-    return judgement('fail', summary.observed, judged, { reason, at, steps: stepsOf(messages, record) });
+    return evaluation('fail', summary.observed, checked, { reason, at, steps: stepsOf(messages, record) });
   }
-  const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, judged)) : undefined;
+  const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, checked)) : undefined;
   if (open !== undefined) return open;
-  if (judged === 0) return judgedNothing(checker.nothing);
+  if (checked === 0) return nothingChecked(checker.nothing);
   const asides = isLoss ? ASIDES.map(([fate, words]) => [countOf(flows, fate), words] as const) : [];
   const told = asides.flatMap(([count, words]) => (count === 0 ? [] : `${formatCount(count)} ${words}`));
   const unconfirmed = isLoss ? sumOf(flows, neverConfirmed) : 0;
   if (unconfirmed > 0) told.push(`${formatCount(unconfirmed)} more never confirmed`);
-  const observed = [formatCount(judged, 'message'), ...told].join(', ');
+  const observed = [formatCount(checked, 'message'), ...told].join(', ');
   // Of several runs, the one with the most unacknowledged messages is shown.
-  return judgement('pass', observed, judged, { value: sumOf(asides, ([count]) => count) });
+  return evaluation('pass', observed, checked, { value: sumOf(asides, ([count]) => count) });
 }
 
 const ASIDES = [
@@ -76,14 +76,14 @@ const ASIDES = [
 ] as const;
 
 /** The subscriptions of a broker, or else those that the group consumes. */
-export function flowsAbout({ group, source }: DeliveryQuestion, record: DeliveryRecord): readonly Flow[] {
+export function flowsAbout({ group, source }: DeliveryCheckOptions, record: DeliveryRecord): readonly Flow[] {
   const all = resultOf(record, deliveries).filter((each) => each.source === source);
   const own = all.filter(({ broker }) => broker === group);
   return own.length > 0 ? own : all.filter(({ consumers }) => consumers.includes(group));
 }
 
-export const noFlow = ({ group }: DeliveryQuestion): Judgement =>
-  judgedNothing(`${group} neither has consumers nor consumes from a broker`);
+export const noFlow = ({ group }: DeliveryCheckOptions): Evaluation =>
+  nothingChecked(`${group} neither has consumers nor consumes from a broker`);
 
 /** When the last fault ended; the end of the run if one lasts. */
 export const calmSince = ({ faults }: DeliveryRecord): Instant =>
@@ -100,19 +100,19 @@ const neverConfirmed = ({ messages }: Flow): number =>
   messages.filter((each) => !firstOk(each.publishes) && fateOf(each) === 'missing').length;
 
 /** Missing messages may be on the disk of a node that is down. */
-function undecided(flows: readonly Flow[], judged: number): Judgement | undefined {
+function undecided(flows: readonly Flow[], checked: number): Evaluation | undefined {
   const flow = flows.find((each) => each.down !== undefined && countOf([each], 'missing') > 0);
   if (flow === undefined) return undefined;
   const observed = `${formatCount(countOf([flow], 'missing'), 'message')} missing`;
   const reason = `${observed}, but ${flow.down} is down at the end and may hold them: end its fault earlier`;
-  return judgement('inconclusive', observed, judged, { reason, idle: 'too short' });
+  return evaluation('inconclusive', observed, checked, { reason, idle: 'too short' });
 }
 
 function overdue(
   flows: readonly Flow[],
-  { within }: DeliveryQuestion,
+  { within }: DeliveryCheckOptions,
   record: DeliveryRecord,
-): Judgement | undefined {
+): Evaluation | undefined {
   if (within === undefined) return undefined;
   const calm = calmSince(record);
   const waits = flows.flatMap(({ messages }) => waitsOf(messages));
@@ -125,12 +125,12 @@ function overdue(
   const at = Math.max(from, calm) + within;
   const observed = `${formatCount(late.length)} of ${formatCount(waits.length, 'message')} late`;
   const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, still waited at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
-  return judgement('fail', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
+  return evaluation('fail', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
 }
 
-export function tooShort(within: Duration, judged: number): Judgement {
+export function tooShort(within: Duration, checked: number): Evaluation {
   const reason = `the run ends less than ${formatDuration(within)} after the last fault`;
-  return judgement('inconclusive', reason, judged, { reason, idle: 'too short' });
+  return evaluation('inconclusive', reason, checked, { reason, idle: 'too short' });
 }
 
 export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
@@ -151,7 +151,7 @@ function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameter
   const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
   const during = faults
     .filter((each) => !each.incidental)
-    .filter((each) => each.touched > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
+    .filter((each) => each.affected > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
     // A fault of other nodes counts only if it had begun.
     .filter((each) => hits(each) || each.from <= from.at)
     .sort((a, b) => a.from - b.from);

@@ -5,6 +5,7 @@
 
 import type { Flow, Wait } from '../../../src/analysis/toolkit.js';
 import {
+  describeWait,
   fateOf,
   firstOk,
   formatBeside,
@@ -12,15 +13,14 @@ import {
   formatDuration,
   isGivenUp,
   overAt,
-  tellWait,
   waitsOf,
 } from '../../../src/analysis/toolkit.js';
 import type { Duration, Instant } from '../../../src/model/index.js';
-import type { Judgement } from '../../../src/plugin.js';
-import { greatest, judgedNothing, judgement } from '../../../src/plugin.js';
+import type { Evaluation } from '../../../src/plugin.js';
+import { evaluation, greatest, nothingChecked } from '../../../src/plugin.js';
 import {
   calmSince,
-  type DeliveryQuestion,
+  type DeliveryCheckOptions,
   type DeliveryRecord,
   flowsAbout,
   noFlow,
@@ -29,14 +29,14 @@ import {
 } from './check-delivery.js';
 import { stepsOf } from './message-timeline.js';
 
-export interface LagQuestion extends DeliveryQuestion {
+export interface LagCheckOptions extends DeliveryCheckOptions {
   readonly limit: Duration;
   readonly inclusive: boolean;
   /** Leaves out the messages that waited during a fault. */
   readonly outsideFaults?: true;
 }
 
-export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Instant): Judgement {
+export function evaluateLag(asked: LagCheckOptions, record: DeliveryRecord, warmUp: Instant): Evaluation {
   const { limit, inclusive, within, outsideFaults } = asked;
   const { faults, endedAt } = record;
   const flows = flowsAbout(asked, record);
@@ -60,18 +60,18 @@ export function judgeLag(asked: LagQuestion, record: DeliveryRecord, warmUp: Ins
     );
   }
   const longest = greatest(waits, lagOf);
-  if (longest === undefined) return judgedNothing('no confirmed message waited in that time');
+  if (longest === undefined) return nothingChecked('no confirmed message waited in that time');
   const value = lagOf(longest);
   const excused =
     givenUp.length === 0 ? '' : `; ${formatCount(givenUp.length, 'message')} never acknowledged`;
   const observed = `longest lag ${formatBeside(value, limit, formatDuration)}${excused}`;
   if (value < limit || (inclusive && value === limit))
     return waits.some(({ to }) => to < Infinity)
-      ? judgement('pass', observed, waits.length, { value })
-      : judgedNothing('no message has left the queue');
-  const reason = `${observed}: ${tellWait(longest, settingOf(record))}`;
+      ? evaluation('pass', observed, waits.length, { value })
+      : nothingChecked('no message has left the queue');
+  const reason = `${observed}: ${describeWait(longest, settingOf(record))}`;
   const at = Math.max(since, longest.from + limit);
-  return judgement('fail', observed, waits.length, {
+  return evaluation('fail', observed, waits.length, {
     value,
     reason,
     at,
@@ -91,16 +91,16 @@ const missingOf = ({ messages, down }: Flow, endedAt: Instant): readonly Wait[] 
 function neverAcknowledged(
   unfinished: readonly Wait[],
   successful: Duration | undefined,
-  judged: number,
+  checked: number,
   record: DeliveryRecord,
-): Judgement {
+): Evaluation {
   const first = greatest(unfinished, ({ to }) => -to)!;
   const beside =
     successful === undefined ? '' : `; longest lag of the successful ones: ${formatDuration(successful)}`;
-  const observed = `${formatCount(unfinished.length)} of ${formatCount(judged, 'message')} never acknowledged${beside}`;
-  return judgement('fail', observed, judged, {
+  const observed = `${formatCount(unfinished.length)} of ${formatCount(checked, 'message')} never acknowledged${beside}`;
+  return evaluation('fail', observed, checked, {
     value: Infinity,
-    reason: `${observed}. The first: ${tellWait(first, settingOf(record))}`,
+    reason: `${observed}. The first: ${describeWait(first, settingOf(record))}`,
     at: first.to,
     steps: stepsOf([first.message], record),
   });

@@ -3,9 +3,9 @@
 import {
   byName,
   counted,
-  figuresUpTo,
   group,
   highest,
+  metricsUpTo,
   notDrawn,
   runFrame,
   SERIES,
@@ -45,7 +45,7 @@ function spec(data: ReportData): Spec {
   ];
   const encoding = {
     x: timeAxis(span, 'time_s'),
-    y: { ...figuresUpTo(highest(rows.map(({ message }) => message)), 'message'), field: 'message' },
+    y: { ...metricsUpTo(highest(rows.map(({ message }) => message)), 'message'), field: 'message' },
     color: byName('series', names, null),
   };
   const shape = {

@@ -1,7 +1,15 @@
 /** Expectations about the messages of a broker or a group of consumers: what is lost, what comes twice, what comes late. */
 
 import type { DeliveryName } from '../../../src/analysis/toolkit.js';
-import type { ClaimData, ClaimWord, Cursor, Group, Groups, Misuse, Read } from '../../../src/plugin.js';
+import type {
+  Cursor,
+  ExpectationData,
+  ExpectationKeyword,
+  Group,
+  Groups,
+  Misuse,
+  Read,
+} from '../../../src/plugin.js';
 import {
   andThen,
   describe,
@@ -18,27 +26,31 @@ import {
   withoutBound,
 } from '../../../src/plugin.js';
 import { brokerTrait } from '../api.js';
-import { type DeliveryQuestion, judgeDelivery } from './check-delivery.js';
-import { judgeLag, type LagQuestion } from './check-lag.js';
+import { type DeliveryCheckOptions, evaluateDelivery } from './check-delivery.js';
+import { evaluateLag, type LagCheckOptions } from './check-lag.js';
 import { deliveries } from './observer.js';
 
-export interface DeliveryClaim extends ClaimData, DeliveryQuestion {
+export interface DeliveryExpectation extends ExpectationData, DeliveryCheckOptions {
   readonly kind: DeliveryName;
 }
 
-export interface Lag extends ClaimData, LagQuestion {
+export interface Lag extends ExpectationData, LagCheckOptions {
   readonly kind: 'lag';
 }
 
 const SUBJECT = 'a broker or a group of its consumers';
 const SHARED = {
   groups: 'nodes',
-  groupOf: ({ group }: DeliveryQuestion) => group,
+  groupOf: ({ group }: DeliveryCheckOptions) => group,
   misuse,
   needs: [deliveries],
 } as const;
 
-const claim = (name: DeliveryName, clauses: readonly Clause[], about: string): ClaimWord<DeliveryClaim> => ({
+const expectation = (
+  name: DeliveryName,
+  clauses: readonly Clause[],
+  about: string,
+): ExpectationKeyword<DeliveryExpectation> => ({
   ...SHARED,
   name,
   about,
@@ -48,33 +60,33 @@ const claim = (name: DeliveryName, clauses: readonly Clause[], about: string): C
     andThen(readClauses(subject.rest, clauses), (read) =>
       ok({ kind: name, text: subject.text, group: subject.of, ...read }),
     ),
-  judge: (asked, { record }) => judgeDelivery(name, asked, record),
-  tells: 'one run',
+  evaluate: (asked, { record }) => evaluateDelivery(name, asked, record),
+  summary: 'one run',
   // Messages that a fault has delayed arrive after its end, hence the margin.
   calmAtEnd: ({ within }) => within && 1.25 * within,
 });
 
-export const DELIVERY_CLAIMS = [
-  claim(
+export const DELIVERY_EXPECTATIONS = [
+  expectation(
     'at-least-once',
     ['from GROUP', 'unless dropped', 'within DURATION'],
     'Of a broker or its consumers: every confirmed message is acknowledged, a dead letter, or still held. With unless dropped, it may expire or overflow. With within 5s, it waits no longer once the faults have ended. With from db, every write to db must become such a message.',
   ),
-  claim('at-most-once', [], 'The consumers receive no message twice.'),
-  claim(
+  expectation('at-most-once', [], 'The consumers receive no message twice.'),
+  expectation(
     'no-duplicates',
     [],
     'The consumers process no message twice: two deliveries never both change another group, or, without such calls, are both acknowledged. Within one delivery, no retry without an idempotency key repeats a change.',
   ),
-  claim('duplicates-flagged', [], 'A message that the broker delivers again has the flag redelivered.'),
-  claim(
+  expectation('duplicates-flagged', [], 'A message that the broker delivers again has the flag redelivered.'),
+  expectation(
     'in-order',
     ['from GROUP'],
     'The messages of each key are acknowledged in the order of their publishes.',
   ),
 ];
 
-export const lag: ClaimWord<Lag> = {
+export const lag: ExpectationKeyword<Lag> = {
   ...SHARED,
   name: 'lag',
   about:
@@ -88,7 +100,7 @@ export const lag: ClaimWord<Lag> = {
         (read) => ok({ kind: 'lag', text: subject.text, group: subject.of, ...limit, ...read }),
       ),
     ),
-  judge: (asked, { record, scenario }) => judgeLag(asked, record, scenario.warmUp),
+  evaluate: (asked, { record, scenario }) => evaluateLag(asked, record, scenario.warmUp),
   metric: ({ text, limit, inclusive }) => ({
     name: withoutBound(text),
     unit: 'duration',
@@ -97,7 +109,7 @@ export const lag: ClaimWord<Lag> = {
     isMaximum: true,
     chart: 'backlog',
   }),
-  tells: 'the longest',
+  summary: 'the longest',
   isPerformance: true,
 };
 
@@ -136,14 +148,14 @@ function readClause(rest: Cursor, clause: Clause): Read<Clauses> {
   return ok(clause === 'unless dropped' ? { unlessDropped: true } : { outsideFaults: true });
 }
 
-function misuse({ source }: DeliveryQuestion, { name }: Group, groups: Groups): Misuse | undefined {
+function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Groups): Misuse | undefined {
   const nodes = namesOf(groups, 'nodes');
   if (source !== undefined && !nodes.includes(source))
-    return { word: source, expected: `a node group: ${oneOf(nodes)}`, hint: didYouMean(source, nodes) };
+    return { keyword: source, expected: `a node group: ${oneOf(nodes)}`, hint: didYouMean(source, nodes) };
   const models = nodes.map((each) => groups.get(each)!.model);
   if (models.some((model) => model === undefined || brokerTrait.of(model) !== undefined)) return undefined;
   return {
-    word: name,
+    keyword: name,
     expected: SUBJECT,
     hint: 'no group has the model of a broker, such as messaging/queue',
   };

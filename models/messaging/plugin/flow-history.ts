@@ -52,8 +52,8 @@ export function flowEvents(
   // A node that is down may hold the missing messages.
   if (down === undefined || !messages.some((each) => firstOk(each.publishes) && fateOf(each) === 'missing'))
     note('remaining', { at: endedAt, position: Number.MAX_SAFE_INTEGER }, remaining);
-  for (const { text, from, touched } of faults)
-    if (touched > 0) add('nemesis', 'fault', { at: from, position: -1 }, { type: 'info', value: text });
+  for (const { text, from, affected } of faults)
+    if (affected > 0) add('nemesis', 'fault', { at: from, position: -1 }, { type: 'info', value: text });
   return events
     .sort((a, b) => a.time - b.time || a.index - b.index)
     .map((event, index) => ({ ...event, index }));

@@ -1,14 +1,14 @@
 /** `if redelivered`, `if first delivery`: steps of a consumer that depend on the broker's flag. */
 
-import type { Step, StepWord } from '../../../src/plugin.js';
+import type { Step, StepKeyword } from '../../../src/plugin.js';
 import { nothing, stepsIn } from '../../../src/plugin.js';
 import { delivery } from '../api.js';
 
-function word<K extends string>(
+function keyword<K extends string>(
   name: K,
   about: string,
   redelivered: boolean,
-): StepWord<{ readonly kind: K; readonly steps: readonly Step[] }> {
+): StepKeyword<{ readonly kind: K; readonly steps: readonly Step[] }> {
   const example = `${name}: [ fail ]`;
   return {
     name,
@@ -30,12 +30,12 @@ function word<K extends string>(
   };
 }
 
-export const ifRedelivered = word(
+export const ifRedelivered = keyword(
   'if redelivered',
   'These steps for a message that its broker has flagged as redelivered.',
   true,
 );
-export const ifFirstDelivery = word(
+export const ifFirstDelivery = keyword(
   'if first delivery',
   'These steps for a message without that flag.',
   false,

@@ -20,7 +20,7 @@ export function stepsOf(
   );
   const [first, last] = [own[0]!.at, own.at(-1)!.at];
   const around = faults
-    .filter(({ touched, from, to }) => touched > 0 && from <= last && to >= first)
+    .filter(({ affected, from, to }) => affected > 0 && from <= last && to >= first)
     .flatMap(({ text, from, to }) => [
       { at: from, position: -1, text: `Fault: ${text}` },
       ...(from < to && to < last ? [{ at: to, position: -1, text: `End of fault: ${text}` }] : []),

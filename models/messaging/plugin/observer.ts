@@ -73,13 +73,13 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   private requested(sender: Node, receiver: Node, request: Request): void {
-    const { id, f, dice } = request;
+    const { id, f, operationSeed } = request;
     const delivery = deliverySlot.of(request);
     // A request that is passed on as it is stays one transfer.
     if (this.open.has(id)) return;
     const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
     // Without idempotency keys each attempt has other dice, but the producer means one message.
-    const meant = delivery?.id ?? this.run.diceOf(sender.id, id) ?? dice;
+    const meant = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
     const isInternal = sender.group === receiver.group;
     const isDelivery =
       delivery !== undefined && !isInternal && brokerTrait.of(sender.group.model) !== undefined;
@@ -140,11 +140,11 @@ class Deliveries implements Observation<readonly Flow[]> {
     return broker.publishes?.includes(f) ?? !broker.commands?.includes(f);
   }
 
-  private entry(group: Group, { key, value, dice }: Request, id: number, origin: number): Entry {
+  private entry(group: Group, { key, value, operationSeed }: Request, id: number, origin: number): Entry {
     const entries = this.entries.get(group)!;
     const entry =
       entries.get(id) ?? put(entries, id, { key, value, origin, publishes: [], deliveries: [], drops: [] });
-    return dice === id ? entry : put(entries, dice, entry);
+    return operationSeed === id ? entry : put(entries, operationSeed, entry);
   }
 
   private now(): Moment {

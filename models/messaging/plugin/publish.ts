@@ -1,6 +1,6 @@
 /** `publish`: sends a message to a broker, and waits for its confirmation. */
 
-import type { StepWord } from '../../../src/plugin.js';
+import type { StepKeyword } from '../../../src/plugin.js';
 import { andThen, callFor, fail, ok, readCallee } from '../../../src/plugin.js';
 import { brokerTrait } from '../api.js';
 
@@ -9,7 +9,7 @@ interface Publish {
   readonly group: string;
 }
 
-export const publish: StepWord<Publish> = {
+export const publish: StepKeyword<Publish> = {
   name: 'publish',
   about:
     'Publishes a message with the key and value of the request to that broker, with the policy from calls. Consumers receive it as the operation publish. Waits for the broker’s confirmation, not for consumers. A repeated request publishes a message with the same id.',

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/model/index.js';
 import { delivering, dropped } from '../api.js';
 import { countEffect } from './ledger.js';
-import type { Deliver, Effect, Letter } from './machine/commands.js';
+import type { Deliver, Effect, StoredMessage } from './machine/commands.js';
 import { apply } from './machine.js';
 import { measureAge, measureLength, measureUnfinished } from './measures.js';
 import { countEffects } from './meters.js';
@@ -21,7 +21,7 @@ export function applyEntry(state: State, { command, at }: Entry, ctx: Ctx): read
     countEffect(state.queue, effect);
     if (effect.kind === 'channel') state.changed.add(effect.consumer);
     else if (effect.kind === 'dropped')
-      ctx.emit(dropped, { id: effect.letter.id, why: effect.why, subscription: effect.subscription });
+      ctx.emit(dropped, { id: effect.message.id, why: effect.why, subscription: effect.subscription });
   }
   return effects;
 }
@@ -46,11 +46,11 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
     const { kind } = effect;
     if (kind === 'deliver' || kind === 'channel') continue;
     if (kind !== 'discarded') ctx.count(kind);
-    if (kind === 'acked') measureAge(ctx, 'done', state.queue, effect.letter, entry.at);
-    else if (kind === 'discarded') measureUnfinished(ctx, state.queue, effect.letter, effect.wasDelivered);
+    if (kind === 'acked') measureAge(ctx, 'done', state.queue, effect.message, entry.at);
+    else if (kind === 'discarded') measureUnfinished(ctx, state.queue, effect.message, effect.wasDelivered);
     else if (kind === 'published') {
       measureLength(ctx, state.queue);
-      state.confirmed.push(effect.letter);
+      state.confirmed.push(effect.message);
     } else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
     else if (kind === 'deduplicated') ctx.sometimes('a repeated publish is recognised');
     else if (kind === 'refused') isRefused = true;
@@ -61,45 +61,45 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
 }
 
 function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
-  const { consumer, letter, redelivered, tag } = delivery;
+  const { consumer, message, redelivered, tag } = delivery;
   const { ack, renewEvery } = ctx.params;
   const id = state.epoch + tag;
-  ctx.send(consumer, requestOf(letter, id, redelivered, undefined, ctx.self));
+  ctx.send(consumer, requestOf(message, id, redelivered, undefined, ctx.self));
   ctx.count('delivered');
   ctx.measure('redelivered', redelivered);
   if (redelivered) ctx.sometimes('a message is redelivered');
-  if (delivery.isFirst) measureAge(ctx, 'wait', state.queue, letter, ctx.wallClock());
+  if (delivery.isFirst) measureAge(ctx, 'wait', state.queue, message, ctx.wallClock());
   if (ack === 'auto') return;
   state.unanswered.set(tag, delivery);
   if (renewEvery < Infinity) ctx.after(renewEvery, { kind: 'renew', id });
 }
 
 export function sendDeadLetter({ queue, epoch, deadTarget }: State, number: number, ctx: Ctx): void {
-  const letter = queue.dead.get(number)?.letter;
-  if (letter === undefined) return;
+  const message = queue.dead.get(number)?.message;
+  if (message === undefined) return;
   // A rank among this queue's `priorities` means nothing to the next queue.
-  const sent = ctx.params.priorities.length > 0 ? { ...letter, priority: 0 } : letter;
-  ctx.send(deadTarget!, requestOf(sent, epoch + number, false, letter.diedIn, ctx.self));
+  const sent = ctx.params.priorities.length > 0 ? { ...message, priority: 0 } : message;
+  ctx.send(deadTarget!, requestOf(sent, epoch + number, false, message.diedIn, ctx.self));
 }
 
 /** Each delivery has a session of its own: to a store behind the consumer, a redelivery is new work. */
 const requestOf = (
-  letter: Letter,
+  message: StoredMessage,
   id: number,
   redelivered: boolean,
-  diedIn: Letter['diedIn'],
+  diedIn: StoredMessage['diedIn'],
   from: NodeId,
 ): Publish => ({
   kind: 'request',
   from,
   id,
-  f: letter.f,
-  key: letter.key,
-  value: letter.value,
+  f: message.f,
+  key: message.key,
+  value: message.value,
   session: id,
   sequence: 1,
-  dice: letter.id,
-  priority: letter.priority === 0 ? undefined : letter.priority,
-  meta: delivering({ id: letter.id, redelivered }),
+  operationSeed: message.id,
+  priority: message.priority === 0 ? undefined : message.priority,
+  meta: delivering({ id: message.id, redelivered }),
   diedIn,
 });

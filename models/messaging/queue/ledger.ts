@@ -1,6 +1,6 @@
 /** Accounts for every message: within one replica for the audit, and across crashes and replicas to find lost ones. */
 import type { Balance } from '../../../src/model/index.js';
-import type { Effect, Letter } from './machine/commands.js';
+import type { Effect, StoredMessage } from './machine/commands.js';
 import type { Queue } from './machine/state.js';
 import type { State } from './types.js';
 
@@ -32,7 +32,7 @@ interface Progress {
 /** The messages that some replica has stored and none has removed on purpose. Replicas and disks share the letters. */
 export class Ledger {
   /** By subscription. */
-  private open: readonly Map<Letter, Progress>[] = [];
+  private open: readonly Map<StoredMessage, Progress>[] = [];
 
   /** Reads what a node did in one event. */
   read({ queue, applied, confirmed }: State): void {
@@ -41,30 +41,31 @@ export class Ledger {
       const { kind } = effect;
       if (kind === 'published') {
         for (const open of this.open)
-          if (!open.has(effect.letter)) open.set(effect.letter, { isConfirmed: false, wasDelivered: false });
+          if (!open.has(effect.message))
+            open.set(effect.message, { isConfirmed: false, wasDelivered: false });
       } else if (kind === 'deliver' && queue.setup.params.ack !== 'auto') {
-        const progress = this.open[effect.subscription]!.get(effect.letter);
+        const progress = this.open[effect.subscription]!.get(effect.message);
         if (progress !== undefined) progress.wasDelivered = true;
       } else if (kind === 'acked' || kind === 'discarded' || kind === 'deliver')
-        this.open[effect.subscription]!.delete(effect.letter);
+        this.open[effect.subscription]!.delete(effect.message);
     }
-    for (const letter of confirmed)
+    for (const message of confirmed)
       for (const open of this.open) {
-        const progress = open.get(letter);
+        const progress = open.get(message);
         if (progress !== undefined) progress.isConfirmed = true;
       }
   }
 
   /** The confirmed messages of a subscription that this replica should hold, but does not. */
-  missingFrom(queue: Queue, subscription: number): readonly (readonly [Letter, Progress])[] {
-    const held = lettersIn([queue], subscription);
+  missingFrom(queue: Queue, subscription: number): readonly (readonly [StoredMessage, Progress])[] {
+    const held = messagesIn([queue], subscription);
     return [...this.open[subscription]!].filter(
-      ([letter, { isConfirmed }]) => isConfirmed && !held.has(letter),
+      ([message, { isConfirmed }]) => isConfirmed && !held.has(message),
     );
   }
 }
 
-export function lettersIn(replicas: readonly Queue[], subscription: number): ReadonlySet<Letter> {
+export function messagesIn(replicas: readonly Queue[], subscription: number): ReadonlySet<StoredMessage> {
   const items = replicas.flatMap(({ subscriptions }) => [...subscriptions[subscription]!.items.values()]);
-  return new Set(items.map(({ letter }) => letter));
+  return new Set(items.map(({ message }) => message));
 }

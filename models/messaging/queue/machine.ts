@@ -25,7 +25,7 @@ export function apply(queue: Queue, command: Command, at: Instant): readonly Eff
   }
   switch (command.kind) {
     case 'publish':
-      publish(queue, command.letter, command.body);
+      publish(queue, command.message, command.body);
       break;
     case 'settle':
       settle(queue, command.receipt, command.verdict);

@@ -9,8 +9,8 @@ import {
   share,
   type Watched,
 } from '../../../src/model/index.js';
-import { balancesOf, Ledger, lettersIn } from './ledger.js';
-import type { Letter } from './machine/commands.js';
+import { balancesOf, Ledger, messagesIn } from './ledger.js';
+import type { StoredMessage } from './machine/commands.js';
 import { lengthOf, type Queue } from './machine/state.js';
 import type { Broker, State } from './types.js';
 
@@ -27,20 +27,25 @@ export function measureAge(
   to: Recorder,
   name: 'done' | 'wait',
   queue: Queue,
-  letter: Letter,
+  message: StoredMessage,
   now: Instant,
 ): void {
   const { measured, ack } = queue.setup.params;
   if (name === 'done' && ack === 'auto') return;
-  if (measured.length === 0 || measured.includes(letter.f))
-    to.measure(name, Math.max(0, now - letter.publishedAt));
+  if (measured.length === 0 || measured.includes(message.f))
+    to.measure(name, Math.max(0, now - message.publishedAt));
 }
 
 /** A message will never be acknowledged. A queue without consumers is not meant to deliver any. */
-export function measureUnfinished(to: Recorder, queue: Queue, letter: Letter, wasDelivered: boolean): void {
+export function measureUnfinished(
+  to: Recorder,
+  queue: Queue,
+  message: StoredMessage,
+  wasDelivered: boolean,
+): void {
   if (queue.setup.seats.size === 0) return;
-  measureAge(to, 'done', queue, letter, Infinity);
-  if (!wasDelivered) measureAge(to, 'wait', queue, letter, Infinity);
+  measureAge(to, 'done', queue, message, Infinity);
+  if (!wasDelivered) measureAge(to, 'wait', queue, message, Infinity);
 }
 
 export function measureLength(to: Recorder, queue: Queue): void {
@@ -68,20 +73,20 @@ export function monitor(group: Watched<Broker>): Monitor<Broker> {
     ended(now) {
       if (queue === undefined || queue.setup.seats.size === 0) return;
       for (const { items } of queue.subscriptions)
-        for (const { letter, deliveries } of items.values()) {
-          measureAge(group, 'done', queue, letter, now);
-          if (deliveries === 0) measureAge(group, 'wait', queue, letter, now);
+        for (const { message, deliveries } of items.values()) {
+          measureAge(group, 'done', queue, message, now);
+          if (deliveries === 0) measureAge(group, 'wait', queue, message, now);
         }
       const replicas = Array.from(states.values(), (state) => state.queue);
       for (const { index } of queue.subscriptions) {
         const missing = ledger.missingFrom(queue, index);
         if (missing.length === 0) continue;
         // A message that another replica holds may still be delivered.
-        const elsewhere = lettersIn(replicas, index);
-        for (const [letter, { wasDelivered }] of missing) {
-          const end = elsewhere.has(letter) ? now : Infinity;
-          measureAge(group, 'done', queue, letter, end);
-          if (!wasDelivered) measureAge(group, 'wait', queue, letter, end);
+        const elsewhere = messagesIn(replicas, index);
+        for (const [message, { wasDelivered }] of missing) {
+          const end = elsewhere.has(message) ? now : Infinity;
+          measureAge(group, 'done', queue, message, end);
+          if (!wasDelivered) measureAge(group, 'wait', queue, message, end);
         }
       }
     },

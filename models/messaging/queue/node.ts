@@ -115,8 +115,9 @@ export function* held(nodes: readonly NodeView<State>[], subscription: number): 
   const states = nodes.flatMap(({ state }) => state ?? []);
   const leaders = states.filter(({ role }) => role === 'leader');
   for (const { queue, log } of leaders.length > 0 ? leaders : states) {
-    for (const { letter } of queue.subscriptions[subscription]!.items.values()) yield letter.id;
-    for (const dead of queue.dead.values()) if (dead.subscription === subscription) yield dead.letter.id;
-    for (const { command } of log?.unapplied() ?? []) if (command.kind === 'publish') yield command.letter.id;
+    for (const { message } of queue.subscriptions[subscription]!.items.values()) yield message.id;
+    for (const dead of queue.dead.values()) if (dead.subscription === subscription) yield dead.message.id;
+    for (const { command } of log?.unapplied() ?? [])
+      if (command.kind === 'publish') yield command.message.id;
   }
 }

@@ -61,7 +61,7 @@ function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
   if (ctx.params.defect !== 'keeps-uncommitted' || command === entry.command || command.kind !== 'publish')
     return entry;
   ctx.count('replaced');
-  return { ...entry, command: { ...entry.command, body: command.letter } };
+  return { ...entry, command: { ...entry.command, body: command.message } };
 }
 
 /** `deaf-publishers`: once the node notices the partition, publishers with an open publish are not heard again. */

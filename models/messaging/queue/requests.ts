@@ -1,7 +1,7 @@
 /** Publishes enter the leader's log, as far as there is room. */
 import { administer, COMMANDS } from './admin.js';
 import { FULL } from './effects.js';
-import type { Letter } from './machine/commands.js';
+import type { StoredMessage } from './machine/commands.js';
 import { fullOne } from './machine/publish.js';
 import { countEffects } from './meters.js';
 import { propose } from './propose.js';
@@ -33,14 +33,17 @@ export function admit(state: State, ctx: Ctx): void {
     ctx.count('refused');
     if (state.meters) countEffects(state.meters, state.queue.setup, [{ kind: 'refused' }]);
     ctx.fail(request, FULL);
-  } else propose(state, { kind: 'publish', letter: letterOf(request, ctx) }, ctx, request);
+  } else propose(state, { kind: 'publish', message: messageOf(request, ctx) }, ctx, request);
 }
 
-function letterOf({ dice, f, key = null, value = null, priority = 0, diedIn }: Publish, ctx: Ctx): Letter {
+function messageOf(
+  { operationSeed, f, key = null, value = null, priority = 0, diedIn }: Publish,
+  ctx: Ctx,
+): StoredMessage {
   const { priorities, delay, ttl, messageTtl } = ctx.params;
   const named = priorities.includes(f) ? priorities.indexOf(f) : priorities.length;
   return {
-    id: dice,
+    id: operationSeed,
     f,
     key,
     value,

@@ -12,7 +12,7 @@ import type {
 } from '../../../src/model/index.js';
 import type { GroupCommit } from '../../kit/group-commit.js';
 import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
-import type { Command, Deliver, Effect, Letter } from './machine/commands.js';
+import type { Command, Deliver, Effect, StoredMessage } from './machine/commands.js';
 import type { Snapshot } from './machine/snapshot.js';
 import type { Queue } from './machine/state.js';
 import type { QueueMeters } from './meters.js';
@@ -29,7 +29,7 @@ export interface Entry {
 }
 
 /** A publish; that of a dead letter tells where it has died. */
-export type Publish = Request & { readonly diedIn?: Letter['diedIn'] };
+export type Publish = Request & { readonly diedIn?: StoredMessage['diedIn'] };
 
 /** What the nodes of a broker tell each other, periodically and when it changes. */
 export type Status = {
@@ -110,7 +110,7 @@ export interface State {
   // For the monitor.
   /** The effects that the current event has applied, and the messages that it has confirmed. */
   readonly applied: Effect[];
-  readonly confirmed: Letter[];
+  readonly confirmed: StoredMessage[];
 
   // For `defect`.
   /** Publishes that were being stored when this node lost the lead. */

@@ -6,8 +6,8 @@
  * all parts is written to the owner, which can then answer alone. If a shard does not answer, the next window retries.
  */
 import type { Process } from '../../../src/model/index.js';
-import { ask, store, versionOf } from './ask.js';
 import { cooled, track } from './detect.js';
+import { ask, store, versionOf } from './request.js';
 import { type Ctx, type Heat, placesOf, type State, slotOf } from './state.js';
 
 /** Called at the end of each window. */

@@ -1,7 +1,7 @@
 /** Reads: from the owner, all parts, one copy, a concurrent read of the same key, or a cache. */
 import type { Process, Request } from '../../../src/model/index.js';
-import { ask, copyTo, type Found, store, versionOf } from './ask.js';
 import { dropOthers } from './cool.js';
+import { ask, copyTo, type Found, store, versionOf } from './request.js';
 import { firstMissed } from './staleness.js';
 import {
   type Ctx,
@@ -22,7 +22,7 @@ export function* read(state: State, request: Request, key: string, ctx: Ctx): Pr
   const mitigation = heat === undefined ? 'none' : ctx.params.mitigation;
   const slot = slotOf(processOf(request, ctx), key);
   const answer = (found: Found, mayMiss: boolean) =>
-    answerRead(state, request, key, since, found, mayMiss, ctx);
+    respondToRead(state, request, key, since, found, mayMiss, ctx);
   switch (mitigation) {
     case 'none':
       return answer(yield* fromOwner(state, key, ctx), false);
@@ -101,7 +101,7 @@ function* fill(state: State, key: string, place: Place, ctx: Ctx): Process<Found
   return found;
 }
 
-function answerRead(
+function respondToRead(
   state: State,
   request: Request,
   key: string,

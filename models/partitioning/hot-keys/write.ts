@@ -1,8 +1,8 @@
 /** Writes: to the owner, to one of a hot key's parts, or to all its copies. */
 import type { Process, Request } from '../../../src/model/index.js';
 import type { Cell } from '../shard.js';
-import { copyTo, type Stored, store } from './ask.js';
 import { mergeSoon } from './cool.js';
+import { copyTo, type Stored, store } from './request.js';
 import { noteWrite } from './staleness.js';
 import { type Ctx, type Heat, ownerOf, placesOf, processOf, type State, slotOf } from './state.js';
 

@@ -15,14 +15,14 @@ import {
 } from '../../kit/partitioners/index.js';
 
 /** Which measures to compute. */
-export const FIGURES = ['all', 'balance', 'movement', 'cost', 'cache'] as const;
-type FigureChoice = (typeof FIGURES)[number];
+export const METRICS = ['all', 'balance', 'movement', 'cost', 'cache'] as const;
+type MetricChoice = (typeof METRICS)[number];
 
 /** A member leaves, a new one joins, or one doubles its weight. */
 export const CHANGES = ['leave', 'join', 'double'] as const;
 export type ChangeKind = (typeof CHANGES)[number];
 
-export interface Figures {
+export interface PlacementMetrics {
   readonly keys: number;
   /** Number of keys without a present owner, before or after any of the changes. */
   readonly lost: number;
@@ -54,24 +54,24 @@ export function measure(
   layout: Layout,
   keys: Keys,
   place: number,
-  figures: FigureChoice,
+  metrics: MetricChoice,
   cached = 0,
-): Figures {
-  const wanted = (figure: FigureChoice) => figures === 'all' || figures === figure;
+): PlacementMetrics {
+  const wanted = (metric: MetricChoice) => metrics === 'all' || metrics === metric;
   const before = owned(layout, keys);
   const changes = wanted('movement') ? movesOf(layout, before.owners, keys, place) : undefined;
-  const looks = wanted('cost') ? looksPerKey(layout, keys) : undefined;
+  const probes = wanted('cost') ? probesPerKey(layout, keys) : undefined;
   return {
     keys: keys.length,
     lost: before.lost + (changes?.lost ?? 0),
     ...(wanted('balance')
       ? { balance: balanceOf(loadsOf(before.owners, before.count), layout.members) }
       : {}),
-    ...(figures === 'cache'
+    ...(metrics === 'cache'
       ? { busiest: busiestOf(before.owners.subarray(cached), before.count, keys.length) }
       : {}),
     ...(changes === undefined ? {} : { moves: changes.moves }),
-    ...(looks === undefined ? {} : { looks }),
+    ...(probes === undefined ? {} : { looks: probes }),
   };
 }
 
@@ -112,11 +112,11 @@ function changeOf(kind: ChangeKind, { algorithm, members }: Layout, place: numbe
   return { kind: 'remove', id: removesLast === true ? members.at(-1)!.id : id };
 }
 
-function looksPerKey(layout: Layout, keys: Keys): number | undefined {
-  const looks = looksOf(layout);
-  if (looks === undefined) return undefined;
+function probesPerKey(layout: Layout, keys: Keys): number | undefined {
+  const probes = looksOf(layout);
+  if (probes === undefined) return undefined;
   const count = Math.min(COUNTED_MAX, keys.length);
   let sum = 0;
-  for (let i = 0; i < count; i++) sum += looks(keys.at(i));
+  for (let i = 0; i < count; i++) sum += probes(keys.at(i));
   return sum / count;
 }

@@ -10,8 +10,8 @@ export function monitor({ name, check }: Watched<Placement>): Monitor<Placement>
     after(node, state) {
       if (checked.get(node) === state) return undefined;
       checked.set(node, state);
-      const { layout, figures } = state;
-      const { lost, moves, keys } = figures;
+      const { layout, figures: metrics } = state;
+      const { lost, moves, keys } = metrics;
       const found = check(
         'owned',
         lost === 0,

@@ -53,7 +53,7 @@ export function movedExpected(
  * Jump hash moves to the newest of j buckets with probability 1/j: 1 + 1/2 + … + 1/N jumps. AnchorHash hashes again for
  * each removed bucket that it meets, the j-th of j with probability 1/j: 1 + 1/(N + 1) + … + 1/capacity.
  */
-export function looksExpected({ algorithm, members, table }: Layout): number | undefined {
+export function probesExpected({ algorithm, members, table }: Layout): number | undefined {
   const n = members.length;
   if (algorithm === 'jump') return reciprocals(1, n);
   return algorithm === 'anchor' ? 1 + reciprocals(n + 1, table.length) : undefined;

@@ -1,7 +1,7 @@
 /** Parameters, measures, invariants and state of the placement model. */
 import { type Context, choice, count, ratio, share } from '../../../src/model/index.js';
 import { ALGORITHMS, HASHES, type HashName, type Layout } from '../../kit/partitioners/index.js';
-import { FIGURES, type Figures } from './measure.js';
+import { METRICS, type PlacementMetrics } from './measure.js';
 
 export const params = {
   algorithm: choice(
@@ -20,7 +20,7 @@ export const params = {
   tableSize: count(65_537, 'entries of the table, a prime number (maglev)', { min: 2, max: 10_000_000 }),
   cached: count(0, 'size of a cache in front of the members, in keys (figures: cache)', { min: 0 }),
   figures: choice(
-    FIGURES,
+    METRICS,
     'all',
     'what is measured. balance: of the loads; movement: keys moved by changes of members; cost: of a lookup; ' +
       'cache: load of the busiest member behind a cache, with equally popular keys',
@@ -42,7 +42,7 @@ export const RULES = ['owned', 'moves-least'] as const;
 
 export interface State {
   readonly layout: Layout;
-  readonly figures: Figures;
+  readonly figures: PlacementMetrics;
 }
 
 export interface Placement {

@@ -3,12 +3,12 @@
 import {
   axisOf,
   dotPanel,
-  figureScale,
-  figuresIn,
   frame,
+  metricsIn,
   notDrawn,
   number,
   shareAxis,
+  valueScale,
   variantsAlone,
   variantTitle,
 } from '../../../reports/charts/toolkit.js';
@@ -68,7 +68,7 @@ function spec(result: SweepResult): Spec {
         return value == null ? [] : [{ series: name, value, low: ciLow!, high: ciHigh!, unit: unit! }];
       }),
     );
-    const x = rows[0]?.unit === 'ratio' ? shareAxis(title) : figureScale(figuresIn(rows), title, false);
+    const x = rows[0]?.unit === 'ratio' ? shareAxis(title) : valueScale(metricsIn(rows), title, false);
     const axis = i === 0 ? { title: variantTitle(result, axisOf(result)) } : { labels: false };
     const names = drawn.map(({ name }) => name);
     return rows.length === 0 ? [] : [dotPanel({ rows, names, x, axis, width: 150 })];

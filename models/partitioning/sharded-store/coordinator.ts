@@ -36,7 +36,7 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
   if (!isAskedAgain && lead.request !== undefined)
     ctx.unknown(lead.request, 'other members were asked for meanwhile');
   lead.request = request;
-  if (isAskedAgain) answerAdmin(lead, ctx);
+  if (isAskedAgain) respondToAdmin(lead, ctx);
   else decide(state, lead, retargeted(lead.durable, wanted, config.gone, ctx), ctx);
 }
 
@@ -81,7 +81,7 @@ function decide(state: State, lead: Lead, { config: agreed, layout, wanted }: Du
   lead.durable = { config, layout, wanted };
   ctx.persist(lead.durable);
   sendConfig(state, lead, ctx);
-  answerAdmin(lead, ctx);
+  respondToAdmin(lead, ctx);
 }
 
 /** Removes failed nodes from a view, unless all its holders have failed. */
@@ -99,7 +99,7 @@ export function sendConfig(state: State, { durable: { config } }: Lead, ctx: Ctx
   sendWhenDurable(state, state.id, { kind: 'config', config }, 0, ctx);
 }
 
-function answerAdmin(lead: Lead, ctx: Ctx): void {
+function respondToAdmin(lead: Lead, ctx: Ctx): void {
   const { config, wanted } = lead.durable;
   if (lead.request === undefined || !config.complete) return;
   ctx.ok(lead.request, wanted);

@@ -12,8 +12,8 @@
 import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { applyOperation } from '../../kit/key-value.js';
 import { isAt } from './assignment.js';
-import { measureChanges } from './figures.js';
 import { emptyLedger, type Ledger, lackOf } from './ledger.js';
+import { measureChanges } from './measures.js';
 import type { Config, View } from './messages.js';
 import { durableLength, type Event, isWhole, type State } from './state.js';
 import type { RULES, ShardedStore } from './types.js';
@@ -24,7 +24,7 @@ type Applied = Extract<Event, { kind: 'applied' }>;
 export function monitor({ members, name, check, measure }: Watched<ShardedStore>): Monitor<ShardedStore> {
   const up = new Map<NodeId, State>();
   const ledgers = new Map<number, Ledger>();
-  const figures = measureChanges(measure);
+  const metrics = measureChanges(measure);
   const views = new Map<string, string>();
   const coordinator = members[0]!;
   /** The coordinator's latest configuration. */
@@ -117,7 +117,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
         isReached,
         () => `Change ${next.change} is called complete, and some slot is not held as it is to be.`,
       );
-    figures.decided(next, (slot) => ledgerOf(slot).machine.data.size, now);
+    metrics.decided(next, (slot) => ledgerOf(slot).machine.data.size, now);
     config = next;
     return found;
   };
@@ -133,7 +133,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
         () => `${name(node)} deletes slot ${slot}, which it holds in the newest view.`,
       );
     }
-    figures[event.kind](slot, node, now);
+    metrics[event.kind](slot, node, now);
     const tenure = state.slots.get(slot)?.tenure;
     return event.kind === 'owns' && tenure !== undefined ? checkView(slot, tenure.view) : undefined;
   };
@@ -148,7 +148,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
   return {
     crashed(node, now) {
       up.delete(node);
-      figures.crashed(node, now);
+      metrics.crashed(node, now);
     },
     after(node, state, now) {
       const isStart = !up.has(node);
@@ -159,7 +159,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
       else for (const event of state.events) found ??= checkEvent(node, state, event, now);
       const next = state.lead?.durable.config;
       if (node === coordinator && next !== undefined && next !== config) found ??= checkConfig(now, next);
-      figures.step(node, state);
+      metrics.step(node, state);
       return found;
     },
   };

@@ -15,11 +15,11 @@ import type { Ctx } from './types.js';
 export function read(state: State, number: number, slot: Slot, request: Request, ctx: Ctx): void {
   const tenure = slot.tenure!;
   tenure.reads.push({ request, round: tenure.round + 1 });
-  answerReads(state, number, slot, tenure, ctx);
+  respondToReads(state, number, slot, tenure, ctx);
 }
 
 /** Answers reads whose round is complete, and starts the next round if reads are waiting and none is in progress. */
-export function answerReads(state: State, number: number, slot: Slot, tenure: Tenure, ctx: Ctx): void {
+export function respondToReads(state: State, number: number, slot: Slot, tenure: Tenure, ctx: Ctx): void {
   const { peers, reads, inherited } = tenure;
   if (reads.length === 0) return;
   if (confirmedOf(tenure) === tenure.round && reads.at(-1)!.round > tenure.round) {
@@ -32,7 +32,7 @@ export function answerReads(state: State, number: number, slot: Slot, tenure: Te
   const done = reads.filter(({ round }) => round <= confirmed);
   tenure.reads = reads.slice(done.length);
   for (const { request } of done) ctx.ok(request, lookUp(slot.machine, request.key ?? null));
-  if (done.length > 0) answerReads(state, number, slot, tenure, ctx);
+  if (done.length > 0) respondToReads(state, number, slot, tenure, ctx);
 }
 
 /** The latest round that all other holders have answered. */

@@ -9,7 +9,7 @@ import type { Request } from '../../../src/model/index.js';
 import { answer, answered, type Operation } from '../../kit/key-value.js';
 import { noteCommitted } from './copying.js';
 import type { Arrived } from './messages.js';
-import { answerReads } from './reads.js';
+import { respondToReads } from './reads.js';
 import { applyNext } from './records.js';
 import { leastOf, sendToAll } from './sending.js';
 import { durableLength, lengthOf, type Slot, type State, type Tenure } from './state.js';
@@ -68,5 +68,5 @@ function advance(state: State, number: number, slot: Slot, tenure: Tenure, ctx: 
     if (request !== undefined) answer(request, answered(slot.machine, operation), ctx);
   }
   if (slot.pending.length === 0) state.open.delete(number);
-  answerReads(state, number, slot, tenure, ctx);
+  respondToReads(state, number, slot, tenure, ctx);
 }

@@ -29,8 +29,8 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
     served: 0,
     handedOn: 0,
     movedBytes: 0,
-    toldAt: 0,
-    toldServed: 0,
+    reportedAt: 0,
+    reportedServed: 0,
   };
   if (ctx.self === coordinator)
     state.lead = { durable: durable ?? first, heardAt: new Map(), lookedAt: 0, request: undefined };

@@ -123,8 +123,8 @@ export interface State extends GroupCommit {
   served: number;
   handedOn: number;
   movedBytes: number;
-  toldAt: Duration;
-  toldServed: number;
+  reportedAt: Duration;
+  reportedServed: number;
 }
 
 /** Length of the log, including uncommitted operations. */

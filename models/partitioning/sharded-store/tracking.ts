@@ -8,13 +8,13 @@ const KIB = 1024;
 
 export function trackLoad(state: State, ctx: Ctx): void {
   const now = ctx.monotonicClock();
-  const passed = now - state.toldAt;
+  const passed = now - state.reportedAt;
   if (passed < EVERY) return;
   let keys = 0;
   for (const { machine } of state.slots.values()) keys += machine.data.size;
-  ctx.track('requests/s', Math.round(((state.served - state.toldServed) * SECOND) / passed));
+  ctx.track('requests/s', Math.round(((state.served - state.reportedServed) * SECOND) / passed));
   ctx.track('keys', keys);
   ctx.track('KiB sent in moves', Math.round(state.movedBytes / KIB));
-  state.toldAt = now;
-  state.toldServed = state.served;
+  state.reportedAt = now;
+  state.reportedServed = state.served;
 }

@@ -10,7 +10,7 @@ import type { NodeId } from '../../../src/model/index.js';
 import { isAt } from './assignment.js';
 import { goOn } from './copying.js';
 import type { Config, Proposal, View } from './messages.js';
-import { answerReads } from './reads.js';
+import { respondToReads } from './reads.js';
 import { leave, release } from './routing.js';
 import { sendToAll } from './sending.js';
 import { isWhole, lengthOf, type Peer, type Slot, type State, type Tenure } from './state.js';
@@ -60,7 +60,7 @@ function takeUp(state: State, number: number, slot: Slot, view: View, ctx: Ctx):
   state.left.delete(number);
   state.events.push({ kind: 'owns', slot: number });
   if (slot.pending.length > 0) sendToAll(state, number, slot, slot.tenure, ctx);
-  answerReads(state, number, slot, slot.tenure, ctx);
+  respondToReads(state, number, slot, slot.tenure, ctx);
 }
 
 /** Sends the coordinator a heartbeat with proposals. */

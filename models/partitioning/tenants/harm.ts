@@ -22,28 +22,28 @@ export interface Harm {
 export interface Odds {
   /** Probabilities that a tenant has no working worker, and that it has lost at least one. */
   readonly cutOff: number | undefined;
-  readonly touched: number | undefined;
+  readonly affected: number | undefined;
 }
 
 export function oddsOf(isolation: 'none' | 'cells' | 'shuffle', workers: number, each: number): Odds {
-  if (isolation === 'none') return { cutOff: undefined, touched: 1 };
+  if (isolation === 'none') return { cutOff: undefined, affected: 1 };
   if (isolation === 'cells') {
     const odds = 1 / Math.floor(workers / each);
-    return { cutOff: odds, touched: odds };
+    return { cutOff: odds, affected: odds };
   }
   const odds = overlaps(workers, each).map((overlap) => overlap.odds);
-  return { cutOff: odds.at(-1)!, touched: 1 - odds[0]! };
+  return { cutOff: odds.at(-1)!, affected: 1 - odds[0]! };
 }
 
 export const measures = {
   'cut-off': share('tenants cut off'),
-  touched: share('tenants that lost a worker at least'),
+  affected: share('tenants that lost a worker at least'),
 };
 
 /** A tenant is cut off if most of its requests failed, and touched if any had to be retried. */
 export function measureHarm(
   tenants: Iterable<Harm>,
-  { cutOff, touched }: Odds,
+  { cutOff, affected }: Odds,
   measure: (
     measure: keyof typeof measures,
     value: boolean,
@@ -53,6 +53,6 @@ export function measureHarm(
   for (const { requests, retried, failed, poisonous } of tenants) {
     if (requests === 0 || poisonous) continue;
     measure('cut-off', failed > requests / 2, { theory: cutOff });
-    measure('touched', retried > 0, { theory: touched });
+    measure('affected', retried > 0, { theory: affected });
   }
 }

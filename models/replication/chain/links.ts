@@ -4,7 +4,7 @@
  * Update Propagation Invariant: each node's log contains its successor's. Messages of other configurations are ignored.
  */
 import type { Received } from '../../../src/model/index.js';
-import { answer, applyAndTell } from '../../kit/key-value.js';
+import { answer, applyAndReport } from '../../kit/key-value.js';
 import { cut, epochAt, store } from '../durable-log.js';
 import { isHead, isTail, predecessorOf, successorOf } from './state.js';
 import type { Ctx, Entry, Forward, Have, State } from './types.js';
@@ -93,7 +93,7 @@ export function advance(state: State, index: number, answering: boolean, ctx: Ct
   while (state.committed < index) {
     const { operation, request, index: at } = state.log[state.committed]!;
     state.committed += 1;
-    const { outcome, left } = applyAndTell(state.machine, operation);
+    const { outcome, left } = applyAndReport(state.machine, operation);
     if (left !== undefined) ctx.version(operation.key, left, [at]);
     if (answering) answer(request, outcome, ctx);
   }

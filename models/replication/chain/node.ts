@@ -9,7 +9,7 @@ import { lookUp, operationOf } from '../../kit/key-value.js';
 import { store } from '../durable-log.js';
 import { acknowledge, advance, settle } from './links.js';
 import { headOf, isHead, isMember, isTail, tailOf } from './state.js';
-import type { Ask, Ctx, Renewed, State, Version } from './types.js';
+import type { Ctx, Renewed, RequestMessage, State, Version } from './types.js';
 
 /** Maximum numbers of waiting entries and reads; beyond them clients are told to retry. */
 const WAITING_MAX = 10_000;
@@ -41,9 +41,9 @@ function onWrite(state: State, request: Request, ctx: Ctx): void {
 
 function onRead(state: State, request: Request, from: NodeId, ctx: Ctx): void {
   const tail = tailOf(state.config);
-  const mayAnswer = hasLease(state, ctx) && isMember(state);
-  if (mayAnswer && isTail(state)) answer(state, request, ctx);
-  else if (!mayAnswer || ctx.params.reads === 'tail' || tail === undefined)
+  const mayRespond = hasLease(state, ctx) && isMember(state);
+  if (mayRespond && isTail(state)) answer(state, request, ctx);
+  else if (!mayRespond || ctx.params.reads === 'tail' || tail === undefined)
     passOn(state, request, from, tail, ctx);
   else if (isClean(state, request)) {
     ctx.sometimes('a read of a clean key is answered before the tail');
@@ -67,7 +67,7 @@ function isClean({ log, committed }: State, { key = null }: Request): boolean {
 }
 
 /** CRAQ: the tail answers which entry is committed. */
-export function onAsk(state: State, { from, epoch, life, id }: Received<Ask>, ctx: Ctx): void {
+export function onAsk(state: State, { from, epoch, life, id }: Received<RequestMessage>, ctx: Ctx): void {
   if (epoch !== state.config?.epoch || !isTail(state) || !hasLease(state, ctx)) return;
   ctx.send(from, { kind: 'version', epoch, life, id, committed: state.committed });
 }

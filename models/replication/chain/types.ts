@@ -64,7 +64,7 @@ export type Renewed = {
 };
 
 /** CRAQ: asks the tail for its last committed entry. */
-export type Ask = {
+export type RequestMessage = {
   readonly kind: 'ask';
   readonly epoch: number;
   readonly life: number;
@@ -89,7 +89,7 @@ export type Message =
   | Renewed
   /** From the master: a new configuration exists; ask for it. */
   | { readonly kind: 'nudge' }
-  | Ask
+  | RequestMessage
   | Version
   /** Timer. */
   | { readonly kind: 'tick' }

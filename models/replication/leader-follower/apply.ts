@@ -4,7 +4,7 @@
  * If a failover removes an applied entry, the state is rebuilt from the start of the log.
  */
 import type { Json } from '../../../src/model/index.js';
-import { answer, applyAndTell, emptyMachine } from '../../kit/key-value.js';
+import { answer, applyAndReport, emptyMachine } from '../../kit/key-value.js';
 import { epochAt } from '../durable-log.js';
 import type { Ctx, State } from './types.js';
 
@@ -13,7 +13,7 @@ export function applyCommitted(state: State, ctx: Ctx): void {
     const { index, epoch, command } = state.log[state.lastApplied]!;
     state.lastApplied = index;
     if (command.kind === 'begin') continue;
-    const { outcome, left } = applyAndTell(state.machine, command);
+    const { outcome, left } = applyAndReport(state.machine, command);
     if (left !== undefined) ctx.version(command.key, left, [epoch, index]);
     const request = state.pending.get(index);
     if (request === undefined) continue;

@@ -42,12 +42,12 @@ function read(state: State, request: Request, knows: Knowledge, ctx: Ctx): void 
   const { reads } = ctx.params;
   const isLeader = state.role === 'leader';
   // A node that has just started has applied nothing until it hears from a leader.
-  const mayAnswer = reads !== 'leader' && state.leader !== undefined;
-  if (mayAnswer && (reads === 'any' || knows === 'applied'))
+  const mayRespond = reads !== 'leader' && state.leader !== undefined;
+  if (mayRespond && (reads === 'any' || knows === 'applied'))
     ctx.ok(request, lookUp(state.machine, request.key ?? null), tokenOf(state, ctx));
   else if (isLeader && knows !== 'later') waitForRead(state, request, ctx);
   else {
-    if (mayAnswer) ctx.sometimes('a node does not have yet what the session saw');
+    if (mayRespond) ctx.sometimes('a node does not have yet what the session saw');
     ctx.redirect(request, isLeader ? undefined : state.leader);
   }
 }

@@ -9,7 +9,7 @@ import type { Operation } from '../../kit/key-value.js';
 import { reportReplication } from '../../kit/replication-meter.js';
 import { store } from '../durable-log.js';
 import { applyCommitted } from './apply.js';
-import { answerReads } from './reads.js';
+import { respondToReads } from './reads.js';
 import { beginRound, confirmRounds, send } from './sending.js';
 import type { Appended, Ctx, Entry, Mismatch, Peer, State } from './types.js';
 
@@ -108,7 +108,7 @@ export function countCopies(state: State, ctx: Ctx): void {
     state.commitIndex = index;
     applyCommitted(state, ctx);
   }
-  answerReads(state, ctx);
+  respondToReads(state, ctx);
 }
 
 /** The last entry that `copies` nodes have on disk, including the leader. */
@@ -133,7 +133,7 @@ function keptUp(state: State, ctx: Ctx): number {
 /** Answers the reads whose round a majority has answered. */
 function countRounds(state: State, ctx: Ctx): void {
   confirmRounds(state, ctx);
-  answerReads(state, ctx);
+  respondToReads(state, ctx);
 }
 
 /** Stops leading: waiting reads are redirected to the next leader, which may still acknowledge the writes. */

@@ -25,10 +25,10 @@ export function waitForRead(state: State, request: Request, ctx: Ctx): void {
   // Answers to a round that began before the read prove nothing.
   state.reads.push({ request, index, round: isChecked ? state.round + 1 : 0 });
   if (isChecked && state.confirmedRound === state.round) beginRound(state, false, ctx);
-  answerReads(state, ctx);
+  respondToReads(state, ctx);
 }
 
-export function answerReads(state: State, ctx: Ctx): void {
+export function respondToReads(state: State, ctx: Ctx): void {
   if (state.reads.length === 0) return;
   const waiting = state.reads.filter(({ request, round, index }) => {
     if (round > state.confirmedRound || index > state.lastApplied) return true;

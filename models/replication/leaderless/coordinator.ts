@@ -6,7 +6,7 @@
  */
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { successor } from '../../clocks/version-vector.js';
-import { answer, askNodes, enter, putNodes } from './operation.js';
+import { answer, enter, putNodes, sendToNodes } from './operation.js';
 import { repairAnswered, spread } from './repair.js';
 import { preference, replicasOf } from './ring.js';
 import { lookUp, nextNumber } from './store.js';
@@ -38,20 +38,20 @@ function problemWith({ f }: Request, { params, members }: Ctx): string | undefin
     : undefined;
 }
 
-type Asker = Pick<Operation, 'request' | 'probedAfter'>;
+type Requester = Pick<Operation, 'request' | 'probedAfter'>;
 
 /** Starts a read for a client, or for the coordinator itself (a probe). */
-export function beginRead(state: State, slot: Slot, asker: Asker, ctx: Ctx): void {
-  const operation = begin(state, slot, asker, ctx);
+export function beginRead(state: State, slot: Slot, caller: Requester, ctx: Ctx): void {
+  const operation = begin(state, slot, caller, ctx);
   state.notes.push({ kind: 'began', id: operation.id, slot });
   ask(operation, 'read', ctx);
 }
 
-function begin(state: State, slot: Slot, asker: Asker, ctx: Ctx): Operation {
+function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation {
   const { owners, others } = preference(slot, ctx.members, ctx.params.replicas);
   const operation: Operation = {
     id: nextNumber(state, 0, ctx),
-    ...asker,
+    ...caller,
     slot,
     owners: ownFirst(owners, ctx.self),
     others,
@@ -83,7 +83,7 @@ function chosen({ owners }: Operation, needed: number, ctx: Ctx): readonly NodeI
 /** Asks the replicas for their versions. */
 function ask(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
   enter(operation, phase, ctx);
-  askNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
+  sendToNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
 }
 
 /** Creates a version that descends from those seen, and sends it to the replicas. */

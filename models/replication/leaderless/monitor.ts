@@ -72,7 +72,7 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
     );
   }
 
-  function judge(note: Note, node: NodeId, state: State): Found {
+  function evaluate(note: Note, node: NodeId, state: State): Found {
     if (note.kind === 'issued') {
       issued.set(idOf(note.version), writtenAs(note.slot, note.version));
       holders.set(idOf(note.version), new Set());
@@ -90,7 +90,7 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
       let broken: Found;
       for (const note of state.notes) {
         measures.saw(note, node, state.rule, now);
-        broken ??= judge(note, node, state);
+        broken ??= evaluate(note, node, state);
       }
       return broken;
     },

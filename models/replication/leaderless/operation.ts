@@ -10,7 +10,7 @@ export function enter(operation: Operation, phase: Phase, ctx: Ctx): void {
   ctx.after(ctx.params.patience, { kind: 'patience', id: operation.id, phase });
 }
 
-export function askNodes(operation: Operation, nodes: readonly NodeId[], ctx: Ctx): void {
+export function sendToNodes(operation: Operation, nodes: readonly NodeId[], ctx: Ctx): void {
   const { id, slot } = operation;
   operation.asked.push(...nodes);
   for (const node of nodes) ctx.send(node, { kind: 'get', id, slot });

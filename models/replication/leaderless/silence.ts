@@ -5,26 +5,26 @@
  * replica that is down, partitioned or slow looks the same.
  */
 import type { NodeId } from '../../../src/model/index.js';
-import { askNodes, putNodes } from './operation.js';
+import { putNodes, sendToNodes } from './operation.js';
 import { repairAnswered } from './repair.js';
 import { keep } from './store.js';
 import type { Ctx, Operation, Phase, State } from './types.js';
 
-export function onPatience(state: State, id: number, phase: Phase, ctx: Ctx): void {
+export function onTimeoutExpired(state: State, id: number, phase: Phase, ctx: Ctx): void {
   const operation = state.operations.get(id);
   if (operation === undefined) return;
   if (phase === 'read' && operation.phase === 'settle') repairAnswered(state, operation, ctx);
   if (operation.phase !== phase) return;
-  if (phase === 'read' || phase === 'context') askOthers(operation, ctx);
+  if (phase === 'read' || phase === 'context') sendToOthers(operation, ctx);
   else if (phase === 'write' || phase === 'repair') storeElsewhere(state, operation, ctx);
 }
 
-function askOthers(operation: Operation, ctx: Ctx): void {
+function sendToOthers(operation: Operation, ctx: Ctx): void {
   const { asked, owners, found } = operation;
   const silent = asked.filter((node) => !found.some((each) => each.node === node)).length;
   const unasked = owners.filter((node) => !asked.includes(node)).slice(0, silent);
-  if (unasked.length > 0) askNodes(operation, unasked, ctx);
-  if (ctx.params.sloppy) askNodes(operation, standIns(operation, silent - unasked.length), ctx);
+  if (unasked.length > 0) sendToNodes(operation, unasked, ctx);
+  if (ctx.params.sloppy) sendToNodes(operation, standIns(operation, silent - unasked.length), ctx);
 }
 
 function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {

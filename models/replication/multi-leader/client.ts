@@ -4,12 +4,12 @@
  * A retried request is recognised by the member that accepted it, and by those that have received the operation since.
  * A retry to any other member is carried out a second time.
  */
-import type { Ask, Instant, Json, Request } from '../../../src/model/index.js';
+import type { Instant, Json, Request, RequestSpec } from '../../../src/model/index.js';
 import { REUSED } from '../../kit/key-value.js';
 import { takeEffect } from './deliver.js';
 import { entryOf } from './perform.js';
 import type { Resolution, Ticket } from './resolution.js';
-import { answerDurably, store } from './storage.js';
+import { respondDurably, store } from './storage.js';
 import type { Ctx, Op, State } from './types.js';
 import { seenOf } from './version-vector.js';
 
@@ -24,7 +24,7 @@ export function onRequest(
   const { content } = entryOf(state, key, resolution);
   if (request.f === 'read' || (request.f === 'contains' && state.object === 'set')) {
     const held = resolution.read(content);
-    answerDurably(state, request, request.f === 'read' ? held : contained(held, ask.value), ctx);
+    respondDurably(state, request, request.f === 'read' ? held : contained(held, ask.value), ctx);
     return;
   }
   const { f, session: client, sequence } = request;
@@ -35,7 +35,7 @@ export function onRequest(
       return;
     }
     ctx.sometimes('a request comes twice and is done once');
-    answerDurably(state, request, ask.value, ctx);
+    respondDurably(state, request, ask.value, ctx);
     return;
   }
   const ticket = ticketOf(state, ctx);
@@ -60,7 +60,7 @@ export function onRequest(
     ctx.version(key, prepared.effect as Json, [time, origin, number]);
   takeEffect(state, op, resolution, ctx);
   store([op], ctx);
-  answerDurably(state, request, ask.value, ctx);
+  respondDurably(state, request, ask.value, ctx);
 }
 
 function ticketOf(state: State, ctx: Ctx): Ticket {
@@ -80,7 +80,7 @@ function ticketOf(state: State, ctx: Ctx): Ticket {
 const afterAll = ({ latest }: State, wall: Instant): Instant => Math.max(wall, latest + 1);
 
 /** The value for a set or list: the distinct values of the workload are mapped to a few elements. */
-function within(elements: number, { value = null }: Ask, { object }: State): Json {
+function within(elements: number, { value = null }: RequestSpec, { object }: State): Json {
   const isOfElements = object === 'set' || object === 'list-append';
   return isOfElements && typeof value === 'number' && elements !== Number.POSITIVE_INFINITY
     ? value % elements
@@ -92,5 +92,5 @@ const contained = (held: Json, element: Json): Json => [
   Array.isArray(held) && held.some((each) => JSON.stringify(each) === JSON.stringify(element)),
 ];
 
-const isRetry = ({ f, key = null, value }: Ask, last: Op): boolean =>
+const isRetry = ({ f, key = null, value }: RequestSpec, last: Op): boolean =>
   f === last.f && JSON.stringify([key, value]) === JSON.stringify([last.key, last.value]);

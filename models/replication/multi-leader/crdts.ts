@@ -4,7 +4,7 @@
  * Counters and registers send state that is merged; sets and lists send operations, which need causal delivery. Only
  * registers lose data in a conflict: the older value.
  */
-import type { Ask, Json } from '../../../src/model/index.js';
+import type { Json, RequestSpec } from '../../../src/model/index.js';
 import { type LwwRegister, mergeLww } from '../crdt/lww-register.js';
 import {
   additionTo,
@@ -33,20 +33,20 @@ type Register = LwwRegister<Json> | undefined;
 
 export const crdtRegister: Resolution<Register, LwwRegister<Json>> = {
   empty: undefined,
-  prepare: (_register: Register, ask: Ask, { time, origin, number }: Ticket) =>
-    ask.f === 'write'
-      ? { effect: { stamp: { time, origin, number }, value: ask.value ?? null } }
-      : refusal('register', ask),
+  prepare: (_register: Register, request: RequestSpec, { time, origin, number }: Ticket) =>
+    request.f === 'write'
+      ? { effect: { stamp: { time, origin, number }, value: request.value ?? null } }
+      : refusal('register', request),
   apply: (register: Register, { effect }: Op) => mergeLww(register, effect as LwwRegister<Json>),
   read: (register: Register) => register?.value ?? null,
 };
 
 export const crdtCounter: Resolution<PNCounter, PNCounter> = {
   empty: EMPTY_PN_COUNTER,
-  prepare(counter: PNCounter, ask: Ask, { origin }: Ticket): Prepared<PNCounter> {
-    if (ask.f !== 'add' && ask.f !== 'inc' && ask.f !== 'dec') return refusal('counter', ask);
-    const amount = amountOf(ask);
-    if (amount === undefined) return { refused: `${ask.f} needs a number` };
+  prepare(counter: PNCounter, request: RequestSpec, { origin }: Ticket): Prepared<PNCounter> {
+    if (request.f !== 'add' && request.f !== 'inc' && request.f !== 'dec') return refusal('counter', request);
+    const amount = amountOf(request);
+    if (amount === undefined) return { refused: `${request.f} needs a number` };
     return { effect: deltaOfPN(counter, origin, amount) };
   },
   apply: (counter: PNCounter, { effect }: Op) => mergePN(counter, effect as PNCounter),
@@ -55,10 +55,10 @@ export const crdtCounter: Resolution<PNCounter, PNCounter> = {
 
 export const crdtSet: Resolution<OrSet, OrSetOperation> = {
   empty: EMPTY_OR_SET,
-  prepare(set: OrSet, ask: Ask, { origin, number }: Ticket): Prepared<OrSetOperation> {
-    const element = ask.value ?? null;
-    if (ask.f === 'add') return { effect: additionTo(set, element, { origin, number }) };
-    return ask.f === 'remove' ? { effect: removalFrom(set, element) } : refusal('set', ask);
+  prepare(set: OrSet, request: RequestSpec, { origin, number }: Ticket): Prepared<OrSetOperation> {
+    const element = request.value ?? null;
+    if (request.f === 'add') return { effect: additionTo(set, element, { origin, number }) };
+    return request.f === 'remove' ? { effect: removalFrom(set, element) } : refusal('set', request);
   },
   apply: (set: OrSet, { effect }: Op) => applyToOrSet(set, effect as OrSetOperation),
   read: elementsOf,
@@ -69,10 +69,10 @@ type ListEffect = RgaOperation | null;
 
 export const crdtList: Resolution<Rga, ListEffect> = {
   empty: EMPTY_RGA,
-  prepare(list: Rga, ask: Ask, { time, origin, number, random }: Ticket): Prepared<ListEffect> {
-    const element = ask.value ?? null;
+  prepare(list: Rga, request: RequestSpec, { time, origin, number, random }: Ticket): Prepared<ListEffect> {
+    const element = request.value ?? null;
     const id = { time, origin, number };
-    switch (ask.f) {
+    switch (request.f) {
       case 'append':
         return { effect: insertionInto(list, list.length, element, id) };
       case 'insert':
@@ -80,7 +80,7 @@ export const crdtList: Resolution<Rga, ListEffect> = {
       case 'remove':
         return { effect: deletionFrom(list, element) ?? null };
       default:
-        return refusal('list-append', ask);
+        return refusal('list-append', request);
     }
   },
   apply: (list: Rga, { effect }: Op) => (effect === null ? list : applyToRga(list, effect as RgaOperation)),

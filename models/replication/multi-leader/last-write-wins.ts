@@ -5,7 +5,7 @@
  * The losing write is lost, although its client was told that it succeeded. Wall clock timestamps may violate
  * causality: then even a write that had seen another one can lose to it.
  */
-import type { Ask, Json } from '../../../src/model/index.js';
+import type { Json, RequestSpec } from '../../../src/model/index.js';
 import { isLater, mergeLww } from '../crdt/lww-register.js';
 import { changed, emptyOf } from './plain.js';
 import type { Loss, Prepared, Resolution, Ticket } from './resolution.js';
@@ -19,8 +19,8 @@ export function lastWriteWins(object: Params['object']): Resolution<Winner, Json
   const read = (winner: Winner): Json => (winner === undefined ? emptyOf(object) : (winner.effect as Json));
   return {
     empty: undefined,
-    prepare: (winner: Winner, ask: Ask, { random }: Ticket): Prepared<Json> =>
-      changed(object, read(winner), ask, random),
+    prepare: (winner: Winner, request: RequestSpec, { random }: Ticket): Prepared<Json> =>
+      changed(object, read(winner), request, random),
     apply: (winner: Winner, op: Op): Winner => mergeLww(winner, op),
     read,
     loss: lossOf,

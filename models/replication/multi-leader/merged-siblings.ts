@@ -3,7 +3,7 @@
  * them all and replaces them (DeCandia et al., "Dynamo", SOSP 2007, §4.4; its shopping cart corresponds to the set
  * here, where removed elements may reappear).
  */
-import type { Ask, Json } from '../../../src/model/index.js';
+import type { Json, RequestSpec } from '../../../src/model/index.js';
 import { changed, mergedValue } from './plain.js';
 import type { Prepared, Resolution, Ticket } from './resolution.js';
 import type { Op, Params } from './types.js';
@@ -15,8 +15,8 @@ export function mergedSiblings(object: Params['object']): Resolution<Siblings, J
   const read = (siblings: Siblings): Json => mergedValue(object, siblings);
   return {
     empty: [],
-    prepare: (siblings: Siblings, ask: Ask, { random }: Ticket): Prepared<Json> =>
-      changed(object, read(siblings), ask, random),
+    prepare: (siblings: Siblings, request: RequestSpec, { random }: Ticket): Prepared<Json> =>
+      changed(object, read(siblings), request, random),
     apply: (_siblings: Siblings, _op: Op, heads: readonly Op[]): Siblings =>
       heads.map(({ effect }) => effect as Json),
     read,

@@ -38,7 +38,7 @@ export const monitor =
     const all = members.map((id): Seen => ({ ...fresh, id, applied: [] }));
     const texts = new WeakMap<Entry, string>();
     const measures = measureSpreading(members.length, group.measure);
-    const look: Look = { ...group, text: (entry, state) => textOf(entry, state, resolve, texts) };
+    const look: ReplicaView = { ...group, text: (entry, state) => textOf(entry, state, resolve, texts) };
     return {
       ended: measures.ended,
       crashed: (node) => {
@@ -62,7 +62,7 @@ export const monitor =
     };
   };
 
-interface Look extends Watched<MultiLeader> {
+interface ReplicaView extends Watched<MultiLeader> {
   /** The value that a client reads there, as text. */
   readonly text: (entry: Entry, state: State) => string;
 }
@@ -70,7 +70,7 @@ interface Look extends Watched<MultiLeader> {
 const fresh = { state: undefined, length: 0, met: 0, durable: 0, isUp: true } as const;
 
 /** A member has started: its log is checked from the beginning. */
-function started({ check, name }: Look, seen: Seen, state: State): Found {
+function started({ check, name }: ReplicaView, seen: Seen, state: State): Found {
   const before = seen.durable;
   Object.assign(seen, { ...fresh, state, applied: [] });
   if (before === 0) return undefined;
@@ -80,7 +80,7 @@ function started({ check, name }: Look, seen: Seen, state: State): Found {
 }
 
 /** Checks the operations that were applied since the last check. */
-function watchNew({ check, name }: Look, seen: Seen, state: State, note: (op: Op) => void): Found {
+function watchNew({ check, name }: ReplicaView, seen: Seen, state: State, note: (op: Op) => void): Found {
   for (; seen.length < state.log.length; seen.length++) {
     const op = state.log[seen.length]!;
     const { origin, number } = op.stamp;
@@ -103,7 +103,7 @@ function watchNew({ check, name }: Look, seen: Seen, state: State, note: (op: Op
 }
 
 /** Compares a member with all others that have applied the same operations. */
-function compareAll({ check, name, text }: Look, seen: Seen, all: readonly Seen[]): Found {
+function compareAll({ check, name, text }: ReplicaView, seen: Seen, all: readonly Seen[]): Found {
   const { state: one } = seen;
   for (const { id, state: other, applied, isUp } of all) {
     if (one === undefined || other === undefined || id === seen.id || !isUp) continue;

@@ -3,7 +3,7 @@
  *
  * For conflict resolutions that replicate whole values.
  */
-import type { Ask, Json } from '../../../src/model/index.js';
+import type { Json, RequestSpec } from '../../../src/model/index.js';
 import type { Prepared } from './resolution.js';
 import type { Params } from './types.js';
 
@@ -14,18 +14,23 @@ const EMPTY: Readonly<Record<ObjectName, Json>> = { register: null, counter: 0, 
 export const emptyOf = (object: ObjectName): Json => EMPTY[object];
 
 /** The whole value after an operation. `chance` gives the position of an insertion that names none. */
-export function changed(object: ObjectName, value: Json, ask: Ask, chance: () => number): Prepared<Json> {
-  const given = ask.value ?? null;
+export function changed(
+  object: ObjectName,
+  value: Json,
+  request: RequestSpec,
+  chance: () => number,
+): Prepared<Json> {
+  const given = request.value ?? null;
   const list = listOf(value);
-  switch (`${object} ${ask.f}`) {
+  switch (`${object} ${request.f}`) {
     case 'register write':
       return { effect: given };
     case 'counter add':
     case 'counter inc':
     case 'counter dec': {
-      const amount = amountOf(ask);
+      const amount = amountOf(request);
       return amount === undefined
-        ? { refused: `${ask.f} needs a number` }
+        ? { refused: `${request.f} needs a number` }
         : { effect: Number(value) + amount };
     }
     case 'set add':
@@ -43,7 +48,7 @@ export function changed(object: ObjectName, value: Json, ask: Ask, chance: () =>
       return { effect: list.filter((_, index) => index !== at) };
     }
     default:
-      return refusal(object, ask);
+      return refusal(object, request);
   }
 }
 
@@ -62,7 +67,7 @@ export function mergedValue(object: ObjectName, values: readonly Json[]): Json {
 }
 
 /** The amount that `add`, `inc` or `dec` adds to a counter; `undefined` if it is not a number. */
-export function amountOf({ f, value }: Ask): number | undefined {
+export function amountOf({ f, value }: RequestSpec): number | undefined {
   const amount = value ?? (f === 'add' ? undefined : 1);
   if (typeof amount !== 'number') return undefined;
   return f === 'dec' ? -amount : amount;
@@ -71,7 +76,7 @@ export function amountOf({ f, value }: Ask): number | undefined {
 /** A random position for an insertion that names none. */
 export const placeFor = (length: number, chance: () => number): number => Math.floor(chance() * (length + 1));
 
-export const refusal = (object: ObjectName, { f }: Ask): { readonly refused: string } => ({
+export const refusal = (object: ObjectName, { f }: RequestSpec): { readonly refused: string } => ({
   refused: `a ${object} has no operation ${f}`,
 });
 

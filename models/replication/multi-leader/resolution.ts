@@ -1,5 +1,5 @@
 /** The interface of conflict resolution: how operations change a key, in any allowed order. */
-import type { Ask, Instant, Json } from '../../../src/model/index.js';
+import type { Instant, Json, RequestSpec } from '../../../src/model/index.js';
 import type { Op, Params } from './types.js';
 
 /** Data for a new operation: its timestamp, and random numbers. */
@@ -15,7 +15,7 @@ export type Prepared<E> = { readonly effect: E } | { readonly refused: string };
 export interface Resolution<S, E> {
   readonly empty: S;
   /** Converts a client's request to an operation for all members, given the current content. */
-  prepare(content: S, ask: Ask, ticket: Ticket): Prepared<E>;
+  prepare(content: S, request: RequestSpec, ticket: Ticket): Prepared<E>;
   /**
    * The content after an operation; `heads` are the operations of the key that no other one has seen, including this
    * one.

@@ -16,7 +16,7 @@ export function store(ops: readonly Op[], ctx: Ctx): void {
 }
 
 /** Answers a client when all operations applied so far are durable. */
-export function answerDurably(state: State, request: Request, value: Json, ctx: Ctx): void {
+export function respondDurably(state: State, request: Request, value: Json, ctx: Ctx): void {
   if (state.durableWrites === state.log.length) ctx.ok(request, value);
   else state.held.push({ length: state.log.length, request, value });
 }

@@ -6,18 +6,17 @@
  */
 
 import {
-  ARROWS_TOLD,
+  ARROWS_LEGEND,
   byName,
   colorIn,
   curves,
   dotPanel,
-  figureScale,
-  figuresIn,
   frame,
   group,
   has,
   INK,
   levelName,
+  metricsIn,
   notDrawn,
   OKABE_ITO,
   percent,
@@ -26,10 +25,11 @@ import {
   SERIES,
   sentences,
   textWidth,
+  valueScale,
   WIDTH,
 } from '../../../reports/charts/toolkit.js';
 import type { Chart, Spec, SweepResult } from '../../../src/plugin.js';
-import { quantileOf, type Setting, settingsOf, soonest, toldOf } from './visibility.js';
+import { quantileOf, reportedOf, type Setting, settingsOf, soonest } from './visibility.js';
 
 const CURVES_MAX = 6;
 const ROWS_MAX = 24;
@@ -104,7 +104,7 @@ function spec(result: SweepResult): Spec {
       subtitle: [
         drawn.length > 0 && `Costs: ${level} of ${operations.join(' and ')} together, the cheapest first.`,
         hasTheory(settings) && 'Dashed, and upright strokes: theory.',
-        drawn.some(isUnanswered) && ARROWS_TOLD,
+        drawn.some(isUnanswered) && ARROWS_LEGEND,
         notDrawn(settings.filter(({ always }) => !always).length - CURVES_MAX, 'more curve'),
         notDrawn(rows.length - ROWS_MAX, 'more setting'),
       ],
@@ -154,7 +154,7 @@ function seenPanel(drawn: readonly Curve[]): Spec {
       drawn.map(({ color }) => color),
     ),
   };
-  const layer = curves(rows, encoding, { figure: 'share', mark: { point: { size: 44 } } });
+  const layer = curves(rows, encoding, { statistic: 'share', mark: { point: { size: 44 } } });
   return { width: WIDTH, height: 300, layer };
 }
 
@@ -173,7 +173,7 @@ function costPanel(
   );
   const told = settings.map((setting) => ({
     series: setting.name,
-    told: toldOf(setting),
+    told: reportedOf(setting),
     // Settings that never miss a write share one curve.
     color: setting.always
       ? ALWAYS_COLOR
@@ -183,8 +183,8 @@ function costPanel(
   const panel = dotPanel({
     rows,
     names: settings.map(({ name }) => name),
-    figure: 'latency_ms',
-    x: figureScale(figuresIn(rows, 'latency_ms'), `${level} latency (ms)`),
+    statistic: 'latency_ms',
+    x: valueScale(metricsIn(rows, 'latency_ms'), `${level} latency (ms)`),
     axis: { labelPadding: 22 },
     marks: {
       color: byName('operation', operations, null, OPERATION_COLORS),

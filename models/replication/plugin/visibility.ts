@@ -71,7 +71,7 @@ export const soonest = ({ seen: [first] }: Setting): string =>
   first!.after_ms === 0 ? 'at once' : `after ${quantity(first!.after_ms, 'ms')}`;
 
 /** `44 % at once, 99 % by 50 ms`. */
-export function toldOf(setting: Setting): string {
+export function reportedOf(setting: Setting): string {
   const { seen, always } = setting;
   if (always) return 'every read sees it at once';
   const soon = `${percent(seen[0]!.share)} ${soonest(setting)}`;

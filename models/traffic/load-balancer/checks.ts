@@ -27,10 +27,10 @@ export function presumeHealthy(server: Server, { params }: Ctx): void {
 
 export function* checkForever(state: State, server: Server, ctx: Ctx): Process {
   const { check, checkOperation, checkInterval, rise, fall } = ctx.params;
-  const ask = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? 'health', key: 'health' };
+  const request = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? 'health', key: 'health' };
   for (; ; yield* ctx.sleep(checkInterval)) {
     if (server.admin === 'disabled') continue;
-    const result = yield* ctx.call(server.id, ask, state.policies.check);
+    const result = yield* ctx.call(server.id, request, state.policies.check);
     server.streak = result.ok === server.passing ? 0 : server.streak + 1;
     if (server.streak < (server.passing ? fall : rise)) continue;
     server.passing = result.ok;

@@ -1,25 +1,25 @@
 /** `money-is-kept` and `never-oversold`: of a participant of sagas, or of a store whose clients send transactions. */
 
-import type { ClaimData, ClaimWord } from '../../../src/plugin.js';
+import type { ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
 import { ok, transactionsAt, unseenWrites, wholeGroup } from '../../../src/plugin.js';
 import { sagaEvents, sagaRole } from '../api.js';
-import { judgeMoney, judgeStock } from './check-amounts.js';
-import { judgePayments, judgeSales } from './check-sagas.js';
+import { evaluateMoney, evaluateStock } from './check-amounts.js';
+import { evaluatePayments, evaluateSales } from './check-sagas.js';
 import { sagasOf } from './sagas.js';
 
-export interface AmountClaim extends ClaimData {
+export interface AmountExpectation extends ExpectationData {
   readonly kind: 'money-is-kept' | 'never-oversold';
   readonly group: string;
 }
 
 /** `needed`: the kind of transaction that is judged. `writer`: the only kind that may write. */
-const claim = (
-  name: AmountClaim['kind'],
+const expectation = (
+  name: AmountExpectation['kind'],
   about: string,
   { needed, writer, role }: { readonly role: string; readonly needed: string; readonly writer: string },
-  ofTransactions: typeof judgeMoney,
-  ofSagas: typeof judgePayments,
-): ClaimWord<AmountClaim> => ({
+  ofTransactions: typeof evaluateMoney,
+  ofSagas: typeof evaluatePayments,
+): ExpectationKeyword<AmountExpectation> => ({
   name,
   about,
   example: `${name}(db)`,
@@ -34,37 +34,41 @@ const claim = (
     const sent = transactionsAt(word, groups);
     const other = sent.find(({ kind, data }) => data !== undefined && kind !== writer);
     if (other !== undefined)
-      return { word, expected: `nodes that only ${writer} writes to`, hint: `${other.name} writes too` };
+      return {
+        keyword: word,
+        expected: `nodes that only ${writer} writes to`,
+        hint: `${other.name} writes too`,
+      };
     if (sent.some(({ kind }) => kind === needed)) return unseenWrites({ ...group, target: word }, groups);
     const expected = `the target of clients with ${needed} among their transactions, or a transactions/${role}`;
     const front = [...groups.values()].find((each) =>
       each.transactions?.some(({ kind }) => kind === needed),
     )?.target;
-    return { word, expected, hint: front && `did you mean ${name}(${front})?` };
+    return { keyword: word, expected, hint: front && `did you mean ${name}(${front})?` };
   },
-  judge({ group }, evidence) {
+  evaluate({ group }, evidence) {
     const sagas = sagasOf(evidence.record);
     return sagas.some(({ groups }) => groups.includes(group))
       ? ofSagas(group, sagas)
       : ofTransactions(group, evidence);
   },
-  tells: 'checks',
+  summary: 'checks',
   needs: [sagaEvents],
 });
 
-export const AMOUNT_CLAIMS = [
-  claim(
+export const AMOUNT_EXPECTATIONS = [
+  expectation(
     'money-is-kept',
     'No money appears or disappears: every audit finds the same total; a completed saga has paid its amount, and a compensated one nothing.',
     { needed: 'audit', writer: 'transfer', role: 'ledger' },
-    judgeMoney,
-    judgePayments,
+    evaluateMoney,
+    evaluatePayments,
   ),
-  claim(
+  expectation(
     'never-oversold',
     'No more units of an item are sold than its stock.',
     { needed: 'reserve', writer: 'reserve', role: 'stock' },
-    judgeStock,
-    judgeSales,
+    evaluateStock,
+    evaluateSales,
   ),
 ];

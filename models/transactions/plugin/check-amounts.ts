@@ -1,27 +1,31 @@
 /** Judges the transfers and reservations of a run by what clients were told. */
 
 import type { Operation, Sent, TransactionEvidence } from '../../../src/analysis/toolkit.js';
-import { bank, formatCount, judgeSent, refOf, stepsOf } from '../../../src/analysis/toolkit.js';
-import type { Judgement } from '../../../src/plugin.js';
-import { groupedBy, judgedNothing, judgement } from '../../../src/plugin.js';
+import { bank, evaluateSent, formatCount, refOf, stepsOf } from '../../../src/analysis/toolkit.js';
+import type { Evaluation } from '../../../src/plugin.js';
+import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
 
 /** Every audit must find the total with which the accounts started, 0. */
-export const judgeMoney = (group: string, evidence: TransactionEvidence): Judgement =>
-  judgeSent(group, evidence, (sent) => {
+export const evaluateMoney = (group: string, evidence: TransactionEvidence): Evaluation =>
+  evaluateSent(group, evidence, (sent) => {
     const operations = sent.flatMap(asBankOperation);
     const read = operations.find(({ f, outcome }) => f === 'read' && outcome === 'ok');
-    if (read === undefined) return judgedNothing(`no audit committed at ${group}`);
+    if (read === undefined) return nothingChecked(`no audit committed at ${group}`);
     const accounts = Object.keys(read.output!);
-    const { judged, failures } = bank.check(operations, { accounts, totalAmount: 0, negativeBalances: true });
+    const { checked, failures } = bank.check(operations, {
+      accounts,
+      totalAmount: 0,
+      negativeBalances: true,
+    });
     const [failure] = failures;
-    const seen = formatCount(judged, 'audit');
+    const seen = formatCount(checked, 'audit');
     if (failure !== undefined) {
       const window = failure.window.map(({ id }) => refOf(sent[id]!));
-      return judgement('fail', seen, judged, { reason: failure.explanation, window });
+      return evaluation('fail', seen, checked, { reason: failure.explanation, window });
     }
     return operations.some(({ f, outcome }) => f === 'transfer' && outcome === 'ok')
-      ? judgement('pass', seen, judged)
-      : judgedNothing(`no transfer committed at ${group}`);
+      ? evaluation('pass', seen, checked)
+      : nothingChecked(`no transfer committed at ${group}`);
   });
 
 function asBankOperation({ operation, of }: Sent, id: number): readonly Operation[] {
@@ -34,21 +38,21 @@ function asBankOperation({ operation, of }: Sent, id: number): readonly Operatio
 }
 
 /** No item may have more acknowledged reservations than its stock. */
-export const judgeStock = (group: string, evidence: TransactionEvidence): Judgement =>
-  judgeSent(group, evidence, (sent) => {
+export const evaluateStock = (group: string, evidence: TransactionEvidence): Evaluation =>
+  evaluateSent(group, evidence, (sent) => {
     const sold = sent
       .filter(({ of, operation }) => of.kind === 'reserve' && operation.outcome === 'ok')
       .sort((a, b) => a.operation.end - b.operation.end);
-    if (sold.length === 0) return judgedNothing(`no reservation committed at ${group}`);
+    if (sold.length === 0) return nothingChecked(`no reservation committed at ${group}`);
     const seen = formatCount(sold.length, 'reservation');
     for (const [key, sales] of groupedBy(sold, ({ operation }) => stepsOf(operation)[0]![1])) {
       const stock = sales.reduce((most, { of }) => Math.max(most, of.stock!), 0);
       const over = sales[stock];
       if (over === undefined) continue;
-      return judgement('fail', seen, sold.length, {
+      return evaluation('fail', seen, sold.length, {
         reason: `the item at key ${key} has a stock of ${formatCount(stock)}, but ${formatCount(sales.length)} reservations were acknowledged`,
         window: [sales[stock - 1]!, over].map(refOf),
       });
     }
-    return judgement('pass', seen, sold.length);
+    return evaluation('pass', seen, sold.length);
   });

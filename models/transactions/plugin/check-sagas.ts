@@ -8,35 +8,36 @@ import {
   jsonKey,
 } from '../../../src/analysis/toolkit.js';
 import type { Duration } from '../../../src/model/index.js';
-import type { Judgement, RunRecord } from '../../../src/plugin.js';
-import { groupedBy, judgedNothing, judgement } from '../../../src/plugin.js';
+import type { Evaluation, RunRecord } from '../../../src/plugin.js';
+import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
 import type { SagaRecord } from './sagas.js';
 
 /**
  * Each saga ends with all its steps or with none (Garcia-Molina and Salem, 1987, §1), at most `within` after it began
  * and the last fault ended.
  */
-export function judgeEnds(
+export function evaluateEnds(
   group: string,
   within: Duration,
   sagas: readonly SagaRecord[],
   { faults, endedAt }: Pick<RunRecord, 'faults' | 'endedAt'>,
-): Judgement {
+): Evaluation {
   const own = sagas.filter(({ coordinator }) => coordinator === group);
-  if (own.length === 0) return judgedNothing(`${group} began no saga`);
+  if (own.length === 0) return nothingChecked(`${group} began no saga`);
   const reporting = new Set(sagas.flatMap(({ effects }) => effects.map((each) => each.group)));
   const struck = faults.filter(({ nodes }) => nodes.length > 0);
   const healedAt = Math.max(0, ...struck.map(calmAt));
   const dueAt = ({ beganAt }: SagaRecord) => Math.max(beganAt, healedAt) + within;
   const late = `had not ended ${formatDuration(within)} after ${healedAt > 0 ? 'its start and the last fault' : 'its start'}`;
-  const judged = judgeEach(own, (saga) =>
+  const evaluated = evaluateEach(own, (saga) =>
     (saga.endedAt ?? endedAt) > dueAt(saga) ? late : partial(saga, reporting),
   );
   const open = own.filter((saga) => saga.endedAt === undefined).length;
-  if (judged.verdict !== 'pass') return judged;
-  if (open === 0 || dueAt(own[0]!) < endedAt) return judgement('pass', judged.observed, own.length - open);
+  if (evaluated.verdict !== 'pass') return evaluated;
+  if (open === 0 || dueAt(own[0]!) < endedAt)
+    return evaluation('pass', evaluated.observed, own.length - open);
   const reason = `${formatCount(open, 'saga')} still open, but the run did not go on for ${formatDuration(within)} without faults`;
-  return judgement('inconclusive', reason, own.length - open, { reason, idle: 'too short' });
+  return evaluation('inconclusive', reason, own.length - open, { reason, idle: 'too short' });
 }
 
 function partial(saga: SagaRecord, reporting: ReadonlySet<string>): string | undefined {
@@ -54,10 +55,10 @@ function partial(saga: SagaRecord, reporting: ReadonlySet<string>): string | und
 }
 
 /** A completed saga has paid exactly its amount, and a compensated one nothing. */
-export function judgePayments(ledger: string, sagas: readonly SagaRecord[]): Judgement {
+export function evaluatePayments(ledger: string, sagas: readonly SagaRecord[]): Evaluation {
   const ended = sagas.filter(({ groups, endedAt }) => groups.includes(ledger) && endedAt !== undefined);
-  if (ended.length === 0) return judgedNothing(`no saga with ${ledger} ended`);
-  return judgeEach(ended, (saga) => {
+  if (ended.length === 0) return nothingChecked(`no saga with ${ledger} ended`);
+  return evaluateEach(ended, (saga) => {
     const net = netOf(saga, ledger);
     const moved = `${ledger} ${net < 0 ? `paid out ${-net}` : `charged ${net}`}`;
     if (saga.isCompensated && net !== 0) return `was compensated, but ${moved}`;
@@ -67,11 +68,11 @@ export function judgePayments(ledger: string, sagas: readonly SagaRecord[]): Jud
 }
 
 /** No item has more completed sagas than its stock. */
-export function judgeSales(stock: string, sagas: readonly SagaRecord[]): Judgement {
+export function evaluateSales(stock: string, sagas: readonly SagaRecord[]): Evaluation {
   const sold = sagas.filter(({ groups, completed }) => groups.includes(stock) && completed.length > 0);
-  if (sold.length === 0) return judgedNothing(`no saga with ${stock} was completed`);
+  if (sold.length === 0) return nothingChecked(`no saga with ${stock} was completed`);
   if (sold.every((saga) => effectAt(saga, stock)?.limit === Infinity))
-    return judgedNothing(`${stock} has an unlimited stock; set its parameter available`);
+    return nothingChecked(`${stock} has an unlimited stock; set its parameter available`);
   const seen = formatCount(sold.length, 'sale');
   for (const sales of groupedBy(sold, ({ completed }) => jsonKey(completed[0]!.key)).values()) {
     const limit = sales.flatMap(({ effects }) => effects).find(({ group }) => group === stock)?.limit ?? 0;
@@ -79,31 +80,31 @@ export function judgeSales(stock: string, sagas: readonly SagaRecord[]): Judgeme
     const over = sales.toSorted((a, b) => a.endedAt! - b.endedAt!)[limit]!;
     const suspect = sales.find((saga) => netOf(saga, stock) < 1) ?? over;
     const item = JSON.stringify(over.completed[0]!.key);
-    const reason = `item ${item} has a stock of ${formatCount(limit)}, but ${formatCount(sales.length)} were sold. Saga ${suspect.id} ${storyOf(suspect)}`;
-    return judgement('fail', seen, sold.length, { reason, at: over.endedAt });
+    const reason = `item ${item} has a stock of ${formatCount(limit)}, but ${formatCount(sales.length)} were sold. Saga ${suspect.id} ${timelineOf(suspect)}`;
+    return evaluation('fail', seen, sold.length, { reason, at: over.endedAt });
   }
-  return judgement('pass', seen, sold.length);
+  return evaluation('pass', seen, sold.length);
 }
 
 const effectAt = ({ effects }: SagaRecord, group: string) => effects.findLast((each) => each.group === group);
 
 const netOf = (saga: SagaRecord, group: string): number => effectAt(saga, group)?.net ?? 0;
 
-function judgeEach(
+function evaluateEach(
   sagas: readonly SagaRecord[],
   problemOf: (saga: SagaRecord) => string | undefined,
-): Judgement {
+): Evaluation {
   const seen = formatCount(sagas.length, 'saga');
   const wrong = sagas.filter((saga) => problemOf(saga) !== undefined);
   const [first] = wrong;
-  if (first === undefined) return judgement('pass', seen, sagas.length);
-  return judgement('fail', `${formatCount(wrong.length)} of ${seen}`, sagas.length, {
-    reason: `saga ${first.id} ${problemOf(first)}. It ${storyOf(first)}`,
+  if (first === undefined) return evaluation('pass', seen, sagas.length);
+  return evaluation('fail', `${formatCount(wrong.length)} of ${seen}`, sagas.length, {
+    reason: `saga ${first.id} ${problemOf(first)}. It ${timelineOf(first)}`,
     at: first.endedAt && Math.max(first.endedAt, first.effects.at(-1)?.at ?? 0),
   });
 }
 
-function storyOf({ beganAt, endedAt, effects }: SagaRecord): string {
+function timelineOf({ beganAt, endedAt, effects }: SagaRecord): string {
   const end = endedAt === undefined ? '' : ` and ended at ${formatInstant(endedAt)}`;
   const nets = effects.map(({ group, net, at }) => `${group} ${net} at ${formatInstant(at)}`);
   return `began at ${formatInstant(beganAt)}${end}; its net effects: ${nets.join(', ') || 'none'}.`;

@@ -2,13 +2,13 @@
 
 import type { Duration } from '../../../src/model/index.js';
 import { SECOND } from '../../../src/model/index.js';
-import type { ClaimData, ClaimWord } from '../../../src/plugin.js';
+import type { ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
 import { andThen, ok, readWithin, wholeGroup } from '../../../src/plugin.js';
 import { sagaEvents, sagaRole } from '../api.js';
-import { judgeEnds } from './check-sagas.js';
+import { evaluateEnds } from './check-sagas.js';
 import { sagasOf } from './sagas.js';
 
-export interface EverySagaEnds extends ClaimData {
+export interface EverySagaEnds extends ExpectationData {
   readonly kind: 'every-saga-ends';
   readonly group: string;
   readonly within: Duration;
@@ -16,7 +16,7 @@ export interface EverySagaEnds extends ClaimData {
 
 const EXAMPLE = 'every-saga-ends(db) within 2s';
 
-export const everySagaEnds: ClaimWord<EverySagaEnds> = {
+export const everySagaEnds: ExpectationKeyword<EverySagaEnds> = {
   name: 'every-saga-ends',
   about:
     'Each saga that this group began ends with all its steps or with none, this long after its start and the last fault; 5s if left out.',
@@ -33,12 +33,12 @@ export const everySagaEnds: ClaimWord<EverySagaEnds> = {
     model === undefined || sagaRole.of(model) === 'coordinator'
       ? undefined
       : {
-          word: name,
+          keyword: name,
           expected: 'nodes that begin sagas, such as transactions/saga',
           hint: `${name} is ${model.name}`,
         },
-  judge: ({ group, within }, { record }) => judgeEnds(group, within, sagasOf(record), record),
-  tells: 'checks',
+  evaluate: ({ group, within }, { record }) => evaluateEnds(group, within, sagasOf(record), record),
+  summary: 'checks',
   needs: [sagaEvents],
   waitsFor: ({ within }) => within,
   // Delayed messages arrive after their fault has ended, hence the margin. A run that is too short keeps its faults.

@@ -65,9 +65,9 @@ const requestFor = ({ waiting }: State, saga: Saga, ctx: Ctx): Request => ({
   f: saga.action,
   key: saga.key,
   value: saga,
-  session: SESSIONS_FROM + (saga.dice % SESSIONS_FROM),
+  session: SESSIONS_FROM + (saga.operationSeed % SESSIONS_FROM),
   sequence: saga.version + 1,
-  dice: saga.dice,
+  operationSeed: saga.operationSeed,
 });
 
 function end(state: State, ctx: Ctx, saga: Saga): void {

@@ -13,7 +13,7 @@ export type Saga = {
   readonly key: Json;
   readonly amount: number;
   /** Of the request that began it. */
-  readonly dice: number;
+  readonly operationSeed: number;
   readonly coordinator: NodeId;
   readonly steps: readonly NodeId[];
   /** Index of the first step that cannot be undone; the number of steps if all can. */

@@ -32,14 +32,15 @@ export function order(state: State, request: Request, ctx: Ctx): void {
     return;
   }
   state.waiting.set(id, [...(state.waiting.get(id) ?? []), request]);
-  if (known === undefined) save(state, ctx, begin(state, ctx, { id, key, amount, dice: request.dice }));
+  if (known === undefined)
+    save(state, ctx, begin(state, ctx, { id, key, amount, operationSeed: request.operationSeed }));
   else if (known.hasEnded) whenDurable(state.journal, ctx, { kind: 'answer', id });
 }
 
 function begin(
   { groups }: State,
   ctx: Ctx,
-  { id, key, amount, dice }: Pick<Saga, 'dice' | 'id' | 'key' | 'amount'>,
+  { id, key, amount, operationSeed }: Pick<Saga, 'operationSeed' | 'id' | 'key' | 'amount'>,
 ): Saga {
   const steps = [...groups.values()].map((members) => memberFor(members, key));
   const pivot = steps.findIndex((node) => ctx.params.pivot.includes(node));
@@ -47,7 +48,7 @@ function begin(
     id,
     key,
     amount,
-    dice,
+    operationSeed,
     coordinator: ctx.self,
     steps,
     pivot: pivot < 0 ? steps.length : pivot,

@@ -6,7 +6,7 @@
  */
 import type { Json, Received, Request } from '../../../src/model/index.js';
 import { close, LOST } from './branch.js';
-import { type Answer, type LogRecord, remember } from './data.js';
+import { type LogRecord, remember, type SessionResponse } from './data.js';
 import { newTimestamp, resend, send, shardOfNode, termOf, witness } from './shards.js';
 import { DEPENDENCIES, isPivot, joined, markReads, readKeys } from './ssi.js';
 import { validate } from './statements.js';
@@ -97,7 +97,7 @@ const resultOf = ({ request: { f }, done }: Transaction): Json =>
 export function abort(
   leader: Leader,
   transaction: Transaction,
-  status: Answer['status'],
+  status: SessionResponse['status'],
   why: Json,
   ctx: Ctx,
 ): void {
@@ -109,7 +109,11 @@ export function abort(
 }
 
 /** The decision is durable. */
-export function decided(leader: Leader, record: Extract<LogRecord, { answer: Answer }>, ctx: Ctx): void {
+export function decided(
+  leader: Leader,
+  record: Extract<LogRecord, { answer: SessionResponse }>,
+  ctx: Ctx,
+): void {
   const { id } = record;
   const transaction = leader.transactions.get(id)!;
   close(leader, id, ctx);
@@ -171,7 +175,7 @@ function forget({ transactions, bySession }: Leader, transaction: Transaction): 
     bySession.delete(transaction.request.session);
 }
 
-function answerOf({ request }: Transaction, status: Answer['status'], value: Json): Answer {
+function answerOf({ request }: Transaction, status: SessionResponse['status'], value: Json): SessionResponse {
   return {
     session: request.session,
     sequence: request.sequence,
@@ -182,7 +186,7 @@ function answerOf({ request }: Transaction, status: Answer['status'], value: Jso
 }
 
 /** The token makes the session's next snapshot include this commit. */
-export function reply(leader: Leader, request: Request, { status, value }: Answer, ctx: Ctx): void {
+export function reply(leader: Leader, request: Request, { status, value }: SessionResponse, ctx: Ctx): void {
   if (status === 'ok') ctx.ok(request, value, leader.level.reads === 'snapshot' ? leader.clock : undefined);
   else if (status === 'deadlock') ctx.abort(request, value as string, 'deadlock');
   else ctx[status](request, value as string);

@@ -16,7 +16,7 @@ export interface Version extends Commit {
 }
 
 /** The answer to a session's latest request. */
-export interface Answer {
+export interface SessionResponse {
   readonly session: number;
   readonly sequence: number;
   readonly asked: Json;
@@ -47,10 +47,10 @@ export type LogRecord =
       readonly commit: Commit;
       readonly writes: Writes;
       readonly others: readonly { readonly shard: number; readonly finished: readonly number[] }[];
-      readonly answer: Answer;
+      readonly answer: SessionResponse;
     }
   /** Logged so that a late copy of the request cannot commit after the client heard of the abort. */
-  | { readonly kind: 'abort'; readonly id: number; readonly answer: Answer };
+  | { readonly kind: 'abort'; readonly id: number; readonly answer: SessionResponse };
 
 export interface Data {
   /** The latest version of each key. */
@@ -59,7 +59,7 @@ export interface Data {
   prepared: Map<number, Prepared>;
   /** By participant's shard: the commits that it may still ask for. */
   commits: readonly Map<number, Commit>[];
-  readonly answers: Map<number, Answer>;
+  readonly answers: Map<number, SessionResponse>;
   /** The latest timestamp in the log. */
   clock: number;
 }
@@ -138,7 +138,7 @@ function prune(newest: Version): void {
 }
 
 /** Keeps the answer for repeated requests. Beyond the maximum, the least recently used session is dropped. */
-export function remember({ answers }: Data, answer: Answer): void {
+export function remember({ answers }: Data, answer: SessionResponse): void {
   if (answer.sequence < (answers.get(answer.session)?.sequence ?? 0)) return;
   if (answers.size > SESSIONS_MAX / 2) answers.delete(answer.session); // until then the order is not worth its cost
   answers.set(answer.session, answer);

@@ -3,11 +3,11 @@
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { CriticalPath } from '../../../src/analysis/results/system.js';
 import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
-import { figuresUpTo, highest, nameAxis } from '../axes.js';
+import { highest, metricsUpTo, nameAxis } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
-import { number, percent, type Source } from '../words.js';
-import { longestHop, ms, PARTS, partColors, type Variant, whose } from './words.js';
+import { number, percent, type Source } from '../text.js';
+import { longestHop, ms, PARTS, partColors, type Variant, whose } from './text.js';
 
 const PANELS_MAX = 12;
 /** Maximum number of kinds of operations that get a panel each. */
@@ -88,7 +88,7 @@ function panel(of: Panel, { color, width, top }: Scales): Spec {
     const rest = sumOf(path.hops, ({ hop, mean_ms }) => (names.includes(hop) ? 0 : mean_ms));
     const labels = i === 0 ? { minExtent: NAMES, maxExtent: NAMES, labelLimit: NAMES } : { labels: false };
     const at = {
-      x: { ...figuresUpTo(top(path), null, width / (width - 115)), field: 'mean_ms', axis: null },
+      x: { ...metricsUpTo(top(path), null, width / (width - 115)), field: 'mean_ms', axis: null },
       y: nameAxis('hop', names, { grid: false, labelPadding: 6, ...labels }),
     };
     return {

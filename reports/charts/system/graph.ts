@@ -1,13 +1,13 @@
 /** The system as a graph, with the figures of its nodes and edges. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
-import { firstToGive } from '../../../src/analysis/results/first-to-give.js';
+import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import { frame } from '../frame.js';
 import { group } from '../marks.js';
+import { type Source, seconds } from '../text.js';
 import { FAILING, INK, LABEL_SIZE, OKABE_ITO, WIDTH } from '../theme.js';
-import { type Source, seconds } from '../words.js';
 import { type Box, LINE_HEIGHT, layoutOf, type Point } from './layout.js';
-import type { Variant } from './words.js';
+import type { Variant } from './text.js';
 
 const COLORS = {
   normal: { stroke: INK.line, fill: '#f3f6f9' },
@@ -22,7 +22,7 @@ const AT = { x: pixels('x'), y: pixels('y') };
 
 export function graphSpec(source: Source, { name, system }: Variant): Spec {
   const { width, height, nodes, edges } = layoutOf(system);
-  const first = firstToGive(system.story);
+  const first = firstToFail(system.timeline);
   const found =
     first === undefined ? 'Who calls whom' : `First to give: ${first.at}, at ${seconds(first.time_s, 2)}`;
   const lines = edges

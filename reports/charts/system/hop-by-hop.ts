@@ -3,12 +3,12 @@
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { OperationTrace, SpanRow } from '../../../src/analysis/results/system.js';
 import { sumOf } from '../../../src/kernel/collect.js';
-import { figuresUpTo, highest } from '../axes.js';
+import { highest, metricsUpTo } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
+import { atMost, listed, type Source, seconds, short } from '../text.js';
 import { FAILING, INK } from '../theme.js';
-import { atMost, listed, type Source, seconds, short } from '../words.js';
-import { ms, PARTS, partColors } from './words.js';
+import { ms, PARTS, partColors } from './text.js';
 
 const PANELS_MAX = 8;
 const ROWS_MAX = 30;
@@ -71,7 +71,7 @@ function panel(trace: OperationTrace, color: Spec): Spec {
     to_ms: Math.min(start_ms + duration_ms, end),
   });
   const y = { field: 'row', type: 'ordinal', axis: null };
-  const between = { y, x: { ...figuresUpTo(end, null, 1), field: 'from_ms' }, x2: { field: 'to_ms' } };
+  const between = { y, x: { ...metricsUpTo(end, null, 1), field: 'from_ms' }, x2: { field: 'to_ms' } };
   const path = rows.flatMap(({ critical }, i) =>
     critical.map((each) => ({ ...bar(each, i), part: PARTS[each.part].label })),
   );

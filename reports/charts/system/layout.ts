@@ -1,11 +1,11 @@
 /** The graph of a system as boxes and arrows with their texts and positions. The layout is dagre's. */
 import { Graph, layout } from '@dagrejs/dagre';
 import { edgeName } from '../../../src/analysis/format.js';
-import { firstToGive, OF_CLIENTS } from '../../../src/analysis/results/first-to-give.js';
-import type { EdgeFigures, NodeFigures, System } from '../../../src/analysis/results/system.js';
+import { firstToFail, OF_CLIENTS } from '../../../src/analysis/results/first-to-fail.js';
+import type { EdgeMetrics, NodeMetrics, System } from '../../../src/analysis/results/system.js';
+import { number, percent, seconds, short } from '../text.js';
 import { LABEL_SIZE, textWidth, WIDTH } from '../theme.js';
-import { number, percent, seconds, short } from '../words.js';
-import { ms, percentileText } from './words.js';
+import { ms, percentileText } from './text.js';
 
 export const LINE_HEIGHT = 16;
 const NAME_MAX = 32;
@@ -27,7 +27,7 @@ export interface Box extends Point {
   readonly state: 'normal' | 'affected' | 'first';
 }
 
-type Group = Pick<NodeFigures, 'name' | 'count'>;
+type Group = Pick<NodeMetrics, 'name' | 'count'>;
 
 export interface Layout {
   readonly width: number;
@@ -46,18 +46,18 @@ export function layoutOf(system: System): Layout {
 
 /** @param groups node groups to show even if nobody calls them */
 export function arranged(
-  { nodes, edges, story, paths }: Pick<System, 'nodes' | 'edges' | 'story' | 'paths'>,
+  { nodes, edges, timeline, paths }: Pick<System, 'nodes' | 'edges' | 'timeline' | 'paths'>,
   rankdir: 'LR' | 'TB',
   groups: readonly Group[] = [],
 ): Layout {
-  const first = firstToGive(story);
+  const first = firstToFail(timeline);
   // Clients do not give way: their calls do.
   const calls = first && OF_CLIENTS.includes(first.kind) && edges.find(({ from }) => from === first.at);
   const slowest = paths.find(({ among }) => among === 'slowest');
   const longest = slowest?.hops[0];
   const box = (name: string, texts: readonly (string | false)[]) => {
     const isFirst = first !== undefined && name === (calls ? edgeName(calls) : first.at);
-    const faults = story.filter(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
+    const faults = timeline.filter(({ kind, at }) => kind === 'fault' && ` ${at}`.includes(` ${name}/`));
     const fault = faults.find(({ incidental }) => !incidental) ?? faults[0];
     const lines = [
       ...texts,
@@ -67,7 +67,7 @@ export function arranged(
     ].filter((text) => text !== false);
     const isAffected =
       (fault !== undefined && !fault.incidental) ||
-      story.some(({ at, kind, incidental }) => at === name && kind !== 'load' && !incidental);
+      timeline.some(({ at, kind, incidental }) => at === name && kind !== 'load' && !incidental);
     return {
       name,
       lines,
@@ -105,7 +105,7 @@ export function arranged(
 const titleOf = ({ name, count }: Group) =>
   `${short(name, NAME_MAX)}${count > 1 ? ` × ${number(count)}` : ''}`;
 
-const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }: NodeFigures) => [
+const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }: NodeMetrics) => [
   titleOf({ name, count }),
   working_ms > 0 && `works ${ms(working_ms)}`,
   waiting_ms >= 0.001 && `waits ${ms(waiting_ms)}`,
@@ -120,7 +120,7 @@ const nodeLines = ({ name, count, waiting_ms, working_ms, resources, abandoned }
   abandoned >= 0.01 && `${percent(abandoned)} of work wasted`,
 ];
 
-function edgeLines(edge: EdgeFigures) {
+function edgeLines(edge: EdgeMetrics) {
   const { rate_per_s, oneWay_per_s, failed, degraded, retriesPerCall, hedgesPerCall, breakerOpen_s, pool } =
     edge;
   const passed = oneWay_per_s > 0 && `${number(oneWay_per_s)}/s one way`;

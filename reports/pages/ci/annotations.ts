@@ -20,8 +20,8 @@ export function annotationsOf(suites: readonly Suite[]): string {
   const errors = suites.flatMap(({ checks }) =>
     checks
       .flatMap(({ problems }) => problems)
-      .map(({ file, line, title, story, replay }) => {
-        const lines = replay === undefined ? story : [...story, `Replay: ${replay}`];
+      .map(({ file, line, title, timeline, replay }) => {
+        const lines = replay === undefined ? timeline : [...timeline, `Replay: ${replay}`];
         return { file, line, title, message: lines.join('\n') };
       }),
   );

@@ -2,37 +2,39 @@
 import { formatCount } from '../../../src/analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
 import { conditionBlocks, faultBlocks, regressionBlocks } from '../hunt-tables.js';
-import { howOften, seedList, shrunkText, tallyText, unjudged, warningsOf } from '../hunt-words.js';
+import { howOften, seedList, shrunkText, totalsText, unchecked, warningsOf } from '../hunt-text.js';
 import { type Check, lineOf, type Problem, type Suite, withVerdict } from './suite.js';
 
 /** @param source text of the scenario file, to find line numbers */
 export function suiteOfHunt(result: HuntResult, source?: string): Suite {
-  const { file, claims, failures, regressions, required, seeds } = result;
+  const { file, expectations, failures, regressions, required, seeds } = result;
   const plain = (verdict: Problem['verdict'], title: string, message: string): Problem => ({
-    ...{ verdict, title, message, story: [message], replay: undefined },
+    ...{ verdict, title, message, timeline: [message], replay: undefined },
     ...{ file, line: lineOf(source, title) },
   });
   const found = (groups: readonly FailureGroup[]) => groups.map((group) => ofFailure(group, result, source));
-  const strays = failures.filter(({ signature }) => !claims.some(({ claim }) => belongs(signature, claim)));
-  const JUDGED = 'every run is judged';
+  const strays = failures.filter(
+    ({ signature }) => !expectations.some(({ expectation }) => belongs(signature, expectation)),
+  );
+  const CHECKED = 'every run is judged';
   const checks: Check[] = [
-    ...claims.map(({ claim, judged }) => ({
-      name: claim,
+    ...expectations.map(({ expectation, checked }) => ({
+      name: expectation,
       problems:
-        judged === 0 && failures.length === 0
-          ? [plain('inconclusive', claim, 'there was nothing to judge')]
-          : found(failures.filter(({ signature }) => belongs(signature, claim))),
+        checked === 0 && failures.length === 0
+          ? [plain('inconclusive', expectation, 'there was nothing to judge')]
+          : found(failures.filter(({ signature }) => belongs(signature, expectation))),
     })),
     ...strays.map((group) => ({ name: group.signature, problems: found([group]) })),
     {
-      name: JUDGED,
+      name: CHECKED,
       problems: [
         ...(seeds.done === 0 ? ['no seed was run'] : []),
-        ...unjudged(result).map(
+        ...unchecked(result).map(
           ({ why, seeds: own }) =>
             `${formatCount(own.length, 'run')} not judged: ${why} (seed ${seedList(own)})`,
         ),
-      ].map((message) => plain('inconclusive', JUDGED, message)),
+      ].map((message) => plain('inconclusive', CHECKED, message)),
     },
     ...regressions.map(({ verdict, ...past }) => ({
       name: `past failure: ${past.file}`,
@@ -57,7 +59,7 @@ function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
   return {
     file,
     title: scenario,
-    tally: tallyText(result),
+    totals: totalsText(result),
     warnings: warningsOf(result),
     properties: [
       ['seed', seeds.first],
@@ -74,8 +76,8 @@ function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
 }
 
 /** Whether the failure violates the claim: `invariant(db): one-leader` violates `invariant(db)`. */
-const belongs = (signature: string, claim: string): boolean =>
-  signature === claim || signature.startsWith(`${claim}: `);
+const belongs = (signature: string, expectation: string): boolean =>
+  signature === expectation || signature.startsWith(`${expectation}: `);
 
 function ofFailure(group: FailureGroup, { seeds, file }: HuntResult, source: string | undefined): Problem {
   const { signature, minimal } = group;
@@ -92,7 +94,7 @@ function ofFailure(group: FailureGroup, { seeds, file }: HuntResult, source: str
     verdict: 'fail',
     title: signature,
     message: `${often}: ${explanation}`,
-    story: [
+    timeline: [
       explanation,
       ...(minimal === null || minimal.context === '' ? [] : [minimal.context]),
       group.seeds.length === 1 ? often : `${often} (${seedList(group.seeds)})`,
@@ -110,5 +112,5 @@ function ofRegression(
 ): Problem {
   const title = verdict === 'fail' ? 'a past failure is back' : 'a past failure could not be judged';
   const [message = 'did not pass'] = reasons;
-  return { verdict, title, message, story: reasons, replay: undefined, file, line: undefined };
+  return { verdict, title, message, timeline: reasons, replay: undefined, file, line: undefined };
 }

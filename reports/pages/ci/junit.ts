@@ -42,10 +42,10 @@ function caseLines({ file }: Suite, { name, problems }: Check): readonly string[
   const element = verdict === 'fail' ? 'failure' : 'error';
   const shown = problems.filter((problem) => problem.verdict === verdict);
   const [first] = shown;
-  const texts = shown.map(({ title, story, replay }) =>
+  const texts = shown.map(({ title, timeline, replay }) =>
     [
       ...(shown.length > 1 ? [title] : []),
-      ...story,
+      ...timeline,
       ...(replay === undefined ? [] : [`Replay: ${replay}`]),
     ].join('\n'),
   );

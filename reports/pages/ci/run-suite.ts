@@ -6,7 +6,7 @@ import type {
   ReportData,
   RunDetail,
 } from '../../../src/analysis/results/result.js';
-import { seedList } from '../hunt-words.js';
+import { seedList } from '../hunt-text.js';
 import { type Check, lineOf, type Problem, type Suite, withVerdict } from './suite.js';
 
 /** The parts of the report's data that are used. */
@@ -20,7 +20,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
   const isExplained = (reason: string) =>
     expectations.some((each) => reason === reasonOf(each)) ||
     faults.some(({ text }) => reason.startsWith(`fault "${text}"`));
-  const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'story'>): Problem => ({
+  const problem = (title: string, found: Pick<Problem, 'verdict' | 'message' | 'timeline'>): Problem => ({
     ...found,
     title,
     replay: verdict === 'fail' ? detail.failure?.replay : undefined,
@@ -44,7 +44,10 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
         problem('foretell', {
           verdict: verdict === 'fail' ? 'fail' : 'inconclusive',
           message: reason,
-          story: [reason, ...storyOf(failure && reason.startsWith(failure.title) ? failure : undefined)],
+          timeline: [
+            reason,
+            ...timelineOf(failure && reason.startsWith(failure.title) ? failure : undefined),
+          ],
         }),
       ),
     },
@@ -54,7 +57,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
   const suite = {
     file,
     title: scenario,
-    tally,
+    totals: tally,
     checks,
     warnings: [],
     properties: [
@@ -69,7 +72,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
   return withVerdict(suite, verdict, reasons);
 }
 
-type Found = Pick<Problem, 'verdict' | 'message' | 'story'>;
+type Found = Pick<Problem, 'verdict' | 'message' | 'timeline'>;
 
 /** An expectation's entry in the reasons of a result. */
 const reasonOf = ({ text, observed, reason = observed }: ExpectationResult): string => `${text}: ${reason}`;
@@ -82,15 +85,15 @@ function ofExpectation(expectation: ExpectationResult, detail: ReportedRun['deta
       ? []
       : [`Did not pass in ${formatCount(seeds.length, 'run')}: seed ${seedList(seeds)}`];
   const failure = [detail.failure, ...(detail.violated ?? [])].find((each) => each?.expectation === text);
-  return [{ verdict, message, story: [reasonOf(expectation), ...where, ...storyOf(failure)] }];
+  return [{ verdict, message, timeline: [reasonOf(expectation), ...where, ...timelineOf(failure)] }];
 }
 
-const storyOf = (failure: RunDetail['failure']): readonly string[] =>
+const timelineOf = (failure: RunDetail['failure']): readonly string[] =>
   failure === undefined ? [] : [failure.explanation, failure.context].filter((text) => text !== '');
 
 function ofFault({ text, idleSeeds, unit }: FaultResult): readonly Found[] {
   if (idleSeeds.length === 0) return [];
   const message = `touched nothing in ${formatCount(idleSeeds.length, 'run')}`;
-  const story = [`${text}: no ${unit}`, `Touched nothing with seed ${seedList(idleSeeds)}`];
-  return [{ verdict: 'fail', message, story }];
+  const timeline = [`${text}: no ${unit}`, `Touched nothing with seed ${seedList(idleSeeds)}`];
+  return [{ verdict: 'fail', message, timeline }];
 }

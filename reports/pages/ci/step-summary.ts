@@ -10,7 +10,7 @@ import type { Problem, Suite } from './suite.js';
 
 /** GitHub rejects larger summaries completely. A character takes up to three bytes, an escaped one more. */
 const BYTES_MAX = 1_000_000;
-const STORY_MAX = 4000;
+const TIMELINE_MAX = 4000;
 
 export function stepSummaryOf(suites: readonly Suite[]): string {
   const verdict = worst(suites.map((suite) => suite.verdict));
@@ -21,7 +21,7 @@ export function stepSummaryOf(suites: readonly Suite[]): string {
         ['Verdict', 'Scenario', 'File', 'What was done'],
         suites.map((suite) => [
           verdictCell(suite.verdict, { text: word(suite.verdict) }),
-          ...[suite.title, suite.file, suite.tally],
+          ...[suite.title, suite.file, suite.totals],
         ]),
       ),
     ]),
@@ -48,8 +48,8 @@ function suiteParts(suite: Suite): readonly string[] {
 }
 
 /** A collapsible section; the first one is open. */
-function problemPart({ verdict, title, message, story, replay }: Problem, open: boolean): string {
-  const [first = message, ...rest] = story.map((text) => text.slice(0, STORY_MAX));
+function problemPart({ verdict, title, message, timeline, replay }: Problem, open: boolean): string {
+  const [first = message, ...rest] = timeline.map((text) => text.slice(0, TIMELINE_MAX));
   const list = rest.map((text) =>
     text.startsWith('- ') ? `  - ${escapeMarkdown(text.slice(2))}` : `- ${escapeMarkdown(text)}`,
   );

@@ -13,7 +13,7 @@ export interface Suite {
   readonly title: string;
   readonly verdict: Verdict;
   /** Summary of the work and its outcome: `1,000 seeds, 213,452 operations, no failure`. */
-  readonly tally: string;
+  readonly totals: string;
   readonly checks: readonly Check[];
   /** Reasons why the result may mean less than it seems. */
   readonly warnings: readonly string[];
@@ -36,7 +36,7 @@ export interface Problem {
   /** One line. */
   readonly message: string;
   /** The whole explanation, by lines. */
-  readonly story: readonly string[];
+  readonly timeline: readonly string[];
   /** The command that reproduces this problem, if there is one. */
   readonly replay: string | undefined;
   readonly file: string;
@@ -56,7 +56,7 @@ export function withVerdict(
   if (verdict === 'pass' || explained === verdict) return { ...suite, verdict };
   const [message = `the verdict is ${verdict.toUpperCase()}`] = reasons;
   const problem: Problem = {
-    ...{ verdict, title: 'verdict', message, story: reasons },
+    ...{ verdict, title: 'verdict', message, timeline: reasons },
     ...{ replay: undefined, file: suite.file, line: undefined },
   };
   return { ...suite, verdict, checks: [...suite.checks, { name: 'verdict', problems: [problem] }] };

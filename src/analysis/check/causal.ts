@@ -12,10 +12,10 @@
  * its version. Time and memory: operations times sessions; beyond a limit the result is `unknown`.
  */
 import type { Operation } from '../history/history.js';
+import { type Causes, explainFinding } from './causes/explain.js';
 import type { Finding, NotFound } from './causes/finding.js';
-import { findInLists, listAnswersOf } from './causes/lists.js';
+import { findInLists, listResponsesOf } from './causes/lists.js';
 import { findInRegisters, registersOf } from './causes/registers.js';
-import { type Causes, tellFinding } from './causes/tell.js';
 import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
 import { NONE, overlapping, readHistory, type SessionHistory } from './sessions/history.js';
 
@@ -25,35 +25,39 @@ export function checkCausal(operations: readonly Operation[], options: Guarantee
   const isList = object === 'list-append';
   const history = readHistory(operations, options);
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
-  const isJudged = (i: number) => of(operations[i]!);
-  const { judged, found, causes } = isList
-    ? judgeLists(history, isJudged)
-    : judgeRegisters(history, isJudged, object);
+  const isChecked = (i: number) => of(operations[i]!);
+  const { checked, found, causes } = isList
+    ? evaluateLists(history, isChecked)
+    : evaluateRegisters(history, isChecked, object);
   if (found === 'too large')
     return undecided(
-      `there are too many sessions for so many operations; nothing is said of ${judged} answers, of which none shows what nobody wrote`,
+      `there are too many sessions for so many operations; nothing is said of ${checked} answers, of which none shows what nobody wrote`,
     );
-  if (found === 'nothing') return { verdict: 'pass', judged };
-  return broken(judged, tellFinding(causes, found));
+  if (found === 'nothing') return { verdict: 'pass', checked };
+  return broken(checked, explainFinding(causes, found));
 }
 
-interface Judged {
-  readonly judged: number;
+interface CheckOutcome {
+  readonly checked: number;
   readonly found: Finding | NotFound;
   readonly causes: Causes;
 }
 
-function judgeRegisters(history: SessionHistory, of: (operation: number) => boolean, object: string): Judged {
+function evaluateRegisters(
+  history: SessionHistory,
+  of: (operation: number) => boolean,
+  object: string,
+): CheckOutcome {
   const registers = registersOf(history);
-  const judged = registers.seen.filter(({ read }) => of(read)).length;
-  return { judged, found: findInRegisters(registers, of), causes: { ...registers, object } };
+  const checked = registers.seen.filter(({ read }) => of(read)).length;
+  return { checked, found: findInRegisters(registers, of), causes: { ...registers, object } };
 }
 
-function judgeLists(history: SessionHistory, of: (operation: number) => boolean): Judged {
-  const answers = listAnswersOf(history);
+function evaluateLists(history: SessionHistory, of: (operation: number) => boolean): CheckOutcome {
+  const answers = listResponsesOf(history);
   const { length, lists } = answers;
   const beginnings = length.reduce((count, each, i) => count + (each !== NONE && of(i) ? 1 : 0), 0);
-  const judged = beginnings + lists.odd.filter(({ operation }) => of(operation)).length;
+  const checked = beginnings + lists.odd.filter(({ operation }) => of(operation)).length;
   const { found, lanes, links } = findInLists(answers, of);
-  return { judged, found, causes: { history, object: 'list-append', lanes, links } };
+  return { checked, found, causes: { history, object: 'list-append', lanes, links } };
 }

@@ -70,7 +70,7 @@ type Checked<R> =
       readonly summary: HistorySummary;
     };
 
-interface Judged {
+interface CheckOutcome {
   readonly verdict: Verdict;
   readonly reason?: string | undefined;
 }
@@ -80,7 +80,7 @@ interface Judged {
  * would be about another history. Never throws because of the text or the options.
  */
 export function checkHistory(text: string | ReadHistory, options: CheckHistoryOptions): CheckedHistory {
-  return readAndJudge(text, options, (spec, history) => {
+  return readAndEvaluate(text, options, (spec, history) => {
     const { initial, budget } = options;
     return checkLinearizable(history, spec, {
       failed: options.failed ?? 'dropped',
@@ -113,15 +113,15 @@ export function checkHistoryGuarantee(
   const elements = object === 'list-append' && isList(options.initial) ? options.initial : undefined;
   const initial = elements === undefined ? options.initial : undefined;
   const how = { object, ...(initial === undefined ? {} : { initial }) };
-  return readAndJudge(text, options, (_, operations, events): GuaranteeResult => {
+  return readAndEvaluate(text, options, (_, operations, events): GuaranteeResult => {
     const history =
       elements === undefined ? operations : [...heldBeforeAs(elements, operations), ...operations];
     switch (guarantee.kind) {
       case 'session': {
         const server = serversIn(events);
         const result = checkSessionGuarantee(history, guarantee.name, { ...how, server });
-        const { verdict, judged } = result;
-        const idle = verdict === 'pass' && judged === 0 && isUsed(history);
+        const { verdict, checked } = result;
+        const idle = verdict === 'pass' && checked === 0 && isUsed(history);
         return idle
           ? { ...result, idle: `no session did anything of which ${guarantee.name} demands something` }
           : result;
@@ -140,13 +140,13 @@ const isUsed = (history: readonly Operation[]): boolean =>
     history.some(({ f, outcome }) => outcome === 'ok' && ['read', 'r'].includes(f) === reads),
   );
 
-type Judge<R> = (spec: Specification, history: readonly Operation[], events: readonly HistoryEvent[]) => R;
+type Checker<R> = (spec: Specification, history: readonly Operation[], events: readonly HistoryEvent[]) => R;
 
 /** Parses a history, and judges it if all events are valid. */
-function readAndJudge<R extends Judged>(
+function readAndEvaluate<R extends CheckOutcome>(
   text: string | ReadHistory,
   options: CheckHistoryOptions,
-  judge: Judge<R>,
+  evaluate: Checker<R>,
 ): Checked<R> {
   const { model: name } = options;
   if (!isObjectName(name)) return rejected(`one of the models ${OBJECT_NAMES.join(', ')}`, name);
@@ -167,16 +167,16 @@ function readAndJudge<R extends Judged>(
   }
   const told = paired.operations.filter((operation) => !isUnknownRead(operation, nullReads));
   const failObserved = told.filter(
-    (one) => one.outcome === 'fail' && failed === 'observed' && spec.tellsWhenFailed?.(one) === true,
+    (one) => one.outcome === 'fail' && failed === 'observed' && spec.informativeWhenFailed?.(one) === true,
   );
   const tells = new Set(failObserved);
-  const tellSomething = told.filter((one) => one.outcome !== 'fail' || tells.has(one));
+  const explainSomething = told.filter((one) => one.outcome !== 'fail' || tells.has(one));
   const isOpenBefore =
     options.initialUnknown === true || (paired.beginsInTheMiddle && options.initial === undefined);
-  const tellsWhatWas = GUARANTEE_OBJECTS.some((each) => each === name);
-  const before = isOpenBefore && tellsWhatWas ? heldBefore(name, told) : [];
-  const judged = judge(spec, before.length === 0 ? told : [...before, ...told], read.events);
-  const reason = doubtsOf(judged, { spec, told, paired, isOpenBefore: isOpenBefore && !tellsWhatWas });
+  const revealsState = GUARANTEE_OBJECTS.some((each) => each === name);
+  const before = isOpenBefore && revealsState ? heldBefore(name, told) : [];
+  const evaluated = evaluate(spec, before.length === 0 ? told : [...before, ...told], read.events);
+  const reason = warningsOf(evaluated, { spec, told, paired, isOpenBefore: isOpenBefore && !revealsState });
   const counts = {
     format: read.format,
     events: read.events.length,
@@ -184,17 +184,17 @@ function readAndJudge<R extends Judged>(
     ...paired.counts,
     failObserved: failObserved.length,
     keyed,
-    keys: keyed ? new Set(tellSomething.map(({ key }) => jsonKey(key ?? null))).size : 0,
+    keys: keyed ? new Set(explainSomething.map(({ key }) => jsonKey(key ?? null))).size : 0,
     unknownReads: paired.operations.length - told.length,
   };
   const notes = [...read.notes, ...paired.notes, ...notesOnFirst(isOpenBefore, before), ...notesOn(counts)];
-  return { kind: 'checked', result: { ...judged, ...reason }, summary: { ...counts, notes } };
+  return { kind: 'checked', result: { ...evaluated, ...reason }, summary: { ...counts, notes } };
 }
 
 const rejected = (expected: string, received: string, hint = '') =>
   ({ kind: 'rejected', problems: [{ expected, received, hint }] }) as const;
 
-interface Doubtful {
+interface SuspectOperations {
   readonly spec: Specification;
   readonly told: readonly Operation[];
   readonly paired: PairedHistory;
@@ -203,10 +203,10 @@ interface Doubtful {
 }
 
 /** Warnings about a verdict that may mean less than it seems, or that is probably caused by the recorder. */
-function doubtsOf(
-  { verdict }: Judged,
-  { spec, told, paired, isOpenBefore }: Doubtful,
-): Partial<Pick<Judged, 'verdict' | 'reason'>> {
+function warningsOf(
+  { verdict }: CheckOutcome,
+  { spec, told, paired, isOpenBefore }: SuspectOperations,
+): Partial<Pick<CheckOutcome, 'verdict' | 'reason'>> {
   const counted = told.filter(({ outcome }) => outcome !== 'fail');
   if (verdict === 'pass' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
     return { verdict: 'inconclusive', reason: NOTHING_WRITTEN };

@@ -7,8 +7,8 @@ import { checkCausal } from './causal.js';
 import type { SessionResult } from './guarantee.js';
 import { checkLostUpdates, type LostUpdatesOptions } from './lost-updates.js';
 import { checkSequential } from './sequential.js';
+import { vocabularyForOperation } from './sessions/explain.js';
 import { isRead, writtenBy } from './sessions/history.js';
-import { wordsForOperation } from './sessions/tell.js';
 import { measureStaleness, type Staleness, type StalenessOptions, type StaleRead } from './staleness.js';
 
 export function checkConsistency(
@@ -40,9 +40,9 @@ export function checkStaleness(
   options: StalenessOptions,
 ): BoundedStaleness {
   const staleness = measureStaleness(operations, options);
-  const { judged, couldBeStale, stale } = staleness;
+  const { checked, couldBeStale, stale } = staleness;
   if (!couldBeStale)
-    return { verdict: 'pass', judged: 0, reason: whyNothing(operations, judged), observed: '', value: 0 };
+    return { verdict: 'pass', checked: 0, reason: whyNothing(operations, checked), observed: '', value: 0 };
   const of = (each: StaleRead) => (unit === 'time' ? each.time : each.versions);
   const worst = greatest(stale, of);
   const value = worst === undefined ? 0 : of(worst);
@@ -51,14 +51,14 @@ export function checkStaleness(
     return {
       verdict: 'inconclusive',
       reason: 'the history has no times; staleness in versions can be judged',
-      judged,
+      checked,
       ...seen,
     };
   if (worst === undefined || (inclusive ? value <= limit : value < limit))
-    return { verdict: 'pass', judged, ...seen };
+    return { verdict: 'pass', checked, ...seen };
   const { read, missed } = worst;
-  const failure = { explanation: tellStale(worst, options.object), window: [missed, read] };
-  return { verdict: 'fail', judged, failure, ...seen };
+  const failure = { explanation: explainStale(worst, options.object), window: [missed, read] };
+  return { verdict: 'fail', checked, failure, ...seen };
 }
 
 function whyNothing(operations: readonly Operation[], reads: number): string {
@@ -73,20 +73,20 @@ function whyNothing(operations: readonly Operation[], reads: number): string {
 }
 
 /** `at most 340 ms and 2 versions behind; 4.2 % of 9,800 reads were stale`. */
-function describeStaleness({ judged, stale }: Staleness): string {
-  if (stale.length === 0) return `none of ${formatCount(judged, 'read')} was stale`;
+function describeStaleness({ checked, stale }: Staleness): string {
+  if (stale.length === 0) return `none of ${formatCount(checked, 'read')} was stale`;
   const most = (of: (each: StaleRead) => number) => stale.reduce((max, each) => Math.max(max, of(each)), 0);
   const time = formatDuration(most(({ time }) => time));
   const versions = formatCount(
     most(({ versions }) => versions),
     'version',
   );
-  return `at most ${time} and ${versions} behind; ${formatRatio(stale.length / judged)} of ${formatCount(judged, 'read')} stale`;
+  return `at most ${time} and ${versions} behind; ${formatRatio(stale.length / checked)} of ${formatCount(checked, 'read')} stale`;
 }
 
 /** Explains one stale read: how far it was behind, and what it should have returned. */
-export function tellStale({ read, missed, time, versions }: StaleRead, object: string): string {
-  const words = wordsForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
+export function explainStale({ read, missed, time, versions }: StaleRead, object: string): string {
+  const words = vocabularyForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
   const behind = time === 0 ? '' : ` by ${formatDuration(time)}`;
   const count = formatCount(versions, 'version');
   const far = behind === '' ? ` by ${count}` : `${behind} (${count})`;

@@ -11,35 +11,35 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../format.js';
 import type { Json } from '../history/history.js';
 import type { ContentsRecord, RunRecord } from '../run-record.js';
+import { type CheckedClients, type Evaluation, evaluation, nothingChecked } from './evaluation.js';
 import { healingOf, overAt } from './healing.js';
-import { type JudgedClients, type Judgement, judgedNothing, judgement } from './judgement.js';
 import { isList, sameJson, showJson } from './objects/value.js';
 
 type Member = ContentsRecord['members'][number];
 
 export interface ConvergenceEvidence {
-  readonly scenario: { readonly clients: readonly JudgedClients[] };
+  readonly scenario: { readonly clients: readonly CheckedClients[] };
   readonly record: Pick<RunRecord, 'clients' | 'faults' | 'endedAt' | 'contents'>;
 }
 
-export function judgeConvergence(
+export function evaluateConvergence(
   { group, within }: { readonly group: string; readonly within: Duration },
   evidence: ConvergenceEvidence,
-): Judgement {
+): Evaluation {
   const { record } = evidence;
   const contents = record.contents.find((each) => each.group === group);
-  if (contents === undefined) return judgedNothing(`nobody looked at what ${group} holds`);
+  if (contents === undefined) return nothingChecked(`nobody looked at what ${group} holds`);
   const { at, after } = settled(group, evidence);
   if (at + within > record.endedAt) {
     const left = formatDuration(Math.max(0, record.endedAt - at));
-    return judgedNothing(
+    return nothingChecked(
       `the run ends ${left} after ${after}, and ${formatDuration(within)} are allowed; a longer duration, or ` +
         `clients that stop asking (until) and faults that end sooner would leave time to see`,
     );
   }
   const members = contents.members.filter((each) => counts(each, record));
   if (members.length < 2 || 2 * members.length <= contents.members.filter(holds).length)
-    return judgedNothing(
+    return nothingChecked(
       `only ${formatCount(members.length, 'member')} of ${group} could talk to each other at the end`,
     );
   const looks = looksFrom(at + within, contents, members, record.endedAt);
@@ -48,10 +48,10 @@ export function judgeConvergence(
   if (apart === undefined) {
     const value = equalSince(members) - at;
     const observed = `${compared} equal ${value <= 0 ? 'at once' : `within ${formatDuration(value)}`}`;
-    return judgement('pass', observed, members.length, { value: Math.max(0, value) });
+    return evaluation('pass', observed, members.length, { value: Math.max(0, value) });
   }
   const reason = explain(members, apart, { at, after, within });
-  return judgement('fail', `${compared} not equal`, members.length, { reason, at: apart });
+  return evaluation('fail', `${compared} not equal`, members.length, { reason, at: apart });
 }
 
 /** Whether the member must agree: it is up, and no fault affects it until the end. */
@@ -77,7 +77,7 @@ function settled(
   { scenario, record }: ConvergenceEvidence,
 ): { readonly at: Instant; readonly after: string } {
   const asking = new Set(scenario.clients.filter(({ target }) => target === group).map(({ name }) => name));
-  let written = record.contents.find((each) => each.group === group)?.askedAt ?? 0;
+  let written = record.contents.find((each) => each.group === group)?.requestedAt ?? 0;
   for (const { name, operations } of record.clients) {
     if (!asking.has(name)) continue;
     for (const { f, outcome, completedAt = record.endedAt } of operations)

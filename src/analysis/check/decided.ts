@@ -7,7 +7,7 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Operation } from '../history/history.js';
 import type { LinearizabilityFailure } from './explain.js';
 import { explainContradiction } from './explain.js';
-import { tellFailedEffect } from './failed-effects.js';
+import { explainFailedEffect } from './failed-effects.js';
 import type { Decision, Illegal, Specification, State } from './objects/specification.js';
 import type { Partition } from './partition.js';
 import { cutAt } from './search/earliest.js';
@@ -28,7 +28,7 @@ export function decidedFailure(
   const { stuckAt, illegal, legal } = earliest(spec, initial, operations, whole);
   const { state, ...prefix } = longestPrefix(spec, initial, legal);
   const unexplained = { states: [state], answer: stuckAt, operations, failed };
-  const told = tellFailedEffect(spec, unexplained) ?? illegal.tell(operations, stuckAt);
+  const told = explainFailedEffect(spec, unexplained) ?? illegal.explain(operations, stuckAt);
   const ids = new Set(told.window.map(({ id }) => id).concat(stuckAt.id));
   return {
     key,
@@ -48,7 +48,7 @@ function earliest(spec: Specification, initial: State, operations: readonly Oper
   let low = -1;
   let high = ends.length - 1;
   /** `undefined` if the specification cannot judge this prefix; then the current result stands. */
-  const judge = (index: number): Decision['kind'] | undefined => {
+  const evaluate = (index: number): Decision['kind'] | undefined => {
     const decision = spec.decide?.(cutAt(operations, ends[index]!.end), initial);
     if (decision?.kind === 'legal') {
       low = index;
@@ -62,16 +62,16 @@ function earliest(spec: Specification, initial: State, operations: readonly Oper
   // Starts with the last completion among the operations that contradict each other, which is the most likely one.
   const final = ends[high]!;
   const shown = whole
-    .tell(operations, final)
+    .explain(operations, final)
     .window.filter(({ id, end }) => id !== final.id && end !== Infinity);
   const last = shown.reduce((latest, { end }) => Math.max(latest, end), -Infinity);
   let index = ends.findIndex(({ end }) => end >= last);
   for (let distance = 1; low < index && index < high; distance *= 4) {
-    const kind = judge(index);
+    const kind = evaluate(index);
     if (kind === undefined) break;
     index += kind === 'legal' ? distance : -distance;
   }
-  while (high - low > 1 && judge((low + high) >> 1) !== undefined);
+  while (high - low > 1 && evaluate((low + high) >> 1) !== undefined);
   const stuckAt = ends[high];
   invariant(stuckAt !== undefined, 'a history without completions must be legal');
   return { stuckAt, illegal, legal };

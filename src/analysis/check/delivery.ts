@@ -1,6 +1,6 @@
 /** Checkers for the delivery of messages. `foretell check` and the expectations of a family use the same ones. */
 import { formatCount } from '../format.js';
-import type { DeliveryName } from '../history/tally-names.js';
+import type { DeliveryName } from '../history/counting-names.js';
 import type { DeliveryChecker, Findings } from './delivery/checker.js';
 import { atLeastOnce } from './delivery/lost.js';
 import { inOrder } from './delivery/order.js';
@@ -17,11 +17,11 @@ export const DELIVERY_CHECKERS: { readonly [name in DeliveryName]: DeliveryCheck
 /** Counts the violations and explains the earliest; `undefined` if there is none. */
 export function summaryOf(
   checker: DeliveryChecker,
-  { judged, violations, offence = checker.offence }: Findings,
+  { checked, violations, offence = checker.offence }: Findings,
 ) {
   if (violations.length === 0) return undefined;
   const first = violations.reduce((a, b) => (b.moment.position < a.moment.position ? b : a));
-  const observed = `${formatCount(violations.length)} of ${formatCount(judged, 'message')} ${offence}`;
+  const observed = `${formatCount(violations.length)} of ${formatCount(checked, 'message')} ${offence}`;
   return {
     first,
     observed,

@@ -1,9 +1,9 @@
 /** Turns a failed linearizability search into an explanation with the relevant operations. */
 import { byStart } from '../../kernel/collect.js';
 import type { Json, Operation } from '../history/history.js';
-import type { ModelAnswer } from '../results/check-result.js';
-import { tellFailedEffect } from './failed-effects.js';
-import type { Explanation } from './judgement.js';
+import type { ModelResponse } from '../results/check-result.js';
+import type { Explanation } from './evaluation.js';
+import { explainFailedEffect } from './failed-effects.js';
 import {
   type Call,
   type Contradiction,
@@ -15,7 +15,7 @@ import { showJson } from './objects/value.js';
 import type { Partition } from './partition.js';
 import type { Prefix, Stuck } from './search/prefix.js';
 
-export type LegalPrefix = NonNullable<NonNullable<ModelAnswer['failure']>['longestPrefixes']>[number];
+export type LegalPrefix = NonNullable<NonNullable<ModelResponse['failure']>['longestPrefixes']>[number];
 
 export interface LinearizabilityFailure {
   readonly key: Json | undefined;
@@ -49,9 +49,9 @@ export function explainStuck(
   const isKnown = spec.needs !== undefined || stuck.since <= (operations[0]?.start ?? 0);
   const states = isKnown ? stuck.prefixes.map(({ state }) => state) : [];
   const own =
-    spec.tell?.(operations, answer) ??
-    (missed === undefined ? tellFailedEffect(spec, { states, answer, operations, failed }) : undefined) ??
-    (refuted?.latest?.id === answer.id ? refuted.tell(operations, answer) : undefined);
+    spec.explain?.(operations, answer) ??
+    (missed === undefined ? explainFailedEffect(spec, { states, answer, operations, failed }) : undefined) ??
+    (refuted?.latest?.id === answer.id ? refuted.explain(operations, answer) : undefined);
   if (own !== undefined) {
     const window = [...new Set([...own.window, answer])].sort(byStart);
     return { window, explanation: explainContradiction(spec, key, operations, answer, own) };
@@ -90,13 +90,13 @@ export function explainContradiction(
     return when(word.completionOf.completedAt, word.completionOf.end, timed);
   });
   // Avoids "from at 3 s", because times are formatted as "at 3 s".
-  const story = text.join('').replace(/\b(from|to|since|and) at /g, '$1 ');
+  const timeline = text.join('').replace(/\b(from|to|since|and) at /g, '$1 ');
   const first = opening(spec, key, stuckAt, timed);
-  if (!whole) return `${first} ${story}`;
+  if (!whole) return `${first} ${timeline}`;
   const isNamed = because.some(
     (word) => typeof word !== 'string' && Object.values(word).some(({ id }: Operation) => id === stuckAt.id),
   );
-  return isNamed ? story : `${story} ${first}`;
+  return isNamed ? timeline : `${timeline} ${first}`;
 }
 
 /** The last operations of an order that changed the state. */

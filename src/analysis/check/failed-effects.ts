@@ -20,7 +20,7 @@ interface Unexplained {
 }
 
 /** `undefined` if no single failed operation explains the answer, or another explanation is possible. */
-export function tellFailedEffect(spec: Specification, all: Unexplained): Contradiction | undefined {
+export function explainFailedEffect(spec: Specification, all: Unexplained): Contradiction | undefined {
   const { answer, operations } = all;
   const needed = spec.needs?.(answer);
   if (needed !== undefined && operations.some((one) => one !== answer && spec.leaves?.(one) === needed))

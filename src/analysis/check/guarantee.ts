@@ -1,7 +1,7 @@
 /** Options and results of all checkers of guarantees. */
 import type { Json, Operation } from '../history/history.js';
 import type { Verdict } from '../verdict.js';
-import type { Explanation } from './judgement.js';
+import type { Explanation } from './evaluation.js';
 
 export interface GuaranteeOptions {
   /** `register`, `cas-register` or `list-append`. */
@@ -17,14 +17,14 @@ export interface SessionResult {
   /** Why the verdict is `unknown`, or why nothing was judged. */
   readonly reason?: string;
   /** Number of operations that the guarantee applies to and whose answers can show a violation. */
-  readonly judged: number;
+  readonly checked: number;
   readonly failure?: Explanation;
 }
 
-export const undecided = (reason: string): SessionResult => ({ verdict: 'inconclusive', reason, judged: 0 });
+export const undecided = (reason: string): SessionResult => ({ verdict: 'inconclusive', reason, checked: 0 });
 
-export const broken = (judged: number, failure: Explanation): SessionResult => ({
+export const broken = (checked: number, failure: Explanation): SessionResult => ({
   verdict: 'fail',
-  judged: Math.max(1, judged),
+  checked: Math.max(1, checked),
   failure,
 });

@@ -8,41 +8,41 @@
 
 import { filtered, mapped, pushTo } from '../../kernel/collect.js';
 import { formatCount } from '../format.js';
+import type { ExpectedCountingChecker } from '../history/counting-names.js';
 import type { ConsistencyName, GuaranteeName, StalenessBound } from '../history/guarantee-names.js';
 import type { Operation } from '../history/history.js';
-import type { ClaimedTally } from '../history/tally-names.js';
 import { orderedVersions } from '../history/version-order.js';
 import type { RunRecord } from '../run-record.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
-import { type Explaining, explainersOf } from './explainer.js';
-import type { SessionResult } from './guarantee.js';
+import { checkCounting } from './counting.js';
 import {
-  type JudgedClients,
-  type Judgement,
-  judgedNothing,
-  judgement,
+  type CheckedClients,
+  type Evaluation,
+  evaluation,
   type LinearizabilityCheck,
   type LinearizabilityOutcome,
+  nothingChecked,
   type OperationRef,
-} from './judgement.js';
+} from './evaluation.js';
+import { type Explaining, explainersOf } from './explainer.js';
+import type { SessionResult } from './guarantee.js';
 import { heldAtEnd } from './lost-updates/held.js';
 import { jsonKey } from './objects/value.js';
 import { checkSessionGuarantee } from './session-guarantees.js';
 import type { KnownOrder } from './sessions/order.js';
-import { tellStalest } from './staleness/tell.js';
-import { checkTally } from './tallies.js';
+import { explainStalest } from './staleness/explain.js';
 
 export interface HistoryEvidence {
-  readonly scenario: Explaining & { readonly clients: readonly JudgedClients[] };
+  readonly scenario: Explaining & { readonly clients: readonly CheckedClients[] };
   readonly record: Pick<RunRecord, 'clients' | 'faults' | 'contents' | 'orders' | 'observed'>;
 }
 
-export function judgeLinearizable(
+export function evaluateLinearizable(
   client: string,
   evidence: HistoryEvidence,
   linearizable: LinearizabilityCheck,
-): Judgement {
-  return judgeHistory(client, evidence, ({ object }, history) =>
+): Evaluation {
+  return evaluateHistory(client, evidence, ({ object }, history) =>
     linearizable(
       mapped(history, ({ operation }, id) => (operation.id === id ? operation : { ...operation, id })),
       object,
@@ -51,12 +51,12 @@ export function judgeLinearizable(
 }
 
 /** Judges the sessions of this group; operations of others on its objects count as part of the history. */
-export function judgeSessions(
+export function evaluateSessions(
   guarantee: GuaranteeName,
   client: string,
   evidence: HistoryEvidence,
-): Judgement {
-  return judgeSome(client, evidence, (operations, { object }, of) =>
+): Evaluation {
+  return evaluateSome(client, evidence, (operations, { object }, of) =>
     checkSessionGuarantee(operations, guarantee, {
       ...{ object, of, server: incarnations(evidence.record.faults) },
     }),
@@ -64,58 +64,66 @@ export function judgeSessions(
 }
 
 /** Judges the operations of this group; those of others on its objects count as part of the history. */
-export function judgeConsistency(
+export function evaluateConsistency(
   name: ConsistencyName,
   client: string,
   evidence: HistoryEvidence,
-): Judgement {
-  return judgeSome(client, evidence, (operations, { object, target }, of) => {
+): Evaluation {
+  return evaluateSome(client, evidence, (operations, { object, target }, of) => {
     const held = heldAtEnd(evidence.record.contents.find(({ group }) => group === target));
     return checkConsistency(operations, name, { object, of, ...(held !== undefined && { held }) });
   });
 }
 
 /** Judges the reads of this group. */
-export function judgeStaleness(bound: StalenessBound, client: string, evidence: HistoryEvidence): Judgement {
-  return judgeSome(client, evidence, (operations, { object, target }, of) => {
+export function evaluateStaleness(
+  bound: StalenessBound,
+  client: string,
+  evidence: HistoryEvidence,
+): Evaluation {
+  return evaluateSome(client, evidence, (operations, { object, target }, of) => {
     const order = orderOf(evidence, target);
     return checkStaleness(operations, bound, { object, of, ...(order !== undefined && { order }) });
   });
 }
 
-type Judge = (
+type Checker = (
   operations: readonly Operation[],
-  group: JudgedClients,
+  group: CheckedClients,
   of: (operation: Operation) => boolean,
-) => SessionResult & Partial<Pick<Judgement, 'observed' | 'value'>>;
+) => SessionResult & Partial<Pick<Evaluation, 'observed' | 'value'>>;
 
-function judgeSome(client: string, evidence: HistoryEvidence, judge: Judge): Judgement {
-  return judgeHistory(client, evidence, (group, history) => {
+function evaluateSome(client: string, evidence: HistoryEvidence, evaluate: Checker): Evaluation {
+  return evaluateHistory(client, evidence, (group, history) => {
     const owners = new Map(history.map(({ operation, client: owner }) => [operation, owner]));
     const operations = history.map(operationOf);
-    const result = judge(operations, group, (operation) => owners.get(operation) === client);
+    const result = evaluate(operations, group, (operation) => owners.get(operation) === client);
     return { ...withPlaces(result, operations), observed: result.observed, value: result.value };
   });
 }
 
 /** Judges all elements, amounts or ids of the objects that this group uses. */
-export function judgeTally(checker: ClaimedTally, client: string, evidence: HistoryEvidence): Judgement {
-  return judgeHistory(client, evidence, (_, history): LinearizabilityOutcome => {
+export function evaluateCounting(
+  checker: ExpectedCountingChecker,
+  client: string,
+  evidence: HistoryEvidence,
+): Evaluation {
+  return evaluateHistory(client, evidence, (_, history): LinearizabilityOutcome => {
     const operations = checker === 'pn-counter' ? withFinal(history, client) : history.map(operationOf);
-    const tally = checkTally(operations, checker);
-    const [failure] = tally.failures;
-    return withPlaces({ ...tally, ...(failure !== undefined && { failure }) }, operations);
+    const result = checkCounting(operations, checker);
+    const [failure] = result.failures;
+    return withPlaces({ ...result, ...(failure !== undefined && { failure }) }, operations);
   });
 }
 
 /** An explanation with references to the operations in the run's history. */
 function withPlaces(
-  { verdict, judged, reason = '', failure }: SessionResult,
+  { verdict, checked, reason = '', failure }: SessionResult,
   operations: readonly Operation[],
 ): LinearizabilityOutcome {
   const places = new Map(operations.map((operation, i) => [operation, i]));
   const window = failure?.window.map((operation) => places.get(operation)!) ?? [];
-  return { verdict, judged, explanation: failure?.explanation ?? reason, window };
+  return { verdict, checked, explanation: failure?.explanation ?? reason, window };
 }
 
 const operationOf = ({ operation }: Owned): Operation => operation;
@@ -168,40 +176,40 @@ interface Owned {
   readonly operation: Operation;
 }
 
-function judgeHistory(
+function evaluateHistory(
   client: string,
   { scenario, record }: HistoryEvidence,
-  check: (group: JudgedClients, history: readonly Owned[]) => Outcome,
-): Judgement {
+  check: (group: CheckedClients, history: readonly Owned[]) => Outcome,
+): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const own = record.clients.find(({ name }) => name === client);
-  if (group === undefined || own === undefined) return judgedNothing(`there are no clients ${client}`);
-  if (own.operations.length === 0) return judgedNothing(`${client} did no operation`);
+  if (group === undefined || own === undefined) return nothingChecked(`there are no clients ${client}`);
+  if (own.operations.length === 0) return nothingChecked(`${client} did no operation`);
   const history = sharedHistory(group, { scenario, record });
   try {
     const outcome = check(group, history);
-    if (outcome.judged === 0 && outcome.verdict === 'pass')
-      return judgedNothing(outcome.explanation || `no operation of ${client} could be judged`);
+    if (outcome.checked === 0 && outcome.verdict === 'pass')
+      return nothingChecked(outcome.explanation || `no operation of ${client} could be judged`);
     // Without answers, any order explains the history.
     if (outcome.verdict === 'pass' && !history.some(({ operation }) => operation.outcome === 'ok'))
-      return judgedNothing(`no operation of ${client} was answered ok`);
+      return nothingChecked(`no operation of ${client} was answered ok`);
     const window = outcome.window.map((id): OperationRef => {
       const { client: owner, operation } = history[id]!;
       return { client: owner, id: operation.id };
     });
-    const seen = outcome.observed ?? formatCount(outcome.judged, 'operation');
-    const figure = outcome.value === undefined ? {} : { value: outcome.value };
-    if (outcome.verdict === 'pass') return judgement('pass', seen, outcome.judged, figure);
+    const seen = outcome.observed ?? formatCount(outcome.checked, 'operation');
+    const metric = outcome.value === undefined ? {} : { value: outcome.value };
+    if (outcome.verdict === 'pass') return evaluation('pass', seen, outcome.checked, metric);
     const suspects = outcome.window.map((id) => history[id]!.operation);
     const stale =
       outcome.verdict === 'fail'
-        ? tellStalest(
+        ? explainStalest(
             suspects,
             history.map(({ operation }) => operation),
             {
               object: group.object,
               // Only the claim `staleness` has a figure.
-              isTold: outcome.value !== undefined,
+              isReported: outcome.value !== undefined,
               faults: record.faults,
               order: orderOf({ scenario, record }, group.target),
               causesOf: (read) =>
@@ -212,10 +220,10 @@ function judgeHistory(
           )
         : '';
     const reason = `${outcome.explanation}${stale === '' ? '' : ` ${stale}`}`;
-    return judgement(outcome.verdict, seen, outcome.judged, { reason, window, ...figure });
+    return evaluation(outcome.verdict, seen, outcome.checked, { reason, window, ...metric });
   } catch (error) {
     const reason = `the checker crashed: ${error instanceof Error ? error.message : String(error)}`;
-    return judgement('inconclusive', reason, 0, { reason });
+    return evaluation('inconclusive', reason, 0, { reason });
   }
 }
 
@@ -223,7 +231,7 @@ function judgeHistory(
  * All operations on the client's objects, sorted by invocation. Includes other groups with the same target, because
  * without their writes a correct history would look wrong.
  */
-function sharedHistory({ target }: JudgedClients, { scenario, record }: HistoryEvidence): Owned[] {
+function sharedHistory({ target }: CheckedClients, { scenario, record }: HistoryEvidence): Owned[] {
   const sharing = filtered(record.clients, ({ name }) =>
     scenario.clients.some((each) => each.name === name && each.target === target),
   );

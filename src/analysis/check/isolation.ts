@@ -1,12 +1,12 @@
 /** Judges the transactions of a run by an isolation level, or by one anomaly. */
 import { formatCount } from '../format.js';
 import { type MicroOp, plainReads, type Transaction } from '../history/transaction.js';
-import { type Judgement, judgedNothing, judgement } from './judgement.js';
+import { type Evaluation, evaluation, nothingChecked } from './evaluation.js';
 import { show } from './transactions/findings.js';
 import { checkByLevels } from './transactions/implied.js';
 import type { IsolationLevel } from './transactions/levels.js';
 import {
-  judgeSent,
+  evaluateSent,
   malformed,
   refOf,
   type Sent,
@@ -19,26 +19,33 @@ import type { Anomaly, TransactionOptions } from './transactions.js';
 /** Maximum number of transactions that an explanation lists. */
 const LISTED_MAX = 6;
 
-export const judgeLevel = (level: IsolationLevel, client: string, evidence: TransactionEvidence): Judgement =>
-  judge(client, evidence, { levels: [level] });
+export const evaluateLevel = (
+  level: IsolationLevel,
+  client: string,
+  evidence: TransactionEvidence,
+): Evaluation => evaluate(client, evidence, { levels: [level] });
 
 /** Invalid if the anomaly or a special case of it occurs. A write is assumed to follow its transaction's read of the key. */
-export const judgeAbsence = (anomaly: string, client: string, evidence: TransactionEvidence): Judgement =>
+export const evaluateAbsence = (
+  anomaly: string,
+  client: string,
+  evidence: TransactionEvidence,
+): Evaluation =>
   anomaly === 'write-skew'
-    ? judge(client, evidence, { anomalies: ['G2-item'], assume: ['wfr-keys'] }, isWriteSkew)
-    : judge(client, evidence, { anomalies: [anomaly], assume: ['wfr-keys'] });
+    ? evaluate(client, evidence, { anomalies: ['G2-item'], assume: ['wfr-keys'] }, isWriteSkew)
+    : evaluate(client, evidence, { anomalies: [anomaly], assume: ['wfr-keys'] });
 
 const isWriteSkew = ({ type, cycle = [] }: Anomaly): boolean =>
   type === 'G2-item' && new Set(cycle.filter(({ kind }) => kind === 'rw').map(({ key }) => key)).size > 1;
 
-function judge(
+function evaluate(
   client: string,
   evidence: TransactionEvidence,
   options: Omit<TransactionOptions, 'model'>,
   counts: (anomaly: Anomaly) => boolean = () => true,
-): Judgement {
+): Evaluation {
   const target = evidence.scenario.clients.find(({ name }) => name === client)?.target;
-  return judgeSent(target, evidence, (sent) => {
+  return evaluateSent(target, evidence, (sent) => {
     // Adya's repeatable read and the anomalies named `-item` ignore predicates.
     const onItems =
       options.levels?.[0] === 'repeatable-read' || options.anomalies?.[0]?.includes('-item') === true;
@@ -50,24 +57,24 @@ function judge(
       options.levels?.[0]?.endsWith('read-uncommitted') ?? options.anomalies?.[0]?.startsWith('G0');
     const trusted = lists && mayBeDirty ? withSettledReads(transactions) : transactions;
     const model = lists ? 'list-append' : 'rw-register';
-    const { verdict, reason, types, anomalies, judged } = checkByLevels(trusted, {
+    const { verdict, reason, types, anomalies, checked } = checkByLevels(trusted, {
       ...options,
       model,
       initial: null,
     });
-    const seen = formatCount(judged, 'transaction');
+    const seen = formatCount(checked, 'transaction');
     if (verdict === 'inconclusive')
       return types.includes('empty-transaction-graph')
-        ? judgedNothing('no transaction depends on another')
-        : judgement('inconclusive', seen, judged, { reason });
+        ? nothingChecked('no transaction depends on another')
+        : evaluation('inconclusive', seen, checked, { reason });
     const found = anomalies
       .filter((each) => types.includes(each.type) && counts(each))
       .map((each) => (onItems ? each : namedByPredicates(each, sent)));
     const [first] = found;
-    if (first === undefined) return judgement('pass', seen, judged);
+    if (first === undefined) return evaluation('pass', seen, checked);
     const involved = first.transactions.map((id) => sent[id]!);
     const names = [...new Set(found.map(({ type }) => type))].join(', ');
-    return judgement('fail', `${names} among ${seen}`, judged, {
+    return evaluation('fail', `${names} among ${seen}`, checked, {
       reason: explain(first, involved),
       window: involved.map(refOf),
     });

@@ -9,7 +9,7 @@
 import { filtered } from '../../kernel/collect.js';
 import { InvariantViolation } from '../../kernel/invariant.js';
 import type { Json, Operation } from '../history/history.js';
-import type { ModelAnswer } from '../results/check-result.js';
+import type { ModelResponse } from '../results/check-result.js';
 import type { Verdict } from '../verdict.js';
 import { decidedFailure } from './decided.js';
 import type { LinearizabilityFailure } from './explain.js';
@@ -39,14 +39,14 @@ export interface LinearizabilityOptions extends PartitionOptions {
   readonly search?: SearchOptions;
 }
 
-export type PartitionResult = NonNullable<ModelAnswer['partitions']>[number];
+export type PartitionResult = NonNullable<ModelResponse['partitions']>[number];
 
 export interface LinearizabilityResult {
   readonly verdict: Verdict;
   /** Why the verdict is `unknown`. */
   readonly reason?: string;
   /** Number of operations judged: all that may have taken effect. Zero if there was nothing to judge. */
-  readonly judged: number;
+  readonly checked: number;
   /** Number of operations ignored, because they failed and give no information. */
   readonly skipped: number;
   readonly partitions: readonly PartitionResult[];
@@ -70,13 +70,13 @@ export function checkLinearizable(
   options: LinearizabilityOptions = {},
 ): LinearizabilityResult {
   const counts = (one: Operation) =>
-    one.outcome !== 'fail' || (options.failed === 'observed' && spec.tellsWhenFailed?.(one) === true);
+    one.outcome !== 'fail' || (options.failed === 'observed' && spec.informativeWhenFailed?.(one) === true);
   const failed = operations.filter((one) => !counts(one));
-  const progress: Progressing = { judged: 0, skipped: 0, partitions: [], steps: 0, entries: 0, failed };
+  const progress: Progressing = { checked: 0, skipped: 0, partitions: [], steps: 0, entries: 0, failed };
   try {
     progress.partitions = partition(filtered(operations, counts), options.partition);
-    progress.judged = progress.partitions.reduce((sum, { operations: { length } }) => sum + length, 0);
-    progress.skipped = operations.length - progress.judged;
+    progress.checked = progress.partitions.reduce((sum, { operations: { length } }) => sum + length, 0);
+    progress.skipped = operations.length - progress.checked;
     return searchAll(spec, progress, options);
   } catch (error) {
     if (error instanceof InvariantViolation) throw error;
@@ -86,7 +86,7 @@ export function checkLinearizable(
 }
 
 interface Progressing {
-  judged: number;
+  checked: number;
   skipped: number;
   partitions: readonly Partition[];
   steps: number;
@@ -221,7 +221,7 @@ function failureOf(
 }
 
 function result(
-  { judged, skipped, partitions }: Progressing,
+  { checked, skipped, partitions }: Progressing,
   verdict: Verdict,
   more: { reason?: string; failure?: LinearizabilityFailure },
 ): LinearizabilityResult {
@@ -232,5 +232,5 @@ function result(
     steps,
   }));
   const steps = partitions.reduce((sum, each) => sum + each.steps, 0);
-  return { verdict, judged, skipped, partitions: shown, steps, ...more };
+  return { verdict, checked, skipped, partitions: shown, steps, ...more };
 }

@@ -1,7 +1,7 @@
 /** Checks linearizability of built-in object types, for expectations. */
 import type { Operation } from '../history/history.js';
 import { isObjectName, OBJECT_NAMES } from '../history/object-names.js';
-import type { LinearizabilityCheck, LinearizabilityOutcome } from './judgement.js';
+import type { LinearizabilityCheck, LinearizabilityOutcome } from './evaluation.js';
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 
@@ -14,9 +14,9 @@ export const linearizableObject: LinearizabilityCheck = (operations, object) => 
     const known = spec.functions.join(', ');
     return unknown(`a ${object} has no operation ${stranger.f}, only ${known}${fitting(operations)}`);
   }
-  const { verdict, judged, reason, failure } = checkLinearizable(operations, spec);
+  const { verdict, checked, reason, failure } = checkLinearizable(operations, spec);
   const window = failure?.window.map(({ id }) => id) ?? [];
-  return { verdict, judged, explanation: failure?.explanation ?? reason ?? '', window };
+  return { verdict, checked, explanation: failure?.explanation ?? reason ?? '', window };
 };
 
 /** Object types that support all of these operations. */
@@ -32,7 +32,7 @@ function fitting(operations: readonly Operation[]): string {
 
 const unknown = (explanation: string): LinearizabilityOutcome => ({
   verdict: 'inconclusive',
-  judged: 0,
+  checked: 0,
   explanation,
   window: [],
 });

@@ -13,12 +13,12 @@
  */
 import { formatCount } from '../format.js';
 import type { Json, Operation } from '../history/history.js';
+import type { Explanation } from './evaluation.js';
 import { broken, type GuaranteeOptions, type SessionResult } from './guarantee.js';
-import type { Explanation } from './judgement.js';
 import { lastWrites, readsAfterAll } from './lost-updates/last.js';
 import { isList } from './objects/value.js';
+import { capital, told, type Vocabulary, vocabularyFor } from './sessions/explain.js';
 import { isRead, NONE, readHistory, type SessionHistory, writtenBy } from './sessions/history.js';
-import { capital, told, type Words, wordsFor } from './sessions/tell.js';
 
 export interface LostUpdatesOptions extends GuaranteeOptions {
   /** Whether a node has the value at the end, if contents were recorded. */
@@ -32,34 +32,34 @@ export function checkLostUpdates(
   const { object, of = () => true, held } = options;
   const isOfLists = object === 'list-append';
   const history = readHistory(operations, options);
-  const judging: Judging = {
+  const evaluating: CheckContext = {
     history,
-    words: wordsFor({ history, object }),
+    vocabulary: vocabularyFor({ history, object }),
     of: (i) => history.writes[i] === 1 && operations[i]!.outcome === 'ok' && of(operations[i]!),
   };
   const last = isOfLists ? operations.map((_, i) => i) : lastWrites(history);
   const lost = [
-    ...replacedTwice(judging),
-    ...(held === undefined ? goneFromAnswers(last, judging) : goneForGood(last, held, judging)),
+    ...replacedTwice(evaluating),
+    ...(held === undefined ? goneFromAnswers(last, evaluating) : goneForGood(last, held, evaluating)),
   ];
-  const judged = operations.filter((_, i) => judging.of(i)).length;
+  const checked = operations.filter((_, i) => evaluating.of(i)).length;
   const [first] = lost;
-  if (first === undefined) return { verdict: 'pass', judged };
+  if (first === undefined) return { verdict: 'pass', checked };
   const more =
     lost.length === 1
       ? ''
       : ` So ${lost.length === 2 ? 'is' : 'are'} ${formatCount(lost.length - 1, 'more update')}.`;
-  return broken(judged, { ...first, explanation: `${first.explanation}${more}` });
+  return broken(checked, { ...first, explanation: `${first.explanation}${more}` });
 }
 
-interface Judging {
+interface CheckContext {
   readonly history: SessionHistory;
-  readonly words: Words;
+  readonly vocabulary: Vocabulary;
   /** Whether the operation is an acknowledged write to be judged. */
   of(operation: number): boolean;
 }
 
-function replacedTwice({ history, words, of }: Judging): Explanation[] {
+function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[] {
   const { operations, writes, replaces } = history;
   const by = new Map<number, number>();
   const lost: Explanation[] = [];
@@ -70,7 +70,7 @@ function replacedTwice({ history, words, of }: Judging): Explanation[] {
     if (other === undefined) by.set(version, i);
     else if (of(i) || of(other)) {
       const text =
-        `${words.answered(i)} and ${words.answered(other)} both took the place of ${words.value(version)}: ` +
+        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both took the place of ${vocabulary.value(version)}: ` +
         'the one that came first is lost, for the other had not seen it.';
       lost.push(told({ history }, capital(text), [version, other, i]));
     }
@@ -82,19 +82,19 @@ function replacedTwice({ history, words, of }: Judging): Explanation[] {
 function goneForGood(
   last: readonly number[],
   held: (value: Json) => boolean,
-  judging: Judging,
+  evaluating: CheckContext,
 ): Explanation[] {
-  const { history, words, of } = judging;
+  const { history, vocabulary, of } = evaluating;
   return last
     .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
     .map((i) => {
-      const text = `${words.answered(i)} is lost: nothing can have overwritten it, and nobody holds it at the end.`;
+      const text = `${vocabulary.answered(i)} is lost: nothing can have overwritten it, and nobody holds it at the end.`;
       return told({ history }, capital(text), [i]);
     });
 }
 
 /** Values missing in all reads that began after all writes of their key. */
-function goneFromAnswers(last: readonly number[], { history, words, of }: Judging): Explanation[] {
+function goneFromAnswers(last: readonly number[], { history, vocabulary, of }: CheckContext): Explanation[] {
   const { operations, key } = history;
   const answers = readsAfterAll(history, ({ f }) => isRead(f));
   const shown = answers.map(
@@ -106,8 +106,8 @@ function goneFromAnswers(last: readonly number[], { history, words, of }: Judgin
     .map((i) => {
       const read = answers[key[i]!]!.at(-1)!;
       const text =
-        `${words.answered(i)} is lost: nothing can have overwritten it, and no answer shows it that was asked for ` +
-        `after all writes${words.on(i)}, the last being ${words.answered(read).replace(/,$/, '')}.`;
+        `${vocabulary.answered(i)} is lost: nothing can have overwritten it, and no answer shows it that was asked for ` +
+        `after all writes${vocabulary.on(i)}, the last being ${vocabulary.answered(read).replace(/,$/, '')}.`;
       return told({ history }, capital(text), [i, read]);
     });
 }

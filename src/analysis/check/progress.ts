@@ -10,21 +10,21 @@ import { formatCount, formatDuration, formatInstant } from '../format.js';
 import type { Operation } from '../history/history.js';
 import { findOutages, type Outage } from '../metrics/outages.js';
 import type { RunRecord } from '../run-record.js';
+import { type CheckedClients, type Evaluation, evaluation, nothingChecked } from './evaluation.js';
 import { type Healing, healingOf } from './healing.js';
-import { type JudgedClients, type Judgement, judgedNothing, judgement } from './judgement.js';
 
 export interface ProgressEvidence {
-  readonly scenario: { readonly clients: readonly JudgedClients[] };
+  readonly scenario: { readonly clients: readonly CheckedClients[] };
   readonly record: Pick<RunRecord, 'clients' | 'faults' | 'endedAt'>;
 }
 
-export function judgeProgress(
+export function evaluateProgress(
   { client, within }: { readonly client: string; readonly within: Duration },
   { scenario, record }: ProgressEvidence,
-): Judgement {
+): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
-  if (group === undefined || operations.length === 0) return judgedNothing(`${client} did no operation`);
+  if (group === undefined || operations.length === 0) return nothingChecked(`${client} did no operation`);
   const healing = healingOf(record);
   const told = ({ completedAt }: Operation) => completedAt ?? record.endedAt;
   const after = operations.filter((each) => told(each) >= healing.at);
@@ -43,7 +43,7 @@ export function judgeProgress(
   const longestWait = `longest wait ${formatDuration(wait)}`;
   if (wait > within) {
     const reason = explain(longest, operations, { group, healing, within });
-    return judgement('fail', longestWait, asked.length, {
+    return evaluation('fail', longestWait, asked.length, {
       value: wait,
       reason,
       at: longest.from + within,
@@ -52,17 +52,17 @@ export function judgeProgress(
   if (left < within) {
     const since =
       healing.last === undefined ? '' : ` after the last fault had ended (${formatInstant(healing.at)})`;
-    return judgedNothing(
+    return nothingChecked(
       `${client} asked for ${formatDuration(left)}${since}, and ${formatDuration(within)} are allowed`,
     );
   }
-  return judgement('pass', longestWait, asked.length, { value: wait });
+  return evaluation('pass', longestWait, asked.length, { value: wait });
 }
 
 /**
  * The operation as if it had been invoked after the faults; without any waiting time if it was not in progress then.
  */
-function askedAfter(operation: Operation, healed: Instant, group: JudgedClients, told: Instant): Operation {
+function askedAfter(operation: Operation, healed: Instant, group: CheckedClients, told: Instant): Operation {
   const { intendedAt = operation.invokedAt } = operation;
   if (intendedAt >= healed) return { ...operation, intendedAt };
   const again = group.attempts === 1 ? Infinity : healed + group.timeout;
@@ -72,7 +72,7 @@ function askedAfter(operation: Operation, healed: Instant, group: JudgedClients,
 function explain(
   { from, to }: Outage,
   operations: readonly Operation[],
-  { group, healing, within }: { group: JudgedClients; healing: Healing; within: Duration },
+  { group, healing, within }: { group: CheckedClients; healing: Healing; within: Duration },
 ): string {
   const waiting = operations.filter(
     ({ intendedAt, invokedAt, completedAt = to }) => (intendedAt ?? invokedAt) < to && completedAt > from,

@@ -12,10 +12,10 @@ import { formatCount, formatDuration, formatRatio } from '../format.js';
 import { isAnswered } from '../history/history.js';
 import type { RunRecord } from '../run-record.js';
 import { hasMore } from '../stats/shares.js';
-import { type Judgement, judgement } from './judgement.js';
+import { type Evaluation, evaluation } from './evaluation.js';
 
 /** The last fault or load peak of a run, and the same run without any. */
-export interface Trouble {
+export interface Disturbance {
   /** Description: `the last fault (crash db/1 at 10s, over at 20 s)`. */
   readonly what: string;
   /** When the last change ended. */
@@ -28,28 +28,28 @@ export interface RecoveryEvidence {
   readonly scenario: { readonly duration: Instant; readonly warmUp: Instant };
   readonly record: Pick<RunRecord, 'clients' | 'stopped'>;
   /** `undefined` if there was none. */
-  readonly trouble?: Trouble | undefined;
+  readonly disturbance?: Disturbance | undefined;
 }
 
 /** The minimum for a p99. */
 const OPERATIONS_MIN = 500;
 const SLOWER = 1.5;
 
-export function judgeRecovery(
+export function evaluateRecovery(
   { client, within }: { readonly client: string; readonly within: Duration },
-  { scenario, record, trouble }: RecoveryEvidence,
-): Judgement {
-  if (trouble === undefined)
+  { scenario, record, disturbance }: RecoveryEvidence,
+): Evaluation {
+  if (disturbance === undefined)
     return untold('nothing to judge', 'no fault and no peak of load, so nothing to recover from');
   const { duration, warmUp } = scenario;
-  const from = Math.max(trouble.over + within, warmUp);
-  const later = `${formatDuration(within)} after ${trouble.what}`;
+  const from = Math.max(disturbance.over + within, warmUp);
+  const later = `${formatDuration(within)} after ${disturbance.what}`;
   const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
   const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would tell` : '';
   if (from >= duration) return untold('too short', `the run ends sooner than ${later}${longer}`);
-  const without = trouble.without();
+  const without = disturbance.without();
   const stopped = record.stopped ?? without.stopped;
-  if (stopped !== undefined) return judgement('inconclusive', stopped, 0, { reason: stopped });
+  if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
   const observed = `${answeredText(now)} answered, p99 ${p99Text(now)}`;
@@ -57,16 +57,16 @@ export function judgeRecovery(
     const reason =
       `${later} and later, ${answeredText(now)} of the operations of ${client} were answered, ` +
       `${answeredText(usual)} without it; p99 ${p99Text(now)} instead of ${p99Text(usual)}`;
-    return judgement('fail', observed, now.length, { reason });
+    return evaluation('fail', observed, now.length, { reason });
   }
   const count = Math.min(now.length, usual.length);
-  if (count >= OPERATIONS_MIN) return judgement('pass', observed, now.length);
+  if (count >= OPERATIONS_MIN) return evaluation('pass', observed, now.length);
   return untold('too short', `only ${formatCount(count, 'operation')} ${later} and later${longer}`);
 }
 
 /** The judgement if there is no evidence in either direction. */
-const untold = (idle: Judgement['idle'] & string, reason: string): Judgement =>
-  judgement('inconclusive', reason, 0, { reason, idle });
+const untold = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
+  evaluation('inconclusive', reason, 0, { reason, idle });
 
 /** Latencies of the operations that should have started in that time, in order; `Infinity` without an answer. */
 function latenciesOf(

@@ -17,21 +17,21 @@
 import { InvariantViolation } from '../../kernel/invariant.js';
 import type { Operation } from '../history/history.js';
 import { isObjectName, type ObjectName } from '../history/object-names.js';
+import { explainFinding } from './causes/explain.js';
 import { type Link, lanesOf } from './causes/lanes.js';
-import { listAnswersOf, wrongElements } from './causes/lists.js';
+import { listResponsesOf, wrongElements } from './causes/lists.js';
 import { circleIn, pastOf } from './causes/past.js';
 import { findInRegisters, forcedBy, type Registers, registersOf } from './causes/registers.js';
-import { tellFinding } from './causes/tell.js';
+import type { Explanation } from './evaluation.js';
 import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
-import type { Explanation } from './judgement.js';
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 import { ILLEGAL, type Specification } from './objects/specification.js';
 import { showJson } from './objects/value.js';
+import { explainDeadEnd } from './sequential/explain.js';
 import { growingStep } from './sequential/growing.js';
 import { linksOfLists } from './sequential/lists.js';
 import { searchOrder } from './sequential/search.js';
-import { tellDeadEnd } from './sequential/tell.js';
 import { overlapping, readHistory, type SessionHistory } from './sessions/history.js';
 
 /** For all object types. All sessions must share one order, so `of` only affects the count. */
@@ -52,22 +52,26 @@ export function checkSequential(operations: readonly Operation[], options: Seque
   const { object } = options;
   if (!isObjectName(object)) return undecided(`there is no object "${object}"`);
   const { of = () => true } = options;
-  const judged = operations.filter((each) => each.outcome !== 'fail' && of(each)).length;
+  const checked = operations.filter((each) => each.outcome !== 'fail' && of(each)).length;
   try {
-    return judge(operations, specificationOf(object), { ...options, object, judged });
+    return evaluate(operations, specificationOf(object), { ...options, object, checked });
   } catch (error) {
     if (error instanceof InvariantViolation) throw error;
     return undecided(`the model ${object} failed: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 
-interface Judging extends SequentialOptions {
+interface CheckContext extends SequentialOptions {
   readonly object: ObjectName;
-  readonly judged: number;
+  readonly checked: number;
 }
 
-function judge(operations: readonly Operation[], spec: Specification, options: Judging): SessionResult {
-  const { object, judged, initial } = options;
+function evaluate(
+  operations: readonly Operation[],
+  spec: Specification,
+  options: CheckContext,
+): SessionResult {
+  const { object, checked, initial } = options;
   const first = spec.initial(initial);
   if (first === ILLEGAL)
     return undecided(`${showJson(initial ?? null)} cannot be the first value of a ${object}`);
@@ -77,25 +81,25 @@ function judge(operations: readonly Operation[], spec: Specification, options: J
     return undecided(`a ${object} has no operation ${stranger.f}, only ${spec.functions.join(', ')}`);
   const history = readHistory(operations, options);
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
-  const seen = isList && initial === undefined ? judgeLists(history) : undefined;
-  if (seen === 'pass') return { verdict: 'pass', judged };
-  if (seen !== undefined) return broken(judged, seen);
+  const seen = isList && initial === undefined ? evaluateLists(history) : undefined;
+  if (seen === 'pass') return { verdict: 'pass', checked };
+  if (seen !== undefined) return broken(checked, seen);
   const linearizable = checkLinearizable(operations, spec, {
     budget: { steps: LINEARIZABLE_STEPS },
     ...(initial === undefined ? {} : { initial }),
   });
-  if (linearizable.verdict === 'pass') return { verdict: 'pass', judged };
-  const known = REGISTERS.includes(object) ? judgeRegisters(history, object) : [];
-  if ('explanation' in known) return broken(judged, known);
+  if (linearizable.verdict === 'pass') return { verdict: 'pass', checked };
+  const known = REGISTERS.includes(object) ? evaluateRegisters(history, object) : [];
+  if ('explanation' in known) return broken(checked, known);
   const ordering = {
     ...{ operations, spec, initial: first, key: history.key, keys: history.keys, links: known },
     lanes: lanesOf(history, wantedIn(operations, spec)),
     step: isList ? growingStep(operations, spec, first) : spec.step,
   };
   const found = searchOrder(ordering, options.stepsMax ?? STEPS_MAX);
-  if (found.kind === 'found') return { verdict: 'pass', judged };
+  if (found.kind === 'found') return { verdict: 'pass', checked };
   const { deadEnd } = found;
-  if (found.kind === 'none') return broken(judged, tellDeadEnd(deadEnd, ordering));
+  if (found.kind === 'none') return broken(checked, explainDeadEnd(deadEnd, ordering));
   const what = known.length > 0 ? ', and nothing that follows from who saw what contradicts itself' : '';
   return undecided(
     `the budget of ${options.stepsMax ?? STEPS_MAX} steps ran out: the longest order explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
@@ -106,14 +110,14 @@ function judge(operations: readonly Operation[], spec: Specification, options: J
 const REGISTERS: readonly string[] = ['register', 'cas-register'];
 
 /** All constraints that follow from the reads; or the contradiction. */
-function judgeRegisters(history: SessionHistory, object: string): readonly Link[] | Explanation {
+function evaluateRegisters(history: SessionHistory, object: string): readonly Link[] | Explanation {
   const registers = registersOf(history);
   let links: readonly Link[] = registers.links;
   for (let round = 0; round < ROUNDS_MAX; round++) {
     const now: Registers = { ...registers, links };
     const found = findInRegisters(now, () => true);
     if (found === 'too large') break;
-    if (found !== 'nothing') return tellFinding({ ...now, object }, found);
+    if (found !== 'nothing') return explainFinding({ ...now, object }, found);
     const past = pastOf(registers.lanes, links);
     if (past.kind !== 'past') break;
     const forced = forcedBy(now, past);
@@ -124,23 +128,26 @@ function judgeRegisters(history: SessionHistory, object: string): readonly Link[
 }
 
 /** Decides for lists; `undefined` if values are not unique. */
-function judgeLists(history: SessionHistory): 'pass' | Explanation | undefined {
-  const answers = listAnswersOf(history);
+function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefined {
+  const answers = listResponsesOf(history);
   const object = 'list-append';
   const { lists, lanes } = answers;
   const wrong = wrongElements(answers, () => true);
-  if (wrong !== undefined) return tellFinding({ history, object, lanes, links: [] }, wrong);
+  if (wrong !== undefined) return explainFinding({ history, object, lanes, links: [] }, wrong);
   const [odd] = lists.odd;
   if (odd !== undefined) {
     const other = lists.longest[history.key[odd.operation]!]!.operation;
-    return tellFinding({ history, object, lanes, links: [] }, { kind: 'apart', read: odd.operation, other });
+    return explainFinding(
+      { history, object, lanes, links: [] },
+      { kind: 'apart', read: odd.operation, other },
+    );
   }
   const known = linksOfLists(answers);
   if (known === undefined) return undefined;
   const circle = circleIn(known.lanes, known.links);
   if (circle === undefined) return 'pass';
   const nodes = circle.filter((node) => node < history.operations.length);
-  return tellFinding({ history, object, ...known }, { kind: 'circle', nodes });
+  return explainFinding({ history, object, ...known }, { kind: 'circle', nodes });
 }
 
 /** Operations that must be in the order, and optional ones: unanswered operations whose effect another one needs. */

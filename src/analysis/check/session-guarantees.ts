@@ -21,13 +21,13 @@
 import type { GuaranteeName } from '../history/guarantee-names.js';
 import type { Operation } from '../history/history.js';
 import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
+import { explainCircle, explainGap, explainMissing } from './sessions/explain.js';
 import { createGraph } from './sessions/graph.js';
 import { overlapping, readHistory } from './sessions/history.js';
 import { readLists } from './sessions/lists.js';
 import { findMissing } from './sessions/missing.js';
 import { type KnownOrder, orderVersions } from './sessions/order.js';
 import { gapOfServer } from './sessions/servers.js';
-import { tellCircle, tellGap, tellMissing } from './sessions/tell.js';
 import { versionsOf, type Wanting, wantOrder } from './sessions/wanted.js';
 
 export interface SessionOptions extends GuaranteeOptions {
@@ -47,20 +47,23 @@ export function checkSessionGuarantee(
   const isList = object === 'list-append';
   const history = readHistory(operations, options);
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
-  const judgedOf = (operation: number) => of(operations[operation]!);
+  const evaluatedOf = (operation: number) => of(operations[operation]!);
   const lists = isList ? readLists(history) : undefined;
   const graph = createGraph(versionsOf(history) + operations.length);
   const ownOrder = guarantee === 'read-your-writes' || guarantee === 'monotonic-reads';
   const order = orderVersions(history, graph, { lists, known: options.order, ownOrder });
-  const wanting: Wanting = { history, order, graph, odd: lists?.odd ?? [], of: judgedOf };
-  const judged = wantOrder(guarantee, wanting);
-  const telling = { history, guarantee, object };
+  const wanting: Wanting = { history, order, graph, odd: lists?.odd ?? [], of: evaluatedOf };
+  const checked = wantOrder(guarantee, wanting);
+  const explaining = { history, guarantee, object };
   const circle = graph.contradiction((operation) => operations[operation]!.end);
-  if (circle !== undefined) return broken(judged, tellCircle(telling, circle));
-  const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, judgedOf);
+  if (circle !== undefined) return broken(checked, explainCircle(explaining, circle));
+  const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, evaluatedOf);
   if (missing === 'ran out') return undecided('too many answers that do not begin as others do');
-  if (missing !== 'nothing') return broken(judged, tellMissing(telling, missing));
-  if (ownOrder) return { verdict: 'pass', judged };
-  const gap = gapOfServer(history, order, guarantee, { server: (i) => server(operations[i]!), of: judgedOf });
-  return gap === undefined ? { verdict: 'pass', judged } : broken(judged, tellGap(telling, gap));
+  if (missing !== 'nothing') return broken(checked, explainMissing(explaining, missing));
+  if (ownOrder) return { verdict: 'pass', checked };
+  const gap = gapOfServer(history, order, guarantee, {
+    server: (i) => server(operations[i]!),
+    of: evaluatedOf,
+  });
+  return gap === undefined ? { verdict: 'pass', checked } : broken(checked, explainGap(explaining, gap));
 }

@@ -35,7 +35,7 @@ export interface StaleRead {
 
 export interface Staleness {
   /** Number of reads whose staleness can be determined. */
-  readonly judged: number;
+  readonly checked: number;
   /** Whether any of them began after a write of its key was acknowledged. */
   readonly couldBeStale: boolean;
   /** Stale reads, sorted by invocation. */
@@ -50,12 +50,12 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   const places = placesOf(history, isList ? readLists(history) : undefined, order);
   const later = laterOf(history, places.write);
   const late: { read: number; missed: number; after: number }[] = [];
-  let judged = 0;
+  let checked = 0;
   let couldBeStale = false;
   operations.forEach((operation, read) => {
     const after = places.shown[read]!;
     if (Number.isNaN(after) || operation.outcome !== 'ok' || !of(operation)) return;
-    judged++;
+    checked++;
     const own = later[history.key[read]!];
     if (own === undefined) return;
     couldBeStale ||= operations[own.writes[0]!]!.end < operation.start;
@@ -68,7 +68,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
     const time = Math.max(0, one.invokedAt - (other.completedAt ?? one.invokedAt));
     return { read: one, missed: other, time, versions: versions[i]! };
   });
-  return { judged, couldBeStale, stale };
+  return { checked, couldBeStale, stale };
 }
 
 /** By key: its acknowledged writes with known positions. */

@@ -76,7 +76,7 @@ export interface TransactionResult {
   readonly ruledOut: readonly IsolationLevel[];
   /** Stronger levels, which are therefore violated too. */
   readonly alsoRuledOut: readonly IsolationLevel[];
-  readonly judged: number;
+  readonly checked: number;
   readonly dependencies: number;
   /** Number of strongly connected components with cycles. */
   readonly components: number;
@@ -139,7 +139,7 @@ export function checkTransactions(
     counts: Object.fromEntries(counts),
     ruledOut: first,
     alsoRuledOut: LEVELS.filter((level) => out.has(level) && !first.includes(level)),
-    judged: transactions.filter(({ outcome }) => outcome === 'ok').length,
+    checked: transactions.filter(({ outcome }) => outcome === 'ok').length,
     dependencies: edges.length,
     components: search.components,
     notSearched: search.notSearched,

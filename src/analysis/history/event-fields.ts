@@ -7,7 +7,7 @@ import type { HistoryEvent, Json } from './history.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 import { readProcesses } from './processes.js';
 import { inRealTime } from './real-time.js';
-import { doubtNanoseconds, type RawTime, readTimes, TIME_UNITS, type TimeUnit, timeIn } from './times.js';
+import { type RawTime, readTimes, TIME_UNITS, type TimeUnit, timeIn, warnOfNanoseconds } from './times.js';
 
 export type Fields = { readonly [key: string]: Json };
 
@@ -21,7 +21,7 @@ export interface HistoryText {
   /** Notes on doubtful events and how they were interpreted. */
   readonly notes: readonly string[];
   /** Why durations in this history may be wrong. */
-  readonly doubtfulTimes?: string;
+  readonly timesWarning?: string;
 }
 
 interface Draft {
@@ -69,14 +69,14 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
         timed,
         read.times.map((time) => time !== undefined),
       );
-      const doubts =
-        times.notes.length === 0 && unit === undefined ? doubtNanoseconds(ordered.events) : times;
+      const warnings =
+        times.notes.length === 0 && unit === undefined ? warnOfNanoseconds(ordered.events) : times;
       return {
         events: ordered.events,
         problems,
         tuples,
-        notes: [...notes, ...read.notes, ...ordered.notes, ...doubts.notes],
-        ...(doubts.doubt !== undefined && { doubtfulTimes: doubts.doubt }),
+        notes: [...notes, ...read.notes, ...ordered.notes, ...warnings.notes],
+        ...(warnings.warning !== undefined && { timesWarning: warnings.warning }),
       };
     },
   };

@@ -20,22 +20,22 @@ const SENTENCES = {
     `${formatCount(n, 'time')} a process went on after an info: its unfinished operation stays open beside the new ones`,
 } as const;
 
-export type Doubt = keyof typeof SENTENCES;
+export type HistoryWarning = keyof typeof SENTENCES;
 
-export interface Doubts {
-  add(doubt: Doubt, event: HistoryEvent, detail?: string): void;
+export interface HistoryWarnings {
+  add(warning: HistoryWarning, event: HistoryEvent, detail?: string): void;
   sentences(): readonly string[];
 }
 
-export function createDoubts(): Doubts {
-  const found = new Map<Doubt, { count: number; readonly first: string }>();
+export function createHistoryWarnings(): HistoryWarnings {
+  const found = new Map<HistoryWarning, { count: number; readonly first: string }>();
   return {
-    add(doubt, { index, process, type, f }, detail = `${type} ${f}`) {
-      const known = found.get(doubt);
+    add(warning, { index, process, type, f }, detail = `${type} ${f}`) {
+      const known = found.get(warning);
       if (known !== undefined) known.count++;
-      else found.set(doubt, { count: 1, first: `event ${index}, process ${process}: ${detail}` });
+      else found.set(warning, { count: 1, first: `event ${index}, process ${process}: ${detail}` });
     },
     sentences: () =>
-      [...found].map(([doubt, { count, first }]) => `${SENTENCES[doubt](count)} (first: ${first})`),
+      [...found].map(([warning, { count, first }]) => `${SENTENCES[warning](count)} (first: ${first})`),
   };
 }

@@ -17,7 +17,7 @@ export type Outcome = 'ok' | 'fail' | 'info';
  * `fail`; or `degraded`, a substitute for the real answer that is recorded as `info`. `restarted`: a transaction
  * was aborted and is tried again; recorded as `fail`.
  */
-export type Told = Outcome | 'no' | 'degraded' | 'restarted';
+export type Reported = Outcome | 'no' | 'degraded' | 'restarted';
 
 /** One line of a Jepsen history. */
 export interface HistoryEvent {

@@ -9,7 +9,7 @@
  */
 import { byStart } from '../../kernel/collect.js';
 import type { HistoryEvent, Json } from './history.js';
-import { createDoubts, type Doubts } from './history-notes.js';
+import { createHistoryWarnings, type HistoryWarnings } from './history-notes.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 
 export interface Pair {
@@ -77,7 +77,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
     return { pairs, problems: [], notes: [], skippedEvents, completionsOnly: true, beginsInTheMiddle: false };
   }
   const problems: HistoryProblem[] = [];
-  const doubts = createDoubts();
+  const warnings = createHistoryWarnings();
   const pairs: Draft[] = [];
   const sessions = new Map<number | string, Session>();
   const answered: HistoryEvent[] = [];
@@ -87,16 +87,16 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
     const session = sessions.get(event.process) ?? { open: [], unknown: [], last: undefined };
     sessions.set(event.process, session);
     if (event.type === 'invoke') {
-      const pair = invoke(event, session, doubts);
+      const pair = invoke(event, session, warnings);
       if (pair !== undefined) pairs.push(pair);
       continue;
     }
-    const asked = takeAsked(session, event, doubts);
+    const asked = takeAsked(session, event, warnings);
     if (asked === undefined && isRepeated(session, event)) {
-      doubts.add('repeated answer', event);
+      warnings.add('repeated answer', event);
       continue;
     }
-    const pair = asked ?? takeAlike(session, event, doubts);
+    const pair = asked ?? takeAlike(session, event, warnings);
     if (pair !== undefined) {
       pair.completion = event;
       pair.end = endOf(event);
@@ -107,7 +107,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
     } else if (session.open.length > 0) {
       if (problems.length < PROBLEMS_MAX) problems.push(otherOperation(event, session.open[0]!));
     } else {
-      doubts.add('no invocation', event);
+      warnings.add('no invocation', event);
       if (session.last === undefined) beginsInTheMiddle = true;
       // Places it between the process's last event and the next event of any process.
       const start = session.last === undefined ? own[0]!.index : session.last.index + 0.5;
@@ -119,7 +119,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
   return {
     pairs,
     problems,
-    notes: doubts.sentences(),
+    notes: warnings.sentences(),
     skippedEvents,
     completionsOnly: false,
     beginsInTheMiddle,
@@ -129,13 +129,13 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
 const endOf = ({ type, index }: HistoryEvent): number => (type === 'info' ? Infinity : index);
 
 /** `undefined` for a duplicate line. */
-function invoke(event: HistoryEvent, { open, last }: Session, doubts: Doubts): Draft | undefined {
+function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryWarnings): Draft | undefined {
   if (open.some(({ invocation }) => isSameLine(invocation!, event))) {
-    doubts.add('repeated invocation', event);
+    warnings.add('repeated invocation', event);
     return undefined;
   }
-  if (open.length > 0) doubts.add('several open', event);
-  else if (last?.type === 'info') doubts.add('went on after info', event);
+  if (open.length > 0) warnings.add('several open', event);
+  else if (last?.type === 'info') warnings.add('went on after info', event);
   const pair = { invocation: event, completion: undefined, start: event.index, end: Infinity };
   open.push(pair);
   return pair;
@@ -149,7 +149,11 @@ const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
   (one.time !== 0 || !JSON.stringify(one.value).includes('null'));
 
 /** Removes and returns the operation that an event completes; `undefined` if there is none. */
-function takeAsked({ open, unknown }: Session, event: HistoryEvent, doubts: Doubts): Draft | undefined {
+function takeAsked(
+  { open, unknown }: Session,
+  event: HistoryEvent,
+  warnings: HistoryWarnings,
+): Draft | undefined {
   const asked = (pair: Draft) =>
     pair.invocation?.f === event.f && answers(pair.invocation.value, event.value);
   const at = open.findIndex(asked);
@@ -161,19 +165,19 @@ function takeAsked({ open, unknown }: Session, event: HistoryEvent, doubts: Doub
   }
   const late = event.type === 'info' ? -1 : unknown.findLastIndex(asked);
   if (late !== -1) {
-    doubts.add('late answer', event);
+    warnings.add('late answer', event);
     return unknown.splice(late, 1)[0];
   }
   return undefined;
 }
 
 /** Removes and returns an operation of the same name with another value. */
-function takeAlike({ open }: Session, event: HistoryEvent, doubts: Doubts): Draft | undefined {
+function takeAlike({ open }: Session, event: HistoryEvent, warnings: HistoryWarnings): Draft | undefined {
   const at = open.findIndex(({ invocation }) => invocation?.f === event.f);
   if (at === -1) return undefined;
   const [pair] = open.splice(at, 1) as [Draft];
   const show = (value: Json) => `${event.f} ${excerptOf(value)}`;
-  doubts.add('other answer', event, `asked ${show(pair.invocation!.value)}, answered ${show(event.value)}`);
+  warnings.add('other answer', event, `asked ${show(pair.invocation!.value)}, answered ${show(event.value)}`);
   return pair;
 }
 

@@ -32,7 +32,7 @@ export interface Times {
   readonly at: readonly number[];
   readonly notes: readonly string[];
   /** Why the inferred unit is doubtful. */
-  readonly doubt?: string;
+  readonly warning?: string;
 }
 
 /** The time in the fields of an event; `none` if there is none, `undefined` if it is invalid. */
@@ -83,7 +83,7 @@ export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUn
   }
   if (isEpoch(last) && !isEpoch(first)) {
     const why = 'some times are since 1970 and others are not: none of them was used';
-    return { at: raws.map(() => 0), notes: [why], doubt: why };
+    return { at: raws.map(() => 0), notes: [why], warning: why };
   }
   const start = isEpoch(first) ? first : 0;
   const at = instants.map((one) => (one === undefined ? 0 : (one.seconds - start) * 1e9 + one.nanoseconds));
@@ -99,8 +99,8 @@ export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUn
 }
 
 const guessed = (what: string) => {
-  const doubt = `times were taken for ${what}; if they are not, say so with --time-unit`;
-  return { notes: [doubt], doubt };
+  const warning = `times were taken for ${what}; if they are not, say so with --time-unit`;
+  return { notes: [warning], warning };
 };
 
 function areSince1970(raws: readonly RawTime[]): boolean {
@@ -131,7 +131,7 @@ function split({ value, digits }: RawTime, unit: TimeUnit): { seconds: number; n
 const QUICKEST = 2000;
 
 /** Doubts that whole numbers are nanoseconds if half of all operations would be faster than any network. */
-export function doubtNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 'notes' | 'doubt'> {
+export function warnOfNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 'notes' | 'warning'> {
   const invoked = new Map<number | string, number>();
   const took: number[] = [];
   for (const { process, type, time } of events) {

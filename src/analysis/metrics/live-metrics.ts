@@ -54,10 +54,10 @@ export class LiveMetrics {
       const { entry, latencies, size } = batch;
       if (size === 0) continue;
       batch.size = 0;
-      for (const tally of [entry.outside, windowAt(entry, this.window)]) {
-        tally.ok += size;
-        tally.responses += size;
-        recordValues(tally.latency, latencies, size);
+      for (const stats of [entry.outside, windowAt(entry, this.window)]) {
+        stats.ok += size;
+        stats.responses += size;
+        recordValues(stats.latency, latencies, size);
       }
     }
   }

@@ -19,13 +19,13 @@ import {
   valuesNeeded,
 } from './histogram.js';
 import {
-  answeredOf,
-  askedOf,
   type Metrics,
+  type OperationStats,
+  requestsOf,
   type Share,
   startedOf,
-  type Tally,
-  tallyOf,
+  statsOf,
+  succeededOf,
   timeOf,
 } from './metrics.js';
 import { ALL_MOMENTS, stationKey } from './station.js';
@@ -38,7 +38,7 @@ export type Measure =
       /** The histogram bucket that contains the true value; both ends equal `value` if it is exact. */
       readonly bucket: Bucket;
       /** Number of operations. */
-      readonly judged: number;
+      readonly checked: number;
       /** For a ratio: number of operations in the numerator. */
       readonly part: number | undefined;
       /** For a mean or maximum over answered operations: their share of all. */
@@ -47,7 +47,7 @@ export type Measure =
   /** The quantile falls on an operation without an answer, and so violates any bound. */
   | {
       readonly kind: 'unanswered';
-      readonly judged: number;
+      readonly checked: number;
       /** Lower bound of its latency, in ns. */
       readonly atLeast: Duration;
       readonly why: 'timeout' | 'not answered';
@@ -57,9 +57,9 @@ export type Measure =
       readonly successful: Duration | undefined;
     }
   /** There are operations, but too few for this quantity. */
-  | { readonly kind: 'too few'; readonly judged: number; readonly reason: string }
+  | { readonly kind: 'too few'; readonly checked: number; readonly reason: string }
   /** The mean does not exist: the average grows with the length of the run. */
-  | { readonly kind: 'no mean'; readonly judged: number; readonly reason: string }
+  | { readonly kind: 'no mean'; readonly checked: number; readonly reason: string }
   | { readonly kind: 'nothing'; readonly reason: string };
 
 /** A quantity that can be computed from metrics. */
@@ -84,7 +84,7 @@ export interface What {
   /** `undefined` for all. For stations: the class of customers. */
   readonly operation: string | undefined;
   readonly during: Share;
-  readonly station: { readonly resource: string; readonly figure: 'wait' | 'sojourn' } | undefined;
+  readonly station: { readonly resource: string; readonly statistic: 'wait' | 'sojourn' } | undefined;
 }
 
 /** The p99 latency of all operations of a client group. */
@@ -99,8 +99,8 @@ export const p99Of = (of: string): What => ({
 export function measure(metrics: Metrics, what: What): Measure {
   if (what.station !== undefined)
     return ifItExists(measureStation(metrics, what, what.station), momentsOf(metrics, what));
-  const tally = tallyOf(metrics, what.of, what.operation, what.during);
-  return measureTally(tally, timeOf(metrics, what.during, what.of), what, momentsOf(metrics, what));
+  const stats = statsOf(metrics, what.of, what.operation, what.during);
+  return measureStats(stats, timeOf(metrics, what.during, what.of), what, momentsOf(metrics, what));
 }
 
 /** The order below which moments of the averaged quantity exist. */
@@ -109,21 +109,26 @@ export function momentsOf(metrics: Metrics, { metric, of, station }: What): numb
   if (kind !== 'mean' && kind !== 'queue' && kind !== 'in system') return Infinity;
   if (station === undefined) return metrics.moments.get(of) ?? Infinity;
   const { wait, sojourn } = metrics.stations.get(stationKey(of, station.resource))?.moments ?? ALL_MOMENTS;
-  return kind === 'queue' || (kind === 'mean' && station.figure === 'wait') ? wait : sojourn;
+  return kind === 'queue' || (kind === 'mean' && station.statistic === 'wait') ? wait : sojourn;
 }
 
 function ifItExists(measured: Measure, moments: number): Measure {
   if (measured.kind !== 'measured' || moments > 1) return measured;
   const reason =
     'it has no mean: some services take so long that the average grows with the length of the run; a percentile tells more';
-  return { kind: 'no mean', judged: measured.judged, reason };
+  return { kind: 'no mean', checked: measured.checked, reason };
 }
 
 /** Like `measure`, from a tally that was merged already. `timeNs`: see {@link timeOf}. */
-export function measureTally(tally: Tally, timeNs: Duration, what: What, moments = Infinity): Measure {
+export function measureStats(
+  stats: OperationStats,
+  timeNs: Duration,
+  what: What,
+  moments = Infinity,
+): Measure {
   const { metric } = what;
-  const [total, answered] = [askedOf(tally), answeredOf(tally)];
-  const hasResponses = metric.kind === 'throughput' && tally.responses > 0;
+  const [total, answered] = [requestsOf(stats), succeededOf(stats)];
+  const hasResponses = metric.kind === 'throughput' && stats.responses > 0;
   if (total === 0 && !hasResponses) return { kind: 'nothing', reason: `no operation of ${nameOf(what)}` };
   switch (metric.kind) {
     case 'availability':
@@ -131,23 +136,23 @@ export function measureTally(tally: Tally, timeNs: Duration, what: What, moments
     case 'errors':
       return exact((total - answered) / total, total, total - answered);
     case 'degraded':
-      return exact(tally.degraded / total, total, tally.degraded);
+      return exact(stats.degraded / total, total, stats.degraded);
     case 'aborted':
     case 'deadlocks':
-      return exact(tally[metric.kind] / startedOf(tally), startedOf(tally), tally[metric.kind]);
+      return exact(stats[metric.kind] / startedOf(stats), startedOf(stats), stats[metric.kind]);
     case 'throughput':
       if (timeNs === 0) return { kind: 'nothing', reason: `no time passed ${what.during}` };
-      return exact(tally.responses / (timeNs / 1e9), Math.max(total, tally.responses), undefined);
+      return exact(stats.responses / (timeNs / 1e9), Math.max(total, stats.responses), undefined);
     case 'mean':
     case 'max': {
-      const measured = measureTimes(tally.latency, what, `no answered operation of ${nameOf(what)}`);
+      const measured = measureTimes(stats.latency, what, `no answered operation of ${nameOf(what)}`);
       // Latencies limited by a timeout have a mean, if enough of them are limited.
-      if (metric.kind === 'mean' && tally.timedOut < BEYOND_MIN && moments <= 1)
+      if (metric.kind === 'mean' && stats.timedOut < BEYOND_MIN && moments <= 1)
         return ifItExists(measured, moments);
       return measured.kind === 'measured' ? { ...measured, answered: answered / total } : measured;
     }
     case 'quantile':
-      return measureQuantile(tally, metric.quantile, what);
+      return measureQuantile(stats, metric.quantile, what);
     default:
       return { kind: 'nothing', reason: `${what.of} is no station` };
   }
@@ -167,14 +172,14 @@ export function measureQuantile(tally: Latencies, quantile: number, what: What):
   return beyond ? unanswered(tally, quantile) : measured;
 }
 
-type Latencies = Pick<Tally, 'latency' | 'timedOut' | 'patience'>;
+type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'patience'>;
 
 /** The quantile of an operation without an answer. Timed-out ones rank before refused ones. */
 function unanswered({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
   const [total, answered] = [countOf(latency), finiteCountOf(latency)];
   return {
     kind: 'unanswered',
-    judged: total,
+    checked: total,
     atLeast: timedOut > 0 ? patience : (maxOf(latency) ?? 0),
     why: quantile * total <= answered + timedOut ? 'timeout' : 'not answered',
     answered: answered / total,
@@ -186,7 +191,7 @@ function unanswered({ timedOut, patience, latency }: Latencies, quantile: number
 export const ofAnswered = (text: string, answered: number | undefined): string =>
   answered === undefined || answered === 1 ? text : `${text}, of ${formatRatio(answered)} answered`;
 
-function measureStation(metrics: Metrics, what: What, { resource, figure }: StationOf): Measure {
+function measureStation(metrics: Metrics, what: What, { resource, statistic: metric }: StationOf): Measure {
   const station = metrics.stations.get(stationKey(what.of, resource));
   const nobody = `no customer of ${nameOf(what)}`;
   const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
@@ -197,7 +202,7 @@ function measureStation(metrics: Metrics, what: What, { resource, figure }: Stat
     case 'quantile':
     case 'mean':
     case 'max':
-      return measureTimes(visits[figure], what, nobody);
+      return measureTimes(visits[metric], what, nobody);
     case 'delayed': {
       const customers = countOf(visits.sojourn) + visits.unserved;
       if (customers === 0) return { kind: 'nothing', reason: nobody };
@@ -233,20 +238,20 @@ function measureTimes(latency: Histogram, what: What, nothing: string): Measure 
   if (metric.kind !== 'quantile') return exact(maxOf(latency)!, count, undefined);
   if (tooFew(latency, metric.quantile)) {
     const who = what.station === undefined ? 'operations' : 'customers';
-    return { kind: 'too few', judged: count, reason: tooFewText(who, count, metric.quantile) };
+    return { kind: 'too few', checked: count, reason: tooFewText(who, count, metric.quantile) };
   }
   const bucket = quantileBucket(latency, metric.quantile)!;
   const value = (bucket.low + bucket.high) / 2;
-  return { kind: 'measured', value, bucket, judged: count, part: undefined, answered: undefined };
+  return { kind: 'measured', value, bucket, checked: count, part: undefined, answered: undefined };
 }
 
 /** `too few operations (200) for p99, which needs 500`. */
 export const tooFewText = (noun: string, count: number, quantile: number): string =>
   `too few ${noun} (${formatCount(count)}) for ${formatQuantile(quantile)}, which needs ${formatCount(valuesNeeded(quantile))}`;
 
-function exact(value: number, judged: number, part: number | undefined): Measure {
+function exact(value: number, checked: number, part: number | undefined): Measure {
   const bucket = { low: value, high: value };
-  return { kind: 'measured', value, bucket, judged, part, answered: undefined };
+  return { kind: 'measured', value, bucket, checked, part, answered: undefined };
 }
 
 function nameOf({ of, operation, during }: What): string {

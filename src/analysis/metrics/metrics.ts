@@ -24,7 +24,7 @@ import { emptyStation, mergeStation, type StationMetrics } from './station.js';
 import { windowCount, windowOf, windowStep } from './windows.js';
 
 /** Outcomes and latencies of operations. */
-export interface Tally {
+export interface OperationStats {
   /** Latency of all operations; infinite for those without an answer. */
   readonly latency: Histogram;
   ok: number;
@@ -61,22 +61,23 @@ export const AT_PEAK = 'utilisation at peak';
 /** Name of the rows with the time until operations without an answer ended. */
 export const FAILURE_LATENCY = 'failure latency';
 
-export const askedOf = ({ ok, no, degraded, fail, info }: Tally): number => ok + no + degraded + fail + info;
+export const requestsOf = ({ ok, no, degraded, fail, info }: OperationStats): number =>
+  ok + no + degraded + fail + info;
 /** Operations and restarts. */
-export const startedOf = (tally: Tally): number => askedOf(tally) + tally.restarted;
-export const answeredOf = ({ ok, no, degraded }: Tally): number => ok + no + degraded;
+export const startedOf = (stats: OperationStats): number => requestsOf(stats) + stats.restarted;
+export const succeededOf = ({ ok, no, degraded }: OperationStats): number => ok + no + degraded;
 
 /** Metrics of one operation name of one client group. */
 export interface OperationMetrics {
-  readonly outside: Tally;
-  readonly during: Tally;
+  readonly outside: OperationStats;
+  readonly during: OperationStats;
   /** Latency of operations that ended without an answer: how long clients waited for the error. */
   readonly failures: Histogram;
   /**
    * By time window: latency by intended start, counts by the time of the answer, if that was within the duration.
    * Sparse.
    */
-  readonly windows: (Tally | undefined)[];
+  readonly windows: (OperationStats | undefined)[];
 }
 
 /** Time outside and during faults. */
@@ -193,40 +194,40 @@ export function count(
     windowAt(entry, windowOf(metrics, to)).responses++;
     if (from < metrics.warmUp) return;
   }
-  const tally = faultyDuring(from, to) ? entry.during : entry.outside;
+  const stats = faultyDuring(from, to) ? entry.during : entry.outside;
   const began = windowAt(entry, windowOf(metrics, from));
   if (outcome === 'fail' && isAbort(operation.code)) {
-    countAbort(tally, operation);
+    countAbort(stats, operation);
     if (to <= metrics.duration) countAbort(windowAt(entry, windowOf(metrics, to)), operation);
     if (operation.restarted) return;
   }
-  tally[ending]++;
+  stats[ending]++;
   if (to <= metrics.duration) windowAt(entry, windowOf(metrics, to))[ending]++;
   if (ending !== 'fail' && ending !== 'info') {
     invariant(completedAt !== undefined, 'an operation that was answered has completed');
-    recordValue(tally.latency, to - from);
+    recordValue(stats.latency, to - from);
     recordValue(began.latency, to - from);
     return;
   }
   if (completedAt !== undefined) recordValue(entry.failures, to - from);
-  recordBeyond(tally.latency);
+  recordBeyond(stats.latency);
   recordBeyond(began.latency);
   // A server's answer about a timeout of its own is not a timeout of the client.
   const gaveUp = completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
   if (outcome !== 'info' || !gaveUp) {
-    if (typeof operation.error === 'string') tally.error ??= operation.error;
+    if (typeof operation.error === 'string') stats.error ??= operation.error;
     return;
   }
-  for (const each of [tally, began]) {
+  for (const each of [stats, began]) {
     each.timedOut++;
     each.patience = Math.min(each.patience, to - from);
   }
 }
 
-function countAbort(tally: Tally, { code, restarted }: Observed): void {
-  tally.aborted++;
-  if (code === 'deadlock') tally.deadlocks++;
-  if (restarted) tally.restarted++;
+function countAbort(stats: OperationStats, { code, restarted }: Observed): void {
+  stats.aborted++;
+  if (code === 'deadlock') stats.deadlocks++;
+  if (restarted) stats.restarted++;
 }
 
 /** Adds `source` to `target`. Counts are exact, so the order of merges does not affect figures. */
@@ -245,11 +246,11 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
   for (const [client, operations] of source.clients)
     for (const [operation, from] of operations) {
       const to = entryOf(target, client, operation);
-      mergeTally(to.outside, from.outside);
-      mergeTally(to.during, from.during);
+      mergeOperationStats(to.outside, from.outside);
+      mergeOperationStats(to.during, from.during);
       mergeHistogram(to.failures, from.failures);
       from.windows.forEach((window, i) => {
-        if (window !== undefined) mergeTally(windowAt(to, i), window);
+        if (window !== undefined) mergeOperationStats(windowAt(to, i), window);
       });
     }
   for (const [client, moments] of source.moments) target.moments.set(client, moments);
@@ -263,16 +264,16 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
 }
 
 /** Outcomes of a client group's operations of one name, or of all if `undefined`, outside or during faults or both. */
-export function tallyOf(
+export function statsOf(
   metrics: Metrics,
   client: string,
   operation: string | undefined,
   share: Share,
-): Tally {
-  const total = createTally();
+): OperationStats {
+  const total = createOperationStats();
   for (const entry of entriesOf(metrics, client, operation)) {
-    if (share !== 'during faults') mergeTally(total, entry.outside);
-    if (share !== 'outside faults') mergeTally(total, entry.during);
+    if (share !== 'during faults') mergeOperationStats(total, entry.outside);
+    if (share !== 'outside faults') mergeOperationStats(total, entry.during);
   }
   return total;
 }
@@ -285,11 +286,15 @@ export function failuresOf(metrics: Metrics, client: string, operation: string |
 }
 
 /** Outcomes by time window, for the whole duration. */
-export function windowsOf(metrics: Metrics, client: string, operation: string | undefined): readonly Tally[] {
-  const totals = Array.from({ length: windowCount(metrics) }, createTally);
+export function windowsOf(
+  metrics: Metrics,
+  client: string,
+  operation: string | undefined,
+): readonly OperationStats[] {
+  const totals = Array.from({ length: windowCount(metrics) }, createOperationStats);
   for (const entry of entriesOf(metrics, client, operation))
     entry.windows.forEach((window, i) => {
-      if (window !== undefined) mergeTally(totals[i]!, window);
+      if (window !== undefined) mergeOperationStats(totals[i]!, window);
     });
   return totals;
 }
@@ -308,7 +313,7 @@ export function timeOf(metrics: Metrics, share: Share, client?: string): Duratio
   return share === 'outside faults' ? outside : during;
 }
 
-export function createTally(): Tally {
+export function createOperationStats(): OperationStats {
   return {
     latency: createHistogram(),
     ok: 0,
@@ -326,7 +331,7 @@ export function createTally(): Tally {
   };
 }
 
-export function mergeTally(target: Tally, source: Tally): void {
+export function mergeOperationStats(target: OperationStats, source: OperationStats): void {
   mergeHistogram(target.latency, source.latency);
   for (const ending of ENDINGS) target[ending] += source[ending];
   target.degraded += source.degraded;
@@ -347,8 +352,13 @@ export function entryOf(metrics: Metrics, client: string, operation: string): Op
   }
   let entry = operations.get(operation);
   if (entry === undefined) {
-    const windows = new Array<Tally | undefined>(windowCount(metrics)).fill(undefined);
-    entry = { outside: createTally(), during: createTally(), failures: createHistogram(), windows };
+    const windows = new Array<OperationStats | undefined>(windowCount(metrics)).fill(undefined);
+    entry = {
+      outside: createOperationStats(),
+      during: createOperationStats(),
+      failures: createHistogram(),
+      windows,
+    };
     operations.set(operation, entry);
   }
   return entry;
@@ -362,13 +372,13 @@ function entriesOf(metrics: Metrics, client: string, operation: string | undefin
   return entry === undefined ? [] : [entry];
 }
 
-export function windowAt(entry: OperationMetrics, index: number): Tally {
-  let tally = entry.windows[index];
-  if (tally === undefined) {
-    tally = createTally();
-    entry.windows[index] = tally;
+export function windowAt(entry: OperationMetrics, index: number): OperationStats {
+  let stats = entry.windows[index];
+  if (stats === undefined) {
+    stats = createOperationStats();
+    entry.windows[index] = stats;
   }
-  return tally;
+  return stats;
 }
 
 function covered(spans: readonly Span[], from: Instant, to: Instant): Duration {

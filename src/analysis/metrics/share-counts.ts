@@ -3,19 +3,26 @@ import { sumOf } from '../../kernel/collect.js';
 import { groupsOf } from '../stats/batches.js';
 import { BATCHES, type Counts, type RunCounts } from '../stats/share-interval.js';
 import type { Measurable, What } from './measure.js';
-import { answeredOf, askedOf, type Metrics, startedOf, type Tally, windowsOf } from './metrics.js';
+import {
+  type Metrics,
+  type OperationStats,
+  requestsOf,
+  startedOf,
+  succeededOf,
+  windowsOf,
+} from './metrics.js';
 import { type Sample, sizeOf } from './sample.js';
 import { type StationWindow, stationKey } from './station.js';
 import { wholeWindows } from './windows.js';
 
 type Counters<W> = Readonly<Partial<Record<Measurable['kind'], (window: W) => Counts>>>;
 
-const OF_CLIENTS: Counters<Tally> = {
-  availability: (tally) => ({ part: answeredOf(tally), count: askedOf(tally) }),
-  errors: (tally) => ({ part: askedOf(tally) - answeredOf(tally), count: askedOf(tally) }),
-  degraded: (tally) => ({ part: tally.degraded, count: askedOf(tally) }),
-  aborted: (tally) => ({ part: tally.aborted, count: startedOf(tally) }),
-  deadlocks: (tally) => ({ part: tally.deadlocks, count: startedOf(tally) }),
+const OF_CLIENTS: Counters<OperationStats> = {
+  availability: (stats) => ({ part: succeededOf(stats), count: requestsOf(stats) }),
+  errors: (stats) => ({ part: requestsOf(stats) - succeededOf(stats), count: requestsOf(stats) }),
+  degraded: (stats) => ({ part: stats.degraded, count: requestsOf(stats) }),
+  aborted: (stats) => ({ part: stats.aborted, count: startedOf(stats) }),
+  deadlocks: (stats) => ({ part: stats.deadlocks, count: startedOf(stats) }),
 };
 
 const OF_STATIONS: Counters<StationWindow> = {

@@ -77,7 +77,7 @@ const ofModel = record('The judgement of single operations by a model or a guara
   model: text('The model of the objects.'),
   guarantee: text('The guarantee that was checked; linearizability if absent.').exactOptional(),
   ...asked,
-  judged: count('Number of operations judged.'),
+  checked: count('Number of operations judged.'),
   summary: historySummary,
   partitions: list(
     'For linearizability: the result for each key.',
@@ -110,7 +110,7 @@ const ofModel = record('The judgement of single operations by a model or a guara
 });
 
 const valid = z.union([z.boolean(), z.literal('unknown')]).describe('The verdict in Jepsen’s form.');
-const tallySummary = record('How the lines of the history were interpreted.', {
+const countingSummary = record('How the lines of the history were interpreted.', {
   ...outcomes,
   others: count('Operations that the checker ignores.'),
   notes,
@@ -122,10 +122,10 @@ const byChecker = z
     checker: text('Name of the checker.'),
     'valid?': valid,
     ...asked,
-    judged: count('Number of operations that the verdict rests on.'),
+    checked: count('Number of operations that the verdict rests on.'),
     failure: failure.nullable().describe('The first violation; null if there is none.'),
     otherFailures: list('Further violations.', failure),
-    summary: tallySummary,
+    summary: countingSummary,
   })
   .describe('The result of one of Jepsen’s checkers; further fields are named as in Jepsen.');
 
@@ -169,8 +169,8 @@ export const checkResult = z
   .describe('What foretell check prints: one answer, or several.');
 
 export type HistorySummary = TypeOf<typeof historySummary>;
-export type TallySummary = Omit<CheckerAnswer['summary'], 'notes'>;
-export type ModelAnswer = TypeOf<typeof ofModel>;
-export type CheckerAnswer = TypeOf<typeof byChecker>;
-export type TransactionsAnswer = TypeOf<typeof ofTransactions>;
-export type CheckResult = ModelAnswer | CheckerAnswer | TransactionsAnswer;
+export type CountingSummary = Omit<CheckerOutcome['summary'], 'notes'>;
+export type ModelResponse = TypeOf<typeof ofModel>;
+export type CheckerOutcome = TypeOf<typeof byChecker>;
+export type TransactionsOutcome = TypeOf<typeof ofTransactions>;
+export type CheckResult = ModelResponse | CheckerOutcome | TransactionsOutcome;

@@ -96,11 +96,11 @@ export const huntResult = record('What foretell hunt and merge print.', {
   }),
   interrupted: mark('Whether it was interrupted before all seeds were run.'),
   digest: digest('Digest of all runs, independent of their order.'),
-  claims: list(
+  expectations: list(
     'The expectations of every run, in the order of the file.',
     record('A claim.', {
-      claim: text('As the scenario states it, or invariant(group).'),
-      judged: count('Number of operations or checks that it rests on.'),
+      expectation: text('As the scenario states it, or invariant(group).'),
+      checked: count('Number of operations or checks that it rests on.'),
     }),
   ),
   failures: list('Different kinds of failure, in the order in which seeds found them.', failure),

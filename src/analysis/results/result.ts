@@ -42,7 +42,7 @@ export const circumstances = {
 };
 
 /** Columns that identify a figure. */
-export const figure = {
+export const statistic = {
   metric: text('What was measured.'),
   of: text('Client group, node group or node.'),
   operation: text('The name of an operation, or all.'),
@@ -50,7 +50,7 @@ export const figure = {
 };
 
 export const row = record('One measurement. Its keys are the columns of rows.csv.', {
-  ...figure,
+  ...statistic,
   value: numberOrNull('null if there was nothing to measure.'),
   unit: text('ms, 1/s, ratio, count, …'),
   ciLow: numberOrNull(
@@ -86,7 +86,7 @@ const metric = record('The metric that an expectation bounds, over all runs.', {
     'Whether it is the worst case, which describes these runs only. The interval then covers the value and the mean worst case of a run.',
   ),
   population: count('Number of operations, messages or values that it is taken from.'),
-  row: record('Identifies its row in rows.', figure),
+  row: record('Identifies its row in rows.', statistic),
   chart: text('Name of a chart of run that shows it.').exactOptional(),
 });
 
@@ -95,22 +95,27 @@ export const expectation = record('One expectation, over all runs.', {
   verdict,
   observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
   reason: text('Why it does not pass.').exactOptional(),
-  judged: count('Number of operations or checks that the verdict rests on.'),
+  checked: count('Number of operations or checks that the verdict rests on.'),
   seeds: texts('Seeds of the runs that do not pass.'),
   metric: metric.exactOptional(),
 });
 
-export const judged = record('A condition under judge, which does not affect the verdict, over all runs.', {
-  text: text('As the scenario states it.'),
-  finding: oneOf(
-    'not asked: in no run was there anything to judge, which is no reason to think that it holds.',
-    ['holds', 'violated', 'unknown', 'not asked'],
-  ),
-  observed: text('What was seen, or why nobody knows.'),
-  judged: count('Operations or checks that it rests on, over all runs in which there was anything to judge.'),
-  seeds: texts('Seeds of the runs that violate it, or of which nobody knows; empty if it holds.'),
-  replay: text('Of a violation in a sweep: the command that shows the first of them.').exactOptional(),
-});
+export const evaluated = record(
+  'A condition under judge, which does not affect the verdict, over all runs.',
+  {
+    text: text('As the scenario states it.'),
+    finding: oneOf(
+      'not asked: in no run was there anything to judge, which is no reason to think that it holds.',
+      ['holds', 'violated', 'unknown', 'not asked'],
+    ),
+    observed: text('What was seen, or why nobody knows.'),
+    checked: count(
+      'Operations or checks that it rests on, over all runs in which there was anything to judge.',
+    ),
+    seeds: texts('Seeds of the runs that violate it, or of which nobody knows; empty if it holds.'),
+    replay: text('Of a violation in a sweep: the command that shows the first of them.').exactOptional(),
+  },
+);
 
 export const steadiness = record('Whether the figures describe a steady state.', {
   kind: oneOf(
@@ -146,7 +151,7 @@ export const result = record('What foretell run and replay print.', {
   reasons,
   digest: digest('Digest of the events and histories of all runs.'),
   expectations: list('In the order of the scenario.', expectation),
-  judged: list('The conditions under judge, in the order of the scenario.', judged),
+  informational: list('The conditions under judge, in the order of the scenario.', evaluated),
   rows: list('Measurements.', row),
   resources: list('Those that were used, the busiest first.', resource).exactOptional(),
   steadiness,
@@ -157,7 +162,7 @@ export const result = record('What foretell run and replay print.', {
     'In the order of the plan.',
     record('One fault of the plan, over all runs.', {
       text: text('As text: partition isolate(leader(db)) at 10s for 10s.'),
-      touched: number('Number of things that it affected, in the unit below.'),
+      affected: number('Number of things that it affected, in the unit below.'),
       unit: text('What was counted: messages dropped, nodes crashed, …'),
       idleSeeds: texts('Seeds of the runs in which it had no effect.'),
     }),
@@ -176,8 +181,8 @@ export type ResourceResult = TypeOf<typeof resource>;
 export type MetricResult = TypeOf<typeof metric>;
 export type FaultResult = Result['faults'][number];
 /** Result of a claim that was judged but not demanded. */
-export type JudgedResult = TypeOf<typeof judged>;
-export type Finding = JudgedResult['finding'];
+export type InformationalResult = TypeOf<typeof evaluated>;
+export type Finding = InformationalResult['finding'];
 /** Whether figures describe the steady state, and why not. */
 export type SteadinessResult = TypeOf<typeof steadiness>;
 /** Why a figure has no value, although there were operations. */
@@ -269,7 +274,7 @@ export interface MeasureRow extends Pick<Row, 'missing' | 'at_least_ms' | 'succe
   readonly ciLow: number | null;
   readonly ciHigh: number | null;
   /** Number of values. */
-  readonly figures: number;
+  readonly samples: number;
   /** The mean according to a closed form, if there is one. */
   readonly theory?: number;
   /** For a point of a curve over time: the time since the event. */
@@ -290,7 +295,7 @@ export interface RunDetail {
     readonly from_s: number;
     readonly to_s: number;
     readonly nodes: readonly string[];
-    readonly touched: number;
+    readonly affected: number;
     readonly unit: string;
     /** Lasting effects: `the clock of db/1 10.0 s behind`. */
     readonly left?: readonly string[];

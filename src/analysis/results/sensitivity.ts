@@ -21,7 +21,7 @@ const guess = record('A number of the file.', {
 });
 
 export const sensitivity = record('With --sensitivity: each number varied alone, with the same seeds.', {
-  figure: text('What the answer is: p99(users), api count.'),
+  statistic: text('What the answer is: p99(users), api count.'),
   unit: text('Its unit: ms, 1/s, ratio, count, …'),
   base: answer.nullable().describe('The answer with the numbers as they are; null if interrupted.'),
   guesses: list('All numbers that were varied, the most important first.', guess),

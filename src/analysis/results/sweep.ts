@@ -24,7 +24,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
-import { circumstances, expectation, figure, judged, row, steadiness } from './result.js';
+import { circumstances, evaluated, expectation, row, statistic, steadiness } from './result.js';
 import { sensitivity } from './sensitivity.js';
 import { system } from './system.js';
 
@@ -57,7 +57,7 @@ const point = record('A point of the grid.', {
   seeds: texts('Seeds of the runs that finished.'),
   lost: list('Crashed runs.', record('A run.', { seed: text('Its seed.'), why: text('The reason.') })),
   expectations,
-  judged: list('The conditions under judge, in the order of the scenario.', judged),
+  informational: list('The conditions under judge, in the order of the scenario.', evaluated),
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
   system: system.exactOptional(),
@@ -133,7 +133,7 @@ const side = record('One of the two designs.', {
 const { missing, at_least_ms, answered } = circumstances;
 
 export const comparedRow = record('One measurement of both. Its keys are the columns of rows.csv.', {
-  ...figure,
+  ...statistic,
   unit: text('ms, 1/s, ratio, count, …'),
   a: numberOrNull('Value of the first design.'),
   b: numberOrNull('Value of the second design.'),
@@ -175,7 +175,7 @@ export const sizingStep = record('A value that was tried.', {
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
   ciLow: numberOrNull('Lower end of its 95 % confidence interval.'),
   ciHigh: numberOrNull('Upper end of it.'),
-  sureness: numberOrNull('The highest one-sided confidence at which the verdict holds, 0.5 to 1.'),
+  confidenceReached: numberOrNull('The highest one-sided confidence at which the verdict holds, 0.5 to 1.'),
   load: numberOrNull(
     'Offered load of the busiest resource relative to its capacity: above 1 if a backlog grows or work is rejected; null if no resource is limited.',
   ),

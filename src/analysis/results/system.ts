@@ -23,7 +23,7 @@ const percentile = (name: string) =>
     missing: oneOf('Why there is no value.', ['too few', 'not answered']).exactOptional(),
   });
 
-const figures = {
+const metrics = {
   rate_per_s: number(
     'Calls of an edge, without the retries of its policy; requests that reach a node, with them.',
   ),
@@ -58,7 +58,7 @@ const resource = record('Threads, cores, servers or connections, if their number
 const edge = record('The calls from one group to another.', {
   from: text('Client group or node group.'),
   to: text('Node group.'),
-  ...figures,
+  ...metrics,
   oneWay_per_s: number('Requests that are passed on, or sent without waiting for an answer.'),
   attempts_per_s: number('Attempts that were sent, with retries and hedges.'),
   attemptsFailed: number('Share of all attempts that failed, timed out, or were refused by breaker or pool.'),
@@ -70,7 +70,7 @@ const edge = record('The calls from one group to another.', {
 
 const served = {
   name: text('Of the group, or of the node.'),
-  ...figures,
+  ...metrics,
   abandoned: number('Share of the working time for requests that a caller had given up when they ended.'),
   resources: list('Its limited resources.', resource),
 };
@@ -174,7 +174,7 @@ export const system = record(
   {
     seed: text('Seed of the run.'),
     findings: texts('What struck, what gave first, whether the system came back, and where the time goes.'),
-    story: list('In order of time.', event),
+    timeline: list('In order of time.', event),
     edges: list('In order of first use.', edge),
     nodes: list('In the order of the scenario.', node),
     paths: list('By client group and operation.', path),
@@ -184,11 +184,11 @@ export const system = record(
 
 export type System = TypeOf<typeof system>;
 export type Part = TypeOf<typeof part>;
-export type EdgeFigures = TypeOf<typeof edge>;
-export type NodeFigures = TypeOf<typeof node>;
-export type Figures = Pick<EdgeFigures, keyof typeof figures>;
-export type ResourceFigures = TypeOf<typeof resource>;
+export type EdgeMetrics = TypeOf<typeof edge>;
+export type NodeMetrics = TypeOf<typeof node>;
+export type SystemMetrics = Pick<EdgeMetrics, keyof typeof metrics>;
+export type ResourceMetrics = TypeOf<typeof resource>;
 export type CriticalPath = TypeOf<typeof path>;
 export type SpanRow = TypeOf<typeof span>;
 export type OperationTrace = TypeOf<typeof trace>;
-export type StoryEvent = TypeOf<typeof event>;
+export type TimelineEvent = TypeOf<typeof event>;

@@ -27,7 +27,7 @@ export interface BoundVerdict {
    * it. 0.5 to 1; for n identical runs 1 - 2^-n. The result is decided when this reaches the requested confidence.
    * `undefined` with fewer than two runs.
    */
-  readonly sureness: number | undefined;
+  readonly confidenceReached: number | undefined;
   readonly favours: 'pass' | 'fail';
   /** Lower and upper confidence limit of the figure, each at the requested confidence. */
   readonly limits: Interval | undefined;
@@ -47,15 +47,16 @@ export function boundVerdict(
   invariant(confidence > 0.5 && confidence < 1, 'a one-sided confidence lies between a half and 1');
   const favours = keeps(estimate, comparison, limit) ? 'pass' : 'fail';
   const n = values.length;
-  if (n < 2) return { verdict: 'inconclusive', sureness: undefined, favours, limits: undefined };
+  if (n < 2) return { verdict: 'inconclusive', confidenceReached: undefined, favours, limits: undefined };
   const deviations = values.map((value) => value - estimate);
   const error = Math.sqrt(deviations.reduce((sum, x) => sum + x * x, 0) / (n - 1) / n);
   // For identical runs, t would be certain at once. The sign test is not: by chance they fall on one side in 1 of 2^n
   // cases.
-  const sureness = error === 0 ? 1 - pow(0.5, n) : sureOfSide((estimate - limit) / error, deviations);
+  const confidenceReached =
+    error === 0 ? 1 - pow(0.5, n) : confidenceOfSide((estimate - limit) / error, deviations);
   return {
-    verdict: sureness >= confidence ? favours : 'inconclusive',
-    sureness,
+    verdict: confidenceReached >= confidence ? favours : 'inconclusive',
+    confidenceReached,
     favours,
     limits: skewedInterval(estimate, deviations, 2 * confidence - 1),
   };
@@ -64,7 +65,7 @@ export function boundVerdict(
 /**
  * The confidence that the true value is on the same side of the limit as the estimate, which is `errors` away from it.
  */
-function sureOfSide(errors: number, deviations: readonly number[]): number {
+function confidenceOfSide(errors: number, deviations: readonly number[]): number {
   const above = studentCdf(skewedStatistic(errors, deviations), deviations.length - 1);
   // Close to the limit, skewness may favour the other side.
   return Math.max(0.5, errors > 0 ? above : 1 - above);

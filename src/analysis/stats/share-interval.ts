@@ -78,8 +78,8 @@ export function shareInterval(of: ShareSample, confidence: number = CONFIDENCE):
   const tail = (1 - confidence) / 2;
   const sample = effectiveOf(of, 1 - tail);
   return {
-    low: sample.part === 0 ? 0 : crossing((share) => sureAbove(sample, share) > 1 - tail),
-    high: sample.part === sample.count ? 1 : crossing((share) => sureBelow(sample, share) < 1 - tail),
+    low: sample.part === 0 ? 0 : crossing((share) => confidenceAbove(sample, share) > 1 - tail),
+    high: sample.part === sample.count ? 1 : crossing((share) => confidenceBelow(sample, share) < 1 - tail),
   };
 }
 
@@ -92,12 +92,17 @@ export function shareVerdict(
   { comparison, limit }: Bound,
   confidence: number = CONFIDENCE,
   level: number = confidence,
-): BoundVerdict & { readonly sureness: number; readonly limits: Interval } {
+): BoundVerdict & { readonly confidenceReached: number; readonly limits: Interval } {
   const isAbove = sample.part / sample.count > limit;
   const favours = isAbove === comparison.startsWith('>') ? 'pass' : 'fail';
-  const sureness = Math.max(0.5, sureOfSide(effectiveOf(sample, level), limit));
+  const confidenceReached = Math.max(0.5, confidenceOfSide(effectiveOf(sample, level), limit));
   const limits = shareInterval(sample, 2 * confidence - 1);
-  return { verdict: sureness >= level ? favours : 'inconclusive', sureness, favours, limits };
+  return {
+    verdict: confidenceReached >= level ? favours : 'inconclusive',
+    confidenceReached,
+    favours,
+    limits,
+  };
 }
 
 /** The number of events that decides the bound if the share and its bursts stay as observed; may be `Infinity`. */
@@ -106,7 +111,7 @@ export function countNeeded(sample: ShareSample, limit: number, confidence: numb
   const decides = (growth: number) => {
     const more = Math.max(batches, Math.min(BATCHES, Math.floor(batches * growth)));
     const grown = { part: part * growth, count: count * growth, effect, batches: more };
-    return sureOfSide(effectiveOf(grown, confidence), limit) >= confidence;
+    return confidenceOfSide(effectiveOf(grown, confidence), limit) >= confidence;
   };
   const rare = Math.min(part, count - part) / Math.max(1, effect);
   let growth = 1;
@@ -118,17 +123,17 @@ export function countNeeded(sample: ShareSample, limit: number, confidence: numb
 /** The continued fraction of the beta distribution converges up to this many events of the rarer kind. */
 const EVENTS_MAX = 1e7;
 
-const sureOfSide = (sample: Effective, limit: number): number =>
-  sample.part / sample.count > limit ? sureAbove(sample, limit) : sureBelow(sample, limit);
+const confidenceOfSide = (sample: Effective, limit: number): number =>
+  sample.part / sample.count > limit ? confidenceAbove(sample, limit) : confidenceBelow(sample, limit);
 
 /** The confidence that the true share is above `share`. */
-function sureAbove({ part, count, effective }: Effective, share: number): number {
+function confidenceAbove({ part, count, effective }: Effective, share: number): number {
   const hits = (effective * part) / count;
   return part === 0 ? 0 : 1 - betaCdf(share, hits, effective - hits + 1);
 }
 
-const sureBelow = (sample: Effective, share: number): number =>
-  sureAbove({ ...sample, part: sample.count - sample.part }, 1 - share);
+const confidenceBelow = (sample: Effective, share: number): number =>
+  confidenceAbove({ ...sample, part: sample.count - sample.part }, 1 - share);
 
 /** The point between 0 and 1 up to which `isBefore` holds. */
 function crossing(isBefore: (x: number) => boolean): number {

@@ -2,7 +2,7 @@
 import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import { type Expectation, groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { reachedFrom } from '../hunt/asks.js';
+import { reachedFrom } from '../hunt/called-groups.js';
 import type { Steadiness } from '../steadiness.js';
 import type { Pooled } from './pool.js';
 

@@ -1,16 +1,16 @@
 /** The metric of each bounded expectation over all runs, with its interval, and its row. */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { type Measure, measure } from '../../analysis/metrics/measure.js';
 import type { MetricResult, Row } from '../../analysis/results/result.js';
 import { isRowOf } from '../../analysis/results/subject.js';
 import { type Interval, meanInterval, sectionedInterval } from '../../analysis/stats/interval.js';
 import type { Bound } from '../../scenario/expectations/bound.js';
 import { boundedBy, isLowerBetter, UNITS, valueOverRuns } from '../../scenario/expectations/bounded.js';
-import type { BoundedMetric } from '../../scenario/expectations/claim.js';
 import { type Expectation, groupOf } from '../../scenario/expectations/index.js';
-import { figuresIn, judgeMeasured } from '../../scenario/expectations/measured.js';
-import { type Figure, intervalOf } from './figures.js';
+import type { BoundedMetric } from '../../scenario/expectations/keyword.js';
+import { evaluateMeasured, metricsIn } from '../../scenario/expectations/measured.js';
 import type { AllRuns } from './pool.js';
+import { intervalOf, type Metric } from './statistics.js';
 import { untrusted } from './trust.js';
 
 /** A metric's value and interval in the unit of results, or why there is no value. */
@@ -18,7 +18,7 @@ export type Estimated = Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'at
 
 /** The standard figures of a scenario, with their rows. */
 interface Standard {
-  readonly figures: readonly Figure[];
+  readonly statistics: readonly Metric[];
   readonly rows: readonly Row[];
 }
 
@@ -27,7 +27,7 @@ const NONE = { value: null, ciLow: null, ciHigh: null };
 /** `undefined` if the expectation bounds nothing. `judgements`: one for each run. */
 export function metricResultOf(
   expectation: Expectation,
-  judgements: readonly Judgement[],
+  evaluations: readonly Evaluation[],
   all: AllRuns,
   standard: Standard,
 ): Omit<MetricResult, 'population'> | undefined {
@@ -39,11 +39,11 @@ export function metricResultOf(
   const head = { name, unit, better, bound: bound / scale, maximum, ...(chart && { chart }) } as const;
   const row = { metric: name, of: groupOf(expectation), operation: 'all' };
   if (expectation.kind !== 'bound') {
-    const value = pooledValue(expectation, judgements, all.measures);
-    return { ...head, ...estimated(metric, value, judgements), row };
+    const value = pooledValue(expectation, evaluations, all.measures);
+    return { ...head, ...estimated(metric, value, evaluations), row };
   }
-  const own = { ...head, ...ofBound(expectation, metric, judgements, all), row };
-  const key = maximum ? undefined : standardKey(expectation, standard.figures);
+  const own = { ...head, ...ofBound(expectation, metric, evaluations, all), row };
+  const key = maximum ? undefined : standardKey(expectation, standard.statistics);
   const shared = key && standard.rows.find((each) => isRowOf({ row: key }, each));
   if (key === undefined || shared === undefined) return own;
   return { ...own, value: shared.value, ciLow: shared.ciLow, ciHigh: shared.ciHigh, row: key };
@@ -65,19 +65,19 @@ export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row
 /** The value of a measure or of a claim's metric over all runs, in the metric's unit. */
 export function pooledValue(
   expectation: Exclude<Expectation, Bound>,
-  judgements: readonly Judgement[],
+  evaluations: readonly Evaluation[],
   measures: AllRuns['measures'],
 ): number | undefined {
-  if (expectation.kind !== 'measured') return valueOverRuns(boundedBy(expectation)!, judgements);
-  return judgeMeasured(expectation, figuresIn(expectation, measures.flat())).value;
+  if (expectation.kind !== 'measured') return valueOverRuns(boundedBy(expectation)!, evaluations);
+  return evaluateMeasured(expectation, metricsIn(expectation, measures.flat())).value;
 }
 
 /** Converts a value to the unit of results. The interval comes from the runs' own values, unless it is given. */
 export function estimated(
   metric: BoundedMetric,
   value: number | undefined,
-  judgements: readonly Judgement[],
-  around = (finite: number) => intervalOverRuns(metric, finite, judgements),
+  evaluations: readonly Evaluation[],
+  around = (finite: number) => intervalOverRuns(metric, finite, evaluations),
 ): Estimated {
   if (value === undefined) return NONE;
   // JSON has no `Infinity`.
@@ -85,7 +85,7 @@ export function estimated(
   const { scale } = UNITS[metric.unit];
   const interval = around(value);
   if (interval === undefined || interval.high === Infinity) return { ...NONE, value: value / scale };
-  const floor = judgements.some((each) => (each.value ?? 0) < 0) ? -Infinity : 0;
+  const floor = evaluations.some((each) => (each.value ?? 0) < 0) ? -Infinity : 0;
   const ceiling = metric.unit === 'ratio' ? 1 : Infinity;
   return {
     value: value / scale,
@@ -107,19 +107,19 @@ export function besideOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms'
 function intervalOverRuns(
   { isMaximum }: BoundedMetric,
   value: number,
-  judgements: readonly Judgement[],
+  evaluations: readonly Evaluation[],
 ): Interval | undefined {
-  const values = valuesOf(judgements).filter(Number.isFinite);
-  if (values.length < judgements.length) return undefined;
+  const values = valuesOf(evaluations).filter(Number.isFinite);
+  if (values.length < evaluations.length) return undefined;
   return isMaximum ? meanInterval(values) : sectionedInterval(value, values);
 }
 
-const valuesOf = (judgements: readonly Judgement[]) => judgements.flatMap(({ value }) => value ?? []);
+const valuesOf = (evaluations: readonly Evaluation[]) => evaluations.flatMap(({ value }) => value ?? []);
 
 function ofBound(
   bound: Bound,
   metric: BoundedMetric,
-  judgements: readonly Judgement[],
+  evaluations: readonly Evaluation[],
   all: AllRuns,
 ): Estimated {
   const measured = measure(all.merged, bound);
@@ -127,17 +127,17 @@ function ofBound(
   if (measured.kind !== 'measured') return { ...NONE, ...beside };
   const missing = untrusted(bound, all.steadiness);
   if (missing !== undefined) return { ...NONE, missing };
-  const perRun = { runs: judgements.length, values: valuesOf(judgements) };
+  const perRun = { runs: evaluations.length, values: valuesOf(evaluations) };
   const around = metric.isMaximum ? undefined : (value: number) => intervalOf(bound, value, perRun, all);
-  return { ...estimated(metric, measured.value, judgements, around), ...beside };
+  return { ...estimated(metric, measured.value, evaluations, around), ...beside };
 }
 
 /** The key of the standard row that has the metric of a bound. */
-function standardKey(bound: Bound, figures: readonly Figure[]): MetricResult['row'] | undefined {
-  const idOf = ({ metric, of, operation, during, station }: Figure['what']) =>
-    JSON.stringify([metric, of, operation, during, station?.resource, station?.figure]);
-  const figure = figures.find(({ row, what }) => row && idOf(what) === idOf(bound));
-  if (figure === undefined) return undefined;
+function standardKey(bound: Bound, metrics: readonly Metric[]): MetricResult['row'] | undefined {
+  const idOf = ({ metric, of, operation, during, station }: Metric['what']) =>
+    JSON.stringify([metric, of, operation, during, station?.resource, station?.statistic]);
+  const statistic = metrics.find(({ row, what }) => row && idOf(what) === idOf(bound));
+  if (statistic === undefined) return undefined;
   const quantile = bound.metric.kind === 'quantile' && { quantile: bound.metric.quantile };
-  return { metric: figure.metric, of: figure.of, operation: bound.operation ?? 'all', ...quantile };
+  return { metric: statistic.metric, of: statistic.of, operation: bound.operation ?? 'all', ...quantile };
 }

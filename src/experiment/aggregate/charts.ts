@@ -5,12 +5,12 @@
  */
 import { countOf } from '../../analysis/metrics/histogram.js';
 import { type Measure, measureQuantile } from '../../analysis/metrics/measure.js';
-import { answeredOf, type Metrics, type Tally, windowsOf } from '../../analysis/metrics/metrics.js';
+import { type Metrics, type OperationStats, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
 import { UNEVEN } from '../../analysis/metrics/station.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ScenarioTheory } from '../theory.js';
-import { type Estimate, nameOfStation, partsOf } from './figures.js';
+import { type Estimate, nameOfStation, partsOf } from './statistics.js';
 
 type Charts = Pick<
   ReportData,
@@ -40,22 +40,22 @@ export function chartsOf(
 
 /** A point of a latency curve: of clients, or of stations if there are no clients. */
 function pointOf(
-  { figure, value, ciLow, ciHigh, missing }: Estimate,
+  { statistic, value, ciLow, ciHigh, missing }: Estimate,
   { clients }: Pick<Scenario, 'clients'>,
   predict: ScenarioTheory['predict'],
 ): Charts['latencyPercentiles'] {
-  const { metric, operation = ALL, station } = figure.what;
-  const drawn = station === undefined || (clients.length === 0 && station.figure === 'sojourn');
+  const { metric, operation = ALL, station } = statistic.what;
+  const drawn = station === undefined || (clients.length === 0 && station.statistic === 'sojourn');
   const latency =
     value !== null ? { latency_ms: value } : missing && 'atLeast' in missing && unanswered(missing);
   if (metric.kind !== 'quantile' || !latency || !drawn) return [];
   const { quantile } = metric;
-  const name = { of: figure.of, operation, quantile };
-  const theory = predict({ ...name, metric: figure.metric });
+  const name = { of: statistic.of, operation, quantile };
+  const theory = predict({ ...name, metric: statistic.metric });
   const beside = theory === undefined ? {} : { theory_ms: theory };
   return [
     {
-      client: figure.of,
+      client: statistic.of,
       operation,
       quantile,
       ...latency,
@@ -160,13 +160,13 @@ function busiestNodes({ stations }: Metrics): NonNullable<Charts['busiestNodes']
 /** The rate in a window, per second and run; `undefined` if the window ends before the warm-up does. */
 function rateIn(
   merged: Metrics,
-  window: Tally,
+  window: OperationStats,
   i: number,
   outcome: 'ok' | 'fail' | 'info',
 ): readonly number[] {
   const { step, duration, warmUp, runs } = merged;
   const measured = Math.min((i + 1) * step, duration) - Math.max(i * step, warmUp);
   // A `no` is an answer.
-  const ended = outcome === 'ok' ? answeredOf(window) : window[outcome];
+  const ended = outcome === 'ok' ? succeededOf(window) : window[outcome];
   return measured <= 0 ? [] : [ended / (measured / NS_PER_S) / runs];
 }

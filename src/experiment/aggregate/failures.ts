@@ -3,7 +3,7 @@ import { countOf, quantileOf } from '../../analysis/metrics/histogram.js';
 import { FAILURE_LATENCY, failuresOf, type Metrics } from '../../analysis/metrics/metrics.js';
 import type { Row } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { partsOf } from './figures.js';
+import { partsOf } from './statistics.js';
 
 const QUANTILES = [0.5, 0.99];
 const NS_PER_MS = 1e6;

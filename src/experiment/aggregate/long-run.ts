@@ -2,7 +2,7 @@
  * Verdicts on latencies and queue lengths are about the steady state: a figure that still grows violates its bound, and
  * if runs are too short, a verdict is given only if the figure is far from the bound.
  */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { roughRange, shareError } from '../../analysis/stats/independent.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import type { Bound } from '../../scenario/expectations/bound.js';
@@ -11,31 +11,31 @@ import { formatOf } from '../../scenario/expectations/metrics.js';
 import type { SteadinessWatch } from '../steadiness.js';
 import { isOfQueues, untrusted } from './trust.js';
 
-export function inTheLongRun(bound: Bound, judged: Judgement, runs: SteadinessWatch): Judgement {
+export function inTheLongRun(bound: Bound, evaluated: Evaluation, runs: SteadinessWatch): Evaluation {
   const why = untrusted(bound, runs);
-  const { value, verdict, observed } = judged;
-  if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return judged;
+  const { value, verdict, observed } = evaluated;
+  if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return evaluated;
   // The bound is violated for another reason: unanswered operations.
-  if (verdict === 'inconclusive' || (verdict === 'pass') !== holds(bound, value)) return judged;
-  if (why === 'growing') return whileGrowing(bound, judged, runs);
+  if (verdict === 'inconclusive' || (verdict === 'pass') !== holds(bound, value)) return evaluated;
+  if (why === 'growing') return whileGrowing(bound, evaluated, runs);
   const { low, high } = rangeOf(bound, value, runs);
   // Keeps the verdict if the possible range is narrow, or lies on one side of the bound.
-  if (high < NEAR * value || holds(bound, low) === holds(bound, high)) return judged;
+  if (high < NEAR * value || holds(bound, low) === holds(bound, high)) return evaluated;
   const text = (limit: number) => formatOf(bound.metric)(limit, 2);
   const later = high === Infinity ? `${text(low)} or more` : `${text(low)} to ${text(high)}`;
   const reason = `observed ${observed} in runs too short to tell; in the long run it may be ${later}`;
-  return { ...judged, verdict: 'inconclusive', observed: `${observed}, too short to tell`, reason };
+  return { ...evaluated, verdict: 'inconclusive', observed: `${observed}, too short to tell`, reason };
 }
 
 const NEAR = 1.3;
 
-function whileGrowing(bound: Bound, judged: Judgement, { steadiness }: SteadinessWatch): Judgement {
+function whileGrowing(bound: Bound, evaluated: Evaluation, { steadiness }: SteadinessWatch): Evaluation {
   const inTheEnd = bound.metric.kind === 'delayed' ? 1 : Infinity;
-  if (judged.verdict === 'fail' || holds(bound, inTheEnd)) return judged;
+  if (evaluated.verdict === 'fail' || holds(bound, inTheEnd)) return evaluated;
   const backlog = steadiness.kind === 'growing' ? `the backlog of ${steadiness.of}` : 'a backlog';
-  const observed = `${judged.observed}, and growing`;
-  const reason = `observed ${judged.observed} so far, but ${backlog} grows without end`;
-  return { ...judged, verdict: 'fail', observed, reason };
+  const observed = `${evaluated.observed}, and growing`;
+  const reason = `observed ${evaluated.observed} so far, but ${backlog} grows without end`;
+  return { ...evaluated, verdict: 'fail', observed, reason };
 }
 
 /** Range of possible steady-state values of the figure. */

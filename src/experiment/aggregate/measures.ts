@@ -56,7 +56,7 @@ export function measureRows(runs: readonly Measured[], isSteady = true): readonl
         ...valueOrReason(all, quantile, value),
         ciLow: interval ? Math.max(0, interval.low) : null,
         ciHigh: interval ? Math.min(unit === 'ratio' ? 1 : Infinity, interval.high) : null,
-        figures: size,
+        samples: size,
         ...after,
       };
     };
@@ -89,7 +89,20 @@ export function tableRows(measures: readonly MeasureRow[], runs: number): readon
   return measures
     .filter(({ quantile }) => quantile === null || TABLE.includes(quantile))
     .map(
-      ({ of, key, measure, unit, quantile, value, ciLow, ciHigh, theory, after_ms, figures, ...rest }) => ({
+      ({
+        of,
+        key,
+        measure,
+        unit,
+        quantile,
+        value,
+        ciLow,
+        ciHigh,
+        theory,
+        after_ms,
+        samples: metrics,
+        ...rest
+      }) => ({
         metric: measure,
         of,
         operation: 'all',
@@ -104,7 +117,7 @@ export function tableRows(measures: readonly MeasureRow[], runs: number): readon
         ...(after_ms !== undefined && { after_ms }),
         ...rest,
         ...(quantile === null &&
-          rest.unfinished !== undefined && { answered: 1 - rest.unfinished / figures }),
+          rest.unfinished !== undefined && { answered: 1 - rest.unfinished / metrics }),
       }),
     );
 }
@@ -125,8 +138,8 @@ export function maximumRows(
   return series(runs.map((run) => run.filter(isBounded))).flatMap(
     ({ of, key, measure, unit, perRun, after }) => {
       const all = sorted(pooled(perRun));
-      const row = { of, key, measure, unit, quantile: 1, ciLow: null, ciHigh: null, figures: sizeOf(all) };
-      return row.figures === 0
+      const row = { of, key, measure, unit, quantile: 1, ciLow: null, ciHigh: null, samples: sizeOf(all) };
+      return row.samples === 0
         ? []
         : [{ ...row, ...valueOrReason(all, 1, orderStatistic(all, 1)), ...after }];
     },

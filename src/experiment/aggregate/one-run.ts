@@ -14,7 +14,7 @@ import {
   quantileOf,
 } from '../../analysis/metrics/histogram.js';
 import type { What } from '../../analysis/metrics/measure.js';
-import { askedOf, type Metrics, type Tally, windowsOf } from '../../analysis/metrics/metrics.js';
+import { type Metrics, type OperationStats, requestsOf, windowsOf } from '../../analysis/metrics/metrics.js';
 import { type StationWindow, stationKey } from '../../analysis/metrics/station.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import { type Batch, type BatchedInterval, batchMeanInterval } from '../../analysis/stats/batches.js';
@@ -51,15 +51,16 @@ const intervalOf = (found: BatchedInterval | undefined): Interval | undefined =>
 /** For a quantile, tests the mean's interval first, because it shows whether the windows are independent. */
 function ofClients(metrics: Metrics, what: What, longEnough: boolean): BatchedInterval | undefined {
   const windows = wholeWindows(metrics, windowsOf(metrics, what.of, what.operation));
-  if (windows.reduce((sum, tally) => sum + askedOf(tally), 0) < OBSERVATIONS_MIN) return undefined;
+  if (windows.reduce((sum, stats) => sum + requestsOf(stats), 0) < OBSERVATIONS_MIN) return undefined;
   const seconds = metrics.step / 1e9;
-  const over = (batch: (tally: Tally) => Batch) => batchMeanInterval(windows.map(batch), { longEnough });
+  const over = (batch: (stats: OperationStats) => Batch) =>
+    batchMeanInterval(windows.map(batch), { longEnough });
   switch (what.metric.kind) {
     case 'mean':
     case 'quantile':
       return over(({ latency }) => ({ total: sumOf(latency), weight: finiteCountOf(latency) }));
     case 'throughput':
-      return over((tally) => ({ total: tally.responses, weight: seconds }));
+      return over((stats) => ({ total: stats.responses, weight: seconds }));
     default:
       return undefined;
   }
@@ -80,7 +81,7 @@ function ofStation(
     batchMeanInterval(windows.map(batch), { longEnough });
   switch (metric.kind) {
     case 'mean':
-      return over((window) => ({ total: window[`${station.figure}Sum`], weight: window.customers }));
+      return over((window) => ({ total: window[`${station.statistic}Sum`], weight: window.customers }));
     case 'utilisation':
       return over(({ busy }) => ({ total: busy, weight: metrics.step * servers }));
     case 'queue':

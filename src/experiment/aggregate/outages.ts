@@ -5,7 +5,7 @@ import type { Row } from '../../analysis/results/result.js';
 import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { partsOf } from './figures.js';
+import { partsOf } from './statistics.js';
 
 /** The longest outage of a run, by client group and operation. */
 export type LongestOutages = readonly (Pick<Outages, 'client' | 'operation'> & {

@@ -6,7 +6,7 @@ import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Row } from '../../analysis/results/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { changeOf } from '../steadiness/constant-load.js';
-import { nameOfStation } from './figures.js';
+import { nameOfStation } from './statistics.js';
 
 /** Minimum ratio of the peak to the mean. */
 const APART = 1.1;

@@ -5,27 +5,27 @@
  * averages of percentiles; the runs determine only the confidence interval. A bound on a share also needs enough
  * operations (`shares.ts`).
  */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { sectionedInterval } from '../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../analysis/stats/share-interval.js';
 import { worst } from '../../analysis/verdict.js';
-import { type Bound, judgeBound } from '../../scenario/expectations/bound.js';
+import { type Bound, evaluateBound } from '../../scenario/expectations/bound.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { tellsOf } from '../../scenario/expectations/index.js';
-import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
+import { summaryOf } from '../../scenario/expectations/index.js';
+import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
 import { seedList } from '../seeds.js';
-import { intervalOf, type Together } from './figures.js';
 import { inTheLongRun } from './long-run.js';
 import { isAbsolute, isSteady, sampleOfMeasure, withEnough } from './shares.js';
+import { intervalOf, type Together } from './statistics.js';
 import { untrusted } from './trust.js';
 
 /** A run's judgement of the expectation. */
 export interface Heard {
   readonly seed: string;
-  readonly judgement: Judgement;
+  readonly evaluation: Evaluation;
 }
 
 export interface Pooled {
@@ -47,7 +47,7 @@ export interface AllRuns extends Together {
 }
 
 function poolBound(bound: Bound, heard: readonly Heard[], all: AllRuns): Pooled {
-  const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
+  const values = heard.flatMap(({ evaluation }) => evaluation.value ?? []);
   const { merged, steadiness } = all;
   const extent = { ...merged, isSteady: isSteady(steadiness) };
   const sample = all.shares.sample(bound, extent.isSteady);
@@ -55,17 +55,17 @@ function poolBound(bound: Bound, heard: readonly Heard[], all: AllRuns): Pooled 
     if (untrusted(bound, steadiness) !== undefined || isUniform(sample)) return undefined;
     return intervalOf(bound, estimate, { runs: heard.length, values }, all);
   };
-  const judged = inTheLongRun(bound, judgeBound(bound, merged, around), steadiness);
+  const evaluated = inTheLongRun(bound, evaluateBound(bound, merged, around), steadiness);
   const noun = bound.station === undefined ? 'operation' : 'customer';
-  return poolFigure(bound, withEnough(bound, judged, sample, extent, noun), heard, sample);
+  return poolMetric(bound, withEnough(bound, evaluated, sample, extent, noun), heard, sample);
 }
 
 /** Judges the pooled values of all runs, with a confidence interval. */
 function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): Pooled {
   const { measures, merged, steadiness } = all;
-  const values = heard.flatMap(({ judgement }) => judgement.value ?? []);
+  const values = heard.flatMap(({ evaluation }) => evaluation.value ?? []);
   const extent = { ...merged, isSteady: isSteady(steadiness) };
-  const perRun = bound.unit === 'ratio' ? measures.map((run) => figuresIn(bound, run)) : [];
+  const perRun = bound.unit === 'ratio' ? measures.map((run) => metricsIn(bound, run)) : [];
   const sample = sampleOfMeasure(perRun, extent.isSteady);
   const around = (estimate: number) => {
     if (isUniform(sample)) return undefined;
@@ -73,51 +73,51 @@ function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): P
     if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
     return values.includes(Infinity) ? undefined : sectionedInterval(estimate, values);
   };
-  const figures = figuresIn(bound, measures.flat());
-  const judged = withEnough(bound, judgeMeasured(bound, figures, around), sample, extent, 'value');
-  return poolFigure(bound, judged, heard, sample);
+  const metrics = metricsIn(bound, measures.flat());
+  const evaluated = withEnough(bound, evaluateMeasured(bound, metrics, around), sample, extent, 'value');
+  return poolMetric(bound, evaluated, heard, sample);
 }
 
 /** At 0 or 100 %, the number of operations says as much as an interval would. */
 const isUniform = (sample: ShareSample | undefined): boolean =>
   sample !== undefined && (sample.part === 0 || sample.part === sample.count);
 
-function poolFigure(
+function poolMetric(
   bound: Bound | Measured,
-  pooled: Judgement,
+  pooled: Evaluation,
   heard: readonly Heard[],
   share: ShareSample | undefined,
 ): Pooled {
   const { text, metric } = bound;
-  const { verdict, judged, reason } = pooled;
+  const { verdict, checked, reason } = pooled;
   // Further runs may contain a larger maximum, or the first failure.
   const isOfTheseRuns = metric.kind === 'max' || (isUniform(share) && isAbsolute(bound));
   const scope = heard.length === 1 ? 'this run' : 'these runs';
   const observed = pooled.observed + (verdict === 'pass' && isOfTheseRuns ? `, in ${scope} only` : '');
-  const against = heard.filter(({ judgement }) => judgement.verdict === 'fail').map(({ seed }) => seed);
+  const against = heard.filter(({ evaluation }) => evaluation.verdict === 'fail').map(({ seed }) => seed);
   const seeds = verdict === 'pass' ? [] : against;
-  return { result: { text, verdict, observed, judged, seeds }, reason };
+  return { result: { text, verdict, observed, checked, seeds }, reason };
 }
 
 function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
   const { text } = expectation;
   const runs = heard.length;
-  const judged = heard.reduce((sum, { judgement }) => sum + judgement.judged, 0);
-  const verdict = worst(heard.map(({ judgement }) => judgement.verdict));
-  const bad = heard.filter(({ judgement }) => judgement.verdict !== 'pass');
+  const checked = heard.reduce((sum, { evaluation }) => sum + evaluation.checked, 0);
+  const verdict = worst(heard.map(({ evaluation }) => evaluation.verdict));
+  const bad = heard.filter(({ evaluation }) => evaluation.verdict !== 'pass');
   const seeds = bad.map(({ seed }) => seed);
-  const first = bad.find(({ judgement }) => judgement.verdict === verdict);
-  if (first === undefined) return poolValid(expectation, heard, judged);
+  const first = bad.find(({ evaluation }) => evaluation.verdict === verdict);
+  if (first === undefined) return poolValid(expectation, heard, checked);
   if (runs === 1)
     return {
-      result: { text, verdict, observed: first.judgement.observed, judged, seeds },
-      reason: first.judgement.reason,
+      result: { text, verdict, observed: first.evaluation.observed, checked, seeds },
+      reason: first.evaluation.reason,
     };
-  const worstSeeds = heard.filter(({ judgement }) => judgement.verdict === verdict).map(({ seed }) => seed);
+  const worstSeeds = heard.filter(({ evaluation }) => evaluation.verdict === verdict).map(({ seed }) => seed);
   const observed = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(worstSeeds.length)} of ${formatCount(runs, 'run')}`;
   return {
-    result: { text, verdict, observed, judged, seeds },
-    reason: `${observed} (${seedList(worstSeeds)}); seed ${first.seed}: ${first.judgement.reason}`,
+    result: { text, verdict, observed, checked, seeds },
+    reason: `${observed} (${seedList(worstSeeds)}); seed ${first.seed}: ${first.evaluation.reason}`,
   };
 }
 
@@ -125,24 +125,26 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
  * All runs are valid. Mentions rules that were never tested. They do not change the verdict, because a scenario without
  * membership changes cannot test rules about them; but an expectation that names a rule fails if it was never tested.
  */
-function poolValid(expectation: Expectation, judgements: readonly Heard[], judged: number): Pooled {
-  const [one, ...others] = judgements.map(({ judgement }) => judgement.untested);
+function poolValid(expectation: Expectation, evaluations: readonly Heard[], checked: number): Pooled {
+  const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);
   const untested = (one ?? []).filter((rule) => others.every((rules) => rules.includes(rule)));
   // For time limits, shows the longest time.
-  const longest = judgements.reduce((a, b) => ((b.judgement.value ?? 0) > (a.judgement.value ?? 0) ? b : a));
-  const summary = tellsOf(expectation);
+  const longest = evaluations.reduce((a, b) =>
+    (b.evaluation.value ?? 0) > (a.evaluation.value ?? 0) ? b : a,
+  );
+  const summary = summaryOf(expectation);
   const seen =
     summary === 'the longest' || summary === 'one run'
-      ? longest.judgement.observed
-      : formatCount(judged, summary === 'checks' ? 'check' : 'operation');
+      ? longest.evaluation.observed
+      : formatCount(checked, summary === 'checks' ? 'check' : 'operation');
   const runs =
-    judgements.length === 1
+    evaluations.length === 1
       ? ''
-      : ` in ${summary === 'one run' ? 'one of ' : ''}${formatCount(judgements.length, 'run')}`;
+      : ` in ${summary === 'one run' ? 'one of ' : ''}${formatCount(evaluations.length, 'run')}`;
   const unasked = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
   const observed = `${seen}${runs}${unasked}`;
   return {
-    result: { text: expectation.text, verdict: 'pass', observed, judged, seeds: [] },
+    result: { text: expectation.text, verdict: 'pass', observed, checked, seeds: [] },
     reason: undefined,
   };
 }

@@ -36,13 +36,13 @@ export interface Outcome {
 }
 
 export function outcomeOf(
-  { expect, judge, warmUpBy }: Pick<Scenario, 'expect' | 'judge' | 'warmUpBy'>,
+  { expect, judge: evaluate, warmUpBy }: Pick<Scenario, 'expect' | 'judge' | 'warmUpBy'>,
   pooled: readonly Pooled[],
   runs: readonly RunFacts[],
   lost: readonly LostRun[],
   others: readonly Reason[] = [],
 ): Outcome {
-  const rules = brokenRules([...expect, ...judge], runs);
+  const rules = brokenRules([...expect, ...evaluate], runs);
   const reasons = [
     // After an exception, all other problems of the run are its consequences.
     ...rules.filter(({ rule }) => rule === 'no-exception'),

@@ -6,17 +6,17 @@
  */
 
 import type { What } from '../../analysis/metrics/measure.js';
-import { BUSIEST, ENDINGS, NO_ROOM, tallyOf } from '../../analysis/metrics/metrics.js';
+import { BUSIEST, ENDINGS, NO_ROOM, statsOf } from '../../analysis/metrics/metrics.js';
 import type { Row } from '../../analysis/results/result.js';
 import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../summary.js';
-import { type Estimate, nameOfStation, partsOf, type Reading } from './figures.js';
+import { type Estimate, nameOfStation, partsOf, type Reading } from './statistics.js';
 
 /** Data of a run that rows need: figures by index, counts by name. */
-export interface RunFigures {
-  readonly figures: readonly Reading[];
+export interface RunMetrics {
+  readonly statistics: readonly Reading[];
   readonly counts: readonly Count[];
 }
 
@@ -31,28 +31,28 @@ export interface Count {
 const ALL = 'all';
 const NS_PER_MS = 1e6;
 
-export function rowsOf(estimates: readonly Estimate[], runs: readonly RunFigures[]): readonly Row[] {
+export function rowsOf(estimates: readonly Estimate[], runs: readonly RunMetrics[]): readonly Row[] {
   const shares = new Map(
-    estimates.flatMap(({ figure: { what }, value }) =>
+    estimates.flatMap(({ statistic: { what }, value }) =>
       what.metric.kind === 'availability' ? [[operationOf(what), value ?? 1]] : [],
     ),
   );
-  const measured = estimates.flatMap(({ figure, value, ciLow, ciHigh, missing }): Row[] => {
-    if (!figure.row) return [];
-    const { metric, operation, station } = figure.what;
+  const measured = estimates.flatMap(({ statistic, value, ciLow, ciHigh, missing }): Row[] => {
+    if (!statistic.row) return [];
+    const { metric, operation, station } = statistic.what;
     // A class without customers at this station has no rows.
     if (station !== undefined && operation !== undefined && value === null && missing === undefined)
       return [];
     const quantile = metric.kind === 'quantile' ? { quantile: metric.quantile } : {};
-    const name = { metric: figure.metric, of: figure.of, operation: operation ?? ALL, ...quantile };
-    const row = { ...name, value, unit: figure.unit, ciLow, ciHigh, runs: runs.length };
+    const name = { metric: statistic.metric, of: statistic.of, operation: operation ?? ALL, ...quantile };
+    const row = { ...name, value, unit: statistic.unit, ciLow, ciHigh, runs: runs.length };
     if (missing !== undefined) {
       const least = 'atLeast' in missing ? { at_least_ms: missing.atLeast / NS_PER_MS } : {};
       const successful = 'successful' in missing ? missing.successful : undefined;
       const beside = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
       return [{ ...row, missing: missing.why, ...least, ...beside }];
     }
-    const answered = shares.get(operationOf(figure.what)) ?? 1;
+    const answered = shares.get(operationOf(statistic.what)) ?? 1;
     const partly = (metric.kind === 'mean' || metric.kind === 'max') && station === undefined && answered < 1;
     return [partly ? { ...row, answered } : row];
   });
@@ -65,10 +65,10 @@ const operationOf = ({ of, operation }: What): string => JSON.stringify([of, ope
 export function countsOf(scenario: Pick<Scenario, 'clients'>, run: RunSummary): readonly Count[] {
   const outcomes = scenario.clients.flatMap(({ name, operations }) =>
     partsOf({ operations }).flatMap((operation) => {
-      const tally = tallyOf(run.metrics, name, operation, 'always');
-      const endings = tally.degraded > 0 ? ([...ENDINGS, 'degraded'] as const) : ENDINGS;
+      const stats = statsOf(run.metrics, name, operation, 'always');
+      const endings = stats.degraded > 0 ? ([...ENDINGS, 'degraded'] as const) : ENDINGS;
       return endings.map(
-        (metric): Count => ({ metric, of: name, operation: operation ?? ALL, value: tally[metric] }),
+        (metric): Count => ({ metric, of: name, operation: operation ?? ALL, value: stats[metric] }),
       );
     }),
   );

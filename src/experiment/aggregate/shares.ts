@@ -4,7 +4,7 @@
  * A bound passes or fails only if the one-sided 95 % confidence limit is on the same side as the estimate. Otherwise it
  * is inconclusive, and the reason says how many operations are needed.
  */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatBeside, formatCount, formatRatio } from '../../analysis/format.js';
 import { measure, type What } from '../../analysis/metrics/measure.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
@@ -54,7 +54,7 @@ export function createShares(metrics: readonly What[]): Shares {
         const measured = measure(run, what);
         if (measured.kind !== 'measured') continue;
         const windows = runs.length < BATCHES ? batchesOf(windowCounts(run, what)) : [];
-        runs.push({ part: measured.part!, count: measured.judged, windows });
+        runs.push({ part: measured.part!, count: measured.checked, windows });
       }
     },
     sample: (what, isSteady) => sampleOf(all.get(keyOf(what))?.runs ?? [], isSteady),
@@ -73,20 +73,25 @@ export const isAbsolute = ({ bound }: Compared): boolean => bound <= 0 || bound 
 /** Makes a judgement inconclusive if the sample is too small for the bound. `noun`: what the sample counts. */
 export function withEnough(
   bound: Compared,
-  judged: Judgement,
+  evaluated: Evaluation,
   sample: ShareSample | undefined,
   extent: Extent,
   noun: string,
-): Judgement {
-  if (sample === undefined || isAbsolute(bound) || judged.verdict === 'inconclusive') return judged;
+): Evaluation {
+  if (sample === undefined || isAbsolute(bound) || evaluated.verdict === 'inconclusive') return evaluated;
   const { verdict, limits } = shareVerdict(sample, { comparison: bound.comparison, limit: bound.bound });
-  if (verdict !== 'inconclusive') return judged;
+  if (verdict !== 'inconclusive') return evaluated;
   const isAbove = sample.part / sample.count > bound.bound;
   const limit = formatBeside(isAbove ? limits.low : limits.high, bound.bound, formatRatio);
   const possible = `${isAbove ? 'low' : 'high'} as ${limit}`;
   const advice = adviceOf(sample, countNeeded(sample, bound.bound), extent, noun);
-  const reason = `observed ${judged.observed}, but the true share may be as ${possible}. ${advice}`;
-  return { ...judged, verdict: 'inconclusive', observed: `${judged.observed}, too few to decide`, reason };
+  const reason = `observed ${evaluated.observed}, but the true share may be as ${possible}. ${advice}`;
+  return {
+    ...evaluated,
+    verdict: 'inconclusive',
+    observed: `${evaluated.observed}, too few to decide`,
+    reason,
+  };
 }
 
 /** Says how to get the `needed` number of events. */

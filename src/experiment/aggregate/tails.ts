@@ -13,7 +13,7 @@ import {
   mergeHistogram,
 } from '../../analysis/metrics/histogram.js';
 import type { What } from '../../analysis/metrics/measure.js';
-import { type Metrics, tallyOf, windowsOf } from '../../analysis/metrics/metrics.js';
+import { type Metrics, statsOf, windowsOf } from '../../analysis/metrics/metrics.js';
 import { stationKey } from '../../analysis/metrics/station.js';
 import { wholeWindows } from '../../analysis/metrics/windows.js';
 import { groupsOf } from '../../analysis/stats/batches.js';
@@ -128,10 +128,10 @@ const NOTHING = createHistogram();
 
 /** The histogram that a quantile is taken from; it is not modified later. */
 export function timesOf(metrics: Metrics, { of, operation, during, station }: What): Histogram {
-  if (station === undefined) return tallyOf(metrics, of, operation, during).latency;
+  if (station === undefined) return statsOf(metrics, of, operation, during).latency;
   const { all, classes } = metrics.stations.get(stationKey(of, station.resource)) ?? {};
   const visits = operation === undefined ? all : classes?.get(operation);
-  return visits?.[station.figure] ?? NOTHING;
+  return visits?.[station.statistic] ?? NOTHING;
 }
 
 function together(a: readonly Histogram[], b: readonly Histogram[]): readonly Histogram[] {

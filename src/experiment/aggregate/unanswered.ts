@@ -1,7 +1,13 @@
 /** Finds client groups without any answer, whose runs tested nothing. */
 
 import { formatCount, formatDuration } from '../../analysis/format.js';
-import { answeredOf, askedOf, type Metrics, type Tally, tallyOf } from '../../analysis/metrics/metrics.js';
+import {
+  type Metrics,
+  type OperationStats,
+  requestsOf,
+  statsOf,
+  succeededOf,
+} from '../../analysis/metrics/metrics.js';
 import { groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Pooled } from './pool.js';
@@ -14,17 +20,17 @@ export function neverAnswered(
   metrics: Metrics,
 ): readonly Reason[] {
   return clients.flatMap(({ name }): Reason[] => {
-    const tally = tallyOf(metrics, name, undefined, 'always');
+    const stats = statsOf(metrics, name, undefined, 'always');
     const own = pooled.filter((_, i) => groupOf(expect[i]!) === name);
     const isExpected = own.length > 0 && own.every(({ result }) => result.verdict !== 'fail');
-    if (askedOf(tally) === 0 || answeredOf(tally) > 0 || isExpected) return [];
-    return [{ verdict: 'fail', text: `${name} never got an answer: ${howOf(tally)}` }];
+    if (requestsOf(stats) === 0 || succeededOf(stats) > 0 || isExpected) return [];
+    return [{ verdict: 'fail', text: `${name} never got an answer: ${howOf(stats)}` }];
   });
 }
 
-function howOf(tally: Tally): string {
-  const { timedOut, patience, error } = tally;
-  const asked = askedOf(tally);
+function howOf(stats: OperationStats): string {
+  const { timedOut, patience, error } = stats;
+  const asked = requestsOf(stats);
   const gaveUp = `timed out after ${formatDuration(patience)}`;
   if (timedOut === asked) return `all ${formatCount(asked, 'operation')} ${gaveUp}`;
   const failed = `${formatCount(asked - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;

@@ -1,18 +1,18 @@
 /** The symptom whose cause is searched for: a failed expectation, a broken invariant, or else an event of the story. */
-import type { Judgement } from '../../analysis/check/judgement.js';
-import { firstOf, OF_CLIENTS } from '../../analysis/results/first-to-give.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { firstOf, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
 import type { Result } from '../../analysis/results/result.js';
-import type { StoryEvent } from '../../analysis/results/system.js';
+import type { TimelineEvent } from '../../analysis/results/system.js';
 import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { holds } from '../../scenario/expectations/holds.js';
-import { type Expectation, isFigure } from '../../scenario/expectations/index.js';
+import { type Expectation, isMetric } from '../../scenario/expectations/index.js';
 
 /** What a run shows. Judgements and stories take time, so they are computed on demand. */
 export interface Findings {
   readonly record: Pick<RunRecord, 'violations' | 'stopped'>;
   /** Of the expectation with that index. */
-  judgement(index: number): Judgement;
-  story(): readonly StoryEvent[];
+  evaluation(index: number): Evaluation;
+  timeline(): readonly TimelineEvent[];
 }
 
 export interface Symptom {
@@ -29,11 +29,11 @@ export function symptomOf(
   result: Pick<Result, 'expectations' | 'verdict'>,
   run: Findings,
 ): Symptom | undefined {
-  const failed = (ofFigures: boolean) =>
+  const failed = (ofMetrics: boolean) =>
     expectations
-      .map((expectation, i) => ofExpectation(expectation, i, run.judgement(i)))
+      .map((expectation, i) => ofExpectation(expectation, i, run.evaluation(i)))
       .filter(
-        (_, i) => result.expectations[i]!.verdict === 'fail' && isFigure(expectations[i]!) === ofFigures,
+        (_, i) => result.expectations[i]!.verdict === 'fail' && isMetric(expectations[i]!) === ofMetrics,
       )
       .find((symptom) => symptom.isIn(run));
   const violations = result.verdict === 'fail' ? run.record.violations : [];
@@ -43,22 +43,22 @@ export function symptomOf(
     failed(false) ??
     ofViolation(violations[0]) ??
     failed(true) ??
-    ofStory(run.story())
+    ofTimeline(run.timeline())
   );
 }
 
 /** The failure of an expectation, whose judgement in the original run is given. */
-export const ofExpectation = (expectation: Expectation, index: number, original: Judgement): Symptom => ({
+export const ofExpectation = (expectation: Expectation, index: number, original: Evaluation): Symptom => ({
   kind: 'expectation',
   text: expectation.text,
   absent: `${expectation.text} does not fail`,
   isIn(run) {
-    const { verdict, judged, value } = run.judgement(index);
+    const { verdict, checked, value } = run.evaluation(index);
     // An expectation about faults has nothing to judge without them, which is not the same failure.
-    if (verdict === 'fail') return judged > 0 || original.judged === 0;
+    if (verdict === 'fail') return checked > 0 || original.checked === 0;
     // One run may be too small a sample for a verdict that all runs together support.
     return (
-      verdict === 'inconclusive' && isFigure(expectation) && value !== undefined && !holds(expectation, value)
+      verdict === 'inconclusive' && isMetric(expectation) && value !== undefined && !holds(expectation, value)
     );
   },
 });
@@ -76,9 +76,9 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
 }
 
 /** The worst kinds first. */
-const SYMPTOMS: readonly StoryEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
+const SYMPTOMS: readonly TimelineEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
 
-const ABSENT: Partial<Record<StoryEvent['kind'], (at: string) => string>> = {
+const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {
   unanswered: (at) => `the operations of ${at} do not fail then`,
   degraded: (at) => `the operations of ${at} get no fallback then`,
   delayed: (at) => `the operations of ${at} are not slow then`,
@@ -88,18 +88,18 @@ const ABSENT: Partial<Record<StoryEvent['kind'], (at: string) => string>> = {
 };
 
 /** The worst event that begins after the first fault. */
-function ofStory(story: readonly StoryEvent[]): Symptom | undefined {
-  const struck = story.findIndex(({ kind }) => kind === 'fault');
-  const later = struck < 0 ? [] : story.slice(struck);
+function ofTimeline(timeline: readonly TimelineEvent[]): Symptom | undefined {
+  const struck = timeline.findIndex(({ kind }) => kind === 'fault');
+  const later = struck < 0 ? [] : timeline.slice(struck);
   const [event] = SYMPTOMS.flatMap((kind) => firstOf(later, [kind]) ?? []);
   if (event === undefined) return undefined;
   const { kind, at, text, time_s: from, until_s: until = Infinity } = event;
   // An event that was there before the first fault is another one, even if it lasts.
-  const isSame = (other: StoryEvent) =>
+  const isSame = (other: TimelineEvent) =>
     other.kind === kind &&
     other.at === at &&
     other.time_s >= later[0]!.time_s &&
     other.time_s < until &&
     (other.until_s ?? Infinity) > from;
-  return { kind: 'story', text, absent: ABSENT[kind]!(at), isIn: (run) => run.story().some(isSame) };
+  return { kind: 'story', text, absent: ABSENT[kind]!(at), isIn: (run) => run.timeline().some(isSame) };
 }

@@ -3,8 +3,8 @@
  * against them afterwards, without a change to its runs or its verdict.
  */
 import type { Result } from '../../analysis/results/result.js';
-import { withoutBound } from '../../scenario/expectations/claim.js';
-import { figuresIn, judgeMeasured, type Measured } from '../../scenario/expectations/measured.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../summary.js';
 
@@ -12,7 +12,7 @@ export interface Borrowing {
   /** The scenario with the borrowed expectations after its own. */
   readonly scenario: Scenario;
   /** A run of the original scenario as one of `scenario`. */
-  judged(run: RunSummary): RunSummary;
+  checked(run: RunSummary): RunSummary;
 }
 
 /** `undefined` if `own` has a bound on every measure that `other` bounds. */
@@ -24,11 +24,11 @@ export function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefin
   if (borrowed.length === 0) return undefined;
   return {
     scenario: { ...own, expect: [...own.expect, ...borrowed] },
-    judged: (run) => ({
+    checked: (run) => ({
       ...run,
-      judgements: [
-        ...run.judgements,
-        ...borrowed.map((each) => judgeMeasured(each, figuresIn(each, run.measures))),
+      evaluations: [
+        ...run.evaluations,
+        ...borrowed.map((each) => evaluateMeasured(each, metricsIn(each, run.measures))),
       ],
     }),
   };
@@ -37,6 +37,6 @@ export function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefin
 /** Adds the rows and expectations of `extended` to a design's own result, except for measures that it does not record. */
 export function withBorrowed(own: Result, extended: Result | undefined): Result {
   if (extended === undefined) return own;
-  const recorded = extended.expectations.slice(own.expectations.length).filter(({ judged }) => judged > 0);
+  const recorded = extended.expectations.slice(own.expectations.length).filter(({ checked }) => checked > 0);
   return { ...own, expectations: [...own.expectations, ...recorded], rows: extended.rows };
 }

@@ -11,7 +11,7 @@ import { warmedUp } from '../pilots.js';
 import type { Point, RunOptions, RunOutcome } from '../run-one.js';
 import { type Runner, runAll } from '../runs.js';
 import { flagsText, quoted } from '../seeds.js';
-import { precisionNote, type SeedOptions, seedsAsked, seedsText } from '../until-ci.js';
+import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../until-ci.js';
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
 
@@ -23,7 +23,7 @@ export async function compareScenarios(
 ): Promise<ComparisonResult | undefined> {
   const { version } = runner;
   const { untilCi } = asked;
-  const seeds = seedsAsked(asked, sides[0].loaded.scenario);
+  const seeds = seedsRequested(asked, sides[0].loaded.scenario);
   const followed = asked.report ? seeds[0] : undefined;
   const points = await warmedUp(
     sides.map(({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` })),
@@ -49,7 +49,7 @@ export async function compareScenarios(
     first = pair === undefined ? outcome : undefined;
     if (pair !== undefined && comparison.take(pair)) break;
   }
-  if (runner.stopped) runner.tell(`interrupted after ${done} of ${all} runs`);
+  if (runner.stopped) runner.report(`interrupted after ${done} of ${all} runs`);
   const name = [...new Set(sides.map(({ file }) => file))].join(' and ');
   if (comparison.seeds.length === 0) {
     if (runner.stopped) return undefined;
@@ -57,7 +57,7 @@ export async function compareScenarios(
   }
   const { precision, seeds: counted } = comparison;
   if (!runner.stopped && precision !== undefined && untilCi !== undefined)
-    runner.tell(precisionNote(name, counted.length, untilCi, precision));
+    runner.report(precisionNote(name, counted.length, untilCi, precision));
   const { results, rows } = comparison.result();
   const short = runner.stopped && done < all;
   const resultOf = (

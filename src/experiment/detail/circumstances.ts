@@ -8,8 +8,8 @@ import { firstFew, listed } from '../../kernel/text.js';
 import type { Instant } from '../../kernel/time.js';
 import { aftermath } from './lasting-effects.js';
 
-const FAULTS_TOLD_MAX = 3;
-const NODES_TOLD_MAX = 4;
+const FAULTS_REPORTED_MAX = 3;
+const NODES_REPORTED_MAX = 4;
 
 /** Sentences; empty if the run has neither series nor faults. `node`: the node concerned. */
 export function circumstances(
@@ -52,13 +52,15 @@ function valuesAt(series: readonly SeriesPoint[], at: Instant): readonly SeriesP
 
 function faultSentences(faults: readonly FaultRecord[], at: Instant, node: string | undefined): string {
   if (faults.length === 0) return '';
-  const struck = faults.filter(({ from, nodes, touched }) => from <= at && (nodes.length > 0 || touched > 0));
+  const struck = faults.filter(
+    ({ from, nodes, affected }) => from <= at && (nodes.length > 0 || affected > 0),
+  );
   const active = struck
     .filter(({ to }) => at <= to)
     .sort((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false));
   const left = aftermath(faults, at, node);
   if (active.length > 0) {
-    const shown = active.slice(0, FAULTS_TOLD_MAX).map((fault) => named(fault, node));
+    const shown = active.slice(0, FAULTS_REPORTED_MAX).map((fault) => named(fault, node));
     const more = active.length - shown.length;
     return `Active then: ${shown.join('; ')}${more > 0 ? `; and ${more} more` : ''}.${left === '' ? '' : ` ${left}`}`;
   }
@@ -78,5 +80,5 @@ function hit({ nodes }: FaultRecord, node: string | undefined): string {
   if (nodes.length === 0) return '';
   const ordered =
     node !== undefined && nodes.includes(node) ? [node, ...nodes.filter((it) => it !== node)] : nodes;
-  return ` (hit ${firstFew(ordered, NODES_TOLD_MAX)})`;
+  return ` (hit ${firstFew(ordered, NODES_REPORTED_MAX)})`;
 }

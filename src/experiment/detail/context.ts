@@ -2,13 +2,13 @@
  * Context of a failure that checkers do not see: how stale a read was, which node answered it in which role, which node
  * led, and which faults were active.
  */
-import type { OperationRef } from '../../analysis/check/judgement.js';
+import type { OperationRef } from '../../analysis/check/evaluation.js';
 import type { Operation } from '../../analysis/history/history.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 import { circumstances } from './circumstances.js';
 import { describeDoubleWrite } from './double-write.js';
-import { findStaleRead, type Owned, tellStaleRead } from './stale-read.js';
+import { explainStaleRead, findStaleRead, type Owned } from './stale-read.js';
 
 /** Where a failure shows: the operations that have no explanation, or an instant and a node. */
 export interface Place {
@@ -33,7 +33,7 @@ export function contextOf(record: RunRecord, { window, at, node }: Place): Failu
   const subject = (stale?.read ?? lastAnswered(operations))?.operation;
   const moment = subject?.completedAt ?? at;
   const around = moment === undefined ? '' : circumstances(record, moment, subject?.node ?? node);
-  const explanation = stale === undefined ? twice : tellStaleRead(stale);
+  const explanation = stale === undefined ? twice : explainStaleRead(stale);
   return {
     context: [explanation, around].filter((part) => part !== '').join(' '),
     isStale: stale !== undefined,

@@ -4,12 +4,12 @@
  * Based on the failing run if possible, otherwise on all runs together. Combines the checkers' explanations with
  * context from faults and series.
  */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatInstant } from '../../analysis/format.js';
 import type { Failure, Result, RunDetail } from '../../analysis/results/result.js';
 import { isIdle, type RunRecord } from '../../analysis/run-record.js';
 import { SECOND } from '../../kernel/time.js';
-import { isFigure } from '../../scenario/expectations/index.js';
+import { isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { seedList } from '../seeds.js';
 import { circumstances } from './circumstances.js';
@@ -18,9 +18,9 @@ import { operationRows } from './operations.js';
 
 export interface FailureOptions {
   /** The run's judgement of each expectation. */
-  readonly judgements: readonly Judgement[];
+  readonly evaluations: readonly Evaluation[];
   /** Judgements of claims that are not demanded, explained only if nothing else failed. */
-  readonly judged: readonly Judgement[];
+  readonly informational: readonly Evaluation[];
   /** The result over all runs. */
   readonly result: Result;
   /** The command that reproduces the failure. */
@@ -32,9 +32,9 @@ export function failureOf(
   record: RunRecord,
   options: FailureOptions,
 ): Failure | undefined {
-  const { result, judgements, replay } = options;
-  if (result.verdict !== 'fail') return ofJudged(scenario, record, options);
-  const story = (title: string, explanation: string, context = ''): Failure => ({
+  const { result, evaluations, replay } = options;
+  if (result.verdict !== 'fail') return ofEvaluated(scenario, record, options);
+  const timeline = (title: string, explanation: string, context = ''): Failure => ({
     title,
     explanation,
     context,
@@ -42,38 +42,38 @@ export function failureOf(
     replay,
   });
   const broken = scenario.expect.findIndex(
-    (expectation, i) => !isFigure(expectation) && judgements[i]?.verdict === 'fail',
+    (expectation, i) => !isMetric(expectation) && evaluations[i]?.verdict === 'fail',
   );
-  const judgement = judgements[broken];
+  const evaluation = evaluations[broken];
   // After an exception, all other failures of the run are its consequences.
   const thrown = record.violations.find(({ rule }) => rule === 'no-exception');
-  const isProved = (judgement?.window.length ?? 0) > 0;
-  if (judgement !== undefined && (isProved || thrown === undefined))
-    return ofHistory(scenario.expect[broken]!.text, judgement, record, replay);
+  const isProved = (evaluation?.window.length ?? 0) > 0;
+  if (evaluation !== undefined && (isProved || thrown === undefined))
+    return ofHistory(scenario.expect[broken]!.text, evaluation, record, replay);
   const violation = thrown ?? record.violations[0];
   if (violation !== undefined) {
     const { group, rule, node, at, explanation } = violation;
     const title = `${group}.${rule} broken on ${node} at ${formatInstant(at)}`;
-    return story(title, explanation, circumstances(record, at, node));
+    return timeline(title, explanation, circumstances(record, at, node));
   }
   const bound = result.expectations.find(({ verdict }) => verdict === 'fail');
   const idle = record.faults.find(isIdle);
   if (bound === undefined && idle !== undefined)
-    return story(
+    return timeline(
       `fault touched nothing: ${idle.text}`,
       `A fault that hits nothing tests nothing${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
     );
   // The other reasons are explained from runs that show them.
   if (bound === undefined) {
     const grows = result.steadiness.kind === 'growing';
-    return story(
+    return timeline(
       grows ? 'a backlog grows without end' : 'clients never got an answer',
       result.reasons[0] ?? '',
     );
   }
   const alone = bound.seeds.length === 0 ? '' : ` Broken by these runs alone: ${seedList(bound.seeds)}.`;
   return {
-    ...story(bound.text, `Observed ${bound.observed} over all runs.${alone}`),
+    ...timeline(bound.text, `Observed ${bound.observed} over all runs.${alone}`),
     expectation: bound.text,
   };
 }
@@ -81,42 +81,42 @@ export function failureOf(
 /** The failure of a run with the operations that show it, and the other claims of which the run has a witness. */
 export function evidenceOf(scenario: Scenario, record: RunRecord, options: FailureOptions) {
   const failure = failureOf(scenario, record, options);
-  const judgements = [...options.judgements, ...options.judged];
+  const evaluations = [...options.evaluations, ...options.informational];
   const witnessed = [...scenario.expect, ...scenario.judge]
-    .map(({ text }, i) => ({ text, judgement: judgements[i]! }))
-    .filter(({ judgement }) => hasWitness(judgement));
+    .map(({ text }, i) => ({ text, evaluation: evaluations[i]! }))
+    .filter(({ evaluation }) => hasWitness(evaluation));
   const own = witnessed.find(({ text }) => text === failure?.expectation);
   const violated: NonNullable<RunDetail['violated']> = witnessed
     .filter((each) => each !== own)
     .slice(0, VIOLATED_MAX)
-    .map(({ text, judgement }) => ({
-      ...ofHistory(text, judgement, record, options.replay),
-      rows: operationRows(record, judgement.window, scenario.duration).rows.filter(({ failing }) => failing),
+    .map(({ text, evaluation }) => ({
+      ...ofHistory(text, evaluation, record, options.replay),
+      rows: operationRows(record, evaluation.window, scenario.duration).rows.filter(({ failing }) => failing),
     }));
-  return { failure, failing: own?.judgement.window ?? [], violated };
+  return { failure, failing: own?.evaluation.window ?? [], violated };
 }
 
 /** Maximum number of further claims that are explained. */
 const VIOLATED_MAX = 8;
 
-const hasWitness = ({ verdict, window, steps }: Judgement): boolean =>
+const hasWitness = ({ verdict, window, steps }: Evaluation): boolean =>
   verdict === 'fail' && (window.length > 0 || steps !== undefined);
 
 /** Explains a violated claim that was judged but not demanded. */
-function ofJudged(
-  { judge }: Scenario,
+function ofEvaluated(
+  { judge: evaluate }: Scenario,
   record: RunRecord,
-  { judged, replay }: FailureOptions,
+  { informational, replay }: FailureOptions,
 ): Failure | undefined {
-  const at = judged.findIndex(hasWitness);
-  return at < 0 ? undefined : ofHistory(judge[at]!.text, judged[at]!, record, replay);
+  const at = informational.findIndex(hasWitness);
+  return at < 0 ? undefined : ofHistory(evaluate[at]!.text, informational[at]!, record, replay);
 }
 
 /**
  * Explains an impossible history, a violated rule that an expectation names, or replicas that did not converge in time.
  */
-function ofHistory(text: string, judgement: Judgement, record: RunRecord, replay: string): Failure {
-  const { window, reason, observed, at, steps } = judgement;
+function ofHistory(text: string, evaluation: Evaluation, record: RunRecord, replay: string): Failure {
+  const { window, reason, observed, at, steps } = evaluation;
   const violation = window.length === 0 && at === undefined ? record.violations[0] : undefined;
   const { context, isStale } = contextOf(record, {
     window,

@@ -1,5 +1,5 @@
 /** The operations of one run as rows for the report: all of them, or the most relevant part. */
-import type { OperationRef } from '../../analysis/check/judgement.js';
+import type { OperationRef } from '../../analysis/check/evaluation.js';
 import { isAnswered, type Operation } from '../../analysis/history/history.js';
 import type { OperationRow } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';

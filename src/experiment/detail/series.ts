@@ -22,7 +22,7 @@ type Record = Pick<RunRecord, 'series' | 'endedAt' | 'faults' | 'violations'>;
 export function seriesRows(record: Record): Series {
   const { series, endedAt } = record;
   const nodes = [...new Set(series.map(({ node }) => node))];
-  const kept = new Set(mostTelling(nodes, record));
+  const kept = new Set(mostInformative(nodes, record));
   const names = groupedBy(
     series.filter(({ node }) => kept.has(node)),
     (point) => JSON.stringify([point.node, point.series]),
@@ -35,7 +35,10 @@ export function seriesRows(record: Record): Series {
 }
 
 /** All nodes, or if there are too many: first those that violated a rule, led or were hit by a fault. */
-function mostTelling(nodes: readonly string[], { series, faults, violations }: Record): readonly string[] {
+function mostInformative(
+  nodes: readonly string[],
+  { series, faults, violations }: Record,
+): readonly string[] {
   if (nodes.length <= NODES_MAX) return nodes;
   const tracked = new Set(nodes);
   const telling = [

@@ -20,7 +20,7 @@ export interface StaleRead {
   /** The first write that began after the returned value was in place, and completed before the read began. */
   readonly overwrittenBy: Owned;
   /** The first operation that showed the overwriting write: the write itself, or a read of its value. */
-  readonly toldBy: Owned;
+  readonly reportedBy: Owned;
   /** Time from then until the read began. */
   readonly staleBy: Duration;
 }
@@ -35,20 +35,22 @@ export function findStaleRead(
     if (operation.f !== 'read' || operation.outcome !== 'ok') return [];
     const overwriter = overwriterOf(record, operation);
     if (overwriter === undefined) return [];
-    const { write: overwrittenBy, toldBy } = overwriter;
-    return [{ read, overwrittenBy, toldBy, staleBy: operation.invokedAt - toldBy.operation.completedAt! }];
+    const { write: overwrittenBy, reportedBy } = overwriter;
+    return [
+      { read, overwrittenBy, reportedBy, staleBy: operation.invokedAt - reportedBy.operation.completedAt! },
+    ];
   });
   return found.toSorted((a, b) => b.staleBy - a.staleBy)[0];
 }
 
 /** `app/7 read 471 from key 3 at 10.413 s, 56.0 ms after app/5 had been told that 502 was written. The answer …` */
-export function tellStaleRead({ read, overwrittenBy, toldBy, staleBy }: StaleRead): string {
+export function explainStaleRead({ read, overwrittenBy, reportedBy, staleBy }: StaleRead): string {
   const { operation } = read;
   const key = operation.key === undefined ? '' : ` from key ${JSON.stringify(operation.key)}`;
   const what = operation.output === null ? 'nothing' : JSON.stringify(operation.output);
   const over = JSON.stringify(writtenBy(overwrittenBy.operation) ?? null);
-  const by = `${toldBy.client}#${toldBy.operation.process}`;
-  const evidence = toldBy === overwrittenBy ? `been told that ${over} was written` : `read ${over}`;
+  const by = `${reportedBy.client}#${reportedBy.operation.process}`;
+  const evidence = reportedBy === overwrittenBy ? `been told that ${over} was written` : `read ${over}`;
   const answered = operation.node === undefined ? '' : ` The answer came from ${operation.node}.`;
   return (
     `${read.client}#${operation.process} read ${what}${key}: it asked at ${formatInstant(operation.invokedAt)}, ` +
@@ -59,7 +61,7 @@ export function tellStaleRead({ read, overwrittenBy, toldBy, staleBy }: StaleRea
 /** A write, and the first completed operation that shows that it took effect. */
 interface Known {
   readonly write: Owned;
-  readonly toldBy: Owned;
+  readonly reportedBy: Owned;
 }
 
 /** The first write that began after the returned value was in place and took effect before the read began. */
@@ -75,7 +77,7 @@ function overwriterOf({ clients }: Pick<RunRecord, 'clients'>, read: Operation):
   const writersOf = (value: string) =>
     writes.filter(({ operation }) => JSON.stringify(writtenBy(operation)) === value);
   /** A read proves that a write took effect only if no other write had the same value and it is not the initial one. */
-  const toldBy = (write: Owned): Owned | undefined => {
+  const reportedBy = (write: Owned): Owned | undefined => {
     const { outcome, end } = write.operation;
     const value = JSON.stringify(writtenBy(write.operation));
     const acknowledged = outcome === 'ok' ? write : undefined;
@@ -88,13 +90,13 @@ function overwriterOf({ clients }: Pick<RunRecord, 'clients'>, read: Operation):
   const writers = writersOf(JSON.stringify(read.output));
   // The initial value was in place from the start.
   if (writers.length > 1 || (writers.length === 0 && read.output !== null)) return undefined;
-  const inPlace = writers[0] === undefined ? -1 : (toldBy(writers[0])?.operation.end ?? Infinity);
+  const inPlace = writers[0] === undefined ? -1 : (reportedBy(writers[0])?.operation.end ?? Infinity);
   return writes
     .flatMap((write): readonly Known[] => {
-      const known = write.operation.start > inPlace ? toldBy(write) : undefined;
-      return known !== undefined && known.operation.end < read.start ? [{ write, toldBy: known }] : [];
+      const known = write.operation.start > inPlace ? reportedBy(write) : undefined;
+      return known !== undefined && known.operation.end < read.start ? [{ write, reportedBy: known }] : [];
     })
-    .toSorted((a, b) => a.toldBy.operation.end - b.toldBy.operation.end)[0];
+    .toSorted((a, b) => a.reportedBy.operation.end - b.reportedBy.operation.end)[0];
 }
 
 /** The first completed read of each value. */

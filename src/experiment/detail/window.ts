@@ -4,7 +4,7 @@
  * Also converts the trace of the window to rows.
  */
 
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatDuration } from '../../analysis/format.js';
 import type { Operation } from '../../analysis/history/history.js';
 import { isSteps } from '../../analysis/history/transaction.js';
@@ -44,8 +44,8 @@ const AFTERMATH: Duration = 600 * MILLISECOND;
 const MAX_ARROWS = 300;
 
 /** The window to show of this run; `undefined` if nothing happened. */
-export function spanToShow(record: RunRecord, judgements: readonly Judgement[]): Span | undefined {
-  const failing = judgements.find(({ window }) => window.length > 0)?.window ?? [];
+export function spanToShow(record: RunRecord, evaluations: readonly Evaluation[]): Span | undefined {
+  const failing = evaluations.find(({ window }) => window.length > 0)?.window ?? [];
   if (failing.length > 0) return spanOfOperations(record, failing);
   const violation = record.violations[0];
   if (violation !== undefined) {
@@ -53,12 +53,12 @@ export function spanToShow(record: RunRecord, judgements: readonly Judgement[]):
     const [from, to] = [violation.at - AFTERMATH / 2, violation.at + MARGIN];
     return { ...span(record, from, to, why, true), focus: [violation.node], brokenAt: violation.at };
   }
-  const late = judgements.find(({ at }) => at !== undefined)?.at;
+  const late = evaluations.find(({ at }) => at !== undefined)?.at;
   if (late !== undefined) {
     const why = `an expectation fails at ${formatDuration(0 + late, 6)}`;
     return { ...span(record, late - AFTERMATH / 2, late + MARGIN, why, true), focus: [] };
   }
-  const fault = record.faults.find(({ touched }) => touched > 0);
+  const fault = record.faults.find(({ affected }) => affected > 0);
   if (fault === undefined) return undefined;
   const why = `the first fault strikes: ${fault.text}`;
   return {
@@ -67,7 +67,7 @@ export function spanToShow(record: RunRecord, judgements: readonly Judgement[]):
   };
 }
 
-function spanOfOperations(record: RunRecord, failing: Judgement['window']): Span {
+function spanOfOperations(record: RunRecord, failing: Evaluation['window']): Span {
   const operations = failing.map(({ client, id }) => ({
     client,
     operation: operationOf(record, client, id),

@@ -44,7 +44,7 @@ export interface Happening {
 /** Reads an event from the kernel. */
 export function happening(index: number, event: WatchedEvent, kernel: Kernel): Happening {
   const { what, a, b, payload, by } = event;
-  const carried = kernel.storyOf(what)?.carries?.(a, b, payload);
+  const carried = kernel.describerOf(what)?.carries?.(a, b, payload);
   const kind = (carried as { readonly kind?: unknown } | undefined)?.kind;
   return {
     index,
@@ -61,7 +61,7 @@ export function happening(index: number, event: WatchedEvent, kernel: Kernel): H
 
 /** Describes the event for readers. */
 export function seen(kernel: Kernel, { index, at, what, a, b, kind }: Happening): EventSeen {
-  const text = kernel.storyOf(what)?.tell(a, b, kind) ?? `event of kind ${what} (${a}, ${b})`;
+  const text = kernel.describerOf(what)?.describe(a, b, kind) ?? `event of kind ${what} (${a}, ${b})`;
   return { number: index + 1, at, text };
 }
 

@@ -5,20 +5,20 @@
  * identifies the same failure when the case is shrunk.
  */
 
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
-import type { Trouble } from '../../analysis/check/recovery.js';
+import type { Disturbance } from '../../analysis/check/recovery.js';
 import { emptyMetrics } from '../../analysis/metrics/metrics.js';
 import type { ConditionRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { claimOf, isFigure, judge } from '../../scenario/expectations/index.js';
+import { evaluate, isMetric, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { contextOf, operationOf } from '../detail/context.js';
+import { disturbanceOf } from '../disturbance.js';
 import { type Models, type SimulateOptions, simulate } from '../simulate.js';
-import { troubleOf } from '../trouble.js';
 
 /** A failure of a case. */
 export interface Failure {
@@ -44,7 +44,7 @@ export interface CaseOutcome {
    */
   readonly failures: readonly Failure[];
   /** All claims that were judged, and the number of operations or checks for each. */
-  readonly claims: readonly { readonly claim: string; readonly judged: number }[];
+  readonly expectations: readonly { readonly expectation: string; readonly checked: number }[];
   /** Why the case could not be judged, if so. */
   readonly unknown: string | undefined;
   readonly conditions: readonly ConditionRecord[];
@@ -53,39 +53,43 @@ export interface CaseOutcome {
 }
 
 /** Whether an expectation is about correctness, not performance. */
-export const isClaim = (expectation: Expectation): boolean =>
-  !isFigure(expectation) && claimOf(expectation)![0].isPerformance !== true;
+export const isExpectation = (expectation: Expectation): boolean =>
+  !isMetric(expectation) && keywordAndDataOf(expectation)![0].isPerformance !== true;
 
 /** Runs a scenario with its own seed, and judges it. */
 export function runCase(scenario: Scenario, models: Models, options: CaseOptions = {}): CaseOutcome {
   const { seed } = scenario;
   const { record } = simulate(scenario, models, { seed, ...options });
-  const needsTrouble = scenario.expect.some(({ kind }) => kind === 'recovers' || kind === 'own');
-  return judged(scenario, record, needsTrouble ? troubleOf(scenario, record, models, options) : undefined);
+  const needsDisturbance = scenario.expect.some(({ kind }) => kind === 'recovers' || kind === 'own');
+  return evaluated(
+    scenario,
+    record,
+    needsDisturbance ? disturbanceOf(scenario, record, models, options) : undefined,
+  );
 }
 
 export type CaseOptions = Pick<SimulateOptions, 'queue' | 'shuffleTies' | 'freeze'>;
 
-function judged(scenario: Scenario, record: RunRecord, trouble: Trouble | undefined): CaseOutcome {
+function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturbance | undefined): CaseOutcome {
   const { seed, digest, events, faults, conditions } = record;
   const failures = mapped(record.violations, (violation) => brokenRule(record, violation));
   let unknown = failures.length > 0 ? undefined : record.stopped;
-  const claims = watched(record);
+  const expectations = watched(record);
   const evidence = {
     scenario,
     record,
     metrics: emptyMetrics(scenario),
     linearizable: linearizableObject,
-    trouble,
+    disturbance,
   };
   for (const expectation of scenario.expect) {
-    if (!isClaim(expectation) || expectation.kind === 'invariant') continue;
-    const judgement = judge(expectation, evidence);
-    const { verdict, judged: count, reason, observed, idle } = judgement;
-    claims.push({ claim: expectation.text, judged: count });
+    if (!isExpectation(expectation) || expectation.kind === 'invariant') continue;
+    const evaluation = evaluate(expectation, evidence);
+    const { verdict, checked: count, reason, observed, idle } = evaluation;
+    expectations.push({ expectation: expectation.text, checked: count });
     if (verdict === 'inconclusive' && !idle) unknown ??= `${expectation.text}: ${reason ?? observed}`;
     // With random faults, a case without anything to judge is no problem of the model.
-    if (verdict === 'fail' && count !== 0) failures.push(brokenClaim(record, expectation, judgement));
+    if (verdict === 'fail' && count !== 0) failures.push(brokenExpectation(record, expectation, evaluation));
   }
   const operations = record.clients.reduce((sum, client) => sum + client.operations.length, 0);
   return {
@@ -95,12 +99,12 @@ function judged(scenario: Scenario, record: RunRecord, trouble: Trouble | undefi
     events,
     operations,
     failures: distinct(failures),
-    claims,
+    expectations,
     unknown,
     conditions,
-    faults: mapped(faults, ({ kind, touched }, i) => ({
+    faults: mapped(faults, ({ kind, affected }, i) => ({
       kind,
-      hit: touched > 0,
+      hit: affected > 0,
       length: lengthOf(scenario.faults[i]!, scenario.duration),
     })),
   };
@@ -116,8 +120,8 @@ const brokenRule = (record: RunRecord, { group, rule, at, node, explanation }: V
     : [],
 });
 
-function brokenClaim(record: RunRecord, expectation: Expectation, judgement: Judgement): Failure {
-  const { reason, observed, window, at } = judgement;
+function brokenExpectation(record: RunRecord, expectation: Expectation, evaluation: Evaluation): Failure {
+  const { reason, observed, window, at } = evaluation;
   const ends = window.map(({ client, id }) => operationOf(record, client, id).completedAt ?? 0);
   return {
     signature: expectation.text,
@@ -136,10 +140,13 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Dur
 }
 
 /** Claims for each group with a monitor, and how often any of its rules was checked. */
-function watched({ rules }: RunRecord): CaseOutcome['claims'][number][] {
+function watched({ rules }: RunRecord): CaseOutcome['expectations'][number][] {
   const times = new Map<string, number>();
-  for (const { group, judged } of rules) times.set(group, (times.get(group) ?? 0) + judged);
-  return mapped([...times.keys()], (group) => ({ claim: `invariant(${group})`, judged: times.get(group)! }));
+  for (const { group, checked } of rules) times.set(group, (times.get(group) ?? 0) + checked);
+  return mapped([...times.keys()], (group) => ({
+    expectation: `invariant(${group})`,
+    checked: times.get(group)!,
+  }));
 }
 
 /** The first failure of each signature. */

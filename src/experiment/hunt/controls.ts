@@ -6,14 +6,14 @@
  */
 
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
-import { claimOf } from '../../scenario/expectations/index.js';
+import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { parseScenario } from '../../scenario/parse.js';
 import { printScenario } from '../../scenario/print.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { plainClients } from '../../sim/calls/longest.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../simulate.js';
-import { isSystem } from './asks.js';
+import { isSystem } from './called-groups.js';
 import { runCase } from './case.js';
 
 type Control = (scenario: Scenario) => boolean;
@@ -37,8 +37,8 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
 
 const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
   expect.flatMap((expectation) => {
-    const [word, claim] = claimOf(expectation) ?? [];
-    return word?.waitsFor?.(claim) ?? [];
+    const [word, spec] = keywordAndDataOf(expectation) ?? [];
+    return word?.waitsFor?.(spec) ?? [];
   });
 
 const DURATION = 2 * SECOND;

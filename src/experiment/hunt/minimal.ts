@@ -15,11 +15,11 @@ import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { Found } from '../hunt.js';
 import type { Models } from '../simulate.js';
 import { unrepeatable } from '../unrepeatable.js';
+import { changedParams } from './candidates/measure.js';
 import { type CaseOptions, type CaseOutcome, runCase } from './case.js';
 import { controlsOf } from './controls.js';
-import { type Cases, drawScenario } from './draw.js';
+import { type Cases, generateScenario } from './generate.js';
 import { type ShrinkOptions, type Shrunk, shrink } from './shrink.js';
-import { changedParams } from './simpler/measure.js';
 
 export interface Minimised {
   readonly scenario: Scenario;
@@ -38,7 +38,7 @@ export function minimise(
   { goOn, ...options }: MinimiseOptions = {},
 ): Minimised {
   const seed = seeds[0]!;
-  const drawn = drawScenario(cases, models, seed);
+  const drawn = generateScenario(cases, models, seed);
   const before = runCase(drawn, models, options);
   const expect = before.failures.find((each) => each.signature === signature)?.expect ?? drawn.expect;
   const failing: Scenario = { ...drawn, expect, runs: 1, warmUp: 0, warmUpBy: { kind: 'time' }, report: [] };

@@ -13,7 +13,7 @@ import type { ParamsSpec } from '../../model/params.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
 import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
 import { timesOf } from '../../sim/calls/policy.js';
-import { groupsNamed, isSystem } from './asks.js';
+import { groupsNamed, isSystem } from './called-groups.js';
 
 export interface OwnTime {
   /** Name in the file: `locks.lease`. */
@@ -21,10 +21,10 @@ export interface OwnTime {
   readonly length: Duration;
 }
 
-type Asking = Pick<Scenario, 'nodes' | 'clients'>;
+type RequestTiming = Pick<Scenario, 'nodes' | 'clients'>;
 
 /** Longest first; equal ones in the order of the file. Service times are excluded, because they depend on the load. */
-export function ownTimes(system: Asking, models: ReadonlyMap<string, AnyModel>): readonly OwnTime[] {
+export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyModel>): readonly OwnTime[] {
   const ofModels = system.nodes.flatMap(({ name, model, params }) =>
     Object.entries((models.get(model)?.params ?? {}) as ParamsSpec).flatMap(([key, { kind }]) =>
       TIMES.has(kind) && params[key] !== undefined
@@ -39,10 +39,13 @@ export function ownTimes(system: Asking, models: ReadonlyMap<string, AnyModel>):
 }
 
 /** Each length once, with the name that comes first. */
-export const distinctTimes = (scenario: Asking, models: ReadonlyMap<string, AnyModel>): readonly OwnTime[] =>
+export const distinctTimes = (
+  scenario: RequestTiming,
+  models: ReadonlyMap<string, AnyModel>,
+): readonly OwnTime[] =>
   ownTimes(scenario, models).filter(({ length }, i, all) => length !== all[i - 1]?.length);
 
-const timesOfCalls = ({ nodes, clients }: Asking): readonly OwnTime[] =>
+const timesOfCalls = ({ nodes, clients }: RequestTiming): readonly OwnTime[] =>
   [
     ...nodes.flatMap((group) =>
       Object.entries(policiesOf(group)).map(
@@ -51,7 +54,7 @@ const timesOfCalls = ({ nodes, clients }: Asking): readonly OwnTime[] =>
     ),
     ...clients.map((group) => [group.name, group] as const),
   ].flatMap(([name, policy]) =>
-    timesOf(policy).map(({ word, length }) => ({ name: `${name}.${word}`, length })),
+    timesOf(policy).map(({ keyword: word, length }) => ({ name: `${name}.${word}`, length })),
   );
 
 /** The group's call policies by callee, with the default policy where the file states none. */

@@ -11,11 +11,11 @@ import type { Point, RunOptions } from '../run-one.js';
 import { type Job, type Runner, runAll } from '../runs.js';
 import { flagsText, quoted, settingText, shardOf } from '../seeds.js';
 import { runCase } from './case.js';
-import { readableOf } from './draw/values.js';
-import { type Cases, createCases, drawScenario } from './draw.js';
+import { readableOf } from './generate/values.js';
+import { type Cases, createCases, generateScenario } from './generate.js';
 import { distinctTimes } from './own-times.js';
 
-export interface HuntAsked extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
+export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
   readonly seed?: string;
   readonly seeds?: number;
   /** Time limit in milliseconds. */
@@ -68,7 +68,7 @@ const SEEDS_MAX = 1_000_000_000;
 export async function runHunt(
   source: ScenarioFile,
   loaded: LoadedScenario,
-  asked: HuntAsked,
+  asked: HuntRequest,
   regressions: HuntResult['regressions'],
   runner: Runner,
   checkpointsOf: (parts: readonly unknown[]) => Checkpoints,
@@ -92,11 +92,11 @@ export async function runHunt(
   ];
   const { kept, save } = checkpointsOf([source.sources(), ...parts, first, all, shard]);
   if (kept)
-    search.restore(kept, (seed) => runCase(drawScenario(cases, models, seed), models, runner.options));
+    search.restore(kept, (seed) => runCase(generateScenario(cases, models, seed), models, runner.options));
   const before = `${file}: ${formatCount(search.done, 'seed')} done before`;
   if (search.done > seeds.length)
     throw new UsageError(`${before}; ask for more with --seeds, or hunt without --resume`);
-  if (asked.resume) runner.tell(before);
+  if (asked.resume) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
   const jobs = function* (): Generator<Job, void, void> {
     for (let i = search.done; i < seeds.length; i++) yield { point, seed: seeds.at(i)! };
@@ -133,7 +133,7 @@ export async function runHunt(
 async function casesOf(
   source: ScenarioFile,
   { scenario, hunting, models }: LoadedScenario,
-  { faults, progress, asIs, settings }: HuntAsked,
+  { faults, progress, asIs, settings }: HuntRequest,
 ): Promise<Cases> {
   const said: Hunting = {
     ...hunting,
@@ -173,7 +173,7 @@ function rerunOf(
   file: string,
   first: string,
   count: number,
-  { seeds, for: time, faults, progress, asIs, all, require, shard, settings }: HuntAsked,
+  { seeds, for: time, faults, progress, asIs, all, require, shard, settings }: HuntRequest,
   { shuffleTies = false }: RunOptions,
 ): string {
   const parts = [

@@ -7,10 +7,10 @@
 
 import { createDigest } from '../../kernel/digest.js';
 import type { Instant } from '../../kernel/time.js';
-import { isOwnWord } from '../../language/outside.js';
+import { isOwnKeyword } from '../../language/outside.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Knowledge, Simpler } from './simpler/step.js';
-import { PASSES, type Propose } from './simpler.js';
+import type { Knowledge, ShrinkCandidate } from './candidates/step.js';
+import { PASSES, type Propose } from './candidates.js';
 
 export interface Shrunk {
   readonly scenario: Scenario;
@@ -50,7 +50,7 @@ export function shrink(
   const known = new Set([keyOf(scenario)]);
 
   /** The first failing candidate of a pass, starting at index `from`. */
-  const next = (propose: Propose, from: number): { found: Simpler; at: number } | undefined => {
+  const next = (propose: Propose, from: number): { found: ShrinkCandidate; at: number } | undefined => {
     let at = -1;
     for (const candidate of propose(best, knowledge)) {
       at += 1;
@@ -91,7 +91,7 @@ function keyOf(scenario: Scenario): string {
   const digest = createDigest();
   digest.text(
     JSON.stringify(scenario, (_, value) =>
-      value === Infinity ? 'unlimited' : isOwnWord(value) ? value.name : value,
+      value === Infinity ? 'unlimited' : isOwnKeyword(value) ? value.name : value,
     ),
   );
   return digest.hex();

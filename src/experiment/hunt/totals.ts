@@ -8,7 +8,7 @@ import type { ConditionCoverage, FaultCoverage, HuntResult } from '../../analysi
 
 export type Counted = Pick<
   HuntResult,
-  'claims' | 'conditions' | 'faults' | 'inconclusive' | 'operations' | 'events'
+  'expectations' | 'conditions' | 'faults' | 'inconclusive' | 'operations' | 'events'
 > & {
   /** Number of faults that lasted at least as long as each of the models' own times. */
   readonly outlasted: readonly number[];
@@ -21,7 +21,7 @@ export interface Totals {
 
 /** @param place position of a seed among all, if parts are not added in the order of their seeds */
 export function createTotals(place: (seed: string) => number = () => 0): Totals {
-  const claims = new Map<string, number>();
+  const expectations = new Map<string, number>();
   const conditions = new Map<string, ConditionCoverage>();
   const faults = new Map<string, FaultCoverage>();
   const inconclusive: HuntResult['inconclusive'][number][] = [];
@@ -31,7 +31,8 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
     a === null || (b !== null && place(b) < place(a)) ? b : a;
   return {
     add(counted) {
-      for (const { claim, judged } of counted.claims) claims.set(claim, (claims.get(claim) ?? 0) + judged);
+      for (const { expectation, checked } of counted.expectations)
+        expectations.set(expectation, (expectations.get(expectation) ?? 0) + checked);
       for (const each of counted.conditions)
         put(conditions, conditionName(each), each, (known) => ({
           ...known,
@@ -50,7 +51,7 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
       events += counted.events;
     },
     sum: () => ({
-      claims: [...claims].map(([claim, judged]) => ({ claim, judged })),
+      expectations: [...expectations].map(([expectation, checked]) => ({ expectation, checked })),
       conditions: [...conditions.values()].toSorted(
         (a, b) => byText(a.group, b.group) || byText(a.condition, b.condition),
       ),

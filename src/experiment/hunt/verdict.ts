@@ -12,13 +12,25 @@ export type Added = Omit<HuntResult, 'kind' | 'verdict' | 'reasons'>;
 
 /** The complete result, with keys in a fixed order. */
 export function huntResult(added: Added): HuntResult {
-  const { scenario, question, version, file, source, shard, interrupted, seeds, digest, claims } = added;
+  const { scenario, question, version, file, source, shard, interrupted, seeds, digest, expectations } =
+    added;
   const { failures, regressions, conditions, required, faults, ownTimes, inconclusive } = added;
   const { operations, events, rerun, files } = added;
   return {
     ...{ kind: 'hunt', scenario, question, version, file, source, shard, ...huntVerdict(added) },
     ...(interrupted && { interrupted }),
-    ...{ seeds, digest, claims, failures, regressions, conditions, required, faults, ownTimes, inconclusive },
+    ...{
+      seeds,
+      digest,
+      expectations,
+      failures,
+      regressions,
+      conditions,
+      required,
+      faults,
+      ownTimes,
+      inconclusive,
+    },
     ...{ operations, events, rerun, files },
   };
 }
@@ -39,7 +51,7 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const of = asked === null ? '' : ` of ${formatCount(asked)}`;
   const unknown = [
     ...(parts.interrupted ? [`interrupted after ${formatCount(done)}${of} seeds`] : []),
-    ...unjudged(parts),
+    ...unchecked(parts),
     ...past('inconclusive'),
     // A hunt that ended at a failure need not have judged every claim.
     ...(invalid.length > 0 ? [] : vacuous(parts)),
@@ -48,13 +60,15 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   return { verdict, reasons: [...invalid, ...unknown] };
 }
 
-function vacuous({ seeds, claims }: Added): readonly string[] {
+function vacuous({ seeds, expectations }: Added): readonly string[] {
   if (seeds.done === 0) return ['no seed was run'];
-  return claims.filter(({ judged }) => judged === 0).map(({ claim }) => `${claim}: nothing to judge`);
+  return expectations
+    .filter(({ checked }) => checked === 0)
+    .map(({ expectation }) => `${expectation}: nothing to judge`);
 }
 
 /** One line per cause. */
-const unjudged = ({ inconclusive }: Added): readonly string[] =>
+const unchecked = ({ inconclusive }: Added): readonly string[] =>
   [...groupedBy(inconclusive, ({ why }) => why)].map(
     ([why, runs]) => `not judged: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );

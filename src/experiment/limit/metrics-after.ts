@@ -7,7 +7,7 @@ import type { Overload } from '../../analysis/results/limit.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
-import { claimOf, type Expectation } from '../../scenario/expectations/index.js';
+import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { createAggregate } from '../aggregate.js';
 import type { Point } from '../run-one.js';
 import { type Runner, summariesOf } from '../runs.js';
@@ -38,19 +38,19 @@ export async function withMetrics(
   if (expect.length === 0 || ofClients.after === 'collapses') return ofClients;
   const secondsOf = (windows: number) => windows * (peak.step / SECOND);
   const checks = WITHIN.filter((windows) => secondsOf(windows) >= ofClients.within_s);
-  const last = await judgedAfter(checks.at(-1)!, expect, peak, runner);
+  const last = await evaluatedAfter(checks.at(-1)!, expect, peak, runner);
   if (last === undefined) return undefined;
   const open =
     last.find(({ verdict }) => verdict === 'fail') ?? last.find(({ verdict }) => verdict !== 'pass');
   if (open !== undefined) {
-    const after = open.verdict === 'fail' && open.judged > 0 ? 'collapses' : 'unknown';
+    const after = open.verdict === 'fail' && open.checked > 0 ? 'collapses' : 'unknown';
     return { after, within_s: secondsOf(checks.at(-1)!), why: `${open.text}: ${open.observed}` };
   }
   // Bisects for the first check that passes.
   let [low, high] = [0, checks.length - 1];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    const found = await judgedAfter(checks[middle]!, expect, peak, runner);
+    const found = await evaluatedAfter(checks[middle]!, expect, peak, runner);
     if (found === undefined) return undefined;
     if (found.every(({ verdict }) => verdict === 'pass')) high = middle;
     else low = middle + 1;
@@ -65,11 +65,11 @@ function isUnseen(expectation: Expectation): boolean {
       (expectation.station !== undefined || UNSEEN.includes(expectation.metric.kind))
     );
   // Claims about clients need the history of the peak, which is not always kept.
-  return isBounded(expectation) && claimOf(expectation)?.[0].groups !== 'clients';
+  return isBounded(expectation) && keywordAndDataOf(expectation)?.[0].groups !== 'clients';
 }
 
 /** Judges the time from this many windows after the peak to the end of the runs. */
-async function judgedAfter(
+async function evaluatedAfter(
   windows: number,
   expect: readonly Expectation[],
   { point, seeds, step }: Peak,

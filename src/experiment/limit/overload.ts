@@ -1,12 +1,12 @@
 /** Runs peaks of 1.2 and 2 times the limit: what clients get meanwhile, and whether the system recovers. */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { measureQuantile, p99Of } from '../../analysis/metrics/measure.js';
 import {
-  createTally,
+  createOperationStats,
   emptyMetrics,
   type Metrics,
   mergeMetrics,
-  mergeTally,
+  mergeOperationStats,
   windowsOf,
 } from '../../analysis/metrics/metrics.js';
 import type { Overload } from '../../analysis/results/limit.js';
@@ -65,13 +65,13 @@ export async function runOverloads(
     const scenario = withPeak(loaded.scenario, at(high - usual).scenario, load, step);
     const point = { ...loaded, scenario, name: `${source.file}: ${factor} times the limit` };
     const metrics = emptyMetrics(scenario);
-    const judged: Judgement[] = [];
+    const informational: Evaluation[] = [];
     for await (const summary of summariesOf(point, seeds, runner)) {
       mergeMetrics(metrics, summary.metrics);
-      judged.push(...summary.judged);
+      informational.push(...summary.informational);
     }
     if (metrics.runs < seeds.length) continue;
-    const ofClients = withBacklogs(afterPeak(judged, step / SECOND), metrics);
+    const ofClients = withBacklogs(afterPeak(informational, step / SECOND), metrics);
     const recovery = await withMetrics(ofClients, loaded.scenario.expect, { point, seeds, step }, runner);
     if (recovery === undefined) continue;
     overloads.push({
@@ -79,20 +79,20 @@ export async function runOverloads(
       load: high,
       usual,
       ...recovery,
-      ...figuresOf(metrics, slo),
+      ...metricsOf(metrics, slo),
     });
   }
   return overloads;
 }
 
 /** `judged`: one judgement for each of {@link WITHIN}, for each client group of each run. */
-function afterPeak(judged: readonly Judgement[], stepS: number): Recovery {
-  const checks = WITHIN.map((_, i) => judged.filter((_, k) => k % WITHIN.length === i));
-  const has = (all: readonly Judgement[] = [], wanted: string) =>
+function afterPeak(informational: readonly Evaluation[], stepS: number): Recovery {
+  const checks = WITHIN.map((_, i) => informational.filter((_, k) => k % WITHIN.length === i));
+  const has = (all: readonly Evaluation[] = [], wanted: string) =>
     all.find(({ verdict }) => verdict === wanted);
   const first = checks.findLastIndex((all) => has(all, 'fail')) + 1;
   // A group with too few operations has no verdict, and the others decide.
-  const stopped = judged.find(({ verdict, idle }) => verdict === 'inconclusive' && idle === undefined);
+  const stopped = informational.find(({ verdict, idle }) => verdict === 'inconclusive' && idle === undefined);
   if (!stopped && has(checks[first], 'pass'))
     return { after: 'recovers', within_s: WITHIN[first]! * stepS, why: null };
   const failed = has(checks.at(-1), 'fail');
@@ -100,15 +100,16 @@ function afterPeak(judged: readonly Judgement[], stepS: number): Recovery {
   return { after: failed ? 'collapses' : 'unknown', within_s: WITHIN.at(-1)! * stepS, why: observed };
 }
 
-function figuresOf(metrics: Metrics, slo: readonly Expectation[]) {
+function metricsOf(metrics: Metrics, slo: readonly Expectation[]) {
   const { runs } = metrics;
   const stepS = metrics.step / SECOND;
   const windows = goodputOf(metrics, slo);
   const peak = windows.slice(FROM, TO);
-  const tally = createTally();
+  const stats = createOperationStats();
   for (const client of metrics.clients.keys())
-    for (const window of windowsOf(metrics, client, undefined).slice(FROM, TO)) mergeTally(tally, window);
-  const p99 = measureQuantile(tally, 0.99, p99Of('all clients'));
+    for (const window of windowsOf(metrics, client, undefined).slice(FROM, TO))
+      mergeOperationStats(stats, window);
+  const p99 = measureQuantile(stats, 0.99, p99Of('all clients'));
   return {
     from_s: FROM * stepS,
     to_s: TO * stepS,

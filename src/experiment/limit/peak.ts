@@ -64,7 +64,7 @@ export function withPeak(
     const points = stepUp(from, to, low, low + rateOf(arrivals, peakAt)!);
     return low === 0 ? [] : [{ ...steady, arrivals: { kind: 'profile', points } }];
   });
-  const judge = clients
+  const evaluate = clients
     .filter(({ history }) => history)
     .flatMap(({ name: client }) =>
       WITHIN.map(
@@ -81,7 +81,7 @@ export function withPeak(
   const silent = usual.clients.filter((group) => !clients.some(({ name }) => name === group.name));
   return {
     ...usual,
-    ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], judge },
+    ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], judge: evaluate },
     clients: [...clients, ...silent.map((group) => ({ ...group, until: 0 }))],
     faults: usual.faults.filter(isPermanent),
   };

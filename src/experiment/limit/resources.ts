@@ -10,7 +10,7 @@ import { wholeWindows } from '../../analysis/metrics/windows.js';
 import type { Resource } from '../../analysis/results/limit.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { reachedFrom } from '../hunt/asks.js';
+import { reachedFrom } from '../hunt/called-groups.js';
 import { changeOf } from '../steadiness/constant-load.js';
 
 /** A resource that is held during a call is at least as busy as the resource that serves the call, up to this factor. */

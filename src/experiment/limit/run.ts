@@ -7,13 +7,13 @@
 
 import type { LimitResult } from '../../analysis/results/limit.js';
 import { UsageError } from '../../kernel/thrown.js';
-import { claimOf } from '../../scenario/expectations/index.js';
+import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { goodputOf, totalOf } from '../goodput.js';
 import type { Runner } from '../runs.js';
 import type { Axis } from '../size/axis.js';
-import type { Judged } from '../size/judge.js';
+import type { SizeEvaluation } from '../size/evaluate.js';
 import type { Tried } from '../size/outcome.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { changeOf } from '../steadiness/constant-load.js';
@@ -30,7 +30,7 @@ export interface Limited {
 }
 
 /** Without an axis, the load is varied. */
-export type LimitAsked = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
+export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
 
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 20;
@@ -38,7 +38,7 @@ const RUNS_MAX = 20;
 const IDLE = 0.05;
 
 /** `undefined` if it was interrupted before the first value was judged. Throws {@link UsageError} without a load. */
-export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limited | undefined> {
+export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
   const { source } = search;
   const { scenario } = await source.load(search.fixed);
   const load = loadOf(scenario);
@@ -64,11 +64,13 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
     overloads: [],
   };
   if (chosen !== undefined) {
-    const { metrics } = chosen.judged;
+    const { metrics } = chosen.evaluation;
     const settings = [...fixed, ...axis.settingsAt(chosen.number)];
     const loaded = source.loadAgain(settings);
     const held = loadOf(loaded.scenario);
-    const beyond = sized.tried.flatMap(({ judged }) => (judged.verdict === 'fail' ? judged.metrics : []));
+    const beyond = sized.tried.flatMap(({ evaluation: evaluated }) =>
+      evaluated.verdict === 'fail' ? evaluated.metrics : [],
+    );
     const resources = resourcesOf(scenario, metrics, beyond, held?.stated);
     result = { ...result, resources, load: result.load && { ...result.load, held: held?.stated ?? null } };
     if (load !== undefined && held !== undefined && (found.nextCheaper !== null || !ofLoad)) {
@@ -89,13 +91,16 @@ export async function runLimit(search: LimitAsked, runner: Runner): Promise<Limi
  * Clients keep a history only if an expectation needs it, and their default limit on operations in flight must not pass
  * for that of the design.
  */
-function underLoad({ source, fixed }: LimitAsked, { clients, expect, judge }: Scenario): readonly Setting[] {
+function underLoad(
+  { source, fixed }: LimitRequest,
+  { clients, expect, judge: evaluate }: Scenario,
+): readonly Setting[] {
   const stated = new Set(source.values(fixed).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
-  const words = expect.flatMap((each) => claimOf(each)?.[0] ?? []);
+  const words = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
   const needsHistory = words.some(({ groups, needs }) => groups === 'clients' || needs.includes('contents'));
   // An invariant under `judge` may be violated; without that entry, it may not.
-  const tolerated = judge.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
+  const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [
     { path: 'judge', value: JSON.stringify(tolerated) },
     ...(needsHistory ? [] : clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }))),
@@ -116,18 +121,18 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
   ].filter((note) => note !== false);
 }
 
-const operationsPerRun = ({ metrics }: Judged): number =>
+const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
   totalOf(goodputOf(metrics, []), 'offered') / Math.max(1, metrics.runs);
 
 /** Operations of a run that takes a second or two. */
 const MANY = 200_000;
 
 /** Runs are lengthened up to {@link MANY} operations, or to three times their length. */
-const farthest = (judged: Judged): number => Math.max(3, MANY / operationsPerRun(judged));
+const farthest = (evaluated: SizeEvaluation): number => Math.max(3, MANY / operationsPerRun(evaluated));
 
 /** Whether runs are large already, and would be far larger before any resource is full. */
 function isEndless(tried: readonly Tried[]): boolean {
-  const { judged, isForShares, asked, duration } = tried.at(-1)!;
-  const operations = operationsPerRun(judged) * (isForShares ? asked / duration : 1);
-  return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (judged.load ?? 0);
+  const { evaluation: evaluated, isForShares, asked, duration } = tried.at(-1)!;
+  const operations = operationsPerRun(evaluated) * (isForShares ? asked / duration : 1);
+  return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
 }

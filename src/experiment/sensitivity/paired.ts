@@ -13,8 +13,8 @@ import { goodputOf, totalOf } from '../goodput.js';
 import { warmedUp } from '../pilots.js';
 import { type Runner, summariesOf } from '../runs.js';
 import { theoryOf } from '../theory.js';
-import { type Figure, figureOf, textOf } from './figure.js';
 import type { Design, Guess } from './guesses.js';
+import { type Metric, metricOf, textOf } from './metric.js';
 import { type Changed, distance, guessesIn, rankGuesses } from './run.js';
 
 interface Measured extends Answer {
@@ -31,9 +31,9 @@ export async function sensitivityOfRun(
   seeds: readonly string[],
   runner: Runner,
 ): Promise<Sensitivity> {
-  const figure = await figureFor([design], seeds, runner);
-  const answer = (settings: readonly Setting[]) => run(design, settings, figure, seeds, runner);
-  return rank(figure, await answer([]), await guessesIn(design), answer, runner);
+  const metric = await metricFor([design], seeds, runner);
+  const answer = (settings: readonly Setting[]) => run(design, settings, metric, seeds, runner);
+  return rank(metric, await answer([]), await guessesIn(design), answer, runner);
 }
 
 /** A number that both designs share changes in both. */
@@ -42,9 +42,9 @@ export async function sensitivityOfComparison(
   seeds: readonly string[],
   runner: Runner,
 ): Promise<Sensitivity> {
-  const figure = await figureFor(designs, seeds, runner);
+  const metric = await metricFor(designs, seeds, runner);
   const side = (i: 0 | 1, settings: readonly Setting[] = []) =>
-    run(designs[i], settings, figure, seeds, runner);
+    run(designs[i], settings, metric, seeds, runner);
   const bases = [await side(0), await side(1)] as const;
   const [ofA, ofB] = [await guessesIn(designs[0]), await guessesIn(designs[1])];
   const isIn = (all: readonly Guess[], guess: Guess) =>
@@ -56,25 +56,25 @@ export async function sensitivityOfComparison(
     // What the command sets is the decision under test, and no guess.
   ].filter(({ path, sides }) => sides === 'AB' || !designs[1].settings.some((set) => set.path === path));
   return rank(
-    { ...figure, name: `B − A in ${figure.name}` },
-    difference(...bases, figure),
+    { ...metric, name: `B − A in ${metric.name}` },
+    difference(...bases, metric),
     guesses,
     async (settings, { sides }) =>
       difference(
         sides === 'B' ? bases[0] : await side(0, settings),
         sides === 'A' ? bases[1] : await side(1, settings),
-        figure,
+        metric,
       ),
     runner,
   );
 }
 
 /** The metric of a bound that all designs expect. If there are several, runs show which of them fails or differs. */
-async function figureFor(
+async function metricFor(
   designs: readonly Design[],
   seeds: readonly string[],
   runner: Runner,
-): Promise<Figure> {
+): Promise<Metric> {
   const all = designs.map(({ source, settings }) => source.loadAgain(settings).scenario);
   const namesOf = ({ expect }: (typeof all)[number]) => expect.map((each) => boundedBy(each)?.name);
   const names = namesOf(all[0]!);
@@ -85,7 +85,7 @@ async function figureFor(
     all.every((each) => each.clients.some((other) => other.name === name)),
   );
   const named = (name: string | undefined) =>
-    figureOf(name === undefined ? undefined : all[0]!.expect[names.indexOf(name)], clients);
+    metricOf(name === undefined ? undefined : all[0]!.expect[names.indexOf(name)], clients);
   if (shared.length < 2) return named(shared[0]);
   const variants = [];
   for (const design of designs) {
@@ -96,7 +96,7 @@ async function figureFor(
 }
 
 function rank<G extends Guess>(
-  { name, unit }: Figure,
+  { name, unit }: Metric,
   base: Measured | undefined,
   guesses: readonly G[],
   measure: (settings: readonly Setting[], guess: G) => Promise<Measured | undefined>,
@@ -111,7 +111,7 @@ function rank<G extends Guess>(
     return base && other && changeOf(base, other);
   };
   return rankGuesses(
-    { figure: name, unit: UNITS[unit].unit, base: base ? answerOf(base) : null, guesses, notes, answer },
+    { statistic: name, unit: UNITS[unit].unit, base: base ? answerOf(base) : null, guesses, notes, answer },
     runner,
   );
 }
@@ -147,7 +147,7 @@ const isNumber = (value: number | null): value is number => value !== null;
 function difference(
   a: Measured | undefined,
   b: Measured | undefined,
-  { unit }: Figure,
+  { unit }: Metric,
 ): Measured | undefined {
   if (a === undefined || b === undefined) return undefined;
   const minus = (x: number | null, y: number | null) => (x === null || y === null ? null : x - y);
@@ -171,7 +171,7 @@ function difference(
 async function run(
   { source, settings }: Design,
   changes: readonly Setting[],
-  figure: Figure,
+  metric: Metric,
   seeds: readonly string[],
   runner: Runner,
 ): Promise<(Measured & { readonly expectations: readonly ExpectationResult[] }) | undefined> {
@@ -187,14 +187,14 @@ async function run(
   for await (const summary of summariesOf(point!, seeds, runner)) {
     aggregate.add(summary);
     mergeMetrics(metrics, summary.metrics);
-    each.push({ measures: summary.measures, judgements: summary.judgements });
-    perRun.push(figure.read({ expect, merged: summary.metrics, each: [summary] }).value);
+    each.push({ measures: summary.measures, evaluations: summary.evaluations });
+    perRun.push(metric.read({ expect, merged: summary.metrics, each: [summary] }).value);
     const windows = goodputOf(summary.metrics, scenario.expect);
     goodPerRun.push(totalOf(windows, 'good') / Math.max(1, totalOf(windows, 'offered')));
   }
   if (perRun.length < seeds.length) return undefined;
   const { verdict, steadiness, expectations } = aggregate.result();
-  const { value, text } = figure.read({ expect, merged: metrics, each });
+  const { value, text } = metric.read({ expect, merged: metrics, each });
   const growing = steadiness.kind === 'growing' && value !== null ? ' (backlog grows)' : '';
   return {
     value,

@@ -17,7 +17,7 @@ export interface Changed extends Answer {
   readonly effect: readonly number[];
 }
 
-export interface Question<G extends Guess> extends Omit<Sensitivity, 'guesses'> {
+export interface SensitivityOptions<G extends Guess> extends Omit<Sensitivity, 'guesses'> {
   readonly guesses: readonly G[];
   /** `undefined` if a run is lost or interrupted. */
   answer(settings: readonly Setting[], guess: G): Promise<Changed | undefined>;
@@ -30,7 +30,7 @@ export async function guessesIn(design: Design): Promise<readonly Guess[]> {
 }
 
 export async function rankGuesses<G extends Guess>(
-  { guesses, answer, notes, ...about }: Question<G>,
+  { guesses, answer, notes, ...about }: SensitivityOptions<G>,
   runner: Runner,
 ): Promise<Sensitivity> {
   const ranked = [];

@@ -14,7 +14,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
   const { source, fixed, axis } = sizing;
   const { parameter, goal, answer } = base.result;
   const { chosen } = base;
-  const about = { figure: parameter.label, unit: parameter.unit ?? 'count', base: answerOf(base) };
+  const about = { statistic: parameter.label, unit: parameter.unit ?? 'count', base: answerOf(base) };
   if (chosen === undefined || answer === null)
     return { ...about, guesses: [], notes: ['No number was varied, because the search has no answer'] };
   const coarse = Math.max(PRECISION_MIN, sizing.asked.precision ?? 0);
@@ -38,7 +38,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
         const found = answerOf(sized);
         const moved = distance(found.value, answer.number);
         // Among equal answers: how the system changes at the old one, which is the first value tried.
-        const [before, now] = [chosen.judged, sized.tried[0]!.judged];
+        const [before, now] = [chosen.evaluation, sized.tried[0]!.evaluation];
         const effect = [
           moved,
           distance(now.bounds[0]!.value, before.bounds[0]!.value),

@@ -4,12 +4,12 @@ import { explainersOf } from '../../analysis/check/explainer.js';
 import { keyOf, type Recording } from '../../analysis/observed.js';
 import { cached } from '../../kernel/cached.js';
 import type { Duration } from '../../kernel/time.js';
-import { claimOf, type Expectation, targetsOf } from '../../scenario/expectations/index.js';
+import { type Expectation, keywordAndDataOf, targetsOf } from '../../scenario/expectations/index.js';
 import { datasetsOf } from '../../scenario/family.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Wanted } from '../../sim/world/family-observers.js';
-import { reachedFrom } from '../hunt/asks.js';
+import { reachedFrom } from '../hunt/called-groups.js';
 
 export interface Needs {
   /** Node groups whose order of versions is recorded, also to explain how stale a read is. */
@@ -25,13 +25,13 @@ export interface Needs {
   readonly stations: ReadonlySet<string>;
 }
 
-export const needsOf = ({ expect, judge, clients, nodes, report, families }: Scenario): Needs =>
-  derived(expect, judge, clients, nodes, report, families);
+export const needsOf = ({ expect, judge: evaluate, clients, nodes, report, families }: Scenario): Needs =>
+  derived(expect, evaluate, clients, nodes, report, families);
 
 const derived = cached(
   (
     expect: readonly Expectation[],
-    judge: readonly Expectation[],
+    evaluate: readonly Expectation[],
     clients: readonly ClientGroup[],
     nodes: readonly NodeGroup[],
     report: Scenario['report'],
@@ -41,19 +41,19 @@ const derived = cached(
     const stations = new Set<string>();
     let convergesWithin = Infinity;
     let byOperation = hasSeveralKinds(clients);
-    for (const claim of [...expect, ...judge]) {
-      for (const target of targetsOf(claim, 'orders', clients))
+    for (const expectation of [...expect, ...evaluate]) {
+      for (const target of targetsOf(expectation, 'orders', clients))
         for (const group of reachedFrom(nodes, target)) orders.add(group);
-      for (const target of targetsOf(claim, 'contents', clients)) contents.add(target);
-      if (claim.kind === 'converges') convergesWithin = Math.min(convergesWithin, claim.within);
-      if (claim.kind === 'bound' && claim.station !== undefined) stations.add(claim.of);
-      if (claim.kind === 'bound')
-        byOperation ||= claim.station !== undefined && claim.operation !== undefined;
+      for (const target of targetsOf(expectation, 'contents', clients)) contents.add(target);
+      if (expectation.kind === 'converges') convergesWithin = Math.min(convergesWithin, expectation.within);
+      if (expectation.kind === 'bound' && expectation.station !== undefined) stations.add(expectation.of);
+      if (expectation.kind === 'bound')
+        byOperation ||= expectation.station !== undefined && expectation.operation !== undefined;
     }
     const others = [...datasetsOf(families, report), ...(orders.size > 0 ? explainersOf({ families }) : [])];
     const recordings = recordingsOf(
       families,
-      [...expect, ...judge],
+      [...expect, ...evaluate],
       others.flatMap(({ needs = [] }) => needs),
     );
     return { orders, contents, convergesWithin, recordings, byOperation, stations };
@@ -66,8 +66,10 @@ function recordingsOf(
   others: readonly Recording[],
 ): Wanted | undefined {
   const claims = expectations.flatMap((expectation) => {
-    const [word, claim = {}] = claimOf(expectation) ?? [];
-    return (word?.needs ?? []).flatMap((need) => (typeof need === 'string' ? [] : { need, claim }));
+    const [word, spec = {}] = keywordAndDataOf(expectation) ?? [];
+    return (word?.needs ?? []).flatMap((need) =>
+      typeof need === 'string' ? [] : { need, expectation: spec },
+    );
   });
   const all = [...others, ...claims.map(({ need }) => need)];
   if (all.length === 0) return undefined;
@@ -76,7 +78,9 @@ function recordingsOf(
     .filter((observer) => all.some((need) => keyOf(need) === keyOf(observer)))
     .map((observer) => ({
       observer,
-      expectations: claims.flatMap(({ need, claim }) => (keyOf(need) === keyOf(observer) ? claim : [])),
+      expectations: claims.flatMap(({ need, expectation }) =>
+        keyOf(need) === keyOf(observer) ? expectation : [],
+      ),
     }));
   return { channels: all.filter(({ kind }) => kind === 'channel'), observers };
 }

@@ -8,15 +8,15 @@ import type { ContentsRecord } from '../../analysis/run-record.js';
 import { END_OF_TIME, type Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Clients } from '../../sim/workload/clients.js';
-import { createLooks } from '../../sim/world/contents.js';
+import { createCheckpoints } from '../../sim/world/contents.js';
 import type { World } from '../../sim/world/world.js';
 import { type Needs, needsOf } from './needs.js';
 
 /** Number of samples within the time limit of the tightest expectation… */
-const LOOKS_WITHIN = 20;
+const CHECKPOINTS_WITHIN = 20;
 /** …but at most this many in a run over all members, or this many for each member if that is more. */
-const LOOKS_MAX = 200_000;
-const LOOKS_MIN = 10;
+const CHECKPOINTS_MAX = 200_000;
+const CHECKPOINTS_MIN = 10;
 
 /** Operations still in progress after this many durations count as timed out. */
 const PATIENCE = 10;
@@ -28,7 +28,7 @@ const PATIENCE_WITH_STATIONS = 2;
  * finished in time would favour fast ones. The load continues meanwhile. With clients, the run therefore waits for a
  * station only if an expectation is about it: background work, such as that of consumers, does not extend the run.
  */
-export function awaitAnswers(
+export function awaitResponses(
   scenario: Scenario,
   {
     looking,
@@ -67,28 +67,32 @@ export interface Looking {
 
 export function createLooking(scenario: Scenario, world: World, needs: Needs): Looking {
   const { duration, maxEvents } = scenario;
-  const looks: ReturnType<typeof createLooks>[] = [];
+  const looks: ReturnType<typeof createCheckpoints>[] = [];
   let members = 0;
   for (const name of needs.contents) {
     const group = world.groups.get(name)!;
-    looks.push(createLooks(world, group));
+    looks.push(createCheckpoints(world, group));
     members += group.members.length;
   }
-  const most = Math.max(LOOKS_MIN, Math.floor(LOOKS_MAX / members));
-  const every = Math.max(1, Math.ceil(needs.convergesWithin / LOOKS_WITHIN), Math.ceil(duration / most));
+  const most = Math.max(CHECKPOINTS_MIN, Math.floor(CHECKPOINTS_MAX / members));
+  const every = Math.max(
+    1,
+    Math.ceil(needs.convergesWithin / CHECKPOINTS_WITHIN),
+    Math.ceil(duration / most),
+  );
   const { kernel } = world;
-  let nextLook = looks.length === 0 ? Infinity : every;
+  let nextCheckpoint = looks.length === 0 ? Infinity : every;
   let arrived = false;
   let over = false;
   return {
     runTo(until) {
       arrived = false;
       while (kernel.now < until && !arrived && !over) {
-        const done = world.run(Math.min(until, nextLook), maxEvents - kernel.events);
+        const done = world.run(Math.min(until, nextCheckpoint), maxEvents - kernel.events);
         over = !done && !arrived;
-        if (!done || kernel.now < nextLook) continue;
+        if (!done || kernel.now < nextCheckpoint) continue;
         for (const each of looks) each.look();
-        nextLook += every;
+        nextCheckpoint += every;
       }
     },
     stop() {

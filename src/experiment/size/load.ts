@@ -2,7 +2,7 @@
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { reachedFrom } from '../hunt/asks.js';
+import { reachedFrom } from '../hunt/called-groups.js';
 import { resourcesOf } from '../limit/resources.js';
 
 export interface Busiest {

@@ -4,8 +4,8 @@ import { formatDuration } from '../../analysis/format.js';
 import type { SizingResult, SizingStep } from '../../analysis/results/sweep.js';
 import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
-import type { BoundFigure } from './figure.js';
-import type { Judged } from './judge.js';
+import type { BoundEstimate } from './estimate.js';
+import type { SizeEvaluation } from './evaluate.js';
 import { contradiction, type Found, type Goal } from './search.js';
 
 export type SizingOutcome = Pick<
@@ -32,7 +32,7 @@ export type SizingOutcome = Pick<
 
 export interface Tried {
   readonly number: number;
-  readonly judged: Judged;
+  readonly evaluation: SizeEvaluation;
   /** Duration of each run and of the scenario, in ns. */
   readonly duration: number;
   readonly asked: number;
@@ -52,26 +52,28 @@ export function outcomeOf(
 ): SizingOutcome {
   const at = (number: number | null | undefined) => tried.find((each) => each.number === number);
   const deciding = decidingBound(at(found?.nextCheaper), tried);
-  const bound = tried[0]?.judged.bounds[deciding]?.bound;
+  const bound = tried[0]?.evaluation.bounds[deciding]?.bound;
   const metric = bound && boundedBy(bound);
   const { unit, scale } = UNITS[metric?.unit ?? 'ratio'];
   const stepOf = (one: Tried | undefined): SizingStep | null =>
     one === undefined ? null : step(one, deciding, scale, describe);
   const goal = found?.goal ?? goalByDefault;
   const answer = at(found?.answer);
-  const { unevaluated = [] } = answer?.judged ?? {};
+  const { unevaluated = [] } = answer?.evaluation ?? {};
   return {
     unit,
     bound: (metric?.bound ?? 0) / scale,
     ...(metric?.isMaximum && { maximum: true as const }),
-    ...(bound !== undefined && tried[0]!.judged.bounds.length > 1 && { deciding: bound.text }),
+    ...(bound !== undefined && tried[0]!.evaluation.bounds.length > 1 && { deciding: bound.text }),
     goal,
     answer: stepOf(answer),
     nextCheaper: stepOf(at(found?.nextCheaper)),
     steps: tried.map((each) => step(each, deciding, scale, describe)),
     notes: notesOf(goal, answer, tried, describe),
     ...(unevaluated.length > 0 && { unevaluated }),
-    undecided: found?.answer == null && tried.some(({ judged }) => judged.verdict === 'inconclusive'),
+    undecided:
+      found?.answer == null &&
+      tried.some(({ evaluation: evaluated }) => evaluated.verdict === 'inconclusive'),
     interrupted: found === undefined,
     tried,
     chosen: answer,
@@ -80,26 +82,28 @@ export function outcomeOf(
 
 /** The bound that the next cheaper value violates; else the first. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
-  const failed = tried.filter(({ judged }) => judged.verdict === 'fail');
-  const failing = nextCheaper ?? failed.find(({ judged }) => !isGrowing(judged)) ?? failed[0];
-  if (failing !== undefined && isGrowing(failing.judged)) return worstBound(failing.judged, tried);
-  const figures = failing?.judged.bounds ?? [];
-  const violated = figures.findIndex(
+  const failed = tried.filter(({ evaluation: evaluated }) => evaluated.verdict === 'fail');
+  const failing =
+    nextCheaper ?? failed.find(({ evaluation: evaluated }) => !isGrowing(evaluated)) ?? failed[0];
+  if (failing !== undefined && isGrowing(failing.evaluation)) return worstBound(failing.evaluation, tried);
+  const metrics = failing?.evaluation.bounds ?? [];
+  const violated = metrics.findIndex(
     ({ bound, verdict, value }) => verdict === 'fail' || (value !== null && !holds(boundedBy(bound)!, value)),
   );
-  return Math.max(0, violated < 0 ? figures.findIndex(({ verdict }) => verdict !== 'pass') : violated);
+  return Math.max(0, violated < 0 ? metrics.findIndex(({ verdict }) => verdict !== 'pass') : violated);
 }
 
-const isGrowing = ({ bounds }: Judged): boolean => bounds.some(({ beside }) => beside.missing === 'growing');
+const isGrowing = ({ bounds }: SizeEvaluation): boolean =>
+  bounds.some(({ beside }) => beside.missing === 'growing');
 
 /** A growing backlog fails all bounds. It shows in one that is violated already, or else in the one that changes most. */
-function worstBound({ bounds, measured }: Judged, tried: readonly Tried[]): number {
+function worstBound({ bounds, measured }: SizeEvaluation, tried: readonly Tried[]): number {
   const violated = measured.findIndex(
     (value, i) => value !== null && !holds(boundedBy(bounds[i]!.bound)!, value),
   );
   if (violated >= 0) return violated;
   const changes = measured.map((_, i) => {
-    const values = tried.flatMap(({ judged }) => judged.measured[i] ?? []);
+    const values = tried.flatMap(({ evaluation: evaluated }) => evaluated.measured[i] ?? []);
     // A percentile has no value if it falls on work that never finished.
     if (values.length > 0 && measured[i] === null && bounds[i]!.runsNeeded === undefined) return 1;
     return 1 - Math.min(...values) / Math.max(...values) || 0;
@@ -108,19 +112,19 @@ function worstBound({ bounds, measured }: Judged, tried: readonly Tried[]): numb
 }
 
 function step(
-  { number, judged, duration, asked }: Tried,
+  { number, evaluation: evaluated, duration, asked }: Tried,
   deciding: number,
   scale: number,
   describe: Describe,
 ): SizingStep {
-  const { verdict, bounds, runs, load, resource, violated, caution, longer } = judged;
-  const figure = bounds[deciding]!;
+  const { verdict, bounds, runs, load, resource, violated, caution, longer } = evaluated;
+  const metric = bounds[deciding]!;
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'pass');
   const failed = missed.filter((each) => each.verdict === 'fail');
   const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // A backlog that grows is why all of them fail.
-  const all = figure.beside.missing === 'growing' ? [figure.observed] : told.map(textOf(bounds.length > 1));
+  const all = metric.beside.missing === 'growing' ? [metric.observed] : told.map(textOf(bounds.length > 1));
   const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
     ...(violated === undefined ? all : [violated]),
@@ -129,12 +133,13 @@ function step(
   return {
     ...describe(number),
     verdict,
-    value: scaled(figure.value),
-    ...figure.beside,
-    ciLow: scaled(figure.low),
-    ciHigh: scaled(figure.high),
+    value: scaled(metric.value),
+    ...metric.beside,
+    ciLow: scaled(metric.low),
+    ciHigh: scaled(metric.high),
     // Agreement between runs that are too short says nothing about longer ones.
-    sureness: longer === undefined && violated === undefined ? surenessOf(verdict, bounds) : null,
+    confidenceReached:
+      longer === undefined && violated === undefined ? confidenceReachedOf(verdict, bounds) : null,
     observed: observed.join('; '),
     ...(violated !== undefined && { violated }),
     load,
@@ -147,13 +152,16 @@ function step(
 
 const textOf =
   (several: boolean) =>
-  ({ bound, observed }: BoundFigure): string =>
+  ({ bound, observed }: BoundEstimate): string =>
     several ? `${bound.text}: ${observed}` : observed;
 
 /** Confidence that all bounds hold: that of the weakest; that one is violated: that of the strongest. */
-function surenessOf(verdict: Judged['verdict'], bounds: readonly BoundFigure[]): number | null {
+function confidenceReachedOf(
+  verdict: SizeEvaluation['verdict'],
+  bounds: readonly BoundEstimate[],
+): number | null {
   const wanted = bounds.filter((each) => verdict !== 'fail' || each.verdict === 'fail');
-  const known = wanted.flatMap(({ sureness }) => sureness ?? []);
+  const known = wanted.flatMap(({ confidenceReached }) => confidenceReached ?? []);
   if (known.length < wanted.length || known.length === 0) return null;
   return verdict === 'fail' ? Math.max(...known) : Math.min(...known);
 }
@@ -167,7 +175,7 @@ function notesOf(
   const notes: string[] = [];
   const clash = contradiction(
     goal,
-    tried.map(({ number, judged }) => ({ number, verdict: judged.verdict })),
+    tried.map(({ number, evaluation: evaluated }) => ({ number, verdict: evaluated.verdict })),
   );
   if (clash !== undefined) {
     const [meets, fails] = [describe(clash.meets).text, describe(clash.fails).text];
@@ -175,7 +183,7 @@ function notesOf(
       `${meets} passes though ${fails} fails: more does not always help here, so look at a sweep before you trust the answer`,
     );
   }
-  const { caution } = (answer ?? tried[0])?.judged ?? {};
+  const { caution } = (answer ?? tried[0])?.evaluation ?? {};
   if (caution !== undefined) notes.push(caution);
   return [...notes, ...lengthNote(tried, describe)];
 }

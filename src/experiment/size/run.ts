@@ -21,11 +21,11 @@ import { theoryOf } from '../theory.js';
 import { seedsText } from '../until-ci.js';
 import { withWarmUp } from '../warm-up.js';
 import type { Axis } from './axis.js';
-import { createSizeJudge, type Judged, type JudgeOptions } from './judge.js';
+import { createSizeEvaluator, type EvaluatorOptions, type SizeEvaluation } from './evaluate.js';
 import { type Describe, outcomeOf, type SizingOutcome, type Tried } from './outcome.js';
 import { type Goal, type Range, searchSize } from './search.js';
 
-export interface SizingAsked {
+export interface SizingRequest {
   readonly vary?: string;
   /** Expectations that have a metric. They come first among those of the scenario. */
   readonly slo: readonly string[];
@@ -52,13 +52,13 @@ export interface Sizing extends Thrift {
   /** Settings that are the same for all values, including the bounds. */
   readonly fixed: readonly Setting[];
   readonly axis: Axis;
-  readonly asked: SizingAsked;
+  readonly asked: SizingRequest;
 }
 
 /** Limits on the effort of a search. */
 interface Thrift {
   /** Maximum factor by which the runs of a value are lengthened, given those of the file's length. */
-  readonly farthest?: (judged: Judged) => number;
+  readonly farthest?: (evaluated: SizeEvaluation) => number;
   /** Whether to end the search after these values, none of which fails. */
   readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
@@ -108,10 +108,12 @@ export async function runSizing(
   });
   const { undecided, interrupted, tried, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.steps.length, 'value')}`;
-  if (interrupted) runner.tell(after);
+  if (interrupted) runner.report(after);
   if (outcome.steps.length === 0) return undefined;
   const isCutOff =
-    surviving !== undefined && !interrupted && tried.every(({ judged }) => judged.verdict === 'fail');
+    surviving !== undefined &&
+    !interrupted &&
+    tried.every(({ evaluation: evaluated }) => evaluated.verdict === 'fail');
   const cautions = [
     ...(interrupted ? [`${after}, before the search was over`] : []),
     ...notes!,
@@ -140,7 +142,7 @@ export async function runSizing(
   return { result, undecided, interrupted, tried, chosen };
 }
 
-export interface SizingOptions extends Omit<JudgeOptions, 'loads'>, Thrift {
+export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, Thrift {
   readonly range: Range;
   /** `undefined`: determined from the results at both ends of the range. */
   readonly goal: Goal | undefined;
@@ -171,10 +173,14 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const value = await tryValue(step.value, tried.length, options);
     if (value === undefined) break;
     tried.push(value);
-    if (tried.every(({ judged }) => judged.verdict !== 'fail') && options.isEndless?.(tried)) {
-      const answer = tried.findLast(({ judged }) => judged.verdict === 'pass')?.number ?? null;
+    if (
+      tried.every(({ evaluation: evaluated }) => evaluated.verdict !== 'fail') &&
+      options.isEndless?.(tried)
+    ) {
+      const answer =
+        tried.findLast(({ evaluation: evaluated }) => evaluated.verdict === 'pass')?.number ?? null;
       step = search.return({ goal: goal ?? goalByDefault, answer, nextCheaper: null });
-    } else step = search.next(value.judged.verdict);
+    } else step = search.next(value.evaluation.verdict);
   }
   return outcomeOf(step.done === true ? step.value : undefined, tried, describe, goal ?? goalByDefault);
 }
@@ -192,20 +198,20 @@ async function tryValue(
   let isForShares = false;
   for (let wanted: Duration = 0; ; ) {
     const { duration } = scenario;
-    const judge = createSizeJudge(scenario, { seeds, confidence, loads: loadsOf(scenario) });
+    const evaluate = createSizeEvaluator(scenario, { seeds, confidence, loads: loadsOf(scenario) });
     let over = false;
     for await (const outcome of runsOf(scenario, seeds, { number, tried })) {
-      over = judge.take(outcome);
+      over = evaluate.take(outcome);
       if (over) break;
     }
     if (!over) return undefined;
-    const judged = judge.judged();
-    const { longerForShares } = judged;
-    const longer = judged.longer ?? longerForShares ?? 0;
-    longest ??= asked * Math.min(FARTHEST, farthest?.(judged) ?? FARTHEST);
+    const evaluated = evaluate.checked();
+    const { longerForShares } = evaluated;
+    const longer = evaluated.longer ?? longerForShares ?? 0;
+    longest ??= asked * Math.min(FARTHEST, farthest?.(evaluated) ?? FARTHEST);
     // If the duration itself is varied, it cannot be changed.
     const isTooLong = longerForShares === undefined && longer > longest;
-    if (longer <= wanted || isTooLong) return { number, judged, duration, asked, isForShares };
+    if (longer <= wanted || isTooLong) return { number, evaluation: evaluated, duration, asked, isForShares };
     wanted = longer;
     isForShares = longerForShares !== undefined;
     scenario = scenarioAt(number, longer);
@@ -217,7 +223,7 @@ async function tryValue(
 
 function rerunOf(
   file: string,
-  { vary, slo, goal, confidence, precision, set = [], surviving = [] }: SizingAsked,
+  { vary, slo, goal, confidence, precision, set = [], surviving = [] }: SizingRequest,
   seeds: readonly string[],
   { shuffleTies = false }: RunOptions,
 ): string {

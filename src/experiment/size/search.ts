@@ -10,7 +10,7 @@
  */
 import { invariant } from '../../kernel/invariant.js';
 
-export type Told = 'pass' | 'fail' | 'inconclusive';
+export type SizeVerdict = 'pass' | 'fail' | 'inconclusive';
 
 /** For `smallest`, smaller values are cheaper; for `largest`, larger ones. */
 export type Goal = 'smallest' | 'largest';
@@ -49,9 +49,9 @@ export function* searchSize(
   range: Range,
   goal: Goal | undefined,
   byDefault: Goal,
-): Generator<number, Found, Told> {
-  const known = new Map<number, Told>();
-  function* ask(value: number): Generator<number, Told, Told> {
+): Generator<number, Found, SizeVerdict> {
+  const known = new Map<number, SizeVerdict>();
+  function* ask(value: number): Generator<number, SizeVerdict, SizeVerdict> {
     invariant(known.size < MOST_TRIES, 'halving a range comes to an end');
     const verdict = known.get(value) ?? (yield value);
     known.set(value, verdict);
@@ -64,7 +64,7 @@ export function* searchSize(
   return found;
 }
 
-type Ask = (value: number) => Generator<number, Told, Told>;
+type Probe = (value: number) => Generator<number, SizeVerdict, SizeVerdict>;
 
 /** The first values to try: both ends, or successive doublings in an open range. */
 function* ladder({ from, to, open }: Range): Generator<number, void, void> {
@@ -73,10 +73,10 @@ function* ladder({ from, to, open }: Range): Generator<number, void, void> {
 }
 
 /** Finds out whether larger values are better, from the first two that differ in their verdict. */
-function* goalOf(range: Range, ask: Ask, byDefault: Goal): Generator<number, Goal, Told> {
-  let first: Told = 'inconclusive';
+function* goalOf(range: Range, request: Probe, byDefault: Goal): Generator<number, Goal, SizeVerdict> {
+  let first: SizeVerdict = 'inconclusive';
   for (const value of ladder(range)) {
-    const verdict = yield* ask(value);
+    const verdict = yield* request(value);
     if (first === 'pass' && verdict !== 'pass') return 'largest';
     if (first === 'fail' && verdict === 'pass') return 'smallest';
     if (first === 'inconclusive') first = verdict;
@@ -84,29 +84,29 @@ function* goalOf(range: Range, ask: Ask, byDefault: Goal): Generator<number, Goa
   return first === 'fail' ? 'smallest' : byDefault;
 }
 
-function* smallest(range: Range, ask: Ask): Generator<number, Found, Told> {
+function* smallest(range: Range, request: Probe): Generator<number, Found, SizeVerdict> {
   let below: number | null = null;
   let answer: number | null = null;
   for (const value of ladder(range)) {
-    if ((yield* ask(value)) === 'pass') {
+    if ((yield* request(value)) === 'pass') {
       answer = value;
       break;
     }
     below = value;
   }
-  return yield* bisect(range, ask, { goal: 'smallest', answer, nextCheaper: below });
+  return yield* bisect(range, request, { goal: 'smallest', answer, nextCheaper: below });
 }
 
 /** Narrows the gap between a value that meets the bounds and a cheaper one that does not. */
 function* bisect(
   range: Range,
-  ask: Ask,
+  request: Probe,
   { goal, answer, nextCheaper }: Found,
-): Generator<number, Found, Told> {
+): Generator<number, Found, SizeVerdict> {
   while (answer !== null && nextCheaper !== null) {
     const middle = between(range, Math.min(answer, nextCheaper), Math.max(answer, nextCheaper));
     if (middle === undefined) break;
-    if ((yield* ask(middle)) === 'pass') answer = middle;
+    if ((yield* request(middle)) === 'pass') answer = middle;
     else nextCheaper = middle;
   }
   return { goal, answer, nextCheaper: answer === null ? null : nextCheaper };
@@ -114,23 +114,28 @@ function* bisect(
 
 type Near = NonNullable<Range['near']>;
 
-function* fromEstimate(range: Range, near: Near, ask: Ask, goal: Goal): Generator<number, Found, Told> {
+function* fromEstimate(
+  range: Range,
+  near: Near,
+  request: Probe,
+  goal: Goal,
+): Generator<number, Found, SizeVerdict> {
   const [cheapest, safest] = goal === 'smallest' ? [range.from, range.to] : [range.to, range.from];
   let answer: number | null = null;
   let nextCheaper: number | null = null;
   // Goes on past undecided values: a light load may only have too few operations for a verdict.
   for (const value of strides(range, near, cheapest)) {
-    const verdict = yield* ask(value);
+    const verdict = yield* request(value);
     if (verdict === 'pass') [answer, nextCheaper] = [value, null];
     else nextCheaper ??= value;
     if (verdict === 'fail') break;
   }
   for (const value of strides(range, near, safest)) {
     if (answer !== null) break;
-    if ((yield* ask(value)) === 'pass') answer = value;
+    if ((yield* request(value)) === 'pass') answer = value;
     else nextCheaper = value;
   }
-  return yield* bisect(range, ask, { goal, answer, nextCheaper });
+  return yield* bisect(range, request, { goal, answer, nextCheaper });
 }
 
 /** The estimate, then values ever farther from it, up to one end of the range. */
@@ -152,11 +157,11 @@ function* strides(
   yield end;
 }
 
-function* largest(range: Range, ask: Ask): Generator<number, Found, Told> {
+function* largest(range: Range, request: Probe): Generator<number, Found, SizeVerdict> {
   let answer: number | null = null;
   let above: number | null = null;
   for (const value of ladder(range)) {
-    const verdict = yield* ask(value);
+    const verdict = yield* request(value);
     if (verdict === 'pass') [answer, above] = [value, null];
     else if (answer !== null || (verdict === 'fail' && range.open)) {
       above = value;
@@ -164,11 +169,11 @@ function* largest(range: Range, ask: Ask): Generator<number, Found, Told> {
     } else above = value;
   }
   // No value tried met the bounds, but one between the lower end and the first failure might.
-  let low = answer ?? ((yield* ask(range.from)) === 'fail' ? null : range.from);
+  let low = answer ?? ((yield* request(range.from)) === 'fail' ? null : range.from);
   while (low !== null && above !== null) {
     const middle = between(range, low, above);
     if (middle === undefined) break;
-    const verdict = yield* ask(middle);
+    const verdict = yield* request(middle);
     if (verdict === 'pass') [low, answer] = [middle, middle];
     else above = middle;
   }
@@ -178,9 +183,9 @@ function* largest(range: Range, ask: Ask): Generator<number, Found, Told> {
 /** Tries one value on each side, well away from the answer. */
 function* lookAround(
   range: Range,
-  ask: Ask,
+  request: Probe,
   { goal, answer, nextCheaper }: Found,
-): Generator<number, void, Told> {
+): Generator<number, void, SizeVerdict> {
   const { from, to, open } = range;
   const [low, high] = goal === 'smallest' ? [nextCheaper, answer] : [answer, nextCheaper];
   const far = (value: number) => (open ? Math.min(to, value * WIDE) : to);
@@ -188,7 +193,7 @@ function* lookAround(
     low === null ? undefined : between(range, from, low),
     high === null ? undefined : between(range, high, far(high)),
   ];
-  for (const probe of probes) if (probe !== undefined) yield* ask(probe);
+  for (const probe of probes) if (probe !== undefined) yield* request(probe);
 }
 
 /** From this ratio between the ends on, bisects geometrically instead of arithmetically. */
@@ -216,7 +221,7 @@ function roundest(value: number, slack: number): number {
  */
 export function contradiction(
   goal: Goal,
-  tried: readonly { readonly number: number; readonly verdict: Told }[],
+  tried: readonly { readonly number: number; readonly verdict: SizeVerdict }[],
 ): { readonly meets: number; readonly fails: number } | undefined {
   const cheapestFirst = tried.toSorted((a, b) =>
     goal === 'smallest' ? a.number - b.number : b.number - a.number,

@@ -25,18 +25,18 @@ const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
 
 /** Adds how many operations an undecided bound needs. `confidenceOf`: that of each check, given the number of runs. */
 export function withAdvice<F extends { readonly bound: Compared; readonly observed: string }>(
-  figure: F,
+  metric: F,
   sample: ShareSample,
   extent: Extent,
   confidenceOf: (runs: number) => number,
 ): F {
-  const neededWith = (runs: number) => countNeeded(sample, figure.bound.bound, confidenceOf(runs));
+  const neededWith = (runs: number) => countNeeded(sample, metric.bound.bound, confidenceOf(runs));
   const runsOf = (needed: number) => runsFor(needed, sample.count, extent.runs);
   const first = neededWith(extent.runs);
   // More runs mean more checks, each of which is stricter.
   const needed = first === Infinity ? first : neededWith(2 * runsOf(first));
-  const observed = `${figure.observed}. ${adviceOf(sample, needed, extent, 'operation')}`;
-  return { ...figure, observed, ...(needed < Infinity && { runsNeeded: runsOf(needed) }) };
+  const observed = `${metric.observed}. ${adviceOf(sample, needed, extent, 'operation')}`;
+  return { ...metric, observed, ...(needed < Infinity && { runsNeeded: runsOf(needed) }) };
 }
 
 /** The runs that a percentile needs, if these runs have too few values for it. */

@@ -7,44 +7,44 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isOfQueues } from '../aggregate/trust.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
 import { roundUp, type Steadiness, type SteadinessWatch } from '../steadiness.js';
-import type { BoundFigure } from './figure.js';
+import type { BoundEstimate } from './estimate.js';
 
 /** Confidence with which a growing queue is detected; see `stats/growth.ts`. */
-const SURE_OF_GROWTH = 0.995;
+const GROWTH_CONFIDENCE = 0.995;
 
 /** The judgement of a value whose backlog grows: the bound is violated, because latencies grow with the duration. */
 export function whileGrowing(
-  figure: BoundFigure,
+  metric: BoundEstimate,
   { of, certain }: Extract<Steadiness, { kind: 'growing' }>,
-): BoundFigure {
+): BoundEstimate {
   const why = `the backlog of ${of} grows without end`;
-  const sureness = certain ? 1 : SURE_OF_GROWTH;
-  if (!dependsOnQueues(figure) && boundedBy(figure.bound)!.unit !== 'duration')
-    return { ...figure, verdict: 'fail', sureness, observed: `${figure.observed}, but ${why}` };
+  const confidenceReached = certain ? 1 : GROWTH_CONFIDENCE;
+  if (!dependsOnQueues(metric) && boundedBy(metric.bound)!.unit !== 'duration')
+    return { ...metric, verdict: 'fail', confidenceReached, observed: `${metric.observed}, but ${why}` };
   return {
-    ...figure,
-    ...NO_FIGURE,
-    ...{ beside: { missing: 'growing' }, verdict: 'fail', sureness, observed: why },
+    ...metric,
+    ...NO_METRIC,
+    ...{ beside: { missing: 'growing' }, verdict: 'fail', confidenceReached, observed: why },
   };
 }
 
 /** The judgement if longer runs would give another value, with the duration they need. */
-export function whileSettling(figure: BoundFigure, longer: Duration): BoundFigure {
-  if (!dependsOnQueues(figure)) return figure;
+export function whileSettling(metric: BoundEstimate, longer: Duration): BoundEstimate {
+  if (!dependsOnQueues(metric)) return metric;
   const observed =
     longer === Infinity
       ? 'as much comes as can be served, and no run would be long enough'
       : `runs are too short, each would have to last ${formatDuration(longer)}`;
-  return { ...figure, ...NO_FIGURE, beside: { missing: 'too short' }, verdict: 'inconclusive', observed };
+  return { ...metric, ...NO_METRIC, beside: { missing: 'too short' }, verdict: 'inconclusive', observed };
 }
 
-function dependsOnQueues({ bound }: BoundFigure): boolean {
+function dependsOnQueues({ bound }: BoundEstimate): boolean {
   if (bound.kind === 'bound') return isOfQueues(bound);
   const { unit, isMaximum } = boundedBy(bound)!;
   return unit === 'duration' && !isMaximum;
 }
 
-const NO_FIGURE = { value: null, low: null, high: null, sureness: null } as const;
+const NO_METRIC = { value: null, low: null, high: null, confidenceReached: null } as const;
 
 /** The duration that each run needs if starting with empty queues distorts the figures; `undefined` if it does not. */
 export function longerRuns(

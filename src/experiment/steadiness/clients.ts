@@ -1,7 +1,7 @@
 /** Which stations clients wait for, and how soon all clients of a closed loop have sent a new request. */
 
 import { maxOf, meanOf } from '../../analysis/metrics/histogram.js';
-import { answeredOf, type Metrics, tallyOf } from '../../analysis/metrics/metrics.js';
+import { type Metrics, statsOf, succeededOf } from '../../analysis/metrics/metrics.js';
 import type { Duration } from '../../kernel/time.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { type StatedQueue, type StationSums, stayOf } from './station.js';
@@ -37,13 +37,13 @@ export function watchClients(
     add(metrics) {
       for (const [name, sums] of seen) {
         for (const [operation, known] of sums.slowest) {
-          const { timedOut, latency } = tallyOf(metrics, name, operation, 'always');
+          const { timedOut, latency } = statsOf(metrics, name, operation, 'always');
           sums.slowest.set(operation, Math.max(known, timedOut > 0 ? Infinity : (maxOf(latency) ?? 0)));
         }
-        const tally = tallyOf(metrics, name, undefined, 'always');
-        const answers = answeredOf(tally);
+        const stats = statsOf(metrics, name, undefined, 'always');
+        const answers = succeededOf(stats);
         sums.answers += answers;
-        sums.waited += answers * (meanOf(tally.latency) ?? 0);
+        sums.waited += answers * (meanOf(stats.latency) ?? 0);
       }
     },
     /** Clients that are always answered sooner than customers leave a station do not wait for it. */

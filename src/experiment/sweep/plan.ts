@@ -11,13 +11,13 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { parametersOf } from '../sweep.js';
-import { type SeedOptions, seedsAsked } from '../until-ci.js';
+import { type SeedOptions, seedsRequested } from '../until-ci.js';
 import { listedPoints, placeOf, sizeOf } from './grid.js';
 
 /** Maximum number of points of a sweep whose runs are followed. */
 const FOLLOWED_MAX = 12;
 
-export interface SweepAsked extends SeedOptions {
+export interface SweepRequest extends SeedOptions {
   /** Swept parameters from the command line; those of the file if there are none. */
   readonly set?: readonly string[];
   /** Whether a report is wanted, which shows the first run of each point as a system. */
@@ -54,7 +54,7 @@ const POINTS_MAX = 10_000_000;
 export async function planSweep(
   source: ScenarioFile,
   given: readonly SweptPath[],
-  asked: SweepAsked,
+  asked: SweepRequest,
 ): Promise<SweepPlan> {
   const { file } = source;
   const { scenario, sweep } = await source.load();
@@ -81,7 +81,7 @@ export async function planSweep(
   for (const index of listedPoints(swept)) parsed.set(index, await parse(index));
   const point = async (index: number) => parsed.get(index) ?? parse(index);
   const { untilCi, set = [] } = asked;
-  const seeds = seedsAsked(asked, scenario);
+  const seeds = seedsRequested(asked, scenario);
   const followed = asked.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
   return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, followed };
 }

@@ -74,12 +74,12 @@ export function createPointRuns(
           digest,
           seeds: [],
           lost: lostRuns,
-          judged: [],
+          informational: [],
           rows: [],
         };
       }
       const { verdict, reasons, digest, seeds: counted, rows, steadiness, ...result } = aggregate.result();
-      const judged = result.judged.map((each) => {
+      const informational = result.informational.map((each) => {
         const [seed] = each.seeds;
         return each.finding === 'violated' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
@@ -91,7 +91,7 @@ export function createPointRuns(
         seeds: counted,
         lost: lostRuns,
         ...(result.expectations.length > 0 && { expectations: result.expectations }),
-        judged,
+        informational,
         rows,
         steadiness,
         ...(system && { system }),

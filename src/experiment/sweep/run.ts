@@ -3,7 +3,7 @@ import { formatCount } from '../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../analysis/results/sweep.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { ROW_QUANTILES } from '../aggregate/figures.js';
+import { ROW_QUANTILES } from '../aggregate/statistics.js';
 import { warmedUp } from '../pilots.js';
 import type { Point } from '../run-one.js';
 import { type Job, type Runner, runAll } from '../runs.js';
@@ -41,7 +41,7 @@ export async function runSweep(
     if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
   }
   if (store.size < size)
-    runner.tell(`interrupted after ${store.size} of ${formatCount(size, 'point')}; --resume goes on`);
+    runner.report(`interrupted after ${store.size} of ${formatCount(size, 'point')}; --resume goes on`);
   return store.size === 0 ? undefined : resultOf(plan, store, runner);
 }
 
@@ -79,7 +79,7 @@ async function runPoints(
     store.add(runs.result(point.at));
     const { precision } = runs;
     if (untilCi !== undefined && precision !== undefined && !precision.met)
-      runner.tell(precisionNote(point.name, runs.done, untilCi, precision));
+      runner.report(precisionNote(point.name, runs.done, untilCi, precision));
     runs = undefined;
   }
 }

@@ -5,7 +5,7 @@
  * include only answered ones.
  */
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Answers } from './answers.js';
+import type { TheoryResults } from './results.js';
 import { rowKey } from './row-key.js';
 
 const NS_PER_MS = 1e6;
@@ -16,7 +16,7 @@ const MEANS = 20;
 
 export function clientRows(
   { clients, network }: Scenario,
-  answers: ReadonlyMap<string, Answers>,
+  answers: ReadonlyMap<string, TheoryResults>,
   quantiles: readonly number[],
 ): ReadonlyMap<string, number> {
   const rows = new Map<string, number>();

@@ -64,10 +64,10 @@ export function flowsOf(
 
 /** Whether the clients are active all the time, send each operation once, and have no limits of their own. */
 export const steady = (group: ClientGroup, { duration }: Scenario): boolean =>
-  group.from === 0 && group.until >= duration && group.maxOperations === Infinity && asksOnce(group);
+  group.from === 0 && group.until >= duration && group.maxOperations === Infinity && callsOnce(group);
 
 /** Whether the policy neither adds requests nor holds them back. */
-export const asksOnce = ({
+export const callsOnce = ({
   attempts,
   deadline,
   cancel,

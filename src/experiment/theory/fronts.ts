@@ -19,12 +19,12 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import type { Models } from '../simulate.js';
-import type { Answers } from './answers.js';
-import { ofOne } from './answers.js';
-import { asksOnce, type Flow, isSingle, poissonOf, steady } from './flows.js';
+import { callsOnce, type Flow, isSingle, poissonOf, steady } from './flows.js';
 import type { StationTheory } from './known.js';
 import { type Known, knownOf } from './known.js';
 import { openTheories } from './open.js';
+import type { TheoryResults } from './results.js';
+import { ofOne } from './results.js';
 import type { TheoryStation } from './stations.js';
 import { exponentialMean, isPlain, sameService } from './stations.js';
 
@@ -32,7 +32,7 @@ export interface Behind {
   readonly found: readonly StationTheory[];
   readonly known: Known;
   /** Answers by the clients' target. */
-  readonly answers: ReadonlyMap<string, Answers>;
+  readonly answers: ReadonlyMap<string, TheoryResults>;
 }
 
 interface Front {
@@ -74,7 +74,7 @@ function frontOf(scenario: Scenario, models: Models, stations: readonly TheorySt
   if (station === undefined || group === undefined || others.length > 1 || group.count > 1) return undefined;
   const queue = models.get(group.model)?.queue;
   const constant = network.latency.kind === 'constant';
-  if (!asksOnce({ ...POLICY_DEFAULTS, ...group.calls[station.name] })) return undefined;
+  if (!callsOnce({ ...POLICY_DEFAULTS, ...group.calls[station.name] })) return undefined;
   if (queue?.kind !== 'front' || !constant || station.next.length > 0 || !station.answers) return undefined;
   const to = group.params[queue.to];
   const whole =

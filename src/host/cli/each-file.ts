@@ -33,7 +33,7 @@ export const eachFile = (
       } catch (error) {
         const mistake = mistakeOf(error, file);
         if (mistake === undefined) throw error;
-        runner.tell(mistake);
+        runner.report(mistake);
         bad = true;
       }
     }

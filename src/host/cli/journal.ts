@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import type { Point } from '../../experiment/run-one.js';
 import type { Executor, Outcome } from '../../experiment/runs.js';
-import { withoutWords } from '../../language/outside.js';
+import { withoutKeywords } from '../../language/outside.js';
 import { writeFile } from '../files/read-write.js';
 import { packModules } from '../fleet/modules.js';
 import { packOutcomes, unpackOutcomes } from '../fleet/packet.js';
@@ -26,7 +26,7 @@ export const journalFolder = (out: string, args: readonly string[]): string =>
 export function withJournal(fleet: Executor, folder: string, context: unknown): Executor {
   const hashes = new WeakMap<Point, Promise<string>>();
   const hashPoint = async ({ scenario, followed, modelFiles }: Point) =>
-    hashOf([context, withoutWords({ scenario, followed }), await packModules(modelFiles)]);
+    hashOf([context, withoutKeywords({ scenario, followed }), await packModules(modelFiles)]);
   const run: Executor['run'] = async (job, isOver) => {
     const { point, seed } = job;
     if (point.cases !== undefined) return fleet.run(job, isOver); // hunts have checkpoints

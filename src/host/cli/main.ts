@@ -17,9 +17,9 @@ function failed(error: unknown): number {
     process.stderr.write(`foretell: the output cannot be written: ${code}\n`);
     return EXIT.usage;
   }
-  const story = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const timeline = error instanceof Error ? (error.stack ?? error.message) : String(error);
   process.stderr.write(
-    `foretell: this is a bug of ours; please report it with the scenario and the seed.\n${story}\n`,
+    `foretell: this is a bug of ours; please report it with the scenario and the seed.\n${timeline}\n`,
   );
   return EXIT.bug;
 }

@@ -24,7 +24,7 @@ const named = (contents: Contents): readonly (readonly [key: string, path: strin
   ['page', 'page.html'],
   ['markdown', 'report.md'],
   ['rows', 'rows.csv'],
-  ['judged', 'judged.csv'],
+  ['informational', 'informational.csv'],
   ['history', 'history.jsonl'],
   ['edn', 'history.edn'],
   // Tables of families.

@@ -81,7 +81,7 @@ export async function withRunner<T>(
         return others;
       },
       progress: (work) => createProgress(work, () => others?.workers),
-      tell,
+      report: tell,
       within(ms) {
         const until = performance.now() + ms;
         return () => performance.now() < until;

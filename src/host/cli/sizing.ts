@@ -1,6 +1,6 @@
 /** Parses the options that `size` and `limit` share: `--slo`, `--surviving` and `--vary`. */
 import { type Axis, axisOf } from '../../experiment/size/axis.js';
-import type { SizingAsked } from '../../experiment/size/run.js';
+import type { SizingRequest } from '../../experiment/size/run.js';
 import { requiredOf } from '../../experiment/size/slo.js';
 import { parseExpression, show } from '../../language/expression.js';
 import type { ParamSpec } from '../../model/params.js';
@@ -11,7 +11,7 @@ import { type Current, parseVary } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
 
-export interface SearchOptions extends Omit<SizingAsked, 'slo' | 'unevaluated'> {
+export interface SearchOptions extends Omit<SizingRequest, 'slo' | 'unevaluated'> {
   readonly slo?: readonly string[];
 }
 
@@ -25,7 +25,7 @@ export async function requirementsOf(source: ScenarioFile, { set, slo, vary, sur
 /** The settings that all runs of a search share. Throws {@link UsageError}. */
 export async function fixedOf(
   source: ScenarioFile,
-  { set, slo, surviving = [] }: SizingAsked,
+  { set, slo, surviving = [] }: SizingRequest,
   expected: readonly string[],
 ): Promise<readonly Setting[]> {
   const own = settingsOf(set);

@@ -9,7 +9,7 @@ import { Census } from './census.js';
 import { LruLog } from './lru-log.js';
 import { type Plan, Point } from './point.js';
 
-export interface Asked extends Plan {
+export interface CurveOptions extends Plan {
   readonly policies: readonly PolicyName[];
   /** In ascending order; bytes or entries, as the settings say. */
   readonly sizes: readonly number[];
@@ -24,7 +24,7 @@ export class Curves {
   bytes = 0;
   /** Writes and deletes in the trace. */
   changes = 0;
-  readonly asked: Asked;
+  readonly asked: CurveOptions;
   private readonly points: readonly Point[];
   /** The points with caches of their own; the others are in `lru`. */
   private readonly separate: readonly Point[];
@@ -34,7 +34,7 @@ export class Curves {
   private readonly indices = new Int32Array(BATCH);
 
   /** @param first the first batch, which shows how large entries are; it is not replayed */
-  constructor(asked: Asked, first: Requests) {
+  constructor(asked: CurveOptions, first: Requests) {
     const entrySize = asked.settings.bytes ? typicalSize(first) : 1;
     this.asked = asked;
     this.salt = 1 + Math.floor(createStreams(asked.seed).named('sample')() * 2 ** 30);

@@ -10,12 +10,12 @@ import Pool from 'worker-threads-pool';
 import type { Point, RunOptions } from '../../experiment/run-one.js';
 import type { Executor, Job } from '../../experiment/runs.js';
 import { invariant } from '../../kernel/invariant.js';
-import { withoutWords } from '../../language/outside.js';
-import type { Answer, Ask } from './worker.js';
+import { withoutKeywords } from '../../language/outside.js';
+import type { RunRequest, WorkerReply } from './worker.js';
 
 /** A thread that always answers; if it dies, the answer says so. */
 export interface Thread {
-  ask(job: Job): Promise<Answer | Died>;
+  ask(job: Job): Promise<WorkerReply | Died>;
   end(): Promise<unknown>;
 }
 
@@ -72,8 +72,8 @@ function createThread(worker: Worker): Thread {
   let why: string | undefined;
   /** The scenario that the thread has received last. */
   let ready: Point | undefined;
-  let settle = (_: Answer | Died) => {};
-  worker.on('message', (answer: Answer) => settle(answer));
+  let settle = (_: WorkerReply | Died) => {};
+  worker.on('message', (answer: WorkerReply) => settle(answer));
   // Both are followed by an exit event.
   worker.on('error', (error: unknown) => {
     why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
@@ -93,8 +93,8 @@ function createThread(worker: Worker): Thread {
         settle = resolve;
         const { name, scenario, modelFiles, cases, followed } = point;
         const plain =
-          ready === point ? undefined : withoutWords({ name, scenario, modelFiles, cases, followed });
-        worker.postMessage({ seed, point: plain } satisfies Ask);
+          ready === point ? undefined : withoutKeywords({ name, scenario, modelFiles, cases, followed });
+        worker.postMessage({ seed, point: plain } satisfies RunRequest);
         ready = point;
       });
     },

@@ -6,36 +6,36 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { type Point, type RunOptions, runJob } from '../../experiment/run-one.js';
 import { invariant } from '../../kernel/invariant.js';
-import { withWords } from '../../language/outside.js';
-import { wordsOf } from '../../scenario/family.js';
+import { withKeywords } from '../../language/outside.js';
+import { keywordsOf } from '../../scenario/family.js';
 import { loadModels } from '../files/model-files.js';
 
-export interface Ask {
+export interface RunRequest {
   readonly seed: string;
   /** `undefined` if it has not changed. */
   readonly point: Omit<Point, 'models'> | undefined;
 }
 
 /** `threw` is a bug in Foretell, because errors of models are part of a run's outcome. */
-export type Answer = ReturnType<typeof runJob> | { readonly kind: 'threw'; readonly error: unknown };
+export type WorkerReply = ReturnType<typeof runJob> | { readonly kind: 'threw'; readonly error: unknown };
 
 invariant(parentPort !== null, 'this module is the start of a worker thread');
 const port = parentPort;
 const options = workerData as RunOptions;
 let ready: Point | undefined;
 
-port.on('message', async (ask: Ask | 'end') => {
+port.on('message', async (ask: RunRequest | 'end') => {
   if (ask === 'end') process.exit(); // ends only this thread
   const { seed, point } = ask;
   try {
     if (point !== undefined) {
       const { models, families, problems } = await loadModels(point.modelFiles);
       if (problems.length > 0) throw new Error(problems.join('; '));
-      ready = { ...withWords(point, wordsOf(families)), models };
+      ready = { ...withKeywords(point, keywordsOf(families)), models };
     }
     invariant(ready !== undefined, 'the first seed comes with its scenario');
-    port.postMessage(runJob(ready, seed, options) satisfies Answer);
+    port.postMessage(runJob(ready, seed, options) satisfies WorkerReply);
   } catch (error) {
-    port.postMessage({ kind: 'threw', error } satisfies Answer);
+    port.postMessage({ kind: 'threw', error } satisfies WorkerReply);
   }
 });

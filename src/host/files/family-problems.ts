@@ -8,7 +8,7 @@ import type { Family } from '../../scenario/scenario.js';
 import { FAULTS } from '../../sim/faults/index.js';
 import { STEPS } from '../../sim/steps/index.js';
 
-const CORE_WORDS = {
+const CORE_KEYWORDS = {
   distribution: DISTRIBUTIONS,
   arrivals: ARRIVALS,
   keys: KEY_CHOICES,
@@ -19,7 +19,7 @@ const CORE_WORDS = {
 
 const WORD = ['name', 'about', 'example'];
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
-  expectation: [...WORD, 'groups', 'read', 'groupOf', 'judge', 'tells', 'needs'],
+  expectation: [...WORD, 'groups', 'read', 'groupOf', 'evaluate', 'summary', 'needs'],
   step: [...WORD, 'inside', 'read', 'print', 'compile'],
   fault: [...WORD, 'fields', 'read', 'print', 'inject', 'weight', 'canDraw', 'draw'],
   chart: ['name', 'title', 'question', 'howToRead', 'needs', 'applies', 'spec'],
@@ -28,7 +28,7 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
 /** The first problem of the family; `others` are those that were loaded before it. */
 export function problemOfFamily(family: Family, others: readonly Family[]): string | undefined {
   const parts = [
-    ...family.words.map((each) => [each.word, each] as const),
+    ...family.keywords.map((each) => [each.keyword, each] as const),
     ...[...family.charts, ...family.sweepCharts].map((each) => ['chart', each] as const),
   ];
   for (const [kind, part] of parts) {
@@ -36,7 +36,9 @@ export function problemOfFamily(family: Family, others: readonly Family[]): stri
     if (missing.length > 0) return `the ${kind} ${part.name ?? 'without a name'} lacks ${missing.join(', ')}`;
   }
   const names = [
-    ...Object.entries(CORE_WORDS).flatMap(([kind, words]) => words.map(({ name }) => `${kind} ${name}`)),
+    ...Object.entries(CORE_KEYWORDS).flatMap(([kind, keywords]) =>
+      keywords.map(({ name }) => `${kind} ${name}`),
+    ),
     ...chartNames([]).map((name) => `chart ${name}`),
     ...[...others, family].flatMap(namesIn),
   ];
@@ -44,9 +46,9 @@ export function problemOfFamily(family: Family, others: readonly Family[]): stri
   return twice && `the ${twice} is defined twice; choose another name`;
 }
 
-const namesIn = ({ name, models, words, charts, sweepCharts }: Family): readonly string[] => [
+const namesIn = ({ name, models, keywords, charts, sweepCharts }: Family): readonly string[] => [
   ...models.map((each) => `model ${each.name}`),
-  ...words.map((each) => `${each.word} ${each.name}`),
+  ...keywords.map((each) => `${each.keyword} ${each.name}`),
   ...new Set([...charts, ...sweepCharts].map((each) => `chart ${each.name}`)),
   `family ${name}`,
 ];

@@ -4,7 +4,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { type OwnWord, WORD_KINDS } from '../../language/outside.js';
+import { KEYWORD_KINDS, type OwnKeyword } from '../../language/outside.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { AnyModel, ParamSpec } from '../../model/index.js';
 import * as exported from '../../model/index.js';
@@ -39,13 +39,13 @@ export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedMo
 
 /** The family that a module exports, or an error. A single word becomes a family of its own. */
 export function familyIn(module: object): Family | string {
-  const all = [...new Set(Object.values(module))].filter((value): value is OwnWord =>
-    WORD_KINDS.some((kind) => (value as Partial<OwnWord> | null)?.word === kind),
+  const all = [...new Set(Object.values(module))].filter((value): value is OwnKeyword =>
+    KEYWORD_KINDS.some((kind) => (value as Partial<OwnKeyword> | null)?.keyword === kind),
   );
-  const families = all.filter((each): each is Family => each.word === 'family');
+  const families = all.filter((each): each is Family => each.keyword === 'family');
   if ((families.length > 0 ? families : all).length !== 1)
     return `exports ${families.length} families and ${all.length - families.length} words; expected one family, made by defineFamily({ … }), or one word, made by defineWord('fault', { … })`;
-  const family = families[0] ?? defineFamily({ name: `${all[0]!.word} ${all[0]!.name}`, words: all });
+  const family = families[0] ?? defineFamily({ name: `${all[0]!.keyword} ${all[0]!.name}`, keywords: all });
   const wrong = family.models
     .map((model) => modelIn({ model }))
     .findIndex((each) => typeof each === 'string');

@@ -29,7 +29,7 @@ const RETRY_MS = 250;
  *
  * @param tell prints a line each time that the connection is lost
  */
-export async function connect(url: string, tell: (line: string) => void, patienceMs: number): Promise<Fleet> {
+export async function connect(url: string, tell: (line: string) => void, timeoutMs: number): Promise<Fleet> {
   const address = url.replace(/(^|\/\/)(?!.*:\/\/).*@/, '$1…@');
   if (!/^rediss?:\/\//.test(url) || !URL.canParse(url))
     throw new UsageError(
@@ -47,7 +47,7 @@ export async function connect(url: string, tell: (line: string) => void, patienc
     problem = code ?? message;
     if (isNew && !isRefused()) tell(`${address}: no connection (${problem}); trying again`);
   });
-  for (const until = performance.now() + patienceMs; connection.status !== 'ready'; await setTimeout(5)) {
+  for (const until = performance.now() + timeoutMs; connection.status !== 'ready'; await setTimeout(5)) {
     if (!isRefused() && performance.now() < until) continue;
     connection.disconnect();
     throw new UsageError(

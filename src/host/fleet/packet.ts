@@ -70,15 +70,15 @@ const outcome = z.discriminatedUnion('kind', [
     summary: z.object({
       ...ofRun,
       metrics: z.object({ clients: map, stations: map }),
-      judgements: plains,
-      judged: plains,
+      evaluations: plains,
+      informational: plains,
     }),
   }),
   ofKind('case', {
     ...ofRun,
     operations: z.int().min(0),
     failures: z.array(z.object({ signature: z.string(), explanation: z.string(), expect: plains })),
-    claims: z.array(z.object({ claim: z.string(), judged: z.number() })),
+    expectations: z.array(z.object({ expectation: z.string(), checked: z.number() })),
     conditions: plains,
   }),
 ]);

@@ -20,9 +20,9 @@ export interface ChunkQueue {
 }
 
 /** How long Redis, and workers of this build beside those of another, may take to appear at the start, ms. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 /** How often the sender counts the workers, and looks for results that it missed, ms. */
-const LOOK_EVERY_MS = 1000;
+const POLL_EVERY_MS = 1000;
 /** Events contain whole results, so Redis must not keep the default of 10,000. */
 const EVENTS_MAX = 500;
 /** Results of a sender that has died are removed after so many seconds. */
@@ -30,7 +30,7 @@ const KEPT = { age: 600 };
 
 /** Throws a `UsageError` if Redis cannot be used, or if all workers have another build. */
 export async function openQueue(url: string, tell: (line: string) => void): Promise<ChunkQueue> {
-  const fleet = await connect(url, tell, PATIENCE_MS);
+  const fleet = await connect(url, tell, TIMEOUT_MS);
   const { bull, connection, name, build } = fleet;
   let seen = await firstWorkers(fleet);
   const queue = new bull.Queue(name, { connection, streams: { events: { maxLen: EVENTS_MAX } } });
@@ -42,7 +42,7 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
   const chunks = new Map<string, { readonly data: string; readonly reply: (reply: Reply) => void }>();
   const closing = new AbortController();
   let told: string | undefined;
-  const tellOnce = (line: string | undefined) => {
+  const reportOnce = (line: string | undefined) => {
     if (line !== undefined && line !== told) tell(line);
     told = line;
   };
@@ -69,19 +69,19 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
     if (job !== undefined) ended(id, job.returnvalue, job.failedReason);
   };
   const look = async () => {
-    await setTimeout(LOOK_EVERY_MS, undefined, closing);
+    await setTimeout(POLL_EVERY_MS, undefined, closing);
     seen = await workersAt(connection);
     await Promise.all([...chunks].map(([id, { data }]) => check(id, data)));
-    tellOnce(missingWorkers(fleet, seen));
+    reportOnce(missingWorkers(fleet, seen));
   };
   const watch = async () => {
     while (!closing.signal.aborted)
       await look().catch(
         ({ message }: Error) =>
-          closing.signal.aborted || tellOnce(`${fleet.address}: ${message}; trying again`),
+          closing.signal.aborted || reportOnce(`${fleet.address}: ${message}; trying again`),
       );
   };
-  tellOnce(missingWorkers(fleet, seen));
+  reportOnce(missingWorkers(fleet, seen));
   void watch();
 
   return {
@@ -101,7 +101,7 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
       closing.abort();
       // Without Redis, these may never end.
       const closed = Promise.allSettled([events.close(), connection.ping().then(() => queue.close())]);
-      await Promise.race([closed, setTimeout(LOOK_EVERY_MS, undefined, { ref: false })]);
+      await Promise.race([closed, setTimeout(POLL_EVERY_MS, undefined, { ref: false })]);
       connection.disconnect();
     },
   };
@@ -114,7 +114,7 @@ function replyOf(result: unknown, why: string | undefined): Reply {
 
 async function firstWorkers(fleet: Fleet): Promise<readonly SeenWorker[]> {
   try {
-    for (const until = performance.now() + PATIENCE_MS; ; await setTimeout(LOOK_EVERY_MS / 4)) {
+    for (const until = performance.now() + TIMEOUT_MS; ; await setTimeout(POLL_EVERY_MS / 4)) {
       const seen = await workersAt(fleet.connection);
       const missing = missingWorkers(fleet, seen);
       if (seen.length === 0 || missing === undefined) return seen;

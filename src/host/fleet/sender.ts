@@ -7,7 +7,7 @@
 import type { Point, RunOptions } from '../../experiment/run-one.js';
 import type { Executor, Job, Outcome } from '../../experiment/runs.js';
 import { UsageError } from '../../kernel/thrown.js';
-import { withoutWords } from '../../language/outside.js';
+import { withoutKeywords } from '../../language/outside.js';
 import { type Modules, packModules } from './modules.js';
 import { packChunk, type SentPoint, unpackOutcomes } from './packet.js';
 import type { ChunkQueue } from './queue.js';
@@ -133,7 +133,7 @@ function createPacker(options: RunOptions): (jobs: readonly Job[]) => Promise<st
     const key = JSON.stringify(modelFiles);
     const packed = modules.get(key) ?? packModules(modelFiles);
     modules.set(key, packed);
-    return { ...withoutWords({ name, scenario, cases, followed }), modules: await packed };
+    return { ...withoutKeywords({ name, scenario, cases, followed }), modules: await packed };
   };
   return async (jobs) => {
     const points = [...new Set(jobs.map(({ point }) => point))];

@@ -9,7 +9,7 @@ import type { Reply } from './messages.js';
 import { createWorker } from './worker.js';
 
 /** A worker that has run before is faster than a new one, so it gets this long to end its work. */
-const PATIENCE_MS = { glimpse: 3000, runs: 400 };
+const TIMEOUT_MS = { glimpse: 3000, runs: 400 };
 
 export function createEngine(receive: (reply: Reply) => void) {
   let address: string | undefined;
@@ -18,10 +18,10 @@ export function createEngine(receive: (reply: Reply) => void) {
     address ??= workerAddress(byId('engine').textContent);
     return new Worker(address);
   };
-  const quick = createWorker(spawn, PATIENCE_MS.glimpse, (reply) => {
+  const quick = createWorker(spawn, TIMEOUT_MS.glimpse, (reply) => {
     if (reply.kind === 'read' || (reply.kind === 'figures' && wantsGlimpse)) receive(reply);
   });
-  const thorough = createWorker(spawn, PATIENCE_MS.runs, (reply) => {
+  const thorough = createWorker(spawn, TIMEOUT_MS.runs, (reply) => {
     if (reply.kind === 'read') return;
     wantsGlimpse = false;
     receive(reply);

@@ -12,7 +12,7 @@ export interface Opened {
   /** The user's file, if there is one, and the templates. The page opens the first. */
   readonly starts: readonly (PackedFile & { readonly title: string })[];
   /** The glimpse of the first, to show while the workers start. */
-  readonly glimpse: Figures | undefined;
+  readonly glimpse: Metrics | undefined;
 }
 
 /** Replaces the request before it. */
@@ -32,10 +32,10 @@ export interface Request extends PackedFile {
 export type Reply =
   /** The first reply to every request; runs follow if there are no problems. */
   | { readonly kind: 'read'; readonly problems: readonly Problem[] }
-  | Figures
+  | Metrics
   | { readonly kind: 'ended'; readonly why: string };
 
-export interface Figures {
+export interface Metrics {
   readonly kind: 'figures';
   /** `glimpse`: the start of one run. `partial`, `complete`: some or all of the file's runs. `refined`: more or longer runs. */
   readonly stage: 'glimpse' | 'partial' | 'complete' | 'refined';

@@ -2,7 +2,7 @@
 import type { Reply, Request, Sent } from './messages.js';
 
 /** @param patienceMs how long the worker may be too busy to read a request, before a new one replaces it */
-export function createWorker(spawn: () => Worker, patienceMs: number, receive: (reply: Reply) => void) {
+export function createWorker(spawn: () => Worker, timeoutMs: number, receive: (reply: Reply) => void) {
   let newest: Sent | undefined;
   let requests = 0;
   /** The request that the worker has yet to read. Newer ones wait here, so that they do not pile up there. */
@@ -11,7 +11,7 @@ export function createWorker(spawn: () => Worker, patienceMs: number, receive: (
   let worker: Worker | undefined;
 
   function send(): void {
-    if (worker !== undefined) timer = setTimeout(restart, patienceMs);
+    if (worker !== undefined) timer = setTimeout(restart, timeoutMs);
     worker ??= start();
     unread = newest!.id;
     worker.postMessage(newest);

@@ -4,11 +4,11 @@
  * All drawn values are valid for the scenario and respect the assumptions of its models, so failures are bugs.
  */
 import type * as fc from 'fast-check';
-import { clusterOf, drawFaults } from '../../experiment/hunt/draw/faults.js';
-import { drawNetwork } from '../../experiment/hunt/draw/network.js';
-import { drawWorkload } from '../../experiment/hunt/draw/workload.js';
-import { drawScenario } from '../../experiment/hunt/draw.js';
-import { PASSES, simplerPlans } from '../../experiment/hunt/simpler.js';
+import { PASSES, shrinkPlans } from '../../experiment/hunt/candidates.js';
+import { clusterOf, generateFaults } from '../../experiment/hunt/generate/faults.js';
+import { generateNetwork } from '../../experiment/hunt/generate/network.js';
+import { generateWorkload } from '../../experiment/hunt/generate/workload.js';
+import { generateScenario } from '../../experiment/hunt/generate.js';
 import type { Models } from '../../experiment/simulate.js';
 import { printScenario } from '../../scenario/print.js';
 import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';
@@ -42,10 +42,10 @@ export type Case = Pick<Runnable, 'scenario' | 'models'>;
 export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitrary<readonly Fault[]> {
   const { scenario, models } = loaded;
   const hunting = { ...loaded.cases.hunting, ...options };
-  const cluster = clusterOf(scenario, models, hunting, loaded.cases.habits?.groups);
+  const cluster = clusterOf(scenario, models, hunting, loaded.cases.probeResults?.groups);
   return arbitraryOf<readonly Fault[]>({
-    draw: (choose) => drawFaults(choose, cluster, hunting.faults),
-    passes: (plan) => [{ ways: simplerPlans(plan, scenario), goesOn: true }],
+    draw: (choose) => generateFaults(choose, cluster, hunting.faults),
+    passes: (plan) => [{ ways: shrinkPlans(plan, scenario), goesOn: true }],
     belongs: (value) => Array.isArray(value) && value.every((each) => hasKeys(each, 'at', 'action')),
     text: planText,
   });
@@ -58,9 +58,9 @@ export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitr
  */
 export function workloads(loaded: Loaded): fc.Arbitrary<readonly ClientGroup[]> {
   const { scenario, models, cases } = loaded;
-  const cluster = clusterOf(scenario, models, cases.hunting, cases.habits?.groups);
+  const cluster = clusterOf(scenario, models, cases.hunting, cases.probeResults?.groups);
   return arbitraryOf<readonly ClientGroup[]>({
-    draw: (choose) => scenario.clients.map((client) => drawWorkload(choose, client, cluster)),
+    draw: (choose) => scenario.clients.map((client) => generateWorkload(choose, client, cluster)),
     passes: (clients) => partPasses('clients', { ...scenario, clients }, models),
     belongs: (value) => Array.isArray(value) && value.every((each) => hasKeys(each, 'target', 'arrivals')),
     text: (clients) => sectionText('clients', { ...scenario, clients }, models),
@@ -74,9 +74,9 @@ export function workloads(loaded: Loaded): fc.Arbitrary<readonly ClientGroup[]> 
  */
 export function networks(loaded: Loaded): fc.Arbitrary<Network> {
   const { scenario, models, cases } = loaded;
-  const cluster = clusterOf(scenario, models, cases.hunting, cases.habits?.groups);
+  const cluster = clusterOf(scenario, models, cases.hunting, cases.probeResults?.groups);
   return arbitraryOf<Network>({
-    draw: (choose) => drawNetwork(choose, scenario.network, cluster),
+    draw: (choose) => generateNetwork(choose, scenario.network, cluster),
     passes: (network) => partPasses('network', { ...scenario, network }, models),
     belongs: (value) => hasKeys(value, 'latency', 'loss', 'links'),
     text: (network) => sectionText('network', { ...scenario, network }, models),
@@ -95,12 +95,12 @@ export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitra
   return arbitraryOf<Case>({
     // Only from the seed, so that `foretell hunt --seed` draws the same case.
     draw: (choose) => ({
-      scenario: drawScenario(cases, models, String(choose.integer(1, SEED_MAX))),
+      scenario: generateScenario(cases, models, String(choose.integer(1, SEED_MAX))),
       models,
     }),
     passes: ({ scenario }) =>
       PASSES.map(({ propose, goesOn }) => ({
-        ways: simplerCases(propose(scenario, { models }), models),
+        ways: shrinkCases(propose(scenario, { models }), models),
         goesOn,
       })),
     belongs: (value) => hasKeys(value, 'scenario', 'models'),
@@ -112,7 +112,7 @@ const SEED_MAX = 999_999_999;
 
 type Steps = ReturnType<(typeof PASSES)[number]['propose']>;
 
-function* simplerCases(steps: Steps, models: Models): Iterable<Case> {
+function* shrinkCases(steps: Steps, models: Models): Iterable<Case> {
   for (const { scenario } of steps) yield { scenario, models };
 }
 
@@ -124,8 +124,8 @@ function partPasses<K extends 'clients' | 'network'>(
 ): readonly Pass<Scenario[K]>[] {
   const others = (Object.keys(scenario) as (keyof Scenario)[]).filter((key) => key !== part);
   function* alone(steps: Steps): Iterable<Scenario[K]> {
-    for (const { scenario: simpler } of steps)
-      if (others.every((key) => simpler[key] === scenario[key])) yield simpler[part];
+    for (const { scenario: candidate } of steps)
+      if (others.every((key) => candidate[key] === scenario[key])) yield candidate[part];
   }
   return PASSES.map(({ propose, goesOn }) => ({ ways: alone(propose(scenario, { models })), goesOn }));
 }

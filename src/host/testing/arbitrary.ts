@@ -41,7 +41,7 @@ export function arbitraryOf<T extends object>(drawing: Drawing<T>): fc.Arbitrary
 
     override shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
       const from = (context as Place | undefined) ?? { pass: 0, at: 0 };
-      return stream(smaller(drawing, value, from)).map(([simpler, place]) => wrap(simpler, place));
+      return stream(smaller(drawing, value, from)).map(([candidate, place]) => wrap(candidate, place));
     }
   }
   return new Drawn();
@@ -57,10 +57,10 @@ function* smaller<T>({ passes }: Drawing<T>, value: T, from: Place): IterableIte
     const pass = (from.pass + i) % count;
     const { ways, goesOn } = passes(value)[pass]!;
     let at = -1;
-    for (const simpler of ways) {
+    for (const candidate of ways) {
       at += 1;
       if (i === count && at >= from.at) break;
-      if (i > 0 || at >= from.at) yield [simpler, { pass, at: goesOn ? at : 0 }];
+      if (i > 0 || at >= from.at) yield [candidate, { pass, at: goesOn ? at : 0 }];
     }
   }
 }

@@ -3,8 +3,8 @@
 import { formatCount } from '../../analysis/format.js';
 import { failureOf } from '../../experiment/detail/failure.js';
 import { sizeText } from '../../experiment/hunt/minimal.js';
+import { evaluateRuns } from './evaluate.js';
 import { compose, explain, invalidRun, lines } from './explain.js';
-import { judgeRuns } from './judge.js';
 import type { Loaded } from './load.js';
 import type { Shrunk, Written } from './minimal.js';
 import { type Run, runScenario } from './run.js';
@@ -25,15 +25,15 @@ export function explainFailure(
 ): string {
   const run = runScenario({ scenario: smallest, models });
   const [expectation] = failure.expect;
-  const story =
+  const timeline =
     expectation === undefined
       ? ofViolation(run, failure.signature)
-      : explain(judgeRuns([run], expectation), []);
+      : explain(evaluateRuns([run], expectation), []);
   const plan = smallest.faults.map(({ text }) => text);
   const size = `${sizeText(before)} became ${sizeText(after)}`;
   const how = `Found in case ${ordinal} of ${runs}. Made smaller in ${formatCount(tried, 'run')}: ${size}${finished ? '' : ', and it might get smaller yet'}.`;
   return compose([
-    story.split('\n'),
+    timeline.split('\n'),
     lines(how),
     plan.length === 0
       ? []
@@ -45,15 +45,15 @@ export function explainFailure(
 /** Explains a rule that holds without an expectation, such as that no handler throws. */
 function ofViolation({ scenario, record }: Run, signature: string): string {
   const result = invalidRun(record.seed);
-  const story = failureOf({ ...scenario, expect: [] }, record, {
-    judgements: [],
-    judged: [],
+  const timeline = failureOf({ ...scenario, expect: [] }, record, {
+    evaluations: [],
+    informational: [],
     result,
     replay: '',
   });
   return compose([
-    lines(story?.title ?? signature, ''),
-    lines(story?.explanation ?? ''),
-    lines(story?.context ?? ''),
+    lines(timeline?.title ?? signature, ''),
+    lines(timeline?.explanation ?? ''),
+    lines(timeline?.context ?? ''),
   ]);
 }

@@ -3,7 +3,7 @@
  *
  * The cause comes first, then the events of the failing window with active faults, then the command that reproduces it.
  */
-import { operationText, processName, seconds } from '../../../reports/charts/words.js';
+import { operationText, processName, seconds } from '../../../reports/charts/text.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
 import { formatCount } from '../../analysis/format.js';
 import type { OperationRow, Result } from '../../analysis/results/result.js';
@@ -12,9 +12,9 @@ import { failureOf } from '../../experiment/detail/failure.js';
 import { operationRows } from '../../experiment/detail/operations.js';
 import { runCommand } from '../../experiment/seeds.js';
 import { firstFew } from '../../kernel/text.js';
-import { isFigure } from '../../scenario/expectations/index.js';
+import { isMetric } from '../../scenario/expectations/index.js';
 import { pasteable } from '../files/pasteable.js';
-import type { Judged } from './judge.js';
+import type { EvaluatedExpectation } from './evaluate.js';
 
 const WIDTH = 80;
 const INDENT = '  ';
@@ -38,37 +38,37 @@ export function lines(text: string, indent = INDENT, hanging = indent): readonly
 }
 
 /** Explains why an expectation does not hold, or could not be judged. */
-export function explain(judged: Judged, last = again(judged)): string {
-  const { expectation, finding, observed, reason, run, judgement } = judged;
+export function explain(evaluated: EvaluatedExpectation, last = again(evaluated)): string {
+  const { expectation, finding, observed, reason, run, evaluation } = evaluated;
   const { text } = expectation;
   if (finding === 'undecided')
     return compose([lines(`${text} could not be judged`, ''), lines(reason ?? observed), last]);
-  const story = isFigure(expectation) ? undefined : storyOf(judged);
+  const timeline = isMetric(expectation) ? undefined : timelineOf(evaluated);
   const many = observed.startsWith('fails in') ? ` (${observed}; this is seed ${run.record.seed})` : '';
-  const title = `${story?.title.replace(text, `${text} does not hold`) ?? `${text} does not hold`}${many}`;
-  const cause = story?.explanation ?? reason ?? observed;
+  const title = `${timeline?.title.replace(text, `${text} does not hold`) ?? `${text} does not hold`}${many}`;
+  const cause = timeline?.explanation ?? reason ?? observed;
   return compose([
     lines(title, ''),
     lines(cause),
-    lines(story?.context ?? ''),
-    happened(run.record, judgement.window),
+    lines(timeline?.context ?? ''),
+    happened(run.record, evaluation.window),
     last,
   ]);
 }
 
 /** Explains that an expectation holds although `.not` was used. */
-export const explainHolds = (judged: Judged): string =>
+export const explainHolds = (evaluated: EvaluatedExpectation): string =>
   compose([
-    lines(`${judged.expectation.text} holds, and was expected not to`, ''),
-    lines(`Judged: ${judged.observed}.`),
-    again(judged),
+    lines(`${evaluated.expectation.text} holds, and was expected not to`, ''),
+    lines(`Judged: ${evaluated.observed}.`),
+    again(evaluated),
   ]);
 
-function storyOf({ expectation, run, judgement }: Judged) {
+function timelineOf({ expectation, run, evaluation }: EvaluatedExpectation) {
   const { scenario, record } = run;
   return failureOf({ ...scenario, expect: [expectation] }, record, {
-    judgements: [judgement],
-    judged: [],
+    evaluations: [evaluation],
+    informational: [],
     result: invalidRun(record.seed),
     replay: '',
   });
@@ -83,7 +83,7 @@ export const invalidRun = (seed: string): Result => ({
   reasons: [],
   digest: '',
   expectations: [],
-  judged: [],
+  informational: [],
   rows: [],
   steadiness: { kind: 'steady', text: '' },
   faults: [],
@@ -92,7 +92,10 @@ export const invalidRun = (seed: string): Result => ({
 });
 
 /** The operations of the failing window and the faults active at that time, sorted by time. */
-function happened(record: RunRecord, window: Judged['judgement']['window']): readonly string[] {
+function happened(
+  record: RunRecord,
+  window: EvaluatedExpectation['evaluation']['window'],
+): readonly string[] {
   if (window.length === 0) return [];
   const rows = operationRows(record, window, Infinity).rows.filter(({ failing }) => failing);
   const from = Math.min(...rows.map(({ from_s }) => from_s));
@@ -129,19 +132,19 @@ function operationLine(row: OperationRow): string {
   return `${processName(row)}: ${operationText(row)}${end}`;
 }
 
-function faultLine({ text, nodes, touched, unit }: FaultRecord): string {
+function faultLine({ text, nodes, affected, unit }: FaultRecord): string {
   const named = firstFew(nodes, NODES_MAX);
-  const counted = `${formatCount(touched)} ${unit}`;
+  const counted = `${formatCount(affected)} ${unit}`;
   // The number of nodes is omitted if they are named.
   if (nodes.length === 0) return `fault: ${text} (${counted})`;
   return `fault: ${text} (hit ${named}${unit.startsWith('nodes') ? '' : `, ${counted}`})`;
 }
 
 /** The command that reproduces it; not wrapped, so that it can be copied. */
-function again({ expectation, runs, run }: Judged): readonly string[] {
+function again({ expectation, runs, run }: EvaluatedExpectation): readonly string[] {
   const { file, settings = [], record } = run;
   // Figures belong to all runs together.
-  const [seed, count] = isFigure(expectation) ? [runs[0]!.record.seed, runs.length] : [record.seed, 1];
+  const [seed, count] = isMetric(expectation) ? [runs[0]!.record.seed, runs.length] : [record.seed, 1];
   const command = file && runCommand(file, seed, count, { settings });
   return command === undefined ? [`${INDENT}Seed ${seed}.`] : [`${INDENT}See it again: ${command}`];
 }

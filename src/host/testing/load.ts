@@ -8,8 +8,8 @@
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { builtinFamilies } from '../../../models/index.js';
-import { readableOf } from '../../experiment/hunt/draw/values.js';
-import { type Cases, createCases } from '../../experiment/hunt/draw.js';
+import { readableOf } from '../../experiment/hunt/generate/values.js';
+import { type Cases, createCases } from '../../experiment/hunt/generate.js';
 import { stillVaried, variations } from '../../experiment/hunt/run.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { AnyModel } from '../../model/index.js';

@@ -3,8 +3,9 @@
  *
  * If there was nothing to judge, a matcher fails, also with `.not`.
  */
+
+import { type EvaluatedExpectation, evaluateRuns, expectationOf, textsOf } from './evaluate.js';
 import { explain, explainHolds } from './explain.js';
-import { expectationOf, type Judged, judgeRuns, textsOf } from './judge.js';
 import type { Run } from './run.js';
 
 /** The parts of vitest's matcher state that are used. */
@@ -40,9 +41,9 @@ export const matchers = {
   },
 
   /** Any claim as in scenario files, or in short: `read-your-writes` applies to every client group. */
-  toSatisfy(this: State, received: unknown, claim: string | Predicate, message?: string): Outcome {
-    if (typeof claim === 'string') return verdictOn(received, claim, this.isNot);
-    return satisfies(this, received, claim, message);
+  toSatisfy(this: State, received: unknown, expectation: string | Predicate, message?: string): Outcome {
+    if (typeof expectation === 'string') return verdictOn(received, expectation, this.isNot);
+    return satisfies(this, received, expectation, message);
   },
 
   /** A figure is within its bound: `p99(app) < 50ms outside faults`. */
@@ -57,10 +58,10 @@ export const matchers = {
   },
 };
 
-function verdictOn(received: unknown, claim: string, isNot: boolean): Outcome {
+function verdictOn(received: unknown, expectation: string, isNot: boolean): Outcome {
   const runs = runsIn(received);
   const [first] = runs;
-  const all = textsOf(claim, first!).map((text) => judgeRuns(runs, expectationOf(text, first!)));
+  const all = textsOf(expectation, first!).map((text) => evaluateRuns(runs, expectationOf(text, first!)));
   const broken = all.find(({ finding }) => finding === 'broken');
   const undecided = all.find(({ finding }) => finding === 'undecided');
   if (!isNot) {
@@ -71,8 +72,10 @@ function verdictOn(received: unknown, claim: string, isNot: boolean): Outcome {
   return { pass: broken === undefined, message: () => heldAgainst(all, undecided) };
 }
 
-const heldAgainst = (all: readonly Judged[], undecided: Judged | undefined): string =>
-  undecided === undefined ? all.map(explainHolds).join('\n\n') : explain(undecided);
+const heldAgainst = (
+  all: readonly EvaluatedExpectation[],
+  undecided: EvaluatedExpectation | undefined,
+): string => (undecided === undefined ? all.map(explainHolds).join('\n\n') : explain(undecided));
 
 /** Throws if anything else was passed. */
 function runsIn(received: unknown): readonly Run[] {

@@ -6,7 +6,7 @@
  */
 
 import { formatCount } from '../../analysis/format.js';
-import { type CaseOutcome, type Failure, isClaim, runCase } from '../../experiment/hunt/case.js';
+import { type CaseOutcome, type Failure, isExpectation, runCase } from '../../experiment/hunt/case.js';
 import { controlsOf } from '../../experiment/hunt/controls.js';
 import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
 import { huntsForSomething } from '../../experiment/hunt.js';
@@ -14,17 +14,17 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Case, type CaseOptions, scenarios } from './arbitraries.js';
+import { evaluateRuns, expectationOf, textsOf } from './evaluate.js';
 import { compose, lines } from './explain.js';
 import { explainFailure } from './explain-failure.js';
 import { fastCheck } from './fast-check.js';
-import { expectationOf, judgeRuns, textsOf } from './judge.js';
 import type { Loaded } from './load.js';
 import { type Shrunk, writeMinimal } from './minimal.js';
 import { runScenario } from './run.js';
 
 export interface PropertyOptions extends CaseOptions {
   /** Claims to check, as for matchers; default the file's expectations. Bounds are not judged. */
-  readonly claims?: readonly string[];
+  readonly expectations?: readonly string[];
   /** Number of cases; default 100. */
   readonly runs?: number;
   /** fast-check's seed; default 1, so that every machine draws the same cases. */
@@ -58,11 +58,11 @@ const SEED_DEFAULT = 1;
  */
 export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held {
   const { runs = RUNS_DEFAULT, seed = SEED_DEFAULT, path, timeLimit, out = 'out' } = options;
-  const expect = claimsOf(loaded, options.claims);
+  const expect = expectationsOf(loaded, options.expectations);
   const cases = { ...loaded.cases, variants: loaded.cases.variants.map((each) => ({ ...each, expect })) };
   const search = createSearch(expect, options.shrinkTries ?? TRIES_MAX);
   const fc = fastCheck();
-  const property = fc.property(scenarios({ ...loaded, cases }, options), (drawn) => search.judge(drawn));
+  const property = fc.property(scenarios({ ...loaded, cases }, options), (drawn) => search.evaluate(drawn));
   const details = fc.check(property, {
     seed,
     numRuns: runs,
@@ -72,7 +72,7 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const { found } = search;
   if (found === undefined) {
     if (details.failed && details.errorInstance !== null) throw details.errorInstance; // a bug in Foretell or the test
-    search.checkThatJudged(details.numRuns);
+    search.assertChecked(details.numRuns);
     return { runs: details.numRuns, operations: search.operations };
   }
   const at = `{ seed: ${seed}, path: '${details.counterexamplePath}' }`;
@@ -95,13 +95,15 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
 const asCode = (setting: string): string => `'${setting.replace('=', "': '")}'`;
 
 /** The claims about correctness, which apply to every case. */
-function claimsOf(loaded: Loaded, claims: readonly string[] | undefined): readonly Expectation[] {
+function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefined): readonly Expectation[] {
   const { scenario, models, file } = loaded;
   const expect =
-    claims === undefined
-      ? scenario.expect.filter(isClaim)
-      : claims.flatMap((claim) => textsOf(claim, loaded)).map((text) => expectationOf(text, loaded));
-  const bound = expect.find((each) => !isClaim(each));
+    expectations === undefined
+      ? scenario.expect.filter(isExpectation)
+      : expectations
+          .flatMap((expectation) => textsOf(expectation, loaded))
+          .map((text) => expectationOf(text, loaded));
+  const bound = expect.find((each) => !isExpectation(each));
   if (bound !== undefined)
     throw new UsageError(
       `${bound.text}: figures say nothing of cases drawn at random; use runScenarios(…) and toMeet(…)`,
@@ -120,7 +122,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   let tried = 0;
   let operations = 0;
 
-  const judgeFirst = (drawn: Case): void => {
+  const evaluateFirst = (drawn: Case): void => {
     const { scenario, models } = drawn;
     const outcome = runCase(scenario, models);
     operations += outcome.operations;
@@ -134,9 +136,9 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
     // Repeats the first cases until each claim has been tested once.
     if (untested.size === 0) return;
     const run = runScenario(drawn);
-    for (const each of untested) if (judgeRuns([run], each).judgement.judged > 0) untested.delete(each);
+    for (const each of untested) if (evaluateRuns([run], each).evaluation.checked > 0) untested.delete(each);
   };
-  const judgeSmaller = ({ scenario, models }: Case, { signature, expect: own }: Failure): void => {
+  const evaluateSmaller = ({ scenario, models }: Case, { signature, expect: own }: Failure): void => {
     if (tried >= triesMax) return;
     tried += 1;
     const smaller: Scenario = { ...scenario, expect: own };
@@ -145,7 +147,8 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   };
 
   return {
-    judge: (drawn: Case) => (found === undefined ? judgeFirst(drawn) : judgeSmaller(drawn, found.failure)),
+    evaluate: (drawn: Case) =>
+      found === undefined ? evaluateFirst(drawn) : evaluateSmaller(drawn, found.failure),
     get found() {
       return found;
     },
@@ -159,7 +162,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       return operations;
     },
     /** Throws if a claim was never tested, or a case not judged. */
-    checkThatJudged(runs: number): void {
+    assertChecked(runs: number): void {
       const of = formatCount(runs, 'case');
       const [first] = unknown;
       if (runs === 0) throw new Error('no case was over within the time limit');
@@ -170,9 +173,9 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
             lines(`The first had seed ${first.seed}: ${first.unknown}`),
           ]),
         );
-      const [claim] = untested;
-      if (claim !== undefined)
-        throw new Error(`${claim.text} judged nothing in ${of}: nothing was put to the test`);
+      const [expectation] = untested;
+      if (expectation !== undefined)
+        throw new Error(`${expectation.text} judged nothing in ${of}: nothing was put to the test`);
     },
   };
 }

@@ -5,8 +5,8 @@
  */
 import { beforeAll, describe, test } from 'vitest';
 import { outcomeOf } from '../../experiment/aggregate/reasons.js';
+import { evaluateRuns } from './evaluate.js';
 import { compose, explain, lines } from './explain.js';
-import { judgeRuns } from './judge.js';
 import { type LoadOptions, loadScenario } from './load.js';
 import { type Run, runScenarios } from './run.js';
 
@@ -38,8 +38,8 @@ export function testScenario(file: string | URL, options: TestScenarioOptions = 
 
     for (const expectation of scenario.expect)
       test(expectation.text, { timeout }, () => {
-        const judged = judgeRuns(runs, expectation);
-        if (judged.finding !== 'holds') throw new Error(explain(judged));
+        const evaluated = evaluateRuns(runs, expectation);
+        if (evaluated.finding !== 'holds') throw new Error(explain(evaluated));
       });
 
     test('every rule held, every fault touched something, every run came to its end', () => {

@@ -17,7 +17,7 @@ declare module 'vitest' {
   interface Assertion<T = any> {
     /** A claim: `read-your-writes`, `invariant(db)`, `linearizable(app)`; or a predicate. */
     toSatisfy: {
-      (claim: string): void;
+      (expectation: string): void;
       (predicate: (value: T) => boolean, message?: string): void;
     };
   }

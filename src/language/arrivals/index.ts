@@ -4,9 +4,9 @@ import type { Stream } from '../../kernel/random.js';
 import { andThen, bind, type Call } from '../arguments.js';
 import { type Distribution, printDistribution, readDistribution } from '../distributions/index.js';
 import { fail, ok, parseExpression, show } from '../expression.js';
+import { type Keyword, keywordOf, type Own, readCall, withKeyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
-import { type Own, readCall, type Word, withWord, wordOf } from '../word.js';
 import { type BatchSize, inBatches, isOne, printSize, readSize } from './batches.js';
 import { type ConstantRate, constant } from './constant.js';
 import { type Poisson, poisson } from './poisson.js';
@@ -40,7 +40,7 @@ const SINGLE: readonly SingleProcess<any>[] = [poisson, constant, renewal];
 // biome-ignore-end lint/suspicious/noExplicitAny: as above
 const OTHERS: readonly AnyProcess[] = [profile, trace];
 
-const closed: Word = {
+const closed: Keyword = {
   name: 'closed',
   about:
     'Closed loop: each client sends a request, waits for the answer, thinks for this long and sends the next. think is a distribution; 0s if left out.',
@@ -48,10 +48,10 @@ const closed: Word = {
 };
 
 /** In the order of the documentation. */
-export const ARRIVALS: readonly Word[] = [...SINGLE, closed, ...OTHERS];
+export const ARRIVALS: readonly Keyword[] = [...SINGLE, closed, ...OTHERS];
 
 export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
-  const others = [...OTHERS, ...((context.words.arrivals ?? []) as readonly AnyProcess[])];
+  const others = [...OTHERS, ...((context.keywords.arrivals ?? []) as readonly AnyProcess[])];
   return andThen(parseExpression(text), (expression) => {
     const name = show(expression);
     if (/^\d.*\/(s|min|h)$/.test(name))
@@ -62,7 +62,7 @@ export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
       const other = others.find((each) => each.name === call.name);
       if (other === undefined) return readClosed(call, context);
       return andThen(other.read(call, context), (of: { readonly kind: string }) =>
-        ok(withWord(OTHERS, other, of) as Arrivals),
+        ok(withKeyword(OTHERS, other, of) as Arrivals),
       );
     });
   });
@@ -94,7 +94,7 @@ export function printArrivals(arrivals: Arrivals): string {
     arrivals.kind === 'batches' ? [arrivals.of, `, batch=${printSize(arrivals.size)}`] : [arrivals, ''];
   const single = SINGLE.find(({ name }) => name === of.kind);
   if (single !== undefined) return `${of.kind}(${single.print(of)}${batch})`;
-  const [word, data] = wordOf(OTHERS, of);
+  const [word, data] = keywordOf(OTHERS, of);
   return word.print(data);
 }
 
@@ -103,6 +103,6 @@ export function openLoop(arrivals: Exclude<Arrivals, Closed>, draw: Stream): Nex
   if (arrivals.kind === 'batches') return inBatches(openLoop(arrivals.of, draw), arrivals.size, draw);
   const single = SINGLE.find(({ name }) => name === arrivals.kind);
   if (single !== undefined) return single.next(arrivals, draw);
-  const [word, data] = wordOf(OTHERS, arrivals);
+  const [word, data] = keywordOf(OTHERS, arrivals);
   return word.next(data, draw);
 }

@@ -3,14 +3,14 @@ import type { Stream } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Call } from '../arguments.js';
 import type { Expression } from '../expression.js';
+import type { Keyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
-import type { Word } from '../word.js';
 
 /** The arrival after one at `previous`, or `undefined` if there is none. */
 export type NextArrival = (previous: Instant) => Instant | undefined;
 
-interface Process<A extends { readonly kind: string }> extends Word {
+interface Process<A extends { readonly kind: string }> extends Keyword {
   readonly name: A['kind'];
   /**
    * Instants of open-loop arrivals. The first call takes the instant at which clients start. One uniform per draw, by

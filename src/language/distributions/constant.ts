@@ -1,9 +1,10 @@
 /** A constant. */
+
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Constant } from './types.js';
-import { plainWord } from './word.js';
 
-const word = plainWord<Constant>({
+const keyword = plainKeyword<Constant>({
   name: 'constant',
   about: 'Always this value; 5ms alone is the same.',
   example: 'constant(5ms)',
@@ -13,7 +14,7 @@ const word = plainWord<Constant>({
 
 /** Prints as the value alone, without a name. */
 export const constant = {
-  ...word,
+  ...keyword,
   print: ({ value }: Constant, text: (value: number) => string) => text(value),
 };
 

@@ -8,9 +8,9 @@ import { valuesOf } from '../data-file.js';
 import { ok } from '../expression.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
-import type { DistributionWord, Empirical } from './types.js';
+import type { DistributionKeyword, Empirical } from './types.js';
 
-export const empirical: DistributionWord<Empirical> = {
+export const empirical: DistributionKeyword<Empirical> = {
   name: 'empirical',
   about:
     'Measured values: a file beside the scenario with one per line, or a list such as [1ms, 2ms]. unit=ms is the unit of numbers without one.',

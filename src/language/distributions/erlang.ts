@@ -6,14 +6,14 @@ import { invariant } from '../../kernel/invariant.js';
 import { exp, gammaP, gammaQ } from '../../kernel/math.js';
 import { exponentialLaw } from './exponential.js';
 import { invertNumerically } from './inversion.js';
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Erlang } from './types.js';
-import { plainWord } from './word.js';
 
 /** With more phases the distribution is practically a constant. */
 const PHASES_MAX = 1000;
 
-export const erlang = plainWord<Erlang>({
+export const erlang = plainKeyword<Erlang>({
   name: 'erlang',
   about:
     'The sum of this many exponential parts; the mean is that of the sum. Varies less than a single exponential.',

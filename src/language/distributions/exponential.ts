@@ -1,10 +1,10 @@
 /** Exponential: the gaps of Poisson arrivals, and service times without memory. */
 import { exp, expm1, log } from '../../kernel/math.js';
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Exponential } from './types.js';
-import { plainWord } from './word.js';
 
-export const exponential = plainWord<Exponential>({
+export const exponential = plainKeyword<Exponential>({
   name: 'exponential',
   about: 'Exponential with this mean; short values are the likeliest.',
   example: 'exponential(20ms)',

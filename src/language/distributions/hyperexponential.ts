@@ -3,12 +3,12 @@ import { andThen, quantityOf } from '../arguments.js';
 import { ok } from '../expression.js';
 import { exponentialLaw } from './exponential.js';
 import { mixtureLaw } from './mixture-law.js';
-import type { DistributionWord, Hyperexponential } from './types.js';
+import type { DistributionKeyword, Hyperexponential } from './types.js';
 import { printWeighted, readWeighted } from './weighted.js';
 
 const EXAMPLE = 'hyperexponential(90% 1ms, 10% 20ms)';
 
-export const hyperexponential: DistributionWord<Hyperexponential> = {
+export const hyperexponential: DistributionKeyword<Hyperexponential> = {
   name: 'hyperexponential',
   about: 'Exponential with one of several means, chosen with these probabilities.',
   example: EXAMPLE,

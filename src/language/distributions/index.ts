@@ -8,10 +8,10 @@
  */
 import { andThen, quantityOf } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression } from '../expression.js';
+import { keywordOf, withKeyword } from '../keyword.js';
 import type { Read } from '../problem.js';
 import { notation } from '../quantity-format.js';
 import { didYouMean, oneOf } from '../suggest.js';
-import { withWord, wordOf } from '../word.js';
 import { constant } from './constant.js';
 import { empirical } from './empirical.js';
 import { erlang } from './erlang.js';
@@ -23,18 +23,18 @@ import { mixture } from './mixture.js';
 import { normal } from './normal.js';
 import { pareto } from './pareto.js';
 import { shifted } from './shifted.js';
-import type { AnyWord, Context, Distribution } from './types.js';
+import type { AnyKeyword, Context, Distribution } from './types.js';
 import { uniform } from './uniform.js';
 import { weibull } from './weibull.js';
 
 export { lognormalFromMoments, lognormalFromPercentiles } from './lognormal.js';
-export type { AnyWord, Distribution } from './types.js';
+export type { AnyKeyword, Distribution } from './types.js';
 
 /** Converts a distribution in nanoseconds (as in files) to seconds (as in `theory/`). */
 export const inSeconds = (d: Distribution): Distribution => dividedBy(d, 1e9);
 
 /** In the order of the documentation. A sum has no name of its own. */
-export const DISTRIBUTIONS: readonly AnyWord[] = [
+export const DISTRIBUTIONS: readonly AnyKeyword[] = [
   constant,
   uniform,
   exponential,
@@ -51,8 +51,8 @@ const ALL = [...DISTRIBUTIONS, shifted];
 
 /** Compiles a distribution. Share the result between streams: numeric inversion builds a table of 20 kB. */
 export function lawOf(d: Distribution): Law {
-  const [word, data] = wordOf(ALL, d);
-  return word.law(data, lawOf);
+  const [keyword, data] = keywordOf(ALL, d);
+  return keyword.law(data, lawOf);
 }
 
 /** For u in [0, 1) the least x with P(X <= x) >= u (at u = 0 the least value there is). Never decreasing in u. */
@@ -69,8 +69,8 @@ export const mean = (d: Distribution): number => lawOf(d).mean;
 
 /** `uniform(150ms, 300ms)`; a constant prints as its value alone. */
 export function printDistribution(d: Distribution, of: 'duration' | 'ratio' = 'duration'): string {
-  const [word, data] = wordOf(ALL, d);
-  return word.print(
+  const [keyword, data] = keywordOf(ALL, d);
+  return keyword.print(
     data,
     (value) => notation(of, value),
     (inner) => printDistribution(inner, of),
@@ -78,8 +78,8 @@ export function printDistribution(d: Distribution, of: 'duration' | 'ratio' = 'd
 }
 
 function dividedBy(d: Distribution, by: number): Distribution {
-  const [word, data] = wordOf(ALL, d);
-  const divided = word.divided(data, by, (of) => dividedBy(of, by));
+  const [keyword, data] = keywordOf(ALL, d);
+  const divided = keyword.divided(data, by, (of) => dividedBy(of, by));
   return d.kind === 'own' ? { ...d, of: divided } : divided;
 }
 
@@ -92,25 +92,25 @@ export const parseDistribution = (text: string, context: ReadContext): Read<Dist
 const LARGEST_UNIFORM = 1 - 1.1102230246251565e-16;
 
 export function readDistribution(expression: Expression, context: ReadContext): Read<Distribution> {
-  const words = [...DISTRIBUTIONS, ...((context.words.distribution ?? []) as readonly AnyWord[])];
-  const names = words.map(({ name }) => name);
+  const keywords = [...DISTRIBUTIONS, ...((context.keywords.distribution ?? []) as readonly AnyKeyword[])];
+  const names = keywords.map(({ name }) => name);
   const name =
     expression.kind === 'call' ? expression.name : expression.kind === 'word' ? expression.text : '';
-  const word = name === '+' ? shifted : words.find((each) => each.name === name);
+  const keyword = name === '+' ? shifted : keywords.find((each) => each.name === name);
   if (expression.kind !== 'call') {
-    if (word !== undefined) return fail(expression, `${name} with its arguments`, name, word.example);
+    if (keyword !== undefined) return fail(expression, `${name} with its arguments`, name, keyword.example);
     const value = quantityOf(expression, context.of);
     if (value.ok) return ok({ kind: 'constant', value: value.value });
     const { expected, received, hint } = value.problem;
     return fail(expression, `${expected}, or a distribution`, received, hint ?? didYouMean(name, names));
   }
-  if (word === undefined)
+  if (keyword === undefined)
     return fail(expression, `a distribution: ${oneOf(names)}`, name, didYouMean(name, names));
   const inner = (of: Expression) => readDistribution(of, context);
   return andThen<{ readonly kind: string }, Distribution>(
-    word.read(expression, { ...context, inner }),
+    keyword.read(expression, { ...context, inner }),
     (data) => {
-      const read = withWord(ALL, word, data) as Distribution;
+      const read = withKeyword(ALL, keyword, data) as Distribution;
       const law = lawOf(read);
       return Number.isFinite(law.quantile(LARGEST_UNIFORM)) && !Number.isNaN(law.mean)
         ? ok(read)

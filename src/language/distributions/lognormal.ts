@@ -5,7 +5,7 @@ import { andThen, readArguments } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
-import type { Amount, DistributionWord, Lognormal } from './types.js';
+import type { Amount, DistributionKeyword, Lognormal } from './types.js';
 
 const EXAMPLE = 'lognormal(p50=1ms, p99=5ms)';
 const OTHER_EXAMPLE = 'lognormal(mean=2ms, sd=1ms)';
@@ -14,7 +14,7 @@ const byPercentiles = { p50: positive, p99: positive };
 const byMoments = { mean: positive, sd: positive };
 const byLogarithm = { mu: { is: 'number', above: -Infinity }, sigma: { is: 'number' } } as const;
 
-export const lognormal: DistributionWord<Lognormal> = {
+export const lognormal: DistributionKeyword<Lognormal> = {
   name: 'lognormal',
   about:
     'Most values near the median, with a long tail, as latencies have. By two percentiles, by mean= and sd=, or by mu= and sigma= of the logarithm.',

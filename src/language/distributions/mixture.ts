@@ -2,12 +2,12 @@
 import { andThen } from '../arguments.js';
 import { ok } from '../expression.js';
 import { mixtureLaw } from './mixture-law.js';
-import type { DistributionWord, Mixture } from './types.js';
+import type { DistributionKeyword, Mixture } from './types.js';
 import { printWeighted, readWeighted } from './weighted.js';
 
 const EXAMPLE = 'mixture(90% exponential(1ms), 10% uniform(5ms, 9ms))';
 
-export const mixture: DistributionWord<Mixture> = {
+export const mixture: DistributionKeyword<Mixture> = {
   name: 'mixture',
   about: 'One of several distributions, chosen with these probabilities.',
   example: EXAMPLE,

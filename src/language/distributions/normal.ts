@@ -1,12 +1,12 @@
 /** Normal, truncated: negative values become 0. */
 import { exp, normalCdf, normalQuantile } from '../../kernel/math.js';
 import { constantLaw } from './constant.js';
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import { to44Bits } from './lognormal.js';
 import type { Normal } from './types.js';
-import { plainWord } from './word.js';
 
-export const normal = plainWord<Normal>({
+export const normal = plainKeyword<Normal>({
   name: 'normal',
   about: 'Normal with this mean and standard deviation; negative values become zero.',
   example: 'normal(10ms, 2ms)',

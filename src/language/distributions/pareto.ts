@@ -1,11 +1,11 @@
 /** Pareto: P(X > x) = (min / x)^shape, a heavy tail, optionally truncated at a maximum. */
 import { expm1, log, pow } from '../../kernel/math.js';
 import { constantLaw } from './constant.js';
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Pareto } from './types.js';
-import { plainWord } from './word.js';
 
-export const pareto = plainWord<Pareto>({
+export const pareto = plainKeyword<Pareto>({
   name: 'pareto',
   about: 'At least min, with a heavy tail: the smaller the shape, the heavier. max= truncates it.',
   example: 'pareto(min=1ms, shape=2)',

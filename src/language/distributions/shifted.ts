@@ -2,9 +2,9 @@
 import { andThen, quantityOf } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
 import type { Law } from './law.js';
-import type { DistributionWord, Shifted } from './types.js';
+import type { DistributionKeyword, Shifted } from './types.js';
 
-export const shifted: DistributionWord<Shifted> = {
+export const shifted: DistributionKeyword<Shifted> = {
   name: 'shifted',
   about: 'A constant plus a distribution.',
   example: '75ms + exponential(5ms)',

@@ -5,13 +5,13 @@
  */
 import type { Call } from '../arguments.js';
 import type { Expression } from '../expression.js';
+import type { Keyword, Own } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
-import type { Own, Word } from '../word.js';
 import type { Law } from './law.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
-export type AnyWord = DistributionWord<any>;
+export type AnyKeyword = DistributionKeyword<any>;
 
 export type Distribution =
   | Constant
@@ -26,7 +26,7 @@ export type Distribution =
   | Mixture
   | Empirical
   | Shifted
-  | Own<AnyWord>;
+  | Own<AnyKeyword>;
 
 export interface Constant {
   readonly kind: 'constant';
@@ -99,7 +99,7 @@ export interface Shifted {
 }
 
 /** Definition of a distribution: its syntax, its printed form and how to compile it. */
-export interface DistributionWord<D extends { readonly kind: string }> extends Word {
+export interface DistributionKeyword<D extends { readonly kind: string }> extends Keyword {
   /** Its name in files, which is also the `kind` of its data. */
   readonly name: D['kind'];
   read(call: Call, context: Context): Read<D>;

@@ -1,10 +1,10 @@
 /** Uniform between two values. */
 import { constantLaw } from './constant.js';
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Uniform } from './types.js';
-import { plainWord } from './word.js';
 
-export const uniform = plainWord<Uniform>({
+export const uniform = plainKeyword<Uniform>({
   name: 'uniform',
   about: 'Any value between the two, all equally likely.',
   example: 'uniform(150ms, 300ms)',

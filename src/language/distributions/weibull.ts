@@ -1,11 +1,11 @@
 /** Weibull: P(X > x) = exp(-(x / scale)^shape). */
 import { exp, expm1, gamma, log, pow } from '../../kernel/math.js';
 import { exponentialLaw } from './exponential.js';
+import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Weibull } from './types.js';
-import { plainWord } from './word.js';
 
-export const weibull = plainWord<Weibull>({
+export const weibull = plainKeyword<Weibull>({
   name: 'weibull',
   about: 'A shape below 1 has a longer tail than an exponential, one above 1 a shorter.',
   example: 'weibull(scale=10ms, shape=1.5)',

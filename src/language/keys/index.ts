@@ -2,9 +2,9 @@
 import type { Stream } from '../../kernel/random.js';
 import { andThen } from '../arguments.js';
 import { ok, parseExpression } from '../expression.js';
+import { keywordOf, type Own, readCall, withKeyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
-import { type Own, readCall, withWord, wordOf } from '../word.js';
 import { type HotKeys, hot } from './hot.js';
 import type { KeyChoice } from './key-choice.js';
 import { type ScanKeys, scan } from './scan.js';
@@ -32,18 +32,18 @@ export const parseKeys = (text: string, outside: Outside): Read<Keys> =>
     andThen(
       readCall(
         expression,
-        [...KEY_CHOICES, ...((outside.words.keys ?? []) as readonly AnyKeyChoice[])],
+        [...KEY_CHOICES, ...((outside.keywords.keys ?? []) as readonly AnyKeyChoice[])],
         'keys',
       ),
-      ({ call, word }) =>
+      ({ call, keyword: word }) =>
         andThen(word.read(call, outside), (of: UniformKeys) =>
-          ok({ ...withWord(KEY_CHOICES, word, of), count: of.count }),
+          ok({ ...withKeyword(KEY_CHOICES, word, of), count: of.count }),
         ),
     ),
   );
 
 export function printKeys(keys: Keys): string {
-  const [word, of] = wordOf(KEY_CHOICES, keys);
+  const [word, of] = keywordOf(KEY_CHOICES, keys);
   return word.print(of);
 }
 
@@ -54,6 +54,6 @@ export const firstKeys = (keys: Keys, operations: number): Keys =>
 /** Draws keys 0 .. count - 1, one uniform each. */
 export function keyPicker(keys: Keys, draw: Stream): () => number {
   if (keys.count === 1) return () => 0;
-  const [word, of] = wordOf(KEY_CHOICES, keys);
+  const [word, of] = keywordOf(KEY_CHOICES, keys);
   return word.picker(of, draw);
 }

@@ -2,11 +2,11 @@
 import type { Stream } from '../../kernel/random.js';
 import { bind, type Call, wholeOf } from '../arguments.js';
 import type { Expression } from '../expression.js';
+import type { Keyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
-import type { Word } from '../word.js';
 
-export interface KeyChoice<K extends { readonly kind: string; readonly count: number }> extends Word {
+export interface KeyChoice<K extends { readonly kind: string; readonly count: number }> extends Keyword {
   readonly name: K['kind'];
   read(call: Call, outside: Outside): Read<K>;
   print(keys: K): string;

@@ -5,9 +5,9 @@
  */
 import { all, andThen, bind } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from '../expression.js';
+import type { Keyword } from '../keyword.js';
 import type { Read } from '../problem.js';
 import { didYouMean } from '../suggest.js';
-import type { Word } from '../word.js';
 import { printSelector, type Selector, selectorOf } from './selector.js';
 
 export type Partition =
@@ -24,7 +24,7 @@ export type Partition =
   /** Messages from `from` to `to` are lost; the other direction works. */
   | { readonly kind: 'one-way'; readonly from: Selector; readonly to: Selector };
 
-export const PARTITIONS: readonly Word[] = [
+export const PARTITIONS: readonly Keyword[] = [
   {
     name: 'split',
     example: 'split(db/1, db/2)',

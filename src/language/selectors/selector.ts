@@ -11,8 +11,8 @@
  */
 import { all, andThen, bind, type Call, wholeOf } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from '../expression.js';
+import type { Keyword } from '../keyword.js';
 import type { Read } from '../problem.js';
-import type { Word } from '../word.js';
 
 /** Resolved at the time of use, so that `leader(db)` is the leader at that time. */
 export type Selector =
@@ -34,7 +34,7 @@ export const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 /** Maximum number of nodes in a group. */
 export const MOST_NODES = 1_000_000;
 
-export const SELECTORS: readonly Word[] = [
+export const SELECTORS: readonly Keyword[] = [
   { name: 'group', example: 'db', about: 'Every node of the group.' },
   { name: 'node', example: 'db/1', about: 'One node of the group, counted from 1.' },
   { name: 'all', example: 'all', about: 'Every node except clients.' },

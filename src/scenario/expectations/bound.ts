@@ -3,7 +3,7 @@
  *
  * Judged from the metrics of one run, or the merged metrics of many.
  */
-import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import {
   formatBeside,
   formatCount,
@@ -24,7 +24,7 @@ import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 /** A resource of a node group, and which of its customers' times are meant. */
 export interface StationPart {
   readonly resource: string;
-  readonly figure: 'wait' | 'sojourn';
+  readonly statistic: 'wait' | 'sojourn';
 }
 
 export interface Bound extends Compared {
@@ -44,7 +44,7 @@ type Measured = Extract<Measure, { kind: 'measured' }>;
 type Unanswered = Extract<Measure, { kind: 'unanswered' }>;
 
 /** Minimum share of answered operations for a mean or maximum to be meaningful. */
-export const ANSWERED_MIN = 0.99;
+export const SUCCEEDED_MIN = 0.99;
 
 /**
  * Judges a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
@@ -53,49 +53,49 @@ export const ANSWERED_MIN = 0.99;
  *
  * @param intervalOf the figure's confidence interval, for display only
  */
-export function judgeBound(
+export function evaluateBound(
   bound: Bound,
   metrics: Metrics,
   intervalOf: (value: number) => Interval | undefined = () => undefined,
-): Judgement {
+): Evaluation {
   const measured = measure(metrics, bound);
-  if (measured.kind === 'nothing') return judgedNothing(measured.reason);
+  if (measured.kind === 'nothing') return nothingChecked(measured.reason);
   if (measured.kind === 'too few')
-    return judgement('inconclusive', measured.reason, measured.judged, { reason: measured.reason });
+    return evaluation('inconclusive', measured.reason, measured.checked, { reason: measured.reason });
   if (measured.kind === 'no mean') {
     // A figure that grows without limit exceeds every bound.
-    const { judged, reason } = measured;
+    const { checked, reason } = measured;
     return holds(bound, Infinity)
-      ? judgement('pass', 'no mean', judged, { value: Infinity })
-      : judgement('fail', 'no mean', judged, { value: Infinity, reason });
+      ? evaluation('pass', 'no mean', checked, { value: Infinity })
+      : evaluation('fail', 'no mean', checked, { value: Infinity, reason });
   }
   if (measured.kind === 'unanswered') {
-    const { why, atLeast, answered, judged } = measured;
+    const { why, atLeast, answered, checked } = measured;
     const found =
       why === 'timeout'
         ? formatMissing({ missing: why, at_least_ms: atLeast / 1e6 })
         : noQuantile(bound.metric);
-    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(judged)} answered${successfulText(bound.metric, measured)}`;
+    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(checked)} answered${successfulText(bound.metric, measured)}`;
     const reason = `${why === 'timeout' ? 'observed' : 'there is'} ${observed}`;
     const value = Infinity;
     return holds(bound, value)
-      ? judgement('pass', observed, judged, { value })
-      : judgement('fail', observed, judged, { value, reason });
+      ? evaluation('pass', observed, checked, { value })
+      : evaluation('fail', observed, checked, { value, reason });
   }
-  const { value, judged, bucket, answered = 1 } = measured;
+  const { value, checked, bucket, answered = 1 } = measured;
   const observed = describe(bound, measured, intervalOf(measured.value));
-  if (answered < ANSWERED_MIN) {
-    const reason = `observed ${observed}; it stands for all only where ${formatRatio(ANSWERED_MIN)} are`;
-    return judgement('fail', observed, judged, { value, reason });
+  if (answered < SUCCEEDED_MIN) {
+    const reason = `observed ${observed}; it stands for all only where ${formatRatio(SUCCEEDED_MIN)} are`;
+    return evaluation('fail', observed, checked, { value, reason });
   }
   const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];
-  if (low && high) return judgement('pass', observed, judged, { value });
+  if (low && high) return evaluation('pass', observed, checked, { value });
   const format = formatOf(bound.metric);
   if (low !== high) {
     const reason = `too close to tell: between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
-    return judgement('inconclusive', observed, judged, { value, reason });
+    return evaluation('inconclusive', observed, checked, { value, reason });
   }
-  return judgement('fail', observed, judged, { value, reason: `observed ${observed}` });
+  return evaluation('fail', observed, checked, { value, reason: `observed ${observed}` });
 }
 
 /** Explains a missing quantile: `no p99, as more than 1 % failed`. */
@@ -114,13 +114,14 @@ function successfulText(metric: Metric, { answered, successful }: Unanswered): s
 
 function describe(
   { metric, bound }: Bound,
-  { value, part, judged, answered }: Measured,
+  { value, part, checked, answered }: Measured,
   interval: Interval | undefined,
 ): string {
   const format = formatOf(metric);
-  const figure = formatBeside(value, bound, format);
-  const text = figure + spreadText(value, interval, format === formatRatio ? SHARES : NOT_NEGATIVE, format);
+  const statistic = formatBeside(value, bound, format);
+  const text =
+    statistic + spreadText(value, interval, format === formatRatio ? SHARES : NOT_NEGATIVE, format);
   return part === undefined
     ? ofAnswered(text, answered)
-    : `${text} (${formatCount(part)} of ${formatCount(judged)})`;
+    : `${text} (${formatCount(part)} of ${formatCount(checked)})`;
 }

@@ -1,11 +1,11 @@
 /** The common view of all expectations that bound a number: bounds on clients and stations, on measures, and claims. */
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Bound } from './bound.js';
-import { type BoundedMetric, withoutBound } from './claim.js';
-import { claimOf, type Expectation } from './index.js';
-import { metricWord } from './metrics.js';
+import { type Expectation, keywordAndDataOf } from './index.js';
+import { type BoundedMetric, withoutBound } from './keyword.js';
+import { metricKeyword } from './metrics.js';
 
 /** For each unit of metrics: its name in results, the divisor that converts to that, and the formatter. */
 export const UNITS = {
@@ -18,13 +18,13 @@ export const UNITS = {
 /** The metric that an expectation bounds; `undefined` if it only holds or fails. */
 export function boundedBy(expectation: Expectation): BoundedMetric | undefined {
   if (expectation.kind !== 'bound' && expectation.kind !== 'measured') {
-    const [word, claim] = claimOf(expectation)!;
-    return word.metric?.(claim);
+    const [word, spec] = keywordAndDataOf(expectation)!;
+    return word.metric?.(spec);
   }
   const { text, comparison, bound, metric } = expectation;
   const common = { name: withoutBound(text), comparison, bound, isMaximum: metric.kind === 'max' };
   if (expectation.kind === 'measured') return { ...common, unit: expectation.unit };
-  const { unit } = metricWord(metric);
+  const { unit } = metricKeyword(metric);
   const chart = chartOf(expectation);
   return {
     ...common,
@@ -38,18 +38,18 @@ export const isBounded = (expectation: Expectation): boolean => boundedBy(expect
 export const isLowerBetter = ({ comparison }: BoundedMetric): boolean => comparison.startsWith('<');
 
 /** The value of a claim's metric over all runs; `undefined` if no run has one. */
-export function valueOverRuns(metric: BoundedMetric, judgements: readonly Judgement[]): number | undefined {
-  const known = judgements.filter(({ value }) => value !== undefined);
+export function valueOverRuns(metric: BoundedMetric, evaluations: readonly Evaluation[]): number | undefined {
+  const known = evaluations.filter(({ value }) => value !== undefined);
   if (known.length === 0) return undefined;
   const worse = isLowerBetter(metric) ? Math.max : Math.min;
   if (metric.isMaximum) return known.map(({ value }) => value!).reduce((a, b) => worse(a, b));
-  const weightOf = ({ judged }: Judgement) => Math.max(1, judged);
+  const weightOf = ({ checked }: Evaluation) => Math.max(1, checked);
   return sumOf(known, (each) => weightOf(each) * each.value!) / sumOf(known, weightOf);
 }
 
 function chartOf({ metric, station }: Bound): string | undefined {
   if (station !== undefined)
     return metric.kind === 'utilisation' || metric.kind === 'queue' ? 'stations-over-time' : undefined;
-  if (metricWord(metric).unit === 'duration') return 'latency-over-time';
+  if (metricKeyword(metric).unit === 'duration') return 'latency-over-time';
   return ['availability', 'errors', 'throughput'].includes(metric.kind) ? 'throughput' : undefined;
 }

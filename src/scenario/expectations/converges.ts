@@ -1,13 +1,13 @@
 /** `converges`: within a time after the last write and the last fault, all replicas are equal and stay equal. */
-import { judgeConvergence } from '../../analysis/check/converges.js';
+import { evaluateConvergence } from '../../analysis/check/converges.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
 import { ok } from '../../language/expression.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
-import { type ClaimData, type ClaimWord, type Misuse, wholeGroup } from './claim.js';
+import { type ExpectationData, type ExpectationKeyword, type Misuse, wholeGroup } from './keyword.js';
 import { readWithin } from './within.js';
 
-export interface Converges extends ClaimData {
+export interface Converges extends ExpectationData {
   readonly kind: 'converges';
   readonly group: string;
   readonly within: Duration;
@@ -15,7 +15,7 @@ export interface Converges extends ClaimData {
 
 const EXAMPLE = 'converges(db) within 2s';
 
-export const converges: ClaimWord<Converges> = {
+export const converges: ExpectationKeyword<Converges> = {
   name: 'converges',
   about: 'This long after the last write and the last fault, all replicas have the same contents.',
   example: EXAMPLE,
@@ -27,8 +27,8 @@ export const converges: ClaimWord<Converges> = {
     ),
   groupOf: ({ group }) => group,
   misuse,
-  judge: judgeConvergence,
-  tells: 'the longest',
+  evaluate: evaluateConvergence,
+  summary: 'the longest',
   needs: ['contents'],
 };
 
@@ -36,20 +36,20 @@ export const converges: ClaimWord<Converges> = {
 function misuse(_: Converges, { name, model, count }: Group, groups: Groups): Misuse | undefined {
   if (model !== undefined && model.contents === undefined)
     return {
-      word: name,
+      keyword: name,
       expected: 'nodes whose model reports their contents',
       hint: `${model.name} has no contents`,
     };
   if (count === 1)
     return {
-      word: name,
+      keyword: name,
       expected: 'a group of at least two nodes',
       hint: `${name} has one, which is always equal`,
     };
   const without = [...groups.values()].find((each) => each.target === name && each.history === false);
   return (
     without && {
-      word: name,
+      keyword: name,
       expected: 'nodes of whose clients the history is kept, to know when they last wrote',
       hint: `leave history: false out of clients ${without.name}`,
     }

@@ -1,6 +1,6 @@
 /** Expectations: conditions that a run must satisfy. One file per claim; the metrics of bounds are in `metrics.ts`. */
 
-import type { Judgement } from '../../analysis/check/judgement.js';
+import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { andThen } from '../../language/arguments.js';
 import {
@@ -16,69 +16,69 @@ import {
   type Token,
   tokenize,
 } from '../../language/expression.js';
+import { type Keyword, keywordOf, type Own, withKeyword } from '../../language/keyword.js';
 import type { Outside } from '../../language/outside.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
-import { type Own, type Word, withWord, wordOf } from '../../language/word.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { progress, recovers } from './after-faults.js';
-import { type Bound, judgeBound } from './bound.js';
-import type { ClaimData, ClaimWord, Evidence, Misuse, Subject } from './claim.js';
+import { type Bound, evaluateBound } from './bound.js';
 import { converges } from './converges.js';
-import { HISTORY_CLAIMS, linearizable } from './history-claims.js';
+import { HISTORY_EXPECTATIONS, linearizable } from './history-keywords.js';
 import { invariant } from './invariant.js';
-import { ISOLATION_CLAIMS } from './isolation.js';
-import { figuresIn, judgeMeasured, type Measured } from './measured.js';
+import { ISOLATION_EXPECTATIONS } from './isolation.js';
+import type { Evidence, ExpectationData, ExpectationKeyword, Misuse, Subject } from './keyword.js';
+import { evaluateMeasured, type Measured, metricsIn } from './measured.js';
 import { METRICS, metricOf } from './metrics.js';
 import { type Known, readBound, resolveBound } from './read-bound.js';
-import { SCRIPT_CLAIMS } from './script.js';
+import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
-export type AnyClaim = ClaimWord<any>;
+export type AnyExpectation = ExpectationKeyword<any>;
 
 /** In the order of the documentation. */
 const BUILT_IN = [
   linearizable,
   invariant,
-  ...HISTORY_CLAIMS,
-  ...ISOLATION_CLAIMS,
-  ...SCRIPT_CLAIMS,
+  ...HISTORY_EXPECTATIONS,
+  ...ISOLATION_EXPECTATIONS,
+  ...SCRIPT_EXPECTATIONS,
   staleness,
   progress,
   converges,
   recovers,
 ] as const;
-const CLAIMS: readonly AnyClaim[] = BUILT_IN;
+const EXPECTATION_KEYWORDS: readonly AnyExpectation[] = BUILT_IN;
 
-type DataOf<W> = W extends ClaimWord<infer C> ? C : never;
+type DataOf<W> = W extends ExpectationKeyword<infer C> ? C : never;
 export type Expectation =
   | DataOf<(typeof BUILT_IN)[number]>
   | Bound
   | Measured
-  | (Own<AnyClaim> & { readonly text: string });
+  | (Own<AnyExpectation> & { readonly text: string });
 
-export const EXPECTATIONS: readonly Word[] = [
-  ...CLAIMS,
+export const EXPECTATIONS: readonly Keyword[] = [
+  ...EXPECTATION_KEYWORDS,
   ...METRICS.map(({ name, shown = name, about, example }) => ({ name: shown, about, example })),
 ];
 
-export function parseExpectation(text: string, { words }: Outside): Read<Expectation> {
-  const own = (words.expectation ?? []) as readonly AnyClaim[];
+export function parseExpectation(text: string, { keywords }: Outside): Read<Expectation> {
+  const own = (keywords.expectation ?? []) as readonly AnyExpectation[];
   const tokens = tokenize(text);
   if (!tokens.ok) return tokens;
   const rest = cursorOver(tokens.value);
   return andThen(readExpression(rest, 0), (call) => {
     if (call.kind !== 'call') return unknownName(call, show(call), own);
-    const claim = [...CLAIMS, ...own].find(({ name }) => name === call.name);
+    const spec = [...EXPECTATION_KEYWORDS, ...own].find(({ name }) => name === call.name);
     const metric = metricOf(call.name);
-    if (claim === undefined && metric === undefined) return unknownName(call, call.name, own);
+    if (spec === undefined && metric === undefined) return unknownName(call, call.name, own);
     return andThen(subjectOf(call, rest, text.trim(), own), (subject) => {
       const read: Read<Expectation> =
-        claim === undefined
+        spec === undefined
           ? readBound(metric!, subject)
-          : andThen(claim.read(subject), (of: ClaimData) =>
-              ok({ ...withWord(CLAIMS, claim, of), text: of.text } as Expectation),
+          : andThen(spec.read(subject), (of: ExpectationData) =>
+              ok({ ...withKeyword(EXPECTATION_KEYWORDS, spec, of), text: of.text } as Expectation),
             );
       return andThen(read, (expectation) => andThen(endOf(rest), () => ok(expectation)));
     });
@@ -86,7 +86,12 @@ export function parseExpectation(text: string, { words }: Outside): Read<Expecta
 }
 
 /** Reads the client or node group, and the operation or invariant after the dot. */
-function subjectOf(call: Subject['call'], rest: Cursor, text: string, own: readonly Word[]): Read<Subject> {
+function subjectOf(
+  call: Subject['call'],
+  rest: Cursor,
+  text: string,
+  own: readonly Keyword[],
+): Read<Subject> {
   const [argument] = call.args;
   const example =
     [...EXPECTATIONS, ...own].find(({ name }) => name === call.name)?.example ?? `${call.name}(app)`;
@@ -107,7 +112,7 @@ function endOf(rest: Cursor): Read<Token> {
   return fail(token, 'the end of the expectation', describe(token), hint);
 }
 
-function unknownName(at: Expression, name: string, own: readonly Word[]): Read<Expectation> {
+function unknownName(at: Expression, name: string, own: readonly Keyword[]): Read<Expectation> {
   const known = [...[...EXPECTATIONS, ...own].map((each) => each.name), 'p50', 'p95', 'p99.9'];
   const expected = 'an expectation such as linearizable(app), p99(app.write) < 50ms, availability(app) > 90%';
   const example = [...EXPECTATIONS, ...own].find((each) => each.name === name)?.example;
@@ -117,53 +122,53 @@ function unknownName(at: Expression, name: string, own: readonly Word[]): Read<E
 /** Resolves the names in an expectation, or returns why it is not applicable to this scenario. */
 export function resolveExpectation(read: Expectation, known: Known): Expectation | Misuse {
   if (read.kind === 'bound' || read.kind === 'measured') return resolveBound(read, known);
-  const [word, claim] = wordOf(CLAIMS, read);
-  const name = word.groupOf(claim);
+  const [word, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
+  const name = word.groupOf(expectation);
   const group = known.groups.get(name);
   if (group?.kind !== word.groups) return strangeGroup(name, group, word.groups, known.groups);
-  return word.misuse?.(claim, group, known.groups) ?? read;
+  return word.misuse?.(expectation, group, known.groups) ?? read;
 }
 
 function strangeGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
   const names = namesOf(groups, wanted);
   const what = wanted === 'nodes' ? 'a node group' : 'a client group';
   const hint = group === undefined ? didYouMean(name, names) : `${name} is the other kind of group`;
-  return { word: name, expected: `${what}: ${oneOf(names)}`, hint };
+  return { keyword: name, expected: `${what}: ${oneOf(names)}`, hint };
 }
 
 /** Judges one expectation in one run. */
-export function judge(expectation: Expectation, evidence: Evidence): Judgement {
-  if (expectation.kind === 'bound') return judgeBound(expectation, evidence.metrics);
+export function evaluate(expectation: Expectation, evidence: Evidence): Evaluation {
+  if (expectation.kind === 'bound') return evaluateBound(expectation, evidence.metrics);
   if (expectation.kind === 'measured')
-    return judgeMeasured(expectation, figuresIn(expectation, evidence.record.measures));
-  const [word, claim] = wordOf(CLAIMS, expectation);
-  const judged: Judgement | undefined = word.judge(claim, evidence);
-  if (judged?.verdict === undefined)
-    throw new UsageError(`judge of the expectation ${word.name} must return a judgement(…)`);
-  return judged;
+    return evaluateMeasured(expectation, metricsIn(expectation, evidence.record.measures));
+  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  const evaluated: Evaluation | undefined = word.evaluate(spec, evidence);
+  if (evaluated?.verdict === undefined)
+    throw new UsageError(`evaluate of the expectation ${word.name} must return an evaluation(…)`);
+  return evaluated;
 }
 
 /**
  * Whether it is a bound on a figure, which is judged on all runs together; other expectations are judged for each run.
  */
-export const isFigure = (expectation: Expectation): expectation is Bound | Measured =>
+export const isMetric = (expectation: Expectation): expectation is Bound | Measured =>
   expectation.kind === 'bound' || expectation.kind === 'measured';
 
 /** The client or node group that it is about. */
 export function groupOf(expectation: Expectation): string {
   if (expectation.kind === 'bound') return expectation.of;
   if (expectation.kind === 'measured') return expectation.group;
-  const [word, claim] = wordOf(CLAIMS, expectation);
-  return word.groupOf(claim);
+  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  return word.groupOf(spec);
 }
 
 /** The definition of an expectation, with the data that its functions take; `undefined` for bounds. */
-export const claimOf = (expectation: Expectation): readonly [AnyClaim, object] | undefined =>
-  isFigure(expectation) ? undefined : wordOf(CLAIMS, expectation);
+export const keywordAndDataOf = (expectation: Expectation): readonly [AnyExpectation, object] | undefined =>
+  isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation);
 
 /** Which figure to show if all runs are valid; `undefined` for bounds. */
-export function tellsOf(expectation: Expectation): AnyClaim['tells'] | undefined {
-  return isFigure(expectation) ? undefined : wordOf(CLAIMS, expectation)[0].tells;
+export function summaryOf(expectation: Expectation): AnyExpectation['summary'] | undefined {
+  return isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation)[0].summary;
 }
 
 /** The node groups that must report the order of versions or their contents, so that it can be judged. */
@@ -172,10 +177,10 @@ export function targetsOf(
   need: 'orders' | 'contents',
   clients: readonly { readonly name: string; readonly target: string }[],
 ): readonly string[] {
-  if (isFigure(expectation)) return [];
-  const [word, claim] = wordOf(CLAIMS, expectation);
+  if (isMetric(expectation)) return [];
+  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
   if (!word.needs.includes(need)) return [];
-  const name = word.groupOf(claim);
+  const name = word.groupOf(spec);
   return word.groups === 'nodes'
     ? [name]
     : clients.filter((each) => each.name === name).map(({ target }) => target);

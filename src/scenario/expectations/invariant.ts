@@ -1,18 +1,18 @@
 /** `invariant`: the rules that a model's monitor checks after every step. */
-import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import { ok } from '../../language/expression.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
-import type { ClaimData, ClaimWord, Evidence } from './claim.js';
+import type { Evidence, ExpectationData, ExpectationKeyword } from './keyword.js';
 
-export interface Invariant extends ClaimData {
+export interface Invariant extends ExpectationData {
   readonly kind: 'invariant';
   readonly group: string;
   /** Name of one rule; all rules if `undefined`. */
   readonly rule: string | undefined;
 }
 
-export const invariant: ClaimWord<Invariant> = {
+export const invariant: ExpectationKeyword<Invariant> = {
   name: 'invariant',
   about: 'The rules that the group’s model checks at every step; (db.RULE) is one of them.',
   example: 'invariant(db)',
@@ -24,39 +24,39 @@ export const invariant: ClaimWord<Invariant> = {
     const { rules = [] } = model;
     if (rules.length === 0)
       return {
-        word: name,
+        keyword: name,
         expected: 'a group whose model has invariants',
         hint: `${model.name} has none`,
       };
     if (rule === undefined || rules.includes(rule)) return undefined;
     return {
-      word: rule,
+      keyword: rule,
       expected: `a rule of ${model.name}: ${oneOf(rules)}`,
       hint: didYouMean(rule, rules),
     };
   },
-  judge,
-  tells: 'checks',
+  evaluate,
+  summary: 'checks',
   needs: [],
 };
 
-function judge({ group, rule }: Invariant, { record }: Evidence): Judgement {
+function evaluate({ group, rule }: Invariant, { record }: Evidence): Evaluation {
   const { rules, violations } = record;
   const matches = (each: { readonly group: string; readonly rule: string }) =>
     each.group === group && (rule === undefined || each.rule === rule);
-  const judgedRules = rules.filter(matches);
-  const judged = judgedRules.reduce((sum, each) => sum + each.judged, 0);
-  const untested = judgedRules.filter((each) => each.judged === 0).map((each) => each.rule);
+  const checkedRules = rules.filter(matches);
+  const checked = checkedRules.reduce((sum, each) => sum + each.checked, 0);
+  const untested = checkedRules.filter((each) => each.checked === 0).map((each) => each.rule);
   const broken = violations.filter(matches);
   const first = broken[0];
-  const seen = formatCount(judged, 'check');
+  const seen = formatCount(checked, 'check');
   if (first !== undefined) {
     const observed = `${formatCount(broken.length, 'violation')} in ${seen}`;
     const reason = `${first.rule} broken on ${first.node}: ${first.explanation}`;
-    return judgement('fail', observed, judged, { reason, untested });
+    return evaluation('fail', observed, checked, { reason, untested });
   }
   const named = rule === undefined ? group : `${group}.${rule}`;
-  if (judgedRules.length === 0) return judgedNothing(`${named} has no such rule`);
-  if (judged === 0) return judgedNothing(`${named} was never checked`);
-  return judgement('pass', seen, judged, { untested });
+  if (checkedRules.length === 0) return nothingChecked(`${named} has no such rule`);
+  if (checked === 0) return nothingChecked(`${named} was never checked`);
+  return evaluation('pass', seen, checked, { untested });
 }

@@ -1,27 +1,28 @@
 /** Claims about the isolation of transactions: one for each level, `shows` and `never-shows`. */
-import { judgeAbsence, judgeLevel } from '../../analysis/check/isolation.js';
-import { judgement } from '../../analysis/check/judgement.js';
+
+import { evaluation } from '../../analysis/check/evaluation.js';
+import { evaluateAbsence, evaluateLevel } from '../../analysis/check/isolation.js';
 import { ANOMALY_NAMES } from '../../analysis/check/transactions/anomalies.js';
 import { type IsolationLevel, LEVELS, levelOf } from '../../analysis/check/transactions/levels.js';
 import { MALFORMED } from '../../analysis/check/transactions/of-run.js';
 import { fail, ok } from '../../language/expression.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
-import { type ClaimData, type ClaimWord, type Misuse, wholeGroup } from './claim.js';
-import { transactionsAt, unseenWrites } from './client-claims.js';
+import { transactionsAt, unseenWrites } from './client-keywords.js';
+import { type ExpectationData, type ExpectationKeyword, type Misuse, wholeGroup } from './keyword.js';
 
-export interface LevelClaim extends ClaimData {
+export interface LevelExpectation extends ExpectationData {
   readonly kind: IsolationLevel | 'strict-serializable';
   readonly client: string;
 }
 
-export interface AnomalyClaim extends ClaimData {
+export interface AnomalyExpectation extends ExpectationData {
   readonly kind: 'shows' | 'never-shows';
   readonly client: string;
   readonly anomaly: string;
 }
 
-const ABOUT: Partial<Record<LevelClaim['kind'], string>> = {
+const ABOUT: Partial<Record<LevelExpectation['kind'], string>> = {
   'read-uncommitted': 'Transactions do not overwrite each other in a cycle (G0).',
   'read-committed': 'Transactions read no aborted or intermediate writes, and none in a cycle (G0, G1).',
   'repeatable-read':
@@ -40,22 +41,22 @@ const common = {
   groups: 'clients',
   groupOf: ({ client }: { readonly client: string }) => client,
   misuse,
-  tells: 'operations',
+  summary: 'operations',
   needs: [],
 } as const;
 
-const level = (name: LevelClaim['kind']): ClaimWord<LevelClaim> => ({
+const level = (name: LevelExpectation['kind']): ExpectationKeyword<LevelExpectation> => ({
   ...common,
   name,
   about: ABOUT[name] ?? 'An isolation level, as Elle defines it.',
   example: `${name}(app)`,
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
-  judge: ({ client }, evidence) => judgeLevel(levelOf(name)!, client, evidence),
+  evaluate: ({ client }, evidence) => evaluateLevel(levelOf(name)!, client, evidence),
 });
 
 const readAnomaly =
-  (kind: AnomalyClaim['kind']): ClaimWord<AnomalyClaim>['read'] =>
+  (kind: AnomalyExpectation['kind']): ExpectationKeyword<AnomalyExpectation>['read'] =>
   ({ call, of, part = 'none', text }) =>
     ANOMALIES.includes(part)
       ? ok({ kind, text, client: of, anomaly: part })
@@ -66,29 +67,29 @@ const readAnomaly =
           didYouMean(part, ANOMALIES),
         );
 
-const neverShows: ClaimWord<AnomalyClaim> = {
+const neverShows: ExpectationKeyword<AnomalyExpectation> = {
   ...common,
   name: 'never-shows',
   about: 'Transactions show neither this anomaly nor a special case of it.',
   example: 'never-shows(app.lost-update)',
   read: readAnomaly('never-shows'),
-  judge: ({ client, anomaly }, evidence) => judgeAbsence(anomaly, client, evidence),
+  evaluate: ({ client, anomaly }, evidence) => evaluateAbsence(anomaly, client, evidence),
 };
 
-const shows: ClaimWord<AnomalyClaim> = {
+const shows: ExpectationKeyword<AnomalyExpectation> = {
   ...common,
   name: 'shows',
   about: 'Transactions show this anomaly or a special case of it: in each run, or in some seed of a hunt.',
   example: 'shows(app.write-skew)',
   read: readAnomaly('shows'),
-  judge({ client, anomaly }, evidence) {
-    const absence = judgeAbsence(anomaly, client, evidence);
-    const { verdict, observed, judged } = absence;
-    if (verdict === 'inconclusive' || judged === 0 || observed === MALFORMED) return absence;
-    if (verdict === 'fail') return judgement('pass', observed, judged);
+  evaluate({ client, anomaly }, evidence) {
+    const absence = evaluateAbsence(anomaly, client, evidence);
+    const { verdict, observed, checked } = absence;
+    if (verdict === 'inconclusive' || checked === 0 || observed === MALFORMED) return absence;
+    if (verdict === 'fail') return evaluation('pass', observed, checked);
     // It counts as nothing judged, so that a hunt goes on to the next seed.
     const reason = `no ${anomaly} in ${observed}`;
-    return judgement('fail', reason, 0, { reason });
+    return evaluation('fail', reason, 0, { reason });
   },
 };
 
@@ -97,14 +98,14 @@ function misuse(_: unknown, group: Group, groups: Groups): Misuse | undefined {
   const { name, target, operations, transactions } = group;
   const expected = 'clients with transactions on lists or registers';
   if (operations !== undefined && transactions === undefined)
-    return { word: name, expected, hint: 'add transactions: { txn: list-append }' };
+    return { keyword: name, expected, hint: 'add transactions: { txn: list-append }' };
   const numeric = transactionsAt(target, groups).find(({ data }) => data === 'numbers');
   if (numeric === undefined) return unseenWrites(group, groups);
   return {
-    word: name,
+    keyword: name,
     expected,
     hint: `${numeric.name} is on numbers; check it with an expectation about amounts`,
   };
 }
 
-export const ISOLATION_CLAIMS = [...LEVELS.map(level), level('strict-serializable'), shows, neverShows];
+export const ISOLATION_EXPECTATIONS = [...LEVELS.map(level), level('strict-serializable'), shows, neverShows];

@@ -4,7 +4,7 @@
  * Judged from the values of one run, or of all runs together.
  */
 
-import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import {
   formatBeside,
   formatCount,
@@ -28,16 +28,16 @@ import {
 } from '../../analysis/metrics/sample.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
-import { ANSWERED_MIN } from './bound.js';
+import { SUCCEEDED_MIN } from './bound.js';
 import type { Compared } from './holds.js';
 import { holds } from './holds.js';
-import type { FigureMetric } from './metrics.js';
+import type { MeasureMetric } from './metrics.js';
 import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 
 export interface Measured extends Compared {
   readonly kind: 'measured';
   readonly text: string;
-  readonly metric: FigureMetric;
+  readonly metric: MeasureMetric;
   readonly group: string;
   /** Key of the measure. */
   readonly measure: string;
@@ -47,38 +47,38 @@ export interface Measured extends Compared {
 const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
 
 /** Values of the measure. */
-export const figuresIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
+export const metricsIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
   pooled(measures.filter((each) => each.group === group && each.key === measure));
 
 /** @param intervalOf the figure's confidence interval, for display only */
-export function judgeMeasured(
+export function evaluateMeasured(
   expectation: Measured,
-  figures: Sample,
+  metrics: Sample,
   intervalOf: (value: number) => Interval | undefined = () => undefined,
-): Judgement {
+): Evaluation {
   const { group, measure, metric, unit, bound } = expectation;
-  const count = sizeOf(figures);
-  if (count === 0) return judgedNothing(`${group}.${measure} was never measured`);
-  const missing = whyMissing(expectation, figures);
+  const count = sizeOf(metrics);
+  if (count === 0) return nothingChecked(`${group}.${measure} was never measured`);
+  const missing = whyMissing(expectation, metrics);
   if (missing !== undefined)
     return holds(expectation, Infinity)
-      ? judgement('pass', missing, count, { value: Infinity })
-      : judgement('fail', missing, count, { value: Infinity, reason: `there is ${missing}` });
+      ? evaluation('pass', missing, count, { value: Infinity })
+      : evaluation('fail', missing, count, { value: Infinity, reason: `there is ${missing}` });
   if (metric.kind === 'quantile' && count < valuesNeeded(metric.quantile)) {
     const reason = tooFewText('figures', count, metric.quantile);
-    return judgement('inconclusive', reason, count, { reason });
+    return evaluation('inconclusive', reason, count, { reason });
   }
-  const value = figureOf(metric, figures);
+  const value = metricOf(metric, metrics);
   const format = FORMATS[unit];
   const isNotNegative =
-    figures.values.every((each) => each >= 0) && !figures.bins?.some(({ max }) => max < 0);
+    metrics.values.every((each) => each >= 0) && !metrics.bins?.some(({ max }) => max < 0);
   const others = isNotNegative ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
-  const figure = formatBeside(value, bound, format);
+  const statistic = formatBeside(value, bound, format);
   const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
-  const observed = `${figure}${spread} (${formatCount(count, 'figure')}${unfinishedText(figures)})`;
+  const observed = `${statistic}${spread} (${formatCount(count, 'figure')}${unfinishedText(metrics)})`;
   return holds(expectation, value)
-    ? judgement('pass', observed, count, { value })
-    : judgement('fail', observed, count, { value, reason: `observed ${observed}` });
+    ? evaluation('pass', observed, count, { value })
+    : evaluation('fail', observed, count, { value, reason: `observed ${observed}` });
 }
 
 const unfinishedText = ({ unfinished = 0 }: Sample): string =>
@@ -88,20 +88,20 @@ const unfinishedText = ({ unfinished = 0 }: Sample): string =>
  * Explains a statistic that does not exist because work never finished. A mean needs the same share of finished work as
  * that of latencies.
  */
-function whyMissing({ metric, unit }: Measured, figures: Sample): string | undefined {
-  const { unfinished = 0 } = figures;
-  const [count, finished] = [sizeOf(figures), sizeOf(finishedOf(figures))];
+function whyMissing({ metric, unit }: Measured, metrics: Sample): string | undefined {
+  const { unfinished = 0 } = metrics;
+  const [count, finished] = [sizeOf(metrics), sizeOf(finishedOf(metrics))];
   const quantile = metric.kind === 'quantile' ? metric.quantile : 1;
-  if (metric.kind === 'mean' ? finished / count >= ANSWERED_MIN : !isUnfinished(figures, quantile))
+  if (metric.kind === 'mean' ? finished / count >= SUCCEEDED_MIN : !isUnfinished(metrics, quantile))
     return undefined;
   const name = metric.kind === 'quantile' ? formatQuantile(quantile) : metric.kind;
   const why = `no ${name}, as ${formatCount(unfinished)} of ${formatCount(count)} never finished`;
   if (finished === 0) return why;
-  const value = metric.kind === 'mean' ? sampleMean(figures) : finishedQuantile(sorted(figures), quantile);
+  const value = metric.kind === 'mean' ? sampleMean(metrics) : finishedQuantile(sorted(metrics), quantile);
   return `${why}; ${name} of the successful ones: ${value === undefined ? 'too few' : FORMATS[unit](value)}`;
 }
 
-function figureOf(metric: Measured['metric'], figures: Sample): number {
-  if (metric.kind === 'mean') return sampleMean(figures);
-  return orderStatistic(sorted(figures), metric.kind === 'max' ? 1 : metric.quantile);
+function metricOf(metric: Measured['metric'], metrics: Sample): number {
+  if (metric.kind === 'mean') return sampleMean(metrics);
+  return orderStatistic(sorted(metrics), metric.kind === 'max' ? 1 : metric.quantile);
 }

@@ -1,17 +1,17 @@
 /** The metrics of bounds: each with its unit, and whether it applies to clients or stations. */
 
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
+import type { Keyword } from '../../language/keyword.js';
 import type { QuantityKind } from '../../language/quantity.js';
-import type { Word } from '../../language/word.js';
 
 /** Metrics of times: latencies of clients, waiting and sojourn times at stations, or models' measures. */
-export type FigureMetric =
+export type MeasureMetric =
   | { readonly kind: 'quantile'; readonly quantile: number }
   | { readonly kind: 'mean' }
   | { readonly kind: 'max' };
 
 export type Metric =
-  | FigureMetric
+  | MeasureMetric
   | {
       readonly kind:
         | 'availability'
@@ -26,7 +26,7 @@ export type Metric =
         | 'dropped';
     };
 
-interface MetricWord extends Word {
+interface MetricKeyword extends Keyword {
   readonly name: Metric['kind'];
   /** Its form in lists of metrics; percentiles have many names. */
   readonly shown?: string;
@@ -37,7 +37,7 @@ interface MetricWord extends Word {
 
 const TIMES = 'For a node group: the time spent at its stations, or with .wait the time spent waiting there.';
 
-export const METRICS: readonly MetricWord[] = [
+export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'quantile',
     shown: 'p99',
@@ -134,23 +134,23 @@ export const METRICS: readonly MetricWord[] = [
   },
 ];
 
-export const metricWord = ({ kind }: Metric): MetricWord => METRICS.find(({ name }) => name === kind)!;
+export const metricKeyword = ({ kind }: Metric): MetricKeyword => METRICS.find(({ name }) => name === kind)!;
 
 /** Parses a metric such as `p50` or `p99.9`. The quantile is exactly the decimal fraction written: 0.999. */
 export function metricOf(name: string): Metric | undefined {
-  const word = METRICS.find((each) => each.name === name);
-  if (word !== undefined && word.name !== 'quantile') return { kind: word.name };
+  const keyword = METRICS.find((each) => each.name === name);
+  if (keyword !== undefined && keyword.name !== 'quantile') return { kind: keyword.name };
   const percent = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(name)?.[1];
   const quantile = percent === undefined ? 0 : Number(`${percent}e-2`);
   return quantile > 0 && quantile < 1 ? { kind: 'quantile', quantile } : undefined;
 }
 
-export const isOfFigures = (metric: Metric): metric is FigureMetric =>
+export const isOfMeasure = (metric: Metric): metric is MeasureMetric =>
   metric.kind === 'quantile' || metric.kind === 'mean' || metric.kind === 'max';
 
 /** The formatter for values of this metric. */
 export function formatOf(metric: Metric): (value: number, digits: number) => string {
-  const { unit } = metricWord(metric);
+  const { unit } = metricKeyword(metric);
   if (unit === 'duration') return formatDuration;
   if (unit === 'rate') return formatRate;
   return unit === 'ratio' ? formatRatio : formatNumber;

@@ -24,15 +24,15 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { MeasureSpec } from '../../model/params.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import type { Bound } from './bound.js';
-import type { Misuse, Subject } from './claim.js';
+import type { Misuse, Subject } from './keyword.js';
 import type { Measured } from './measured.js';
-import { isOfFigures, METRICS, type Metric, metricWord } from './metrics.js';
+import { isOfMeasure, METRICS, type Metric, metricKeyword } from './metrics.js';
 
 const COMPARISONS: readonly string[] = ['<', '<=', '>', '>='];
 
 export function readBound(metric: Metric, { of, part, rest, text }: Subject): Read<Bound | Measured> {
   const sign = rest.next();
-  const { unit, example } = metricWord(metric);
+  const { unit, example } = metricKeyword(metric);
   if (!COMPARISONS.includes(sign.text) || sign.kind !== 'sign')
     return fail(sign, 'a comparison: <, <=, > or >=', describe(sign), `such as ${example}`);
   const comparison = sign.text as Bound['comparison'];
@@ -64,7 +64,7 @@ function measuredOf(
   metric: Metric,
   measure: string | undefined,
 ): Pick<Measured, 'kind' | 'metric' | 'measure' | 'unit' | 'bound'> | undefined {
-  if (measure === undefined || !isOfFigures(metric)) return undefined;
+  if (measure === undefined || !isOfMeasure(metric)) return undefined;
   const [share, count] = [quantityOf(limit, 'ratio'), numberOf(limit, 'a number', -1)];
   if (show(limit).endsWith('%') && share.ok)
     return { kind: 'measured', metric, measure, unit: 'ratio', bound: share.value };
@@ -99,12 +99,12 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
   const group = groups.get(name);
   if (group === undefined) {
     const names = namesOf(groups);
-    return { word: name, expected: `a group: ${oneOf(names)}`, hint: didYouMean(name, names) };
+    return { keyword: name, expected: `a group: ${oneOf(names)}`, hint: didYouMean(name, names) };
   }
   if (group.kind === 'nodes') return ofModel(read, group) ?? ofStation(read as Bound, group, known);
   if (read.kind === 'measured')
     return {
-      word: read.measure,
+      keyword: read.measure,
       expected: 'an operation with a limit that is a duration',
       hint: 'shares and counts are of what models measure',
     };
@@ -113,10 +113,10 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
 
 function ofClients(bound: Bound, group: Group, { resources }: Known): Bound | Misuse {
   const { operation, metric, of } = bound;
-  if (metricWord(metric).of === 'stations') {
+  if (metricKeyword(metric).of === 'stations') {
     const names = [...resources.keys()];
     return {
-      word: of,
+      keyword: of,
       expected: `nodes with a station: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
       hint: `clients have ${oneOf(namesWhere('clients'))}`,
     };
@@ -124,7 +124,7 @@ function ofClients(bound: Bound, group: Group, { resources }: Known): Bound | Mi
   const { name, operations } = group;
   if (operation === undefined || operations === undefined || operations.includes(operation)) return bound;
   const expected = `an operation of ${name}: ${oneOf(operations)}`;
-  return { word: operation, expected, hint: didYouMean(operation, operations) };
+  return { keyword: operation, expected, hint: didYouMean(operation, operations) };
 }
 
 const namesWhere = (of: 'clients' | 'stations'): readonly string[] =>
@@ -149,27 +149,27 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
     if (read.kind !== 'measured') return undefined;
     const what = known.length === 0 ? `${group.model?.name} has none` : oneOf(known);
     const hint = didYouMean(read.measure, known);
-    return { word: read.measure, expected: `a measure of ${group.name}: ${what}`, hint };
+    return { keyword: read.measure, expected: `a measure of ${group.name}: ${what}`, hint };
   }
   const { text, comparison, bound, metric } = read;
   const unit = measure.kind === 'share' ? 'ratio' : measure.kind;
   const example = `mean(${group.name}.${wanted})`;
-  if (!isOfFigures(metric))
-    return { word: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
+  if (!isOfMeasure(metric))
+    return { keyword: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
   if (measure.kind === 'share' && metric.kind !== 'mean')
-    return { word: wanted, expected: 'mean(…) of a share', hint: example };
+    return { keyword: wanted, expected: 'mean(…) of a share', hint: example };
   if (read.kind === 'bound' && read.during !== 'always')
-    return { word: read.during, expected: 'the end of it', hint: 'measures are of the whole run' };
+    return { keyword: read.during, expected: 'the end of it', hint: 'measures are of the whole run' };
   if ((read.kind === 'measured' ? read.unit : 'duration') !== unit && bound !== 0)
     return {
-      word: text.split(comparison).at(-1)!.trim(),
+      keyword: text.split(comparison).at(-1)!.trim(),
       expected: `${UNITS[measure.kind]}, as ${wanted} is`,
       hint: undefined,
     };
   return { kind: 'measured', text, metric, group: group.name, measure: wanted, unit, comparison, bound };
 }
 
-const FIGURES = ['wait', 'sojourn'] as const;
+const STATISTICS = ['wait', 'sojourn'] as const;
 
 /** Resolves the parts of `server.threads.wait.gold`: resource, figure, class of customers. */
 function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
@@ -179,7 +179,7 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
     const names = [...known.resources.keys()];
     const [measured] = Object.keys(measuresOf(group));
     return {
-      word: of,
+      keyword: of,
       expected: `nodes with a station: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
       hint:
         measured === undefined
@@ -187,26 +187,26 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
           : `of what ${of} measures, as in mean(${of}.${measured})`,
     };
   }
-  if (metricWord(metric).of === 'clients')
+  if (metricKeyword(metric).of === 'clients')
     return {
-      word: of,
+      keyword: of,
       expected: `clients: ${oneOf(namesOf(known.groups, 'clients'))}`,
       hint: `stations have ${oneOf(namesWhere('stations'))}`,
     };
   if (during !== 'always')
-    return { word: during, expected: 'the end of it', hint: 'stations are measured over the whole run' };
+    return { keyword: during, expected: 'the end of it', hint: 'stations are measured over the whole run' };
   const words = part === undefined ? [] : part.split('.');
   const resource = resources.find((name) => name === words[0]);
   if (resource !== undefined) words.shift();
-  const figure = FIGURES.find((name) => name === words[0]);
-  if (figure !== undefined) words.shift();
+  const statistic = STATISTICS.find((name) => name === words[0]);
+  if (statistic !== undefined) words.shift();
   const [customers, more] = words;
-  if (more !== undefined || (customers !== undefined && !isOfFigures(metric)))
+  if (more !== undefined || (customers !== undefined && !isOfMeasure(metric)))
     return {
-      word: customers!,
+      keyword: customers!,
       expected: `the end, or a figure as in mean(${of}.wait)`,
-      hint: didYouMean(customers!, [...FIGURES, ...resources]),
+      hint: didYouMean(customers!, [...STATISTICS, ...resources]),
     };
-  const station = { resource: resource ?? resources[0]!, figure: figure ?? 'sojourn' } as const;
+  const station = { resource: resource ?? resources[0]!, statistic: statistic ?? 'sojourn' } as const;
   return { ...bound, operation: customers, station };
 }

@@ -1,5 +1,5 @@
 /** Claims that compare what the statements of a script did with their comments. */
-import { type Judgement, judgedNothing, judgement } from '../../analysis/check/judgement.js';
+import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import type { Operation } from '../../analysis/history/history.js';
 import { STATEMENT } from '../../analysis/history/transaction.js';
@@ -12,36 +12,36 @@ import {
   type Line,
   SKIPPED,
 } from '../../sim/workload/transaction-kinds/script.js';
-import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
+import { type ExpectationData, type ExpectationKeyword, wholeGroup } from './keyword.js';
 
-export interface ScriptClaim extends ClaimData {
+export interface ScriptExpectation extends ExpectationData {
   readonly kind: 'as-scripted' | 'prevented';
   readonly client: string;
 }
 
-const claim = (
-  name: ScriptClaim['kind'],
+const expectation = (
+  name: ScriptExpectation['kind'],
   about: string,
-  judge: (statements: readonly Operation[]) => Judgement,
-): ClaimWord<ScriptClaim> => ({
-  ...{ name, about, example: `${name}(app)`, groups: 'clients', tells: 'one run', needs: [] },
+  evaluate: (statements: readonly Operation[]) => Evaluation,
+): ExpectationKeyword<ScriptExpectation> => ({
+  ...{ name, about, example: `${name}(app)`, groups: 'clients', summary: 'one run', needs: [] },
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
   groupOf: ({ client }) => client,
   misuse(_, { name: word, script }) {
-    if (script === undefined) return { word, expected: 'clients with a script', hint: undefined };
+    if (script === undefined) return { keyword: word, expected: 'clients with a script', hint: undefined };
     const hint = name === 'prevented' ? findImpossible(script as readonly Line[]) : undefined;
     return hint === undefined
       ? undefined
-      : { word, expected: 'the script of an anomaly that can happen', hint };
+      : { keyword: word, expected: 'the script of an anomaly that can happen', hint };
   },
-  judge({ client }, { record }) {
+  evaluate({ client }, { record }) {
     const statements = record.clients
       .find((each) => each.name === client)!
       .operations.filter(({ f }) => f === STATEMENT);
     return statements.at(-1)?.input === LAST_LINE.text
-      ? judge(statements.slice(1, -1))
-      : judgedNothing('the run ended before the script: raise duration');
+      ? evaluate(statements.slice(1, -1))
+      : nothingChecked('the run ended before the script: raise duration');
   },
 });
 
@@ -55,26 +55,26 @@ function differs({ input, output }: Operation, isExact: boolean): boolean {
 
 const told = ({ input, output }: Operation): string => `"${input}": ${output}`;
 
-export const SCRIPT_CLAIMS = [
-  claim(
+export const SCRIPT_EXPECTATIONS = [
+  expectation(
     'as-scripted',
     'Each statement of the script blocks, fails and shows rows exactly as its comment says.',
     (statements) => {
       const different = statements.filter((each) => differs(each, true));
       const seen = formatCount(statements.length, 'statement');
-      if (different.length === 0) return judgement('pass', seen, statements.length);
-      return judgement('fail', `${different.length} of ${seen} differ`, statements.length, {
+      if (different.length === 0) return evaluation('pass', seen, statements.length);
+      return evaluation('fail', `${different.length} of ${seen} differ`, statements.length, {
         reason: different.map(told).join('; '),
       });
     },
   ),
-  claim(
+  expectation(
     'prevented',
     'The script describes an anomaly, and it does not happen: some statement fails or does not show what its comment lists.',
     (statements) => {
       const first = statements.find((each) => differs(each, false));
-      if (first !== undefined) return judgement('pass', told(first), statements.length);
-      return judgement('fail', 'it happens', statements.length, {
+      if (first !== undefined) return evaluation('pass', told(first), statements.length);
+      return evaluation('fail', 'it happens', statements.length, {
         reason: 'every statement has the result in its comment',
       });
     },

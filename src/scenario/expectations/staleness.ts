@@ -1,20 +1,20 @@
 /** `staleness`: how far reads may be behind, in time or in versions. */
-import { judgeStaleness } from '../../analysis/check/histories.js';
+import { evaluateStaleness } from '../../analysis/check/histories.js';
 import type { StalenessBound } from '../../analysis/history/guarantee-names.js';
 import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
 import { type Cursor, describe, fail, ok, readExpression, show } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean } from '../../language/suggest.js';
-import { type ClaimData, type ClaimWord, wholeGroup } from './claim.js';
-import { untellingObject, withoutHistory } from './client-claims.js';
+import { untellingObject, withoutHistory } from './client-keywords.js';
+import { type ExpectationData, type ExpectationKeyword, wholeGroup } from './keyword.js';
 
-export interface Staleness extends ClaimData {
+export interface Staleness extends ExpectationData {
   readonly kind: 'staleness';
   readonly client: string;
   readonly bound: StalenessBound;
 }
 
-export const staleness: ClaimWord<Staleness> = {
+export const staleness: ExpectationKeyword<Staleness> = {
   name: 'staleness',
   about:
     'No read is more stale than this: a duration, or a number of versions. Some read must follow a write of its key.',
@@ -27,7 +27,7 @@ export const staleness: ClaimWord<Staleness> = {
     ),
   groupOf: ({ client }) => client,
   misuse: (_, group, groups) => untellingObject('staleness', group) ?? withoutHistory(group, groups),
-  judge: ({ client, bound }, evidence) => judgeStaleness(bound, client, evidence),
+  evaluate: ({ client, bound }, evidence) => evaluateStaleness(bound, client, evidence),
   metric: ({ client, bound: { unit, limit, inclusive } }) => ({
     name: `staleness(${client})${unit === 'time' ? '' : ' in versions'}`,
     unit: unit === 'time' ? 'duration' : 'count',
@@ -35,7 +35,7 @@ export const staleness: ClaimWord<Staleness> = {
     bound: limit,
     isMaximum: true,
   }),
-  tells: 'the longest',
+  summary: 'the longest',
   needs: ['orders'],
 };
 

@@ -7,10 +7,10 @@
 import { ARRIVALS } from '../../language/arrivals/index.js';
 import { DISTRIBUTIONS } from '../../language/distributions/index.js';
 import { KEY_CHOICES } from '../../language/keys/index.js';
+import type { Keyword } from '../../language/keyword.js';
 import { PARTITIONS } from '../../language/selectors/partition.js';
 import { SELECTORS } from '../../language/selectors/selector.js';
 import { withDefaults } from '../../language/variants.js';
-import type { Word } from '../../language/word.js';
 import { BACKOFFS } from '../../sim/calls/backoff.js';
 import { BALANCES } from '../../sim/calls/balance.js';
 import { BREAKERS } from '../../sim/calls/breaker.js';
@@ -29,7 +29,7 @@ import { EXPECTATIONS } from '../expectations/index.js';
 
 interface Kind {
   readonly about: string;
-  readonly words: readonly Word[];
+  readonly keywords: readonly Keyword[];
   /** Its type in YAML, if not a string. */
   readonly type?: readonly string[];
 }
@@ -37,37 +37,37 @@ interface Kind {
 const distribution = {
   about:
     'A random value, drawn anew each time. A value alone, such as 5ms, is a constant. A sum adds a constant: 75ms + exponential(5ms). Arguments go by position or by name.',
-  words: DISTRIBUTIONS,
+  keywords: DISTRIBUTIONS,
 };
 
 const arrivals = {
   about: 'When operations arrive, for the whole client group together.',
-  words: ARRIVALS,
+  keywords: ARRIVALS,
 };
 
-const keys = { about: 'Which key an operation uses.', words: KEY_CHOICES };
+const keys = { about: 'Which key an operation uses.', keywords: KEY_CHOICES };
 
 const selector: Kind = {
   about: 'Nodes, selected at the moment when they are needed. A list such as [db/1, db/3] joins several.',
-  words: SELECTORS,
+  keywords: SELECTORS,
 };
 
 const partition: Kind = {
   about:
     'Which nodes cannot reach each other. Clients reach all nodes, unless the partition names the clients. The arguments are nodes.',
-  words: PARTITIONS,
+  keywords: PARTITIONS,
 };
 
 const expectation: Kind = {
   about:
     'Something that must hold: a property of what clients observed, or a bound (< <= > >=) on a metric. In the examples app is a client group, db and server are node groups. (app.write) selects one operation. Bounds on clients may end in "during faults" or "outside faults".',
-  words: EXPECTATIONS,
+  keywords: EXPECTATIONS,
 };
 
 const step: Kind = {
   about:
     'What a service does, in order: steps such as compute 3ms, and steps that contain others, such as if failed: [ … ]. The answer is that of the last call. A failed call ends the operation, unless the next step is if failed; if an earlier call has changed something, the outcome is reported as unknown.',
-  words: STEPS,
+  keywords: STEPS,
   type: ['string', 'object', 'array'],
 };
 
@@ -76,33 +76,33 @@ const policies = {
   like: {
     about:
       'Real client libraries. A name without a version means the newest. foretell models NAME shows the policy of one, how to write its options, and what is left out.',
-    words: LIKES,
+    keywords: LIKES,
   },
-  retry: { about: 'Which failures are retried.', words: withDefaults(RETRY_RULES) },
-  backoff: { about: 'How long to wait before the next attempt.', words: withDefaults(BACKOFFS) },
+  retry: { about: 'Which failures are retried.', keywords: withDefaults(RETRY_RULES) },
+  backoff: { about: 'How long to wait before the next attempt.', keywords: withDefaults(BACKOFFS) },
   pushback: {
     about: 'What to do when a server asks for a pause, as the fault fail can.',
-    words: withDefaults(PUSHBACKS),
+    keywords: withDefaults(PUSHBACKS),
   },
-  budget: { about: 'A limit on the number of retries.', words: withDefaults(BUDGETS) },
-  pace: { about: 'A limit on the rate of attempts.', words: withDefaults(PACES) },
+  budget: { about: 'A limit on the number of retries.', keywords: withDefaults(BUDGETS) },
+  pace: { about: 'A limit on the rate of attempts.', keywords: withDefaults(PACES) },
   hedge: {
     about:
       'When another member is asked the same, before the first has answered. Calls to a single node, such as each of call every, ask that node again.',
-    words: withDefaults(HEDGES),
+    keywords: withDefaults(HEDGES),
   },
-  breaker: { about: 'When to stop sending requests for a while.', words: withDefaults(BREAKERS) },
-  limit: { about: 'How many calls may be in flight at once.', words: withDefaults(LIMITS) },
-  balance: { about: 'Which member of a group gets the request.', words: withDefaults(BALANCES) },
-  eject: { about: 'When a member that fails gets no requests for a while.', words: withDefaults(EJECTS) },
-  fallback: { about: 'The substitute when no member answers.', words: withDefaults(FALLBACKS) },
+  breaker: { about: 'When to stop sending requests for a while.', keywords: withDefaults(BREAKERS) },
+  limit: { about: 'How many calls may be in flight at once.', keywords: withDefaults(LIMITS) },
+  balance: { about: 'Which member of a group gets the request.', keywords: withDefaults(BALANCES) },
+  eject: { about: 'When a member that fails gets no requests for a while.', keywords: withDefaults(EJECTS) },
+  fallback: { about: 'The substitute when no member answers.', keywords: withDefaults(FALLBACKS) },
 };
 
 export const EXPRESSION_KINDS: Readonly<Record<string, Kind>> = {
   distribution,
   arrivals,
   keys,
-  transaction: { about: 'What a transaction of clients does.', words: withDefaults(TRANSACTIONS) },
+  transaction: { about: 'What a transaction of clients does.', keywords: withDefaults(TRANSACTIONS) },
   selector,
   partition,
   expectation,

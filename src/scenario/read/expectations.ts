@@ -33,7 +33,9 @@ export function readExpectations(
   return itemsOf(context, node, section, '- linearizable(app)').flatMap((item, index) => {
     const path = join(section, index);
     if (item.kind !== 'scalar' || typeof item.value !== 'string') {
-      const examples = [...EXPECTATIONS, ...(context.words.expectation ?? [])].map(({ example }) => example);
+      const examples = [...EXPECTATIONS, ...(context.keywords.expectation ?? [])].map(
+        ({ example }) => example,
+      );
       const expected = `an expectation such as ${oneOf(examples, 4)}`;
       context.report(item, path, { expected, received: received(item), hint: undefined });
       return [];
@@ -44,10 +46,10 @@ export function readExpectations(
       return [];
     }
     const resolved = resolveExpectation(read.value, { groups, resources });
-    if (!('word' in resolved && 'expected' in resolved)) return [resolved];
+    if (!('keyword' in resolved && 'expected' in resolved)) return [resolved];
     // A group with problems was reported already.
-    if (broken.some(({ name }) => name === resolved.word)) return [read.value];
-    const { word, expected, hint } = resolved;
+    if (broken.some(({ name }) => name === resolved.keyword)) return [read.value];
+    const { keyword: word, expected, hint } = resolved;
     const offset = Math.max(0, item.text.indexOf(word, item.text.indexOf('(') + 1));
     context.report(item, path, { expected, received: word, hint, offset });
     return [read.value];

@@ -17,7 +17,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
 import type { AnyFault, Fault } from '../../sim/faults/index.js';
 import { faultsWith } from '../../sim/faults/index.js';
-import { wordsOf } from '../family.js';
+import { keywordsOf } from '../family.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Hunting, Scenario } from '../scenario.js';
 import type { Check } from './sweep.js';
@@ -40,7 +40,7 @@ export const huntingOf = ({ nodes, families }: Pick<Scenario, 'nodes' | 'familie
   sometimes: [],
 });
 
-const faultsOf = (families: Scenario['families']) => wordsOf(families).fault as readonly AnyFault[];
+const faultsOf = (families: Scenario['families']) => keywordsOf(families).fault as readonly AnyFault[];
 
 /** Maximum number of combinations of varied values; each becomes a scenario. */
 const MOST_VARIANTS = 1000;

@@ -15,7 +15,7 @@ import { TXN } from '../../model/transaction.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { dataOf, type TransactionKinds } from '../../sim/workload/transaction-kinds/index.js';
-import { transactionsAt } from '../expectations/client-claims.js';
+import { transactionsAt } from '../expectations/client-keywords.js';
 import { type AllFields, transactionField } from '../fields.js';
 import { readOperations } from './operations.js';
 

@@ -6,7 +6,7 @@ import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
 import type { Step } from '../../sim/steps/index.js';
-import { insideOf, wordOf } from '../../sim/steps/words.js';
+import { insideOf, keywordOf } from '../../sim/steps/keywords.js';
 import type { ParamSetting, Scenario } from '../scenario.js';
 import { sentAs } from './transactions.js';
 
@@ -60,4 +60,4 @@ const askedBy = (step: Step): readonly string[] =>
   insideOf(step)
     .ways.flat()
     .flatMap(askedBy)
-    .concat(wordOf(step).asks?.(step).f ?? []);
+    .concat(keywordOf(step).asks?.(step).f ?? []);

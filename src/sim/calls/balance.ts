@@ -10,7 +10,7 @@ import { leastConnections, peakEwma } from '../../model/balancing/least.js';
 import type { Candidate, Picker } from '../../model/balancing/picker.js';
 import { powerOfChoices } from '../../model/balancing/random.js';
 import { smoothWeighted } from '../../model/balancing/round-robin.js';
-import type { Ask, NodeId } from '../../model/message.js';
+import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Router } from '../../model/model.js';
 import type { Balance, Cause } from '../../model/policy.js';
 import { hashOf, mix } from './identity.js';
@@ -97,14 +97,14 @@ export const BALANCES: readonly Variant[] = [
 
 /** Chooses members, and learns from the outcomes of requests. */
 export interface Balancer {
-  pick(ask: Ask): NodeId;
+  pick(request: RequestSpec): NodeId;
   /** The member for a retry, if not chosen like the first: round robin and keys apply only to first attempts. */
   next?(member: NodeId): NodeId;
   sent?(to: NodeId): void;
   /** `latency`: `undefined` without an answer. */
   ended?(by: NodeId, latency: Duration | undefined, now: Instant): void;
   /** A redirect named the member for this operation. */
-  named?(member: NodeId, ask: Ask): void;
+  named?(member: NodeId, request: RequestSpec): void;
   /** The member answered. */
   prefer?(member: NodeId): void;
   /** The member did not answer. */
@@ -112,7 +112,7 @@ export interface Balancer {
   /** The member for the second request of an operation, if not that of `next`. */
   second?(first: NodeId): NodeId;
   /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
-  failed?(member: NodeId, cause: Cause, ask: Ask): NodeId | undefined;
+  failed?(member: NodeId, cause: Cause, request: RequestSpec): NodeId | undefined;
   /** Whether the caller knows that no member accepts connections. */
   isDown?(): boolean;
   /** Whether its choice for a retry stands, even if that member was already asked. */
@@ -171,7 +171,7 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
     case 'by-key': {
       let router = port.router();
       return {
-        pick: (ask) => router.whom(ask),
+        pick: (request) => router.whom(request),
         next,
         learned(news) {
           router = router.learn(news);

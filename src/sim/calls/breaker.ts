@@ -12,7 +12,7 @@ import { callsMin, createWindow } from './breaker/windows.js';
 
 type Share = Extract<BreakerData, { readonly kind: 'share' }>;
 
-const habits = {
+const libraryDefaults = {
   open: { is: 'duration', byDefault: '30s', positive: true },
   probes: { is: 'count', byDefault: '1', positive: true },
   slow: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
@@ -32,7 +32,7 @@ export const BREAKERS: readonly Variant[] = [
     name: 'failures',
     about: `Opens after this many consecutive failures. ${HABITS}`,
     example: 'failures(5, open=10s)',
-    arguments: { inRow: { is: 'count', positive: true }, ...habits },
+    arguments: { inRow: { is: 'count', positive: true }, ...libraryDefaults },
   },
   {
     name: 'share',
@@ -43,7 +43,7 @@ export const BREAKERS: readonly Variant[] = [
       last: { is: 'count', byDefault: '100', unlimited: true, positive: true },
       within: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
       min: { is: 'count', or: 'auto', byDefault: '10', positive: true },
-      ...habits,
+      ...libraryDefaults,
       window: { is: 'name', options: ['exact', 'rolling', 'sampled'], byDefault: 'exact' },
       buckets: { is: 'count', byDefault: '10', positive: true, max: 10_000 },
     },

@@ -7,7 +7,7 @@
  */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Ask, Message, NodeId, Reply } from '../../model/message.js';
+import type { Message, NodeId, Reply, RequestSpec } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import { after } from './balance.js';
 import { Attempt, add, type Edge, firstOf, Operation, remove, underWay } from './edge.js';
@@ -16,8 +16,8 @@ import { joined, wasAsked } from './fallback.js';
 import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
+import type { OutgoingRequest, Response } from './outgoing.js';
 import type { CallsPort } from './port.js';
-import type { Answer, Question } from './question.js';
 import { choose, oneWayRequest, requestOf } from './request.js';
 import { goesOn, REST, sendHedge } from './retry.js';
 import { Timeouts } from './timeouts.js';
@@ -46,18 +46,23 @@ export class Calls implements Engine {
     this.timeouts = new Timeouts(kernel, this.waiting, (attempt) =>
       this.run(attempt.operation.edge, () => this.timedOut(attempt)),
     );
-    this.event = kernel.handler((_asker, _, step) => this.run((step as Step).edge, (step as Step).go));
-    kernel.describe(this.event, { tell: () => 'a call goes on' });
+    this.event = kernel.handler((_caller, _, step) => this.run((step as Step).edge, (step as Step).go));
+    kernel.describe(this.event, { describe: () => 'a call goes on' });
   }
 
   /** Starts an operation. `answered` is called once, after this function has returned. */
-  ask(edge: Edge, question: Question, answered: Operation['answered'], given?: Partial<Policy>): Operation {
+  ask(
+    edge: Edge,
+    outgoing: OutgoingRequest,
+    answered: Operation['answered'],
+    given?: Partial<Policy>,
+  ): Operation {
     const policy = edge.with(given);
     const until =
       policy.deadline === Infinity
-        ? question.until
-        : Math.min(question.until, this.inTime(edge, policy.deadline));
-    const operation = new Operation(edge, policy, question, until, answered);
+        ? outgoing.until
+        : Math.min(outgoing.until, this.inTime(edge, policy.deadline));
+    const operation = new Operation(edge, policy, outgoing, until, answered);
     this.ledger.began++;
     this.port.spans?.callBegan(operation);
     edge.budget?.began();
@@ -66,9 +71,9 @@ export class Calls implements Engine {
   }
 
   /** Sends a request without waiting for an answer. */
-  tell(edge: Edge, ask: Ask, session: number): void {
-    const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(ask);
-    this.port.send(edge.asker, to, oneWayRequest(edge, ask, this.nextId++, session));
+  tell(edge: Edge, request: RequestSpec, session: number): void {
+    const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
+    this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }
 
   /** Handles a reply. Late ones, whose attempt is over, are ignored. */
@@ -76,11 +81,12 @@ export class Calls implements Engine {
     const attempt = this.attemptOf(to, reply.id);
     if (attempt === undefined) return;
     const { status } = reply;
-    if (reply.twice) attempt.operation.doubt ??= { error: 'the other copy of the request may have arrived' };
+    if (reply.twice)
+      attempt.operation.unknownOutcome ??= { error: 'the other copy of the request may have arrived' };
     if (status === 'redirect') this.redirected(attempt, reply);
-    else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Answer);
+    else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Response);
     else if (status === 'fail' || status === 'unknown')
-      this.failed(attempt, reply as Answer, reply.failure?.kind ?? 'error');
+      this.failed(attempt, reply as Response, reply.failure?.kind ?? 'error');
     // Anything else is a corrupted message.
   }
 
@@ -118,16 +124,16 @@ export class Calls implements Engine {
     };
     for (const { operation, to, id } of this.waiting.all())
       if (to === from && (operation.relayed || typeof operation.policy.retry !== 'string'))
-        this.port.send(from, operation.edge.asker, { ...reply, id } as Reply);
+        this.port.send(from, operation.edge.caller, { ...reply, id } as Reply);
   }
 
   get underWay(): number {
     return this.waiting.size;
   }
 
-  attemptOf(asker: NodeId, id: number): Attempt | undefined {
+  attemptOf(caller: NodeId, id: number): Attempt | undefined {
     const attempt = this.waiting.find(id);
-    return attempt === undefined || attempt.operation.edge.asker !== asker ? undefined : attempt;
+    return attempt === undefined || attempt.operation.edge.caller !== caller ? undefined : attempt;
   }
 
   // ---- attempts
@@ -187,7 +193,7 @@ export class Calls implements Engine {
 
   private transmit(attempt: Attempt, to: NodeId): void {
     const { operation } = attempt;
-    const { edge, policy, question, until } = operation;
+    const { edge, policy, question: outgoing, until } = operation;
     attempt.id = this.nextId++;
     attempt.to = to;
     operation.asked = to;
@@ -197,7 +203,7 @@ export class Calls implements Engine {
     edge.balancer.sent?.(to);
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - this.kernel.now) : undefined;
-    this.port.send(edge.asker, to, requestOf(edge, question, attempt.id, policy, left));
+    this.port.send(edge.caller, to, requestOf(edge, outgoing, attempt.id, policy, left));
   }
 
   private redirected(attempt: Attempt, { to, news }: Reply): void {
@@ -211,7 +217,7 @@ export class Calls implements Engine {
     if (++attempt.hops > HOPS_MAX) return;
     // A corrupted reply may name a node that does not exist or is not a server.
     if (to !== undefined && to !== attempt.to && this.port.answers(to)) {
-      balancer.named?.(to, attempt.operation.question.ask);
+      balancer.named?.(to, attempt.operation.question.request);
       this.transmit(attempt, to);
       return;
     }
@@ -226,7 +232,7 @@ export class Calls implements Engine {
 
   // ---- how attempts end
 
-  private answered(attempt: Attempt, answer: Answer): void {
+  private answered(attempt: Attempt, answer: Response): void {
     const { operation, period, to, sentAt } = attempt;
     const { edge, policy } = operation;
     const { now } = this.kernel;
@@ -245,10 +251,10 @@ export class Calls implements Engine {
   }
 
   /** An attempt ended without an answer. */
-  private failed(attempt: Attempt, answer: Answer, cause: Cause): void {
+  private failed(attempt: Attempt, answer: Response, cause: Cause): void {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
-    const other = edge.balancer.failed?.(to, cause, operation.question.ask);
+    const other = edge.balancer.failed?.(to, cause, operation.question.request);
     if (other !== undefined && attempt.hops++ < edge.members.length) {
       this.waiting.remove(attempt);
       edge.balancer.ended?.(to, undefined, this.kernel.now);
@@ -293,7 +299,7 @@ export class Calls implements Engine {
       return;
     }
     // The cancellation may arrive too late.
-    attempt.operation.doubt ??= { error: 'taken back' };
+    attempt.operation.unknownOutcome ??= { error: 'taken back' };
     this.takeBack(attempt);
     this.close(attempt, undefined);
   }
@@ -301,7 +307,7 @@ export class Calls implements Engine {
   private takeBack({ operation, id, to }: Attempt): void {
     const { edge, policy } = operation;
     if (policy.cancel !== 'never' && this.waiting.find(id) !== undefined)
-      this.port.send(edge.asker, to, { kind: CANCEL, id } as Message);
+      this.port.send(edge.caller, to, { kind: CANCEL, id } as Message);
   }
 
   /** Ends an attempt: stops waiting for its reply, and passes its connection to the next waiting one. */
@@ -319,26 +325,28 @@ export class Calls implements Engine {
 
   // ---- how operations go on
 
-  ended(operation: Operation, answer: Answer, cause: Cause): void {
+  ended(operation: Operation, answer: Response, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
     operation.tokens = joinTokens(operation.tokens, answer.tokens);
-    if (answer.status === 'unknown') operation.doubt = answer;
+    if (answer.status === 'unknown') operation.unknownOutcome = answer;
     if (!goesOn(this, operation, answer, cause)) this.giveUp(operation, answer);
   }
 
-  giveUp(operation: Operation, answer: Answer): void {
+  giveUp(operation: Operation, answer: Response): void {
     if (operation.retries !== undefined) operation.retries.givenUp = true;
     // A hedged request that is still in progress may take effect.
-    if (operation.last !== undefined) operation.doubt ??= answer;
+    if (operation.last !== undefined) operation.unknownOutcome ??= answer;
     while (operation.last !== undefined) this.withdraw(operation.last);
-    const { doubt, tokens } = operation;
-    const weakest: Answer =
-      doubt === undefined ? answer : { ...answer, status: 'unknown', error: doubt.error, code: doubt.code };
+    const { unknownOutcome, tokens } = operation;
+    const weakest: Response =
+      unknownOutcome === undefined
+        ? answer
+        : { ...answer, status: 'unknown', error: unknownOutcome.error, code: unknownOutcome.code };
     this.fallBack(operation, weakest.tokens === tokens ? weakest : { ...weakest, tokens });
   }
 
-  private fallBack(operation: Operation, answer: Answer): void {
-    const { edge, policy, question } = operation;
+  private fallBack(operation: Operation, answer: Response): void {
+    const { edge, policy, question: outgoing } = operation;
     const { fallback } = policy;
     if (fallback.kind === 'none') this.finish(operation, answer);
     else if (fallback.kind === 'value')
@@ -351,16 +359,16 @@ export class Calls implements Engine {
       });
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {
-      const rest = { ...question, until: operation.until };
+      const rest = { ...outgoing, until: operation.until };
       this.port.spans?.fallsBack(operation);
-      const other = this.ask(this.port.edge(edge.asker, fallback.group), rest, (substitute) => {
+      const other = this.ask(this.port.edge(edge.caller, fallback.group), rest, (substitute) => {
         if (!operation.over) this.finish(operation, joined(answer, substitute));
       });
       other.insteadOf = operation;
     }
   }
 
-  private finish(operation: Operation, answer: Answer): void {
+  private finish(operation: Operation, answer: Response): void {
     this.ledger.finish(operation);
     this.port.spans?.callEnded(operation, answer);
     operation.over = true;
@@ -387,11 +395,11 @@ export class Calls implements Engine {
   }
 
   laterAt(edge: Edge, at: Instant, go: () => void): void {
-    this.kernel.post(at, this.event, edge.asker, 0, { edge, go } satisfies Step);
+    this.kernel.post(at, this.event, edge.caller, 0, { edge, go } satisfies Step);
   }
 
   /** Runs a function in the context of the caller, unless it has crashed. */
   private run(edge: Edge, go: () => void): void {
-    if (edge.alive) this.port.run(edge.asker, go);
+    if (edge.alive) this.port.run(edge.caller, go);
   }
 }

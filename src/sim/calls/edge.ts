@@ -22,9 +22,9 @@ import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
 import { hashOf, type Tokens } from './identity.js';
 import { createPool, type Pool } from './limit.js';
+import type { OutgoingRequest, Response } from './outgoing.js';
 import { Pace } from './pace.js';
 import { withProgram } from './programs.js';
-import type { Answer, Question } from './question.js';
 import { Throttle } from './throttle.js';
 
 /** Converts durations between the caller's clock and virtual time. */
@@ -34,7 +34,7 @@ interface Clock {
 }
 
 export interface EdgePort {
-  readonly asker: NodeId;
+  readonly caller: NodeId;
   readonly clock: Clock;
   readonly callee: Callee;
   /** Index of the caller in its group, from 0. */
@@ -50,7 +50,7 @@ export interface EdgePort {
 }
 
 export class Edge {
-  readonly asker: NodeId;
+  readonly caller: NodeId;
   readonly clock: Clock;
   readonly callee: Callee;
   readonly group: string;
@@ -84,8 +84,8 @@ export class Edge {
     this.stated = withProgram(stated);
     this.base = withDefaults(this.stated);
     const policy = given === undefined ? this.base : complete(given, this.stated);
-    const { asker, group, members, place, router } = port;
-    this.asker = asker;
+    const { caller, group, members, place, router } = port;
+    this.caller = caller;
     this.clock = port.clock;
     this.callee = port.callee;
     this.group = group;
@@ -130,7 +130,7 @@ export class Operation {
   hedges = 0;
   over = false;
   /** Set if an earlier attempt may have taken effect: the reason. */
-  doubt: Pick<Answer, 'error' | 'code'> | undefined = undefined;
+  unknownOutcome: Pick<Response, 'error' | 'code'> | undefined = undefined;
   /** Created after a failure. `scheduled`: hedged requests that wait for a pause. `givenUp`: only the fallback is left. */
   retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
   /** Cost of the last retry. */
@@ -142,7 +142,7 @@ export class Operation {
   /** The member asked last; -1 if none. */
   asked: NodeId = -1;
   /** The member of the first request, from the second on; -1 before. */
-  askedFirst: NodeId = -1;
+  firstTarget: NodeId = -1;
   /** The operation that this one is a fallback for. */
   insteadOf: Operation | undefined = undefined;
   /** The last attempt in progress; attempts form a linked list. */
@@ -151,9 +151,9 @@ export class Operation {
   constructor(
     readonly edge: Edge,
     readonly policy: Policy,
-    readonly question: Question,
+    readonly question: OutgoingRequest,
     readonly until: Instant,
-    readonly answered: (answer: Answer, operation: Operation) => void,
+    readonly answered: (answer: Response, operation: Operation) => void,
   ) {}
 }
 

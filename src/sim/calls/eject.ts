@@ -48,11 +48,11 @@ export function createEjector(data: Eject, members: readonly NodeId[], now: () =
   }));
   const byId = new Map(states.map((state) => [state.id, state]));
   const eject = (at: Instant): void => {
-    const judged = states.filter(({ attempts }) => attempts >= data.min);
-    if (judged.length < data.members) return;
-    const shares = judged.map(({ attempts, failures }) => failures / attempts);
+    const informational = states.filter(({ attempts }) => attempts >= data.min);
+    if (informational.length < data.members) return;
+    const shares = informational.map(({ attempts, failures }) => failures / attempts);
     const limit = data.kind === 'share' ? data.share : aboveMean(shares, data.deviations);
-    for (const state of judged.filter(({ isOut }, i) => !isOut && shares[i]! > limit)) {
+    for (const state of informational.filter(({ isOut }, i) => !isOut && shares[i]! > limit)) {
       if (states.filter(({ isOut }) => isOut).length / states.length >= data.most) return;
       state.isOut = true;
       state.until = at + Math.min(data.base * ++state.ejections, Math.max(data.base, data.cap));

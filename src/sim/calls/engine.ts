@@ -4,8 +4,8 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import type { Edge, Operation } from './edge.js';
 import type { Ledger } from './ledger.js';
+import type { Response } from './outgoing.js';
 import type { CallsPort } from './port.js';
-import type { Answer } from './question.js';
 
 export interface Engine {
   readonly port: CallsPort;
@@ -17,9 +17,9 @@ export interface Engine {
   /** Starts an attempt now; returns the reason if that is impossible. */
   begin(operation: Operation): string | undefined;
   /** An attempt has failed. */
-  ended(operation: Operation, answer: Answer, cause: Cause): void;
+  ended(operation: Operation, answer: Response, cause: Cause): void;
   /** The operation has failed, unless it has a fallback. */
-  giveUp(operation: Operation, answer: Answer): void;
+  giveUp(operation: Operation, answer: Response): void;
   isLate(operation: Operation): boolean;
   /** The instant after `duration` on the caller's clock. */
   inTime(edge: Edge, duration: Duration): Instant;
@@ -38,7 +38,7 @@ export const TIMEOUT = 'timeout';
 export const REFUSED = 'connection refused';
 
 /** The outcome without a reply. */
-export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorCode): Answer => ({
+export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorCode): Response => ({
   status,
   value: null,
   error,

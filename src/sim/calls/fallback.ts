@@ -2,7 +2,7 @@
 import type { Variant } from '../../language/variants.js';
 import type { Operation } from './edge.js';
 import { joinTokens } from './identity.js';
-import type { Answer } from './question.js';
+import type { Response } from './outgoing.js';
 
 export const FALLBACKS: readonly Variant[] = [
   { name: 'none', about: 'None: the failure is returned.', example: 'none', arguments: {} },
@@ -31,7 +31,7 @@ export function wasAsked(operation: Operation, group: string): boolean {
  * Combines the answer of a fallback with the failed `first` one: if that may have taken effect, a failure here does not
  * change it.
  */
-export function joined(first: Answer, other: Answer): Answer {
+export function joined(first: Response, other: Response): Response {
   const { status } = other;
   const tokens = joinTokens(first.tokens, other.tokens);
   if (status !== 'ok' && first.status === 'unknown')

@@ -24,10 +24,10 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
     for (let i = 0; i < members.length && isOut(member); i++) member = after(members, member);
     return member;
   };
-  const pick: Balancer['pick'] = (ask) => {
+  const pick: Balancer['pick'] = (request) => {
     // Picking again spreads the load; only balancers that insist on one member fall back to its neighbour.
-    let member = inner.pick(ask);
-    for (let i = 1; i < members.length && isOut(member); i++) member = inner.pick(ask);
+    let member = inner.pick(request);
+    for (let i = 1; i < members.length && isOut(member); i++) member = inner.pick(request);
     return usableFrom(member);
   };
   return {
@@ -41,8 +41,8 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
       ejector?.ended(member, true);
       inner.prefer?.(member);
     },
-    failed(member, cause, ask) {
-      inner.failed?.(member, cause, ask);
+    failed(member, cause, request) {
+      inner.failed?.(member, cause, request);
       if (cause !== 'refused' || reconnect.kind === 'none') {
         if (cause !== 'timeout') down.delete(member);
         ejector?.ended(member, false);
@@ -52,7 +52,7 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
       down.set(member, state);
       // Reconnects that were due since the last request would have been refused too.
       while (state.until <= now()) state.until += Math.max(MILLISECOND, state.pauses.next());
-      return isDown() ? undefined : pick(ask);
+      return isDown() ? undefined : pick(request);
     },
   };
 }

@@ -15,7 +15,7 @@ export interface Identity {
   /** Number of the operation in its session, from 1. */
   readonly sequence: number;
   /** Seed for random decisions that must be equal in all attempts. A whole number below 2^53. */
-  readonly dice: number;
+  readonly operationSeed: number;
 }
 
 const HALF = 2 ** 32;
@@ -46,13 +46,18 @@ export function hashOf(text: string): number {
 }
 
 /** The identity of one of several calls for an operation, distinguished by `step` and `round`. */
-export function stepOf({ session, sequence, dice }: Identity, step: number, round: number): Identity {
+export function stepOf(
+  { session, sequence, operationSeed }: Identity,
+  step: number,
+  round: number,
+): Identity {
   const place = mix(step, round);
-  return { session: STEPS_FROM + mix(session, place), sequence, dice: mix(dice, place) };
+  return { session: STEPS_FROM + mix(session, place), sequence, operationSeed: mix(operationSeed, place) };
 }
 
 /** A uniform number in [0, 1) that is the same in every attempt. */
-export const drawFrom = (dice: number, purpose: string): number => mix(dice, hashOf(purpose)) / STEPS_FROM;
+export const drawFrom = (operationSeed: number, purpose: string): number =>
+  mix(operationSeed, hashOf(purpose)) / STEPS_FROM;
 
 /** Tokens of a session, by node group; see `ctx.token`. */
 export type Tokens = Readonly<Record<string, Json>>;

@@ -4,8 +4,8 @@
  * The same under `calls:` of a node group and for clients.
  */
 import type { z } from 'zod';
-import { rounderAbove } from '../../kernel/figures.js';
 import type { Json } from '../../kernel/json.js';
+import { rounderAbove } from '../../kernel/samples.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
 import { ok } from '../../language/expression.js';
@@ -33,15 +33,15 @@ import { argumentsOf, LIKES, type Program, programOf, readLike } from './program
 import { PUSHBACKS } from './pushback.js';
 import { RETRY_RULES } from './retry-rule.js';
 
-interface PolicyWord<T> {
+interface PolicyKeyword<T> {
   readonly field: z.ZodType<T>;
   readonly print: (value: T) => Json;
   /** Durations in the value. */
   readonly times?: (value: T) => readonly Duration[];
   /** Simpler values, the simplest first; those that are not simpler are filtered out later. */
-  readonly simpler?: (value: T) => Iterable<T>;
+  readonly shrink?: (value: T) => Iterable<T>;
   /** The same property with other defaults for the arguments of its variants. */
-  readonly adapted?: (adapt: (variant: Variant) => Variant) => PolicyWord<T>;
+  readonly adapted?: (adapt: (variant: Variant) => Variant) => PolicyKeyword<T>;
 }
 
 /** A property whose value is one of several expressions. */
@@ -49,7 +49,7 @@ const oneOfMany = <T extends { readonly kind: string }>(
   variants: readonly Variant[],
   what: string,
   doc: string,
-): PolicyWord<T> => ({
+): PolicyKeyword<T> => ({
   field: field({
     is: (text: string) => readVariant<T>(text, variants, what),
     expected: `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
@@ -58,12 +58,12 @@ const oneOfMany = <T extends { readonly kind: string }>(
   }),
   print: (value) => printVariant(value, variants),
   times: (value) => durationsIn(value, variants),
-  simpler: (value) => plainerVariants(value, variants),
+  shrink: (value) => plainerVariants(value, variants),
   adapted: (adapt) => oneOfMany(variants.map(adapt), what, doc),
 });
 
 /** Rules without arguments are plain strings. */
-const retryRule = (variants: readonly Variant[]): PolicyWord<RetryRule> => ({
+const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
   field: field({
     is: (text: string) =>
       andThen(
@@ -75,7 +75,7 @@ const retryRule = (variants: readonly Variant[]): PolicyWord<RetryRule> => ({
     about: 'Which failures are retried.',
   }),
   print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
-  simpler: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
+  shrink: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
   adapted: (adapt) => retryRule(variants.map(adapt)),
 });
 
@@ -86,7 +86,7 @@ const itself = (value: Duration): readonly Duration[] => [value];
 const rounder = (value: Duration): readonly Duration[] => (value === Infinity ? [] : rounderAbove(value));
 const amount = (value: number): Json => (value === Infinity ? 'unlimited' : value);
 
-export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
+export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } = {
   like: {
     field: field({
       is: readLike,
@@ -107,7 +107,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     }),
     print: time,
     times: itself,
-    simpler: rounder,
+    shrink: rounder,
   },
   deadline: {
     field: field({
@@ -118,7 +118,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
     }),
     print: time,
     times: itself,
-    simpler: rounder,
+    shrink: rounder,
   },
   passDeadline: {
     field: field({
@@ -136,7 +136,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyWord<Policy[K]> } = {
       about: 'Limit on the number of attempts, including the first.',
     }),
     print: amount,
-    simpler: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
+    shrink: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
   },
   retry: retryRule(RETRY_RULES),
   backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
@@ -195,14 +195,17 @@ export function policyFields(defaults: Policy): PolicyFields {
 }
 
 /** A property whose arguments default to those of the program. */
-const wordLike = <K extends keyof Policy>(key: K, program: Program | undefined): PolicyWord<Policy[K]> =>
+const keywordLike = <K extends keyof Policy>(
+  key: K,
+  program: Program | undefined,
+): PolicyKeyword<Policy[K]> =>
   (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ??
   POLICY[key];
 
 /** The fields of a section that names this program. */
 export const fieldsLike = (program: Program): PolicyFields =>
   Object.fromEntries(
-    KEYS.map((key) => [key, wordLike(key, program).field.optional()]),
+    KEYS.map((key) => [key, keywordLike(key, program).field.optional()]),
   ) as unknown as PolicyFields;
 
 /** The properties that are stated and differ from the defaults. */
@@ -215,7 +218,7 @@ export function printPolicy(
   defaults: Partial<Policy> = {},
 ): Readonly<Record<string, Json>> {
   const program = programOf(policy.like);
-  const print = <K extends keyof Policy>(key: K): Json => wordLike(key, program).print(policy[key]!);
+  const print = <K extends keyof Policy>(key: K): Json => keywordLike(key, program).print(policy[key]!);
   return Object.fromEntries(
     changedIn(policy, { ...defaults, ...program?.policy }).map((key) => [key, print(key)]),
   );
@@ -224,25 +227,25 @@ export function printPolicy(
 /** Durations in a policy by property: timeouts, pauses, how long a breaker stays open. */
 export function timesOf(
   policy: Partial<Policy>,
-): readonly { readonly word: string; readonly length: Duration }[] {
+): readonly { readonly keyword: string; readonly length: Duration }[] {
   const times = <K extends keyof Policy>(key: K) => POLICY[key].times?.(policy[key]!) ?? [];
   return KEYS.filter((key) => policy[key] !== undefined).flatMap((word) =>
-    times(word).map((length) => ({ word, length })),
+    times(word).map((length) => ({ keyword: word, length })),
   );
 }
 
 /** Policies with a simpler value of one property. */
-export function* simplerPolicies(
+export function* shrinkPolicies(
   policy: Partial<Policy>,
-): Iterable<{ readonly word: string; readonly policy: Partial<Policy> }> {
-  const simpler = <K extends keyof Policy>(key: K) => POLICY[key].simpler?.(policy[key]!) ?? [];
+): Iterable<{ readonly keyword: string; readonly policy: Partial<Policy> }> {
+  const shrink = <K extends keyof Policy>(key: K) => POLICY[key].shrink?.(policy[key]!) ?? [];
   for (const word of KEYS)
     if (policy[word] !== undefined)
-      for (const value of simpler(word)) yield { word, policy: { ...policy, [word]: value } };
+      for (const value of shrink(word)) yield { keyword: word, policy: { ...policy, [word]: value } };
 }
 
 /** Complexity of a policy: the number of ways to simplify its values. */
-export const weightOfPolicy = (policy: Partial<Policy>): number => [...simplerPolicies(policy)].length;
+export const weightOfPolicy = (policy: Partial<Policy>): number => [...shrinkPolicies(policy)].length;
 
 const isSame = (a: Policy[keyof Policy], b: Policy[keyof Policy] | undefined): boolean =>
   a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));

@@ -1,8 +1,8 @@
 /** `like`: the list of programs, and how a program fills in what a policy leaves out. */
 import { fail, ok } from '../../language/expression.js';
+import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
 import { nearest, oneOf } from '../../language/suggest.js';
-import type { Word } from '../../language/word.js';
 import type { Policy } from '../../model/policy.js';
 import { awsSdkJs, awsSdkJsBefore } from './programs/aws-sdk-js.js';
 import { axiosRetry } from './programs/axios-retry.js';
@@ -27,7 +27,7 @@ export const PROGRAMS: readonly Program[] = [
   undici,
 ];
 
-export const LIKES: readonly Word[] = [{ name: 'none', about: 'No library.' }, ...PROGRAMS].map(
+export const LIKES: readonly Keyword[] = [{ name: 'none', about: 'No library.' }, ...PROGRAMS].map(
   ({ name, about }) => ({ name, about, example: name }),
 );
 

@@ -4,17 +4,17 @@ import type { Cause } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
 import type { Operation } from './edge.js';
 import { type Engine, nothing, TIMEOUT } from './engine.js';
+import type { Response } from './outgoing.js';
 import { agreedPause } from './pushback.js';
-import type { Answer } from './question.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
 
 /** Pause after a redirect without a target, or after all members refused: there may be an election. */
 export const REST: Duration = 10 * MILLISECOND;
 
 /** An attempt has failed. Schedules the next request if there is one; returns whether the operation goes on. */
-export function goesOn(engine: Engine, operation: Operation, answer: Answer, cause: Cause): boolean {
-  const { edge, policy, question } = operation;
-  const mayRepeat = isRetryable(policy.retry, question.ask.f, cause, answer.status === 'fail');
+export function goesOn(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
+  const { edge, policy, question: outgoing } = operation;
+  const mayRepeat = isRetryable(policy.retry, outgoing.request.f, cause, answer.status === 'fail');
   if (mayRepeat) edge.budget?.failed?.();
   if (policy.hedge.kind === 'after' && policy.hedge.onFailure)
     return mayRepeat && hedgeAtOnce(engine, operation, answer, policy.hedge.most);
@@ -33,7 +33,7 @@ export function sendHedge(engine: Engine, operation: Operation, nth: number): vo
   engine.begin(operation);
 }
 
-function hedgeAtOnce(engine: Engine, operation: Operation, answer: Answer, most: number): boolean {
+function hedgeAtOnce(engine: Engine, operation: Operation, answer: Response, most: number): boolean {
   const { edge, policy, hedges, until } = operation;
   const retries = retriesOf(operation);
   const pause = agreedPause(policy, 0, answer.failure?.retryAfter);
@@ -52,10 +52,10 @@ function hedgeAtOnce(engine: Engine, operation: Operation, answer: Answer, most:
 
 function countHedge(engine: Engine, operation: Operation): void {
   operation.hedges++;
-  engine.port.count(operation.edge.asker, 'hedges');
+  engine.port.count(operation.edge.caller, 'hedges');
 }
 
-function again(engine: Engine, operation: Operation, answer: Answer, cause: Cause): boolean {
+function again(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
   const { edge, policy, tries, until } = operation;
   if (tries >= policy.attempts || !mayAdd(engine, operation)) return false;
   const pause = nextPause(operation, answer, cause);
@@ -70,7 +70,7 @@ function again(engine: Engine, operation: Operation, answer: Answer, cause: Caus
     if (at >= until) engine.giveUp(operation, nothing('fail', TIMEOUT, 'timeout'));
     else if (edge.budget?.allows?.() === false) engine.giveUp(operation, answer);
     else {
-      engine.port.count(edge.asker, 'retries');
+      engine.port.count(edge.caller, 'retries');
       engine.attempt(operation);
     }
   };
@@ -81,7 +81,7 @@ function again(engine: Engine, operation: Operation, answer: Answer, cause: Caus
 }
 
 /** In ns; `Infinity` if the server's answer rules out a retry. */
-function nextPause(operation: Operation, { failure, code }: Answer, cause: Cause): Duration {
+function nextPause(operation: Operation, { failure, code }: Response, cause: Cause): Duration {
   const { edge, policy, tries } = operation;
   const { retry, pushback, backoff, attempts } = policy;
   const retries = retriesOf(operation);

@@ -23,13 +23,13 @@ export class Timeouts {
     private readonly waiting: Waiting,
     private readonly expired: (attempt: Attempt) => void,
   ) {
-    this.event = kernel.handler((_asker, _, attempt) => {
+    this.event = kernel.handler((_caller, _, attempt) => {
       if (!(attempt as Attempt).over) expired(attempt as Attempt);
     });
     const sweep = kernel.handler(() => this.sweep());
     this.timer = kernel.timer(sweep, 0, 0);
-    kernel.describe(this.event, { tell: () => 'a call may have timed out' });
-    kernel.describe(sweep, { tell: () => 'the oldest call may have timed out' });
+    kernel.describe(this.event, { describe: () => 'a call may have timed out' });
+    kernel.describe(sweep, { describe: () => 'the oldest call may have timed out' });
   }
 
   /** An attempt has begun to wait for a reply, under a new id. */
@@ -44,7 +44,7 @@ export class Timeouts {
   arm(attempt: Attempt): void {
     if (attempt.armed) return;
     attempt.armed = true;
-    this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.asker, 0, attempt);
+    this.kernel.post(attempt.endsAt, this.event, attempt.operation.edge.caller, 0, attempt);
   }
 
   private sweep(): void {

@@ -19,7 +19,7 @@ export interface When {
 export interface Active {
   readonly nodes: readonly NodeId[];
   readonly unit: string;
-  touched(): number;
+  affected(): number;
   /** Why it touched nothing, if so. */
   whyIdle?(): string;
   /** When the last message that it delayed arrives, which may be after its end. */

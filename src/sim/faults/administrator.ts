@@ -17,11 +17,11 @@ import type { Action, Active } from './action.js';
 
 /** A name that no group of a scenario can have. */
 const NAME = '(administrator)';
-const ASK_AGAIN: Duration = 200 * MILLISECOND;
-const MAX_ASKS = 50;
+const RETRY_INTERVAL: Duration = 200 * MILLISECOND;
+const MAX_ATTEMPTS = 50;
 
 /** A request of a fault plan. */
-export interface Ask extends Action {
+export interface AdminRequest extends Action {
   readonly kind: 'ask';
   readonly node: Selector;
   readonly f: string;
@@ -32,7 +32,7 @@ export interface Ask extends Action {
 
 export interface Administrator {
   /** Sends the request; `undefined` if the selector matches no node. */
-  ask(action: Ask, draw: Stream): Active | undefined;
+  ask(action: AdminRequest, draw: Stream): Active | undefined;
 }
 
 /** Creates the administrator's node in the world. */
@@ -49,7 +49,7 @@ export function createAdministrator(world: World): Administrator {
   });
   const self = group.members[0]!;
   const again = kernel.handler((id) => errands[id - 1]!.again());
-  kernel.describe(again, { tell: (id) => `request ${id} of the administrator is asked again` });
+  kernel.describe(again, { describe: (id) => `request ${id} of the administrator is asked again` });
   return {
     ask(action, draw) {
       const first = resolve(world, action.node, draw)[0];
@@ -65,13 +65,13 @@ export function createAdministrator(world: World): Administrator {
             id,
             session,
             sequence,
-            dice: id,
+            operationSeed: id,
             f: action.f,
             value,
           };
           world.send(self, to, request);
         },
-        () => kernel.schedule(kernel.now + ASK_AGAIN, again, id, 0, undefined),
+        () => kernel.schedule(kernel.now + RETRY_INTERVAL, again, id, 0, undefined),
         (last) => resolve(world, action.node, draw)[0] ?? last,
       );
       errands.push(errand);
@@ -80,7 +80,7 @@ export function createAdministrator(world: World): Administrator {
       return {
         nodes: [first],
         unit: 'requests carried out',
-        touched: () => (errand.doneAt === undefined ? 0 : 1),
+        affected: () => (errand.doneAt === undefined ? 0 : 1),
         doneAt: () => errand.doneAt,
         end: () => {},
       };
@@ -104,14 +104,14 @@ class Errand {
   ) {}
 
   ask(to: NodeId): void {
-    if (this.doneAt !== undefined || this.asks >= MAX_ASKS) return;
+    if (this.doneAt !== undefined || this.asks >= MAX_ATTEMPTS) return;
     this.asks++;
     this.asked = to;
     this.send(to, this.sequence);
   }
 
   again(): void {
-    if (this.doneAt !== undefined || this.asks >= MAX_ASKS) return;
+    if (this.doneAt !== undefined || this.asks >= MAX_ATTEMPTS) return;
     this.ask(this.redirected ? this.asked : this.find(this.asked));
     this.redirected = false;
     this.wait();

@@ -6,13 +6,13 @@ import type { Json } from '../../kernel/json.js';
 import { field } from '../../language/field.js';
 import { selector } from '../../language/selectors/field.js';
 import type { Selector } from '../../language/selectors/selector.js';
-import type { Ask } from './administrator.js';
-import type { Target } from './drawing/cluster.js';
-import { drawMembers, drawNode, groupOf, nodeOf } from './drawing/nodes.js';
-import { type FaultWord, printNodes } from './fault.js';
-import { simplerSelectors, weightOfSelector } from './simpler/selectors.js';
+import type { AdminRequest } from './administrator.js';
+import { type FaultKeyword, printNodes } from './fault.js';
+import type { Target } from './generate/cluster.js';
+import { generateMembers, generateNode, groupOf, nodeOf } from './generate/nodes.js';
+import { shrinkSelectors, weightOfSelector } from './shrink/selectors.js';
 
-export const ask: FaultWord<Ask> = {
+export const ask: FaultKeyword<AdminRequest> = {
   name: 'ask',
   about: 'An administrator sends a node a request, such as a change of membership.',
   example: 'ask: leader(db), f: transfer',
@@ -59,16 +59,16 @@ export const ask: FaultWord<Ask> = {
     const nodes = nodesMin === undefined ? undefined : drawMemberSet(choose, group, nodesMin);
     return { kind: 'ask', node, f, value: null, nodes };
   },
-  *simpler(action, scope) {
+  *shrink(action, scope) {
     // The nodes are the argument of the request, and not every set of them makes sense.
-    for (const node of simplerSelectors(action.node, scope)) yield { ...action, node };
+    for (const node of shrinkSelectors(action.node, scope)) yield { ...action, node };
   },
   complexity: ({ node, nodes }) =>
     weightOfSelector(node) + (nodes === undefined ? 0 : weightOfSelector(nodes)),
 };
 
 const drawAnyone = (choose: Choose, group: Target): Selector =>
-  chance(choose, 0.5) ? drawNode(choose, group) : { kind: 'random', of: groupOf(group), count: 1 };
+  chance(choose, 0.5) ? generateNode(choose, group) : { kind: 'random', of: groupOf(group), count: 1 };
 
 /** Draws the argument of a membership change: all, all but one, a majority or any number of members. */
 function drawMemberSet(choose: Choose, group: Target, min: number): Selector {
@@ -88,8 +88,8 @@ function drawMemberSet(choose: Choose, group: Target, min: number): Selector {
     case 'but one':
       return { kind: 'others', of: groupOf(group), but: nodeOf(group, choose.integer(1, count)) };
     case 'most':
-      return drawMembers(choose, group, choose.integer(most, count));
+      return generateMembers(choose, group, choose.integer(most, count));
     case 'any':
-      return drawMembers(choose, group, choose.integer(least, count));
+      return generateMembers(choose, group, choose.integer(least, count));
   }
 }

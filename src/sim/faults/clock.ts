@@ -5,10 +5,10 @@ import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { field } from '../../language/field.js';
 import { durationNotation, notation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
-import { type ClockFault, drawDrift } from './drawing/clocks.js';
-import type { Cluster, Moment, Target } from './drawing/cluster.js';
-import { drawNode, drawNodes, groupOf } from './drawing/nodes.js';
-import { drawNear, rounded } from './drawing/times.js';
+import { type ClockFault, generateDrift } from './generate/clocks.js';
+import type { Cluster, Moment, Target } from './generate/cluster.js';
+import { generateNode, generateNodes, groupOf } from './generate/nodes.js';
+import { generateNear, rounded } from './generate/times.js';
 import { hasModel, hitsNodes, ids } from './hits-nodes.js';
 
 export const clock = hitsNodes<ClockFault>({
@@ -48,7 +48,7 @@ export const clock = hitsNodes<ClockFault>({
     return {
       nodes: ids(nodes),
       unit: 'clocks changed',
-      touched: () => (jump === 0 && drift === 0 ? 0 : nodes.length),
+      affected: () => (jump === 0 && drift === 0 ? 0 : nodes.length),
       end: () => {
         for (const node of nodes) node.clock.addDrift(-drift, kernel.now);
       },
@@ -65,7 +65,7 @@ export const clock = hitsNodes<ClockFault>({
   weight: 2,
   canDraw: (_, group) => canJump(group) || (group.driftMax >= 1e-6 && mindsDrift(group)),
   draw,
-  *simpler(action) {
+  *shrink(action) {
     if (action.drift !== 0) yield { ...action, jump: 0 };
     if (action.jump !== 0) yield { ...action, drift: 0 };
   },
@@ -89,24 +89,28 @@ function draw(
   { others, nodes: given, jumps: far = false, ...when }: Moment,
 ): ClockFault | undefined {
   // Leases break when one node's clock differs from the others'.
-  const one = drawNode(choose, group);
+  const one = generateNode(choose, group);
   const nodes =
     given ??
     weighted<Selector>(choose, [
       [2, one],
       [group.count > 1 ? 1 : 0, { kind: 'others', of: groupOf(group), but: one }],
-      [2, drawNodes(choose, group)],
+      [2, generateNodes(choose, group)],
     ]);
   const jumps = canJump(group);
   const drift =
-    jumps && (far || chance(choose, JUMP_ALONE)) ? 0 : drawDrift(choose, group, { ...when, nodes }, others);
+    jumps && (far || chance(choose, JUMP_ALONE))
+      ? 0
+      : generateDrift(choose, group, { ...when, nodes }, others);
   const jumping = jumps && (drift === 0 || chance(choose, 0.3));
   const jump = jumping
-    ? rounded(far ? drawNear(choose, times) : drawJump(choose, times)) * (chance(choose, 0.5) ? 1 : -1)
+    ? rounded(far ? generateNear(choose, times) : drawJump(choose, times)) * (chance(choose, 0.5) ? 1 : -1)
     : 0;
   return jump === 0 && drift === 0 ? undefined : { kind: 'clock', nodes, jump, drift };
 }
 
 /** Draws a jump of any order of magnitude, or about as long as the models' own times. */
 const drawJump = (choose: Choose, times: readonly Duration[]): Duration =>
-  times.length > 0 && chance(choose, 0.6) ? drawNear(choose, times) : spread(choose, 1, 10_000) * MILLISECOND;
+  times.length > 0 && chance(choose, 0.6)
+    ? generateNear(choose, times)
+    : spread(choose, 1, 10_000) * MILLISECOND;

@@ -4,7 +4,7 @@ import type { Leftovers } from '../../analysis/run-record.js';
 import { oneOf } from '../../kernel/choose.js';
 import { field } from '../../language/field.js';
 import { crash as crashNode, start } from '../world/lifecycle.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
 
 export interface Crash extends OnNodes {
@@ -38,7 +38,7 @@ export const crash = hitsNodes<Crash>({
     return {
       nodes: ids(nodes),
       unit: 'nodes crashed',
-      touched: () => nodes.length,
+      affected: () => nodes.length,
       end: () => {
         for (const { node } of stillDown()) start(world, node);
       },
@@ -52,10 +52,10 @@ export const crash = hitsNodes<Crash>({
   draw: (choose, _, group, moment) => ({
     kind: 'crash',
     // A power failure hits all nodes at once.
-    nodes: drawTargets(choose, group, moment, 0.2),
+    nodes: generateTargets(choose, group, moment, 0.2),
     disk: oneOf(choose, [undefined, 'lose', 'tear']),
   }),
-  *simpler(action) {
+  *shrink(action) {
     yield { ...action, disk: undefined };
     yield { ...action, disk: 'lose' };
   },

@@ -7,12 +7,12 @@ import type { Selector } from '../../language/selectors/selector.js';
 import { compilePartialLink, type Override } from '../world/network.js';
 import { resolve } from '../world/selector.js';
 import type { Action } from './action.js';
-import { drawLink, linkProperties } from './drawing/links.js';
-import { drawTargets, groupOf } from './drawing/nodes.js';
-import { type FaultWord, printNodes } from './fault.js';
+import { type FaultKeyword, printNodes } from './fault.js';
+import { generateLink, linkProperties } from './generate/links.js';
+import { generateTargets, groupOf } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
-import { constantOf, weightOfDraw } from './simpler/constants.js';
-import { weightOfSelector } from './simpler/selectors.js';
+import { constantOf, weightOfDraw } from './shrink/constants.js';
+import { weightOfSelector } from './shrink/selectors.js';
 
 export interface Degrade extends OnNodes {
   readonly kind: 'degrade';
@@ -56,13 +56,13 @@ const ofNodes = hitsNodes<Degrade>({
     const far = to && new Set(resolve(world, to, draw));
     const applies: Override['applies'] = (a, b) =>
       (hit.has(a) && (far?.has(b) ?? true)) || (hit.has(b) && (far?.has(a) ?? true));
-    const override: Override = { applies, link: compilePartialLink(link), touched: 0, arrives: 0 };
+    const override: Override = { applies, link: compilePartialLink(link), affected: 0, arrives: 0 };
     const { overrides } = world.network;
     overrides.push(override);
     return {
       nodes: ids(nodes),
       unit: 'messages on degraded links',
-      touched: () => override.touched,
+      affected: () => override.affected,
       settledAt: () => override.arrives,
       end: () => {
         overrides.splice(overrides.indexOf(override), 1);
@@ -74,15 +74,15 @@ const ofNodes = hitsNodes<Degrade>({
   draw(choose, cluster, group, moment) {
     const drawn: Degrade = {
       kind: 'degrade',
-      nodes: drawTargets(choose, group, moment, 0.15),
-      link: drawLink(choose, cluster),
+      nodes: generateTargets(choose, group, moment, 0.15),
+      link: generateLink(choose, cluster),
     };
     const { edges } = group;
     return edges.length > 0 && chance(choose, ONE_EDGE)
       ? { ...drawn, to: groupOf({ name: oneOf(choose, edges) }) }
       : drawn;
   },
-  *simpler(action) {
+  *shrink(action) {
     const { link, nodes, to } = action;
     yield cut({ kind: 'isolate', of: nodes });
     if (to !== undefined) {
@@ -104,7 +104,7 @@ const ofNodes = hitsNodes<Degrade>({
 
 const cut = (shape: Shape): Action => ({ kind: 'partition', shape }) as Action;
 
-export const degrade: FaultWord<Degrade> = {
+export const degrade: FaultKeyword<Degrade> = {
   ...ofNodes,
   selectors: ({ nodes, to }) => (to === undefined ? [nodes] : [nodes, to]),
   withSelectors: (action, other) => ({

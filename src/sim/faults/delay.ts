@@ -3,10 +3,10 @@ import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { compileDraw } from '../world/draw.js';
 import { delay as delayNode, endDelay } from '../world/lifecycle.js';
-import { drawDelay } from './drawing/links.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateDelay } from './generate/links.js';
+import { generateTargets } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
-import { constantOf, weightOfDraw } from './simpler/constants.js';
+import { constantOf, weightOfDraw } from './shrink/constants.js';
 
 export interface Delay extends OnNodes {
   readonly kind: 'delay';
@@ -27,14 +27,14 @@ export const delay = hitsNodes<Delay>({
   hit(world, nodes, { by }, draw) {
     const late = compileDraw(by).bind(() => draw);
     const effects = nodes.map((node) => {
-      const effect = { by: late, touched: 0 };
+      const effect = { by: late, affected: 0 };
       delayNode(node, effect);
       return effect;
     });
     return {
       nodes: ids(nodes),
       unit: 'messages and timers delayed',
-      touched: () => sum(effects.map(({ touched }) => touched)),
+      affected: () => sum(effects.map(({ affected }) => affected)),
       end: () => {
         for (const node of nodes) endDelay(world, node);
       },
@@ -44,10 +44,10 @@ export const delay = hitsNodes<Delay>({
   canDraw: (_, { never }) => !never.has('pause'),
   draw: (choose, _, group, moment) => ({
     kind: 'delay',
-    nodes: drawTargets(choose, group, moment),
-    by: drawDelay(choose, 0.5, 100),
+    nodes: generateTargets(choose, group, moment),
+    by: generateDelay(choose, 0.5, 100),
   }),
-  *simpler(action) {
+  *shrink(action) {
     yield { kind: 'pause', nodes: action.nodes } as OnNodes;
     yield { ...action, by: constantOf(action.by) };
   },

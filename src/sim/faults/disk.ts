@@ -5,13 +5,13 @@ import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
-import type { DiskTrouble } from '../world/disk.js';
+import type { DiskCondition } from '../world/disk.js';
 import { compileDraw } from '../world/draw.js';
 import { lostRecords } from './crash.js';
-import { drawDelay, drawShare } from './drawing/links.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateDelay, generateShare } from './generate/links.js';
+import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, remember, sum } from './hits-nodes.js';
-import { constantOf, weightOfDraw } from './simpler/constants.js';
+import { constantOf, weightOfDraw } from './shrink/constants.js';
 
 export interface DiskFault extends OnNodes {
   readonly kind: 'disk';
@@ -50,8 +50,8 @@ export const disk = hitsNodes<DiskFault>({
   hit(_, nodes, { sync, full, corrupt }, draw) {
     const slow = sync && compileDraw(sync).bind(() => draw);
     const effects = nodes.map((node) => {
-      const effect: DiskTrouble = { sync: slow, full, corrupt, draw, syncs: 0, records: 0 };
-      node.disk.troubles.push(effect);
+      const effect: DiskCondition = { sync: slow, full, corrupt, draw, syncs: 0, records: 0 };
+      node.disk.faults.push(effect);
       return effect;
     });
     /** Nodes that wait for a sync that never completes; they wait until they restart. */
@@ -59,13 +59,13 @@ export const disk = hitsNodes<DiskFault>({
     return {
       nodes: ids(nodes),
       unit: corrupt > 0 ? 'records lost' : 'syncs slowed or refused',
-      touched: () => sum(effects.map(({ syncs, records }) => (corrupt > 0 ? records : syncs))),
+      affected: () => sum(effects.map(({ syncs, records }) => (corrupt > 0 ? records : syncs))),
       settledAt: () =>
         waiting.some(({ node, incarnation }) => node.incarnation === incarnation) ? Infinity : 0,
       end: () => {
         waiting = remember(nodes.filter((__, i) => full && effects[i]!.syncs > 0));
         nodes.forEach((node, i) => {
-          node.disk.troubles.splice(node.disk.troubles.indexOf(effects[i]!), 1);
+          node.disk.faults.splice(node.disk.faults.indexOf(effects[i]!), 1);
         });
       },
       left: () => lostRecords(nodes.map(({ name }, i) => ({ node: name, lost: effects[i]!.records }))),
@@ -74,18 +74,18 @@ export const disk = hitsNodes<DiskFault>({
   weight: 1,
   canDraw: (_, { syncsDisk, never }) => syncsDisk || !never.has('record-lost'),
   draw(choose, { healedAt }, group, moment) {
-    const nodes = drawTargets(choose, group, moment, 0.15);
+    const nodes = generateTargets(choose, group, moment, 0.15);
     const trouble = weighted(choose, [
       [0.6, 'slow'],
       // A node may wait for ever for a sync that never completes; that is no violation.
       [healedAt === undefined ? 0.25 : 0, 'full'],
       [group.never.has('record-lost') ? 0 : 0.4, 'corrupt'],
     ] as const);
-    const sync = trouble === 'slow' ? drawDelay(choose, 2, 500) : undefined;
-    const corrupt = trouble === 'corrupt' ? drawShare(choose, 0.005, 0.5) : 0;
+    const sync = trouble === 'slow' ? generateDelay(choose, 2, 500) : undefined;
+    const corrupt = trouble === 'corrupt' ? generateShare(choose, 0.005, 0.5) : 0;
     return { kind: 'disk', nodes, sync, full: trouble === 'full', corrupt };
   },
-  *simpler(action) {
+  *shrink(action) {
     const { sync, full, corrupt } = action;
     const one = { ...action, sync: undefined, full: false, corrupt: 0 };
     if (full) yield { ...one, full };

@@ -3,8 +3,8 @@ import type { Duration } from '../../kernel/time.js';
 import { byDefault, field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
 import { failRequests, stopFailing } from '../world/lifecycle.js';
-import { drawShare } from './drawing/links.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateShare } from './generate/links.js';
+import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
 
 const ERRORS = {
@@ -66,14 +66,14 @@ export const fail = hitsNodes<Fail>({
   canHit: hasModel,
   hit(_, nodes, { share, as = 'error', retryAfter }, draw) {
     const effects = nodes.map((node) => {
-      const effect = { share, draw, touched: 0, error: ERRORS[as], failure: { kind: as, retryAfter } };
+      const effect = { share, draw, affected: 0, error: ERRORS[as], failure: { kind: as, retryAfter } };
       failRequests(node, effect);
       return effect;
     });
     return {
       nodes: ids(nodes),
       unit: 'requests failed',
-      touched: () => sum(effects.map(({ touched }) => touched)),
+      affected: () => sum(effects.map(({ affected }) => affected)),
       end: () => {
         nodes.forEach((node, i) => {
           stopFailing(node, effects[i]!);
@@ -87,10 +87,10 @@ export const fail = hitsNodes<Fail>({
   canDraw: (_, { never }) => !never.has('crash'),
   draw: (choose, _, group, moment) => ({
     kind: 'fail',
-    nodes: drawTargets(choose, group, moment),
-    share: drawShare(choose, 0.02, 1),
+    nodes: generateTargets(choose, group, moment),
+    share: generateShare(choose, 0.02, 1),
   }),
-  *simpler(action) {
+  *shrink(action) {
     if (action.share < 1) yield { ...action, share: 1 };
     if (action.as !== undefined) yield { ...action, as: undefined };
     if (action.retryAfter !== undefined) yield { ...action, retryAfter: undefined };

@@ -3,20 +3,20 @@
 import type { Choose } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
+import type { Keyword } from '../../language/keyword.js';
 import type { Outside } from '../../language/outside.js';
 import type { Fields, Values } from '../../language/section.js';
 import { printSelector, type Selector } from '../../language/selectors/selector.js';
-import type { Word } from '../../language/word.js';
 import type { World } from '../world/world.js';
 import type { Action, Active } from './action.js';
 import type { Administrator } from './administrator.js';
-import type { Cluster, Moment, Target } from './drawing/cluster.js';
-import type { Scope } from './simpler/selectors.js';
+import type { Cluster, Moment, Target } from './generate/cluster.js';
+import type { Scope } from './shrink/selectors.js';
 
 /** Properties as in a file; `undefined` ones are omitted. */
 export type Printed = Readonly<Record<string, Json | undefined>>;
 
-export interface FaultWord<A extends Action> extends Word {
+export interface FaultKeyword<A extends Action> extends Keyword {
   /** The key that names the kind in a file; its value selects the nodes to hit. */
   readonly name: A['kind'];
   /** The fields of its section, its own key first, without `at`, `for`, `every` and `until`. */
@@ -55,7 +55,7 @@ export interface FaultWord<A extends Action> extends Word {
   draw(choose: Choose, cluster: Cluster, group: Target, moment: Moment): A | undefined;
 
   /** Proposes simpler actions, the simplest first. Proposals that are not simpler are filtered out later. */
-  simpler(action: A, scope: Scope): Iterable<Action>;
+  shrink(action: A, scope: Scope): Iterable<Action>;
   /** Complexity for shrinking. Kinds that are harder to explain start higher. */
   complexity(action: A): number;
 }

@@ -11,8 +11,8 @@ import type { Node } from '../world/node.js';
 import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
 import type { Action, Active } from './action.js';
-import { type FaultWord, type Printed, printNodes } from './fault.js';
-import { type Scope, simplerSelectors, weightOfSelector } from './simpler/selectors.js';
+import { type FaultKeyword, type Printed, printNodes } from './fault.js';
+import { type Scope, shrinkSelectors, weightOfSelector } from './shrink/selectors.js';
 
 export interface OnNodes extends Action {
   readonly nodes: Selector;
@@ -25,10 +25,10 @@ type Shared =
   | 'selectors'
   | 'withSelectors'
   | 'inject'
-  | 'simpler'
+  | 'shrink'
   | 'complexity';
 
-interface Own<A extends OnNodes> extends Omit<FaultWord<A>, Shared> {
+interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
   /** Documentation of its own key, for editors. */
   readonly hits: string;
   /** Its other properties. */
@@ -38,12 +38,12 @@ interface Own<A extends OnNodes> extends Omit<FaultWord<A>, Shared> {
   /** Whether it would affect this node now. */
   canHit(node: Node): boolean;
   hit(world: World, nodes: readonly Node[], action: A, draw: Stream): Active;
-  simpler?(action: A): Iterable<Action>;
+  shrink?(action: A): Iterable<Action>;
   /** Complexity without the nodes; 0 if omitted. */
   complexity?(action: A): number;
 }
 
-export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultWord<A> => ({
+export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
   ...own,
   fields: (outside) => ({ [own.name]: selector(own.hits), ...own.fields?.(outside) }),
   read(values) {
@@ -59,9 +59,9 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultWord<A> => ({
     const nodes = filtered(matching, (node) => own.canHit(node));
     return nodes.length === 0 ? undefined : own.hit(world, nodes, action, draw);
   },
-  *simpler(action, scope: Scope) {
-    if (own.simpler !== undefined) yield* own.simpler(action);
-    for (const nodes of simplerSelectors(action.nodes, scope)) yield { ...action, nodes };
+  *shrink(action, scope: Scope) {
+    if (own.shrink !== undefined) yield* own.shrink(action);
+    for (const nodes of shrinkSelectors(action.nodes, scope)) yield { ...action, nodes };
   },
   complexity: (action) => (own.complexity?.(action) ?? 0) + weightOfSelector(action.nodes),
 });
@@ -76,12 +76,12 @@ export function applyEffect<Value>(
   value: Value,
   unit: string,
 ): Active {
-  const effect = { name, value, touched: 0 };
+  const effect = { name, value, affected: 0 };
   for (const node of nodes) node.effects = [...(node.effects ?? []), effect];
   return {
     nodes: ids(nodes),
     unit,
-    touched: () => effect.touched,
+    affected: () => effect.affected,
     end() {
       for (const node of nodes) node.effects = node.effects!.filter((other) => other !== effect);
     },

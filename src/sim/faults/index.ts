@@ -4,9 +4,9 @@ import type { Choose } from '../../kernel/choose.js';
 import { filtered, mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
+import { type Keyword, keywordOf, type Own } from '../../language/keyword.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
-import { type Own, type Word, wordOf } from '../../language/word.js';
 import type { World } from '../world/world.js';
 import type { Active, When } from './action.js';
 import type { Administrator } from './administrator.js';
@@ -16,18 +16,18 @@ import { crash } from './crash.js';
 import { degrade } from './degrade.js';
 import { delay } from './delay.js';
 import { disk } from './disk.js';
-import type { Cluster, Moment, Target } from './drawing/cluster.js';
 import { fail } from './fail.js';
-import type { FaultWord } from './fault.js';
+import type { FaultKeyword } from './fault.js';
+import type { Cluster, Moment, Target } from './generate/cluster.js';
 import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
 import { restart } from './restart.js';
-import type { Scope } from './simpler/selectors.js';
+import type { Scope } from './shrink/selectors.js';
 import { slow } from './slow.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
-export type AnyFault = FaultWord<any>;
+export type AnyFault = FaultKeyword<any>;
 
 export interface Fault extends When {
   /** Printed form: `partition isolate(leader(db)) at 10s for 10s`. */
@@ -71,8 +71,8 @@ export interface HuntedCluster extends Cluster {
  * The faults of the core and of families, in the order in which hunts choose from them. Those that are generated only on
  * request follow `fail`, which is one of them.
  */
-export function faultsWith(words: readonly Word[] = []): readonly AnyFault[] {
-  const others = words as readonly AnyFault[];
+export function faultsWith(keywords: readonly Keyword[] = []): readonly AnyFault[] {
+  const others = keywords as readonly AnyFault[];
   if (others.length === 0) return FAULTS;
   const onRequest = others.filter(({ isDrawnByDefault }) => isDrawnByDefault === false);
   return [
@@ -82,14 +82,14 @@ export function faultsWith(words: readonly Word[] = []): readonly AnyFault[] {
 }
 
 export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;
-type DataOf<W> = W extends FaultWord<infer A> ? A : never;
+type DataOf<W> = W extends FaultKeyword<infer A> ? A : never;
 
 /** The key that names the kind in a file; also works for kinds of families. */
-export const kindOf = (action: FaultAction): string => wordOf(FAULTS, action)[0].name;
+export const kindOf = (action: FaultAction): string => keywordOf(FAULTS, action)[0].name;
 
 /** The fault as in a file, without its times. */
 export function printAction(action: FaultAction): Readonly<Record<string, Json | undefined>> {
-  const [word, data] = wordOf(FAULTS, action);
+  const [word, data] = keywordOf(FAULTS, action);
   return word.print(data);
 }
 
@@ -114,7 +114,7 @@ function shown(value: Json): string {
 
 /** All selectors in a fault. */
 export function selectorsOf(action: FaultAction): readonly Selector[] {
-  const [word, data] = wordOf(FAULTS, action);
+  const [word, data] = keywordOf(FAULTS, action);
   return word.selectors(data);
 }
 
@@ -126,14 +126,14 @@ function changed(
   action: FaultAction,
   change: (word: AnyFault, data: { readonly kind: string }) => FaultAction,
 ): FaultAction {
-  const [word, data] = wordOf(FAULTS, action);
+  const [word, data] = keywordOf(FAULTS, action);
   const other = change(word, data);
   return action.kind === 'own' && other.kind === (data.kind as string) ? { ...action, of: other } : other;
 }
 
 /** Whether it takes effect in an instant, provided that it has no duration. */
 export function isInstant(action: FaultAction): boolean {
-  const [word, data] = wordOf(FAULTS, action);
+  const [word, data] = keywordOf(FAULTS, action);
   return word.instant ?? word.isInstant?.(data) ?? false;
 }
 
@@ -144,24 +144,24 @@ export function inject(
   draw: Stream,
   administrator: Administrator,
 ): Active | undefined {
-  const [word, data] = wordOf(FAULTS, action);
+  const [word, data] = keywordOf(FAULTS, action);
   return word.inject(world, data, draw, administrator);
 }
 
 /** Proposes simpler actions, the simplest first. */
-export function* simplerActions(action: FaultAction, scope: Scope): Iterable<FaultAction> {
-  const [word, data] = wordOf(FAULTS, action);
-  for (const simpler of word.simpler(data, scope)) yield changed(action, () => simpler as FaultAction);
+export function* shrinkActions(action: FaultAction, scope: Scope): Iterable<FaultAction> {
+  const [word, data] = keywordOf(FAULTS, action);
+  for (const candidate of word.shrink(data, scope)) yield changed(action, () => candidate as FaultAction);
 }
 
 /** Complexity for shrinking. */
 export function complexityOf(action: FaultAction): number {
-  const [word, data] = wordOf(FAULTS, action);
+  const [word, data] = keywordOf(FAULTS, action);
   return word.complexity(data);
 }
 
 /** Draws an action for a group; `undefined` if none is possible at that moment. */
-export function drawAction(
+export function generateAction(
   choose: Choose,
   word: AnyFault,
   cluster: Cluster,
@@ -169,5 +169,5 @@ export function drawAction(
   moment: Moment,
 ): FaultAction | undefined {
   const data = word.draw(choose, cluster, group, moment);
-  return data === undefined || FAULTS.includes(word) ? data : { kind: 'own', word, of: data };
+  return data === undefined || FAULTS.includes(word) ? data : { kind: 'own', keyword: word, of: data };
 }

@@ -3,7 +3,7 @@ import { field } from '../../language/field.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { Message, Request } from '../../model/message.js';
 import type { Rule } from '../world/network.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 
 export interface NextMessage<K extends string> extends OnNodes {
@@ -44,12 +44,12 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
       const rule: Rule = {
         action,
         blocks(_from, to, message) {
-          if (message === undefined || rule.touched > 0 || !nodes.includes(to)) return false;
+          if (message === undefined || rule.affected > 0 || !nodes.includes(to)) return false;
           seen.add(nameOf(message));
           return wanted === undefined || wanted === message.kind || wanted === nameOf(message);
         },
         hitsOwn: wanted !== undefined,
-        touched: 0,
+        affected: 0,
         held: [],
       };
       network.rules.push(rule);
@@ -57,7 +57,7 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
       return {
         nodes,
         unit,
-        touched: () => rule.touched,
+        affected: () => rule.affected,
         whyIdle: () => whyIdle(seen, wanted),
         end: () => network.lift(rule),
       };
@@ -65,7 +65,7 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
     isDrawnByDefault: false,
     weight: 2,
     canDraw: (_, { never }) => !never.has(action === 'drop' ? 'message-lost' : 'message-reordered'),
-    draw: (choose, _, group, moment) => ({ kind: name, nodes: drawTargets(choose, group, moment) }),
+    draw: (choose, _, group, moment) => ({ kind: name, nodes: generateTargets(choose, group, moment) }),
   });
 
 export const holdNext = nextMessage(

@@ -12,9 +12,9 @@ import type { Selector } from '../../language/selectors/selector.js';
 import type { Rule } from '../world/network.js';
 import { cut } from '../world/partition.js';
 import type { Action } from './action.js';
-import { canCut, drawShape } from './drawing/shapes.js';
-import type { FaultWord } from './fault.js';
-import { type Scope, simplerSelectors, weightOfSelector } from './simpler/selectors.js';
+import type { FaultKeyword } from './fault.js';
+import { canCut, generateShape } from './generate/shapes.js';
+import { type Scope, shrinkSelectors, weightOfSelector } from './shrink/selectors.js';
 
 export interface Partition extends Action {
   readonly kind: 'partition';
@@ -29,13 +29,13 @@ export interface Hold extends Action {
 type Cut = Partition | Hold;
 type Shared = 'fields' | 'read' | 'print' | 'selectors' | 'withSelectors' | 'inject' | 'draw' | 'complexity';
 
-interface Own<A extends Cut> extends Omit<FaultWord<A>, Shared> {
+interface Own<A extends Cut> extends Omit<FaultKeyword<A>, Shared> {
   readonly cuts: string;
   readonly does: Rule['action'];
   readonly base: number;
 }
 
-const cuts = <A extends Cut>(own: Own<A>): FaultWord<A> => ({
+const cuts = <A extends Cut>(own: Own<A>): FaultKeyword<A> => ({
   ...own,
   hitsClients: true,
   fields: () => ({
@@ -56,17 +56,17 @@ const cuts = <A extends Cut>(own: Own<A>): FaultWord<A> => ({
   inject(world, { shape }, draw) {
     const { blocks, nodes } = cut(world, shape, draw);
     if (nodes.length === 0) return undefined;
-    const rule: Rule = { action: own.does, blocks, touched: 0, held: [] };
+    const rule: Rule = { action: own.does, blocks, affected: 0, held: [] };
     world.network.rules.push(rule);
     return {
       nodes,
       unit: own.does === 'drop' ? 'messages dropped' : 'messages held',
-      touched: () => rule.touched,
+      affected: () => rule.affected,
       end: () => world.network.lift(rule),
     };
   },
   draw: (choose, cluster, group, { nodes }) =>
-    ({ kind: own.name, shape: drawShape(choose, cluster, group, nodes) }) as A,
+    ({ kind: own.name, shape: generateShape(choose, cluster, group, nodes) }) as A,
   complexity: ({ shape }) => own.base + weightOfShape(shape),
 });
 
@@ -79,8 +79,8 @@ export const partition = cuts<Partition>({
   base: 0,
   weight: 3,
   canDraw: (cluster) => canCut(cluster) && !cluster.never.has('message-lost'),
-  *simpler(action, scope) {
-    for (const shape of simplerShapes(action.shape, scope)) yield { ...action, shape };
+  *shrink(action, scope) {
+    for (const shape of shrinkShapes(action.shape, scope)) yield { ...action, shape };
   },
 });
 
@@ -93,35 +93,35 @@ export const hold = cuts<Hold>({
   base: 100,
   weight: 2,
   canDraw: canCut,
-  *simpler(action, scope) {
+  *shrink(action, scope) {
     yield { ...action, kind: 'partition' };
-    for (const shape of simplerShapes(action.shape, scope)) yield { ...action, shape };
+    for (const shape of shrinkShapes(action.shape, scope)) yield { ...action, shape };
   },
 });
 
-function* simplerShapes(shape: Shape, scope: Scope): Iterable<Shape> {
+function* shrinkShapes(shape: Shape, scope: Scope): Iterable<Shape> {
   const isolate = (of: Selector): Shape => ({ kind: 'isolate', of });
-  const simpler = (of: Selector): Iterable<Selector> => simplerSelectors(of, scope);
+  const shrink = (of: Selector): Iterable<Selector> => shrinkSelectors(of, scope);
   switch (shape.kind) {
     case 'isolate':
-      for (const of of simpler(shape.of)) yield isolate(of);
+      for (const of of shrink(shape.of)) yield isolate(of);
       return;
     case 'split':
       yield isolate(shape.left);
       yield isolate(shape.right);
-      for (const left of simpler(shape.left)) yield { ...shape, left };
-      for (const right of simpler(shape.right)) yield { ...shape, right };
+      for (const left of shrink(shape.left)) yield { ...shape, left };
+      for (const right of shrink(shape.right)) yield { ...shape, right };
       return;
     case 'one-way':
       yield isolate(shape.from);
       yield isolate(shape.to);
-      for (const from of simpler(shape.from)) yield { ...shape, from };
-      for (const to of simpler(shape.to)) yield { ...shape, to };
+      for (const from of shrink(shape.from)) yield { ...shape, from };
+      for (const to of shrink(shape.to)) yield { ...shape, to };
       return;
     case 'halves':
     case 'bridge':
     case 'ring':
-      for (const of of simpler(shape.of)) yield isolate(of);
+      for (const of of shrink(shape.of)) yield isolate(of);
       yield { kind: 'halves', of: shape.of };
       if (shape.kind === 'ring') yield { kind: 'bridge', of: shape.of };
   }

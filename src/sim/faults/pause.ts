@@ -1,6 +1,6 @@
 /** Pause: nodes stop for a while and keep their memory, as in a long garbage collection or a live migration. */
 import { pause as pauseNode, resume } from '../world/lifecycle.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateTargets } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
 
 export interface Pause extends OnNodes {
@@ -21,7 +21,7 @@ export const pause = hitsNodes<Pause>({
     return {
       nodes: ids(nodes),
       unit: 'nodes paused',
-      touched: () => nodes.length,
+      affected: () => nodes.length,
       end: () => {
         for (const { node } of stillPaused()) resume(world, node);
       },
@@ -30,5 +30,5 @@ export const pause = hitsNodes<Pause>({
   },
   weight: 2,
   canDraw: (_, { never }) => !never.has('pause'),
-  draw: (choose, _, group, moment) => ({ kind: 'pause', nodes: drawTargets(choose, group, moment) }),
+  draw: (choose, _, group, moment) => ({ kind: 'pause', nodes: generateTargets(choose, group, moment) }),
 });

@@ -2,11 +2,11 @@
 
 import type { Node } from '../../language/document.js';
 import { field } from '../../language/field.js';
+import { withKeyword } from '../../language/keyword.js';
 import type { ParseContext } from '../../language/section.js';
 import { type Fields, itemsOf, join, readFields, received, type Section } from '../../language/section.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import { nearest, oneOf } from '../../language/suggest.js';
-import { withWord } from '../../language/word.js';
 import { checkSelector, type Groups } from '../declared-groups.js';
 import { printNodes } from './fault.js';
 import type { Fault, FaultAction } from './index.js';
@@ -23,11 +23,11 @@ export function readFaults(
   groups: Groups,
   duration: number | undefined,
 ): readonly Fault[] {
-  const words = faultsWith(context.words.fault);
+  const words = faultsWith(context.keywords.fault);
   const faults: Fault[] = [];
   for (const [index, item] of itemsOf(context, node, 'faults', EXAMPLE).entries()) {
     const path = join('faults', index);
-    const word = wordIn(context, item, path, words);
+    const word = keywordIn(context, item, path, words);
     if (word === undefined) continue;
     const fields = { ...word.fields(context), ...timeFields(word) };
     const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
@@ -77,7 +77,7 @@ interface Reading {
 }
 
 /** Finds the kind by the entry's keys. `disk` beside `crash` is a property of the crash. */
-function wordIn(
+function keywordIn(
   context: ParseContext,
   item: Node,
   path: string,
@@ -183,7 +183,7 @@ function readAction(
     const allowed = { clients: word.hitsClients ?? false, roles: true, model: word.hitsModel };
     checkSelector(context, selector, groups, allowed, section.node(key) ?? item, join(path, key));
   }
-  return withWord(FAULTS, word, data) as FaultAction;
+  return withKeyword(FAULTS, word, data) as FaultAction;
 }
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,6 +1,6 @@
 /** Restart: nodes that are down start before their crash would have ended. */
 import { start } from '../world/lifecycle.js';
-import { groupOf } from './drawing/nodes.js';
+import { groupOf } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 
 export interface Restart extends OnNodes {
@@ -15,7 +15,7 @@ export const restart = hitsNodes<Restart>({
   canHit: (node) => node.mode === 'down' && hasModel(node),
   hit(world, nodes) {
     for (const node of nodes) start(world, node);
-    return { nodes: ids(nodes), unit: 'nodes restarted', touched: () => nodes.length, end: () => {} };
+    return { nodes: ids(nodes), unit: 'nodes restarted', affected: () => nodes.length, end: () => {} };
   },
   instant: true,
   isMarked: true,

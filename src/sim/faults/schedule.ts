@@ -10,7 +10,7 @@ import { mapped } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
 import { onFirstUse, type Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
-import { wordOf } from '../../language/word.js';
+import { keywordOf } from '../../language/keyword.js';
 import type { World } from '../world/world.js';
 import type { Active } from './action.js';
 import { type Administrator, createAdministrator } from './administrator.js';
@@ -28,8 +28,8 @@ interface Planned {
 }
 
 /** While no node matches, retry at this interval, or at a shorter one for short faults… */
-const LOOK_AGAIN: Duration = 5 * MILLISECOND;
-const MAX_LOOKS = 2000;
+const POLL_INTERVAL: Duration = 5 * MILLISECOND;
+const MAX_POLLS = 2000;
 /** …and, if the fault has no duration, for this long. */
 const PATIENCE: Duration = 5 * SECOND;
 
@@ -51,19 +51,19 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
     ends(world, plan[i]!);
     markFault(world, plan[i]!, 'end');
   });
-  const begin: number = kernel.handler((i, _, lookUntil) => {
+  const begin: number = kernel.handler((i, _, pollUntil) => {
     const { duration, at } = plan[i]!.fault;
     if (starts(world, plan[i]!, admin)) {
       for (const each of plan) if (each.endedAt === undefined && each.active?.isOver?.()) ends(world, each);
       if (duration !== undefined) kernel.schedule(kernel.now + duration, end, i, 0, undefined);
       return;
     }
-    const until = lookUntil as Instant;
-    const step = Math.max(LOOK_AGAIN, Math.ceil((until - at) / MAX_LOOKS));
+    const until = pollUntil as Instant;
+    const step = Math.max(POLL_INTERVAL, Math.ceil((until - at) / MAX_POLLS));
     if (kernel.now < until) kernel.schedule(kernel.now + step, begin, i, 0, until);
   });
-  kernel.describe(begin, { tell: (i) => `fault: ${plan[i]!.fault.text}` });
-  kernel.describe(end, { tell: (i) => `end of fault: ${plan[i]!.fault.text}` });
+  kernel.describe(begin, { describe: (i) => `fault: ${plan[i]!.fault.text}` });
+  kernel.describe(end, { describe: (i) => `end of fault: ${plan[i]!.fault.text}` });
   faults.forEach((fault, i) => {
     kernel.schedule(fault.at, begin, i, 0, patienceEnds(fault));
   });
@@ -141,9 +141,9 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     ...(settledAt > to && { settledAt }),
     ...(doneAt !== undefined && { doneAt }),
     nodes: mapped(active?.nodes ?? [], (id) => world.nodes[id]!.name),
-    touched: active?.touched() ?? 0,
+    affected: active?.affected() ?? 0,
     unit: active?.unit ?? 'nothing found to hit',
-    ...(active?.whyIdle && active.touched() === 0 && { whyIdle: active.whyIdle() }),
+    ...(active?.whyIdle && active.affected() === 0 && { whyIdle: active.whyIdle() }),
     ...(notReached && { notReached }),
     ...(left && { left }),
   };
@@ -153,7 +153,7 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
 const patienceEnds = ({ at, duration }: Fault): Instant => at + (duration ?? PATIENCE);
 
 function markFault(world: World, { fault, active }: Planned, edge: 'begin' | 'end'): void {
-  if (world.trace === undefined || wordOf(FAULTS, fault.action)[0].isMarked) return;
+  if (world.trace === undefined || keywordOf(FAULTS, fault.action)[0].isMarked) return;
   const kind = kindOf(fault.action);
   for (const id of active?.nodes ?? []) {
     world.trace.mark(id, world.kernel.now, edge === 'begin' ? kind : `${kind} ends`);

@@ -1,9 +1,9 @@
 /** Slow nodes: their jobs and disk syncs take several times as long. Timers and clocks are not affected. */
 import { spread } from '../../kernel/choose.js';
-import { roundedDown } from '../../kernel/figures.js';
+import { roundedDown } from '../../kernel/samples.js';
 import { field } from '../../language/field.js';
 import { slowDown, speedUp } from '../world/lifecycle.js';
-import { drawTargets } from './drawing/nodes.js';
+import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes, sum } from './hits-nodes.js';
 
 export interface Slow extends OnNodes {
@@ -34,14 +34,14 @@ export const slow = hitsNodes<Slow>({
   canHit: hasModel,
   hit(world, nodes, { by }) {
     const effects = nodes.map((node) => {
-      const effect = { factor: by, touched: 0 };
+      const effect = { factor: by, affected: 0 };
       slowDown(world, node, effect);
       return effect;
     });
     return {
       nodes: ids(nodes),
       unit: 'jobs and disk syncs slowed',
-      touched: () => (by === 1 ? 0 : sum(effects.map(({ touched }) => touched))),
+      affected: () => (by === 1 ? 0 : sum(effects.map(({ affected }) => affected))),
       end: () => {
         nodes.forEach((node, i) => {
           speedUp(world, node, effects[i]!);
@@ -53,10 +53,10 @@ export const slow = hitsNodes<Slow>({
   canDraw: (_, { never, works }) => !never.has('pause') && works,
   draw: (choose, _, group, moment) => ({
     kind: 'slow',
-    nodes: drawTargets(choose, group, moment),
+    nodes: generateTargets(choose, group, moment),
     by: roundedDown(Math.floor(spread(choose, 2, 200)), 1),
   }),
-  *simpler(action) {
+  *shrink(action) {
     yield { kind: 'pause', nodes: action.nodes } as OnNodes;
     for (const by of ROUND_FACTORS) if (by < action.by) yield { ...action, by };
   },

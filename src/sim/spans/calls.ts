@@ -3,9 +3,10 @@
 import { put } from '../../kernel/collect.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
 import type { CallObserver } from '../calls/observer.js';
-import type { Answer } from '../calls/question.js';
+import type { Response } from '../calls/outgoing.js';
 import type { Node } from '../world/node.js';
 import type { WorldView } from '../world/options.js';
+import { timesOf } from './counts.js';
 import { Gauge } from './gauge.js';
 import type { EdgeRecord, Ledger } from './ledger.js';
 import type { Operations } from './operations.js';
@@ -20,7 +21,6 @@ import {
   Span,
   stepOf,
 } from './span.js';
-import { timesOf } from './tally.js';
 import type { Visits } from './visits.js';
 
 /** The pool and the breaker of one caller for one callee. */
@@ -55,12 +55,12 @@ export class CallSpans implements CallObserver {
   ) {}
 
   callBegan(operation: Operation): void {
-    const { asker, group } = operation.edge;
-    const { parent, ask } = operation.question;
-    const node = this.world.nodes[asker]!;
+    const { caller, group } = operation.edge;
+    const { parent, request } = operation.question;
+    const node = this.world.nodes[caller]!;
     const above = this.replaced ?? this.visits.causeAt(node, parent);
     const record = this.ledger.edge(node, group);
-    const span = new Span('call', ask.f, node, record.hops.backoff, this.now, above);
+    const span = new Span('call', request.f, node, record.hops.backoff, this.now, above);
     this.replaced = undefined;
     this.calls.set(operation, { span, guards: this.guardsOf(operation, node, record), record, sent: false });
   }
@@ -69,12 +69,12 @@ export class CallSpans implements CallObserver {
     this.replaced = this.calls.get(operation)?.span;
   }
 
-  callEnded(operation: Operation, answer?: Answer): void {
+  callEnded(operation: Operation, answer?: Response): void {
     this.endCall(operation, outcomeAtCaller(answer), answer?.error);
   }
 
-  shed({ asker, group }: Edge, f: string): void {
-    const node = this.world.nodes[asker]!;
+  shed({ caller, group }: Edge, f: string): void {
+    const node = this.world.nodes[caller]!;
     const record = this.ledger.edge(node, group);
     const span = new Span('call', f, node, record.hops.backoff, this.now, undefined);
     span.end(this.now, 'failed', 'shed by the client');
@@ -111,7 +111,7 @@ export class CallSpans implements CallObserver {
     span.children[0]?.end(this.now);
   }
 
-  attemptEnded(attempt: Attempt, answer?: Answer): void {
+  attemptEnded(attempt: Attempt, answer?: Response): void {
     this.readGuards(attempt.operation, this.attempts.get(attempt));
     this.endAttempt(attempt, outcomeAtCaller(answer), answer?.error);
   }
@@ -241,7 +241,7 @@ function sentOver(record: EdgeRecord, open: Open): void {
 }
 
 /** A timeout that the callee reports is a failure, not a timeout of this caller. */
-function outcomeAtCaller(answer: Answer | undefined): Outcome {
+function outcomeAtCaller(answer: Response | undefined): Outcome {
   if (answer === undefined) return 'cancelled';
   const outcome = outcomeOf(answer);
   return outcome === 'failed' && answer.from === undefined && answer.code === 'timeout' ? 'timeout' : outcome;

@@ -2,8 +2,8 @@
 
 import { formatDuration, formatRatio } from '../../analysis/format.js';
 import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
-import { firstOf, firstToGive, OF_CLIENTS } from '../../analysis/results/first-to-give.js';
-import type { CriticalPath, StoryEvent, System } from '../../analysis/results/system.js';
+import { firstOf, firstToFail, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
+import type { CriticalPath, System, TimelineEvent } from '../../analysis/results/system.js';
 import { greatest } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
 
@@ -14,12 +14,12 @@ const ABANDONED_MIN = 0.1;
 
 /** `cause`: the tested cause in words, which replaces the line about the fault. */
 export function findingsOf(
-  { story, paths, nodes }: Pick<System, 'story' | 'paths' | 'nodes'>,
+  { timeline, paths, nodes }: Pick<System, 'timeline' | 'paths' | 'nodes'>,
   meters: readonly ResourceMetrics[],
   cause: string | undefined,
 ): readonly string[] {
-  const of = (...kinds: StoryEvent['kind'][]) => story.filter(({ kind }) => kinds.includes(kind));
-  const first = firstToGive(story);
+  const of = (...kinds: TimelineEvent['kind'][]) => timeline.filter(({ kind }) => kinds.includes(kind));
+  const first = firstToFail(timeline);
   const triggers = of('fault', 'load');
   const suspects = triggers.filter(({ incidental }) => !incidental);
   const struck = suspects.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? suspects[0];
@@ -28,24 +28,24 @@ export function findingsOf(
     .toSorted((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false))
     .slice(0, HURT_MAX);
   const isAwaited = (place: string) => paths.some(({ hops }) => hops.some(({ at }) => at === place));
-  const backlog = firstOf(story, ['backlog']) ?? of('backlog')[0];
+  const backlog = firstOf(timeline, ['backlog']) ?? of('backlog')[0];
   // A busy resource explains a backlog, or what clients see after the trigger, even if no expectation fails.
-  const explains = ({ at, time_s }: StoryEvent) =>
+  const explains = ({ at, time_s }: TimelineEvent) =>
     (backlog !== undefined && !backlog.incidental) ||
     (hurt.length > 0 && isAwaited(at) && time_s > (struck?.time_s ?? 0));
-  const filled = firstOf(story, ['full']) ?? of('full').find(explains);
-  const consequences = [filled, backlog, firstOf(story, ['breaker']), ...worst];
+  const filled = firstOf(timeline, ['full']) ?? of('full').find(explains);
+  const consequences = [filled, backlog, firstOf(timeline, ['breaker']), ...worst];
   const wasteful = greatest(nodes, (node) => node.abandoned * node.working_ms * node.rate_per_s);
   const whole = paths.filter(({ operation }) => operation === 'all');
   const clients = [...new Set(whole.map(({ client }) => client))].slice(0, CLIENTS_MAX);
-  const when = ({ time_s }: StoryEvent) => `${Number(time_s.toFixed(2))} s`;
+  const when = ({ time_s }: TimelineEvent) => `${Number(time_s.toFixed(2))} s`;
   return [
     cause,
     struck &&
       (cause === undefined || struck.kind === 'load') &&
       `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
     first ? `First to give, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
-    ...story
+    ...timeline
       .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
     of('unnoticed')[0]?.text,

@@ -1,6 +1,6 @@
 /** How much of a limited resource of one node is in use over time: threads, cores, a pool, a breaker. */
 
-import type { ResourceFigures } from '../../analysis/results/system.js';
+import type { ResourceMetrics } from '../../analysis/results/system.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { addValue, createSeries, type Period, ratio, type Series, windowAt } from './series.js';
@@ -76,7 +76,7 @@ export class Gauge {
 }
 
 /** The figures of the same resource on one or more nodes. `time`: the measured time, ns. */
-export function resourceFigures(gauges: readonly Gauge[], time: number): ResourceFigures {
+export function resourceMetrics(gauges: readonly Gauge[], time: number): ResourceMetrics {
   const { name } = gauges[0]!;
   const mean = (of: (gauge: Gauge) => number) => ratio(sumOf(gauges, of), time);
   return {

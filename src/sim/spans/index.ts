@@ -13,16 +13,16 @@ import type { Node } from '../world/node.js';
 import type { JobObserver, Observer } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import { CallSpans } from './calls.js';
-import { edgeFigures, nodeFigures } from './figures.js';
 import { findingsOf } from './findings.js';
 import { Gauge } from './gauge.js';
 import { Jobs } from './jobs.js';
 import { Ledger } from './ledger.js';
+import { edgeMetrics, nodeMetrics } from './metrics.js';
 import { chosenOf, Operations, pathsOf } from './operations.js';
 import { Sample } from './sample.js';
-import type { Focus } from './story/relevance.js';
-import { triggersOf } from './story/triggers.js';
-import { storyOf } from './story.js';
+import type { Focus } from './timeline/relevance.js';
+import { triggersOf } from './timeline/triggers.js';
+import { timelineOf } from './timeline.js';
 import { prune, traceOf } from './trace.js';
 import { Visits } from './visits.js';
 
@@ -104,8 +104,8 @@ export class Spans implements Observer {
     const traces = exported?.map((span) => traceOf(span, chosen.get(span) ?? [], endedAt));
     const membersOf = (name: string) => world.groups.get(name)!.members.map((id) => world.nodes[id]!);
     const seen = {
-      edges: edges.map((edge) => edgeFigures(edge, time)),
-      nodes: groups.map((group) => nodeFigures(group, membersOf(group.name), time)),
+      edges: edges.map((edge) => edgeMetrics(edge, time)),
+      nodes: groups.map((group) => nodeMetrics(group, membersOf(group.name), time)),
       paths: clients.flatMap(pathsOf),
       traces: [...chosen].map(([span, roles]) => traceOf(prune(span), roles, endedAt)),
     };
@@ -114,8 +114,8 @@ export class Spans implements Observer {
     const retell = (focus: Focus): System => {
       const { tested } = focus;
       const triggers = triggersOf(scenario.clients, tested?.faults ?? faults, end, tested?.isConclusive);
-      const story = storyOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, focus);
-      return { seed, findings: findingsOf({ ...seen, story }, meters, tested?.text), story, ...seen };
+      const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, focus);
+      return { seed, findings: findingsOf({ ...seen, timeline }, meters, tested?.text), timeline, ...seen };
     };
     return { system: retell({}), retell, traces };
   }

@@ -4,10 +4,10 @@ import { edgeName } from '../../analysis/format.js';
 import type { Part } from '../../analysis/results/system.js';
 import { put } from '../../kernel/collect.js';
 import type { Node } from '../world/node.js';
+import { SpanCounts } from './counts.js';
 import type { Gauge } from './gauge.js';
 import { createSeries, type Period } from './series.js';
 import type { Hop } from './span.js';
-import { Tally } from './tally.js';
 
 export type EdgeRecord = ReturnType<typeof edgeRecord>;
 export type GroupRecord = ReturnType<typeof groupRecord>;
@@ -30,10 +30,10 @@ export class Ledger {
   }
 
   /** The tally of a node; `undefined` if it is the only one of its group. */
-  member(node: Node): Tally | undefined {
+  member(node: Node): SpanCounts | undefined {
     if (node.group.members.length === 1) return undefined;
     const { members } = this.group(node);
-    return members.get(node) ?? put(members, node, new Tally());
+    return members.get(node) ?? put(members, node, new SpanCounts());
   }
 
   /** The hop for waiting at a resource of the node's group. */
@@ -58,7 +58,7 @@ function edgeRecord(from: string, to: string, period: Period) {
       backoff: hop('backoff', 'backoff'),
       silence: hop('no answer', 'silence'),
     },
-    calls: new Tally(),
+    calls: new SpanCounts(),
     counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, repeated: 0, hedges: 0 },
     /** One for each caller and callee. */
     pools: [] as Gauge[],
@@ -80,8 +80,8 @@ function groupRecord(name: string, period: Period) {
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),
     edges: new Map<string, EdgeRecord>(),
-    visits: new Tally(),
-    members: new Map<Node, Tally>(),
+    visits: new SpanCounts(),
+    members: new Map<Node, SpanCounts>(),
     resources: [] as Gauge[],
     /** For each visit: its arrival, its working time (causes: work and calls), and whether it was abandoned. */
     arriving: createSeries(period),

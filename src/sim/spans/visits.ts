@@ -7,10 +7,10 @@ import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
+import { timesOf } from './counts.js';
 import type { Ledger } from './ledger.js';
 import { addValue, isMeasured, windowAt } from './series.js';
 import { isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
-import { timesOf } from './tally.js';
 
 /** Number of requests from which those are dropped that were lost, or that a node has forgotten. */
 const SWEEP_FROM = 10_000;

@@ -1,6 +1,6 @@
 /** `answer`: ends the operation early, with a negative answer or with success. */
 import { fail, ok } from '../../language/expression.js';
-import type { StepWord } from './step.js';
+import type { StepKeyword } from './step.js';
 
 interface Answer {
   readonly kind: 'answer';
@@ -8,7 +8,7 @@ interface Answer {
   readonly ok?: true;
 }
 
-export const answer: StepWord<Answer> = {
+export const answer: StepKeyword<Answer> = {
   name: 'answer',
   about:
     'Ends the operation with a negative answer, such as sold out or not permitted. It counts as answered, and no earlier step may have changed anything. With answer ok, it ends with success: a consumer acknowledges its message.',

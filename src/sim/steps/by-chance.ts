@@ -5,7 +5,7 @@ import { notation } from '../../language/quantity-format.js';
 import { join } from '../../language/section.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
 import { nothing } from './execution.js';
-import type { Phrase, Step, StepWord } from './step.js';
+import type { Phrase, Step, StepKeyword } from './step.js';
 
 interface ByChance {
   readonly kind: 'by chance';
@@ -14,7 +14,7 @@ interface ByChance {
 
 const EXAMPLE = 'by chance: { 90%: [ call cache ], 10%: [ call database ] }';
 
-export const byChance: StepWord<ByChance> = {
+export const byChance: StepKeyword<ByChance> = {
   name: 'by chance',
   about:
     'Takes one of these branches at random; a repeated request takes the same. The rest up to 100% does nothing. Equal shares are a list: [ 50%: [ … ], 50%: [ … ] ].',

@@ -1,13 +1,13 @@
 /** `call every`: calls all nodes of a group concurrently, as a search does with its shards (scatter and gather). */
 import { callFor, printCallee, readCallee } from './callee.js';
 import { concurrently } from './concurrently.js';
-import type { Callee, OnNode, RunStep, StepWord } from './step.js';
+import type { Callee, OnNode, RunStep, StepKeyword } from './step.js';
 
 interface CallEvery extends Callee {
   readonly kind: 'call every';
 }
 
-export const callEvery: StepWord<CallEvery> = {
+export const callEvery: StepKeyword<CallEvery> = {
   name: 'call every',
   about:
     'Asks every node of that group at once, each by the policy for the group, and waits for all. Fails as the first of them that failed. Retries and hedges ask the same node again, since no other has its part. Inside together and first it is one step for each node.',

@@ -3,9 +3,9 @@ import type { ParseContext } from '../../language/section.js';
 import { oneOf } from '../../language/suggest.js';
 import type { Groups } from '../declared-groups.js';
 import { type OperationSteps, OTHER } from './compile.js';
+import { keywordOf } from './keywords.js';
 import { allSteps } from './parts.js';
 import type { Step } from './step.js';
-import { wordOf } from './words.js';
 
 /** The steps of each service, by node group. */
 export type Services = ReadonlyMap<string, readonly OperationSteps[]>;
@@ -44,7 +44,7 @@ export function callGraph(
   // The loop also visits items added during it.
   for (const { f, steps, calls } of known.values())
     for (const step of allSteps(steps)) {
-      const callee = wordOf(step).asks?.(step);
+      const callee = keywordOf(step).asks?.(step);
       if (callee === undefined) continue;
       const next = visit({ group: callee.group, f: callee.f ?? f });
       if (next !== undefined) calls.set(step, next);
@@ -57,7 +57,7 @@ export function callGraph(
 }
 
 function reportMissing(context: ParseContext, groups: Groups, step: Step, f: string): void {
-  const { group } = wordOf(step).asks!(step);
+  const { group } = keywordOf(step).asks!(step);
   const operations = groups.get(group)!.operations!;
   const example = `${step.kind} ${group}.${operations.at(-1)}`;
   context.reportOn(step, {

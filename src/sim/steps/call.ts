@@ -1,12 +1,12 @@
 /** `call`: calls another node group with the policy from `calls`, and waits for the answer. */
 import { callFor, printCallee, readCallee } from './callee.js';
-import type { Callee, StepWord } from './step.js';
+import type { Callee, StepKeyword } from './step.js';
 
 interface CallStep extends Callee {
   readonly kind: 'call';
 }
 
-export const call: StepWord<CallStep> = {
+export const call: StepKeyword<CallStep> = {
   name: 'call',
   about:
     'Calls that node group with the same operation, or with another one as in call payments.charge. Key and value are passed on; if the request has no value, that of the last answer. A call without an answer ends the operation, unless the next step is an if.',

@@ -3,7 +3,7 @@ import { fail, ok } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
-import { type Ask, READS } from '../../model/message.js';
+import { READS, type RequestSpec } from '../../model/message.js';
 import type { Callee as Nodes } from '../../model/policy.js';
 import type { Process } from '../../model/process.js';
 import { type Groups, namesOf } from '../declared-groups.js';
@@ -35,11 +35,11 @@ export const printCallee = ({ group, f }: Callee): string => (f === undefined ? 
 /** Calls one of these nodes, and records the result. */
 export function* callFor(execution: Execution, nodes: Nodes, f: string | undefined): Process {
   const { request, caller, changed } = execution;
-  const ask: Ask = { f: f ?? request.f, key: request.key, value: request.value ?? execution.value };
-  const reads = READS.includes(ask.f);
+  const spec: RequestSpec = { f: f ?? request.f, key: request.key, value: request.value ?? execution.value };
+  const reads = READS.includes(spec.f);
   // Set before the call, because this step may be stopped while it waits.
   if (!reads) execution.changed = true;
-  const result = yield* caller.call(nodes, ask);
+  const result = yield* caller.call(nodes, spec);
   if (!result.ok && result.status !== 'unknown') execution.changed = changed;
   recordResult(execution, !result.ok && result.code === 'known-null' ? KNOWN_NULL : result, reads);
 }

@@ -3,8 +3,8 @@ import type { ParseContext } from '../../language/section.js';
 import type { Groups } from '../declared-groups.js';
 import { callGraph, type Operation, type Services } from './call-graph.js';
 import { checkCycles } from './cycles.js';
+import { insideOf, keywordOf } from './keywords.js';
 import type { Step } from './step.js';
-import { insideOf, wordOf } from './words.js';
 
 /** `asked`: operations that clients send. */
 export function checkSteps(
@@ -15,7 +15,7 @@ export function checkSteps(
 ): void {
   for (const operations of services.values())
     for (const { steps } of operations)
-      for (const step of looksAtNothing(steps)) {
+      for (const step of readsNothing(steps)) {
         const expected = `a call before it, as in [ call database, ${step.kind}: [ … ] ]`;
         context.reportOn(step, { expected, received: `${step.kind} without one`, hint: undefined });
       }
@@ -23,14 +23,14 @@ export function checkSteps(
 }
 
 /** Yields each `if` without a preceding call. `before`: whether a call precedes these steps. */
-export function* looksAtNothing(steps: readonly Step[], before = false): Iterable<Step> {
+export function* readsNothing(steps: readonly Step[], before = false): Iterable<Step> {
   let called = before;
   for (const step of steps) {
-    const { testsResult = false } = wordOf(step);
+    const { testsResult = false } = keywordOf(step);
     if (testsResult && !called) yield step;
     const { how, ways } = insideOf(step);
     const known = how !== 'at once' && (called || testsResult || (how === 'again' && calls(step)));
-    for (const way of ways) yield* looksAtNothing(way, known);
+    for (const way of ways) yield* readsNothing(way, known);
     called ||= calls(step);
   }
 }
@@ -38,5 +38,5 @@ export function* looksAtNothing(steps: readonly Step[], before = false): Iterabl
 /** Whether a following `if` has a result to test. */
 const calls = (step: Step): boolean => {
   const { how, ways } = insideOf(step);
-  return wordOf(step).asks !== undefined || how === 'at once' || ways.some((way) => way.some(calls));
+  return keywordOf(step).asks !== undefined || how === 'at once' || ways.some((way) => way.some(calls));
 };

@@ -6,8 +6,8 @@ import type { CallResult, NodeId, Request } from '../../model/message.js';
 import type { Caller, Draw } from '../../model/params.js';
 import type { Process } from '../../model/process.js';
 import { answerOf, newExecution } from './execution.js';
+import { keywordOf } from './keywords.js';
 import type { Execution, OnNode, RunStep, Step } from './step.js';
-import { wordOf } from './words.js';
 
 /** What steps need from their node. */
 export interface StepsPort {
@@ -61,7 +61,7 @@ function inOrder(
   seen: Map<string, number>,
 ): RunStep {
   const all = steps.map((step) => {
-    const { compile, testsResult = false } = wordOf(step);
+    const { compile, testsResult = false } = keywordOf(step);
     const go = compile(step, onNode(step, operation, port, seen));
     return { testsResult, go };
   });
@@ -97,7 +97,7 @@ function onNode({ kind }: Step, operation: string, port: StepsPort, seen: Map<st
     inOrder: (inner) => inOrder(inner, operation, port, seen),
     branches: (inner) =>
       inner.flatMap((step) => {
-        const { branches } = wordOf(step);
+        const { branches } = keywordOf(step);
         return (
           branches?.(step, onNode(step, operation, port, seen)) ?? [inOrder([step], operation, port, seen)]
         );

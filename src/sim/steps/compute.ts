@@ -1,14 +1,14 @@
 /** `compute`: occupies one of the node's cores. */
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { durationIn } from './shared-syntax.js';
-import type { StepWord } from './step.js';
+import type { StepKeyword } from './step.js';
 
 interface Compute {
   readonly kind: 'compute';
   readonly time: Distribution;
 }
 
-export const compute: StepWord<Compute> = {
+export const compute: StepKeyword<Compute> = {
   name: 'compute',
   about: 'Uses one of the node’s cores for this long, after waiting for one if all are busy.',
   example: 'compute 3ms',

@@ -1,14 +1,14 @@
 /** `crash`: the request kills its node, as a poison message or a query of death does. */
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { durationIn } from './shared-syntax.js';
-import type { StepWord } from './step.js';
+import type { StepKeyword } from './step.js';
 
 interface Crash {
   readonly kind: 'crash for';
   readonly time: Distribution;
 }
 
-export const crash: StepWord<Crash> = {
+export const crash: StepKeyword<Crash> = {
   name: 'crash for',
   about: 'Crashes the node with all requests that it holds. It starts again after this time.',
   example: 'crash for 1s',

@@ -2,8 +2,8 @@
 import type { ParseContext } from '../../language/section.js';
 import type { ServiceOperation } from './call-graph.js';
 import { OTHER } from './compile.js';
+import { insideOf, keywordOf } from './keywords.js';
 import type { Step } from './step.js';
-import { insideOf, wordOf } from './words.js';
 
 /**
  * How steps can continue: the operation ends, the next step follows, or neither, because every branch calls an endless
@@ -70,7 +70,7 @@ function wayThrough(
 function wayPast(step: Step, calls: ServiceOperation['calls'], endless: ReadonlySet<ServiceOperation>): Way {
   const callee = calls.get(step);
   if (callee !== undefined && endless.has(callee)) return 'nowhere';
-  if (wordOf(step).mayEnd?.(step) === true) return 'end';
+  if (keywordOf(step).mayEnd?.(step) === true) return 'end';
   const { how, ways } = insideOf(step);
   const all = ways.map((way) => wayThrough(way, calls, endless));
   if (how === 'at once') return all.includes('nowhere') ? 'nowhere' : 'next';

@@ -1,5 +1,5 @@
 /** The state of one request while its steps run: results of calls, and the answer. */
-import { type CallResult, doubt, type Request } from '../../model/message.js';
+import { type CallResult, type Request, unknownOutcome } from '../../model/message.js';
 import type { Process } from '../../model/process.js';
 import type { Execution } from './step.js';
 
@@ -45,7 +45,7 @@ export function outcomeOf({ answer, open, last, value, degraded }: Execution): C
 export function answerOf(execution: Execution): CallResult {
   const outcome = outcomeOf(execution);
   if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;
-  return { ok: false, status: 'unknown', error: doubt(outcome.error), code: outcome.code };
+  return { ok: false, status: 'unknown', error: unknownOutcome(outcome.error), code: outcome.code };
 }
 
 /** The process of a step that has nothing to do. */

@@ -2,14 +2,14 @@
 import { ok } from '../../language/expression.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
-import type { StepWord } from './step.js';
+import type { StepKeyword } from './step.js';
 
 interface Fail {
   readonly kind: 'fail';
   readonly share: number;
 }
 
-export const fails: StepWord<Fail> = {
+export const fails: StepKeyword<Fail> = {
   name: 'fail',
   about:
     'Ends the operation with a failure: always, or in this share of all attempts, decided for each attempt, so that a retry may succeed. For a limited time use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',

@@ -2,19 +2,19 @@
 import type { CallResult } from '../../model/message.js';
 import { KNOWN_NULL, nothing } from './execution.js';
 import { stepsIn } from './shared-syntax.js';
-import type { Step, StepWord } from './step.js';
+import type { Step, StepKeyword } from './step.js';
 
 interface If<K extends string> {
   readonly kind: K;
   readonly steps: readonly Step[];
 }
 
-const word = <K extends `if ${string}`>(
+const keyword = <K extends `if ${string}`>(
   name: K,
   about: string,
   example: string,
   isSo: (last: CallResult) => boolean,
-): StepWord<If<K>> => ({
+): StepKeyword<If<K>> => ({
   name,
   about,
   example,
@@ -37,21 +37,21 @@ const word = <K extends `if ${string}`>(
   withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
 });
 
-export const ifFailed = word(
+export const ifFailed = keyword(
   'if failed',
   'These steps if the last call failed. Without this step, the operation ends with that failure.',
   'if failed: [ call replica ]',
   (last) => !last.ok && last.status !== 'no',
 );
 
-export const ifNo = word(
+export const ifNo = keyword(
   'if no',
   'These steps if the last call got a negative answer: sold out, locked by another client, changed meanwhile. Without this step, the operation ends with that answer.',
   'if no: [ answer no ]',
   (last) => !last.ok && last.status === 'no',
 );
 
-export const ifMissing = word(
+export const ifMissing = keyword(
   'if missing',
   'These steps if the last call was answered with null, as by a cache that does not have the key.',
   'if missing: [ call database, call cache.fill ]',

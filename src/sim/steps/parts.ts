@@ -1,13 +1,13 @@
 /** Functions over the parts of steps: nested steps, callees, durations; and how to replace them. */
 import type { Distribution } from '../../language/distributions/index.js';
+import { insideOf, keywordOf } from './keywords.js';
 import type { OtherParts, Step } from './step.js';
-import { insideOf, wordOf } from './words.js';
 
 const SAME: OtherParts = { steps: (inside) => inside, group: (name) => name, time: (time) => time };
 
 export function changed(step: Step, other: Partial<OtherParts>): Step {
-  const result: Step = wordOf(step).withParts?.(step, { ...SAME, ...other }) ?? step;
-  return step.word === undefined ? result : { ...result, word: step.word };
+  const result: Step = keywordOf(step).withParts?.(step, { ...SAME, ...other }) ?? step;
+  return step.keyword === undefined ? result : { ...result, keyword: step.keyword };
 }
 
 /** These steps and all nested ones. */
@@ -19,10 +19,10 @@ export function* allSteps(steps: readonly Step[]): Iterable<Step> {
 }
 
 /** The node group that the step itself calls. */
-const groupOf = (step: Step): string | undefined => wordOf(step).asks?.(step).group;
+const groupOf = (step: Step): string | undefined => keywordOf(step).asks?.(step).group;
 
 /** Node groups that the steps call, each once. */
-export const groupsAsked = (steps: readonly Step[]): readonly string[] => [
+export const groupsCalled = (steps: readonly Step[]): readonly string[] => [
   ...new Set([...allSteps(steps)].flatMap((step) => groupOf(step) ?? [])),
 ];
 
@@ -45,7 +45,7 @@ export function isHollow(step: Step): boolean {
 
 /** Removes one step, and the following ones that only test its result. */
 export function withoutStep(steps: readonly Step[], gone: number): readonly Step[] {
-  const testsResult = (step: Step): boolean => wordOf(step).testsResult === true;
+  const testsResult = (step: Step): boolean => keywordOf(step).testsResult === true;
   const next = steps.findIndex((step, i) => i > gone && (testsResult(steps[gone]!) || !testsResult(step)));
   return [...steps.slice(0, gone), ...steps.slice(next < 0 ? steps.length : next)];
 }

@@ -6,9 +6,9 @@ import type { Groups } from '../declared-groups.js';
 import { call } from './call.js';
 import { compute } from './compute.js';
 import { ifFailed } from './if.js';
+import { type AnyStep, inOrderOf, keywordOf, STEPS } from './keywords.js';
 import type { Phrase, Step } from './step.js';
 import { wait } from './wait.js';
-import { type AnyStep, inOrderOf, STEPS, wordOf } from './words.js';
 
 const EXPECTED = `a step such as ${[compute, wait, call, ifFailed].map(({ example }) => example).join(', ')}`;
 
@@ -49,7 +49,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
   if (node.kind === 'map' && node.entries.length !== 1) return wrong('one step for each dash');
   const [entry] = node.kind === 'map' ? node.entries : [];
   const written = entry?.key ?? (node.kind === 'scalar' ? node.text : '');
-  const words = [...STEPS, ...((context.words.step ?? []) as readonly AnyStep[])];
+  const words = [...STEPS, ...((context.keywords.step ?? []) as readonly AnyStep[])];
   const word = words.findLast(({ name }) => written === name || written.startsWith(`${name} `));
   const begins: Node = {
     ...{ kind: 'scalar', value: written, text: written, exact: true },
@@ -86,14 +86,14 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     size: (steps) => sizeOf(steps, groups),
   };
   const data: Step | undefined = word.read(phrase);
-  const step = data === undefined || STEPS.includes(word) ? data : { ...data, word };
+  const step = data === undefined || STEPS.includes(word) ? data : { ...data, keyword: word };
   if (step !== undefined) context.remember(step, begins.offset, path);
   return step;
 }
 
 function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
   const sizes = steps.map((step) => {
-    const { size } = wordOf(step);
+    const { size } = keywordOf(step);
     return size === undefined ? 1 : size(step, groups);
   });
   return sizes.reduce((sum, each) => (sum === undefined || each === undefined ? undefined : sum + each), 0);

@@ -1,7 +1,7 @@
 /** `repeat`: runs the same steps several times. */
 import { wholeOf } from '../../language/arguments.js';
 import { fail, parseExpression } from '../../language/expression.js';
-import type { Step, StepWord } from './step.js';
+import type { Step, StepKeyword } from './step.js';
 
 interface Repeat {
   readonly kind: 'repeat';
@@ -11,7 +11,7 @@ interface Repeat {
 
 const EXAMPLE = 'repeat 3: [ call database ]';
 
-export const repeat: StepWord<Repeat> = {
+export const repeat: StepKeyword<Repeat> = {
   name: 'repeat',
   about: 'Repeats these steps this many times, one after the other.',
   example: EXAMPLE,

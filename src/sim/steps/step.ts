@@ -8,9 +8,9 @@
 import type { Json } from '../../kernel/json.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Node } from '../../language/document.js';
+import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
 import type { ParseContext } from '../../language/section.js';
-import type { Word } from '../../language/word.js';
 import type { Context } from '../../model/context.js';
 import type { CallResult, NodeId, Request } from '../../model/message.js';
 import type { Caller, Draw } from '../../model/params.js';
@@ -21,7 +21,7 @@ import type { Groups } from '../declared-groups.js';
 export interface Step {
   readonly kind: string;
   /** The definition of a step that belongs to a family. The parser adds it. */
-  readonly word?: Word;
+  readonly keyword?: Keyword;
 }
 
 /** A node group, and the operation that it is called for. */
@@ -37,7 +37,7 @@ export interface Inside {
   readonly ways: readonly (readonly Step[])[];
 }
 
-export interface StepWord<S extends Step> extends Word {
+export interface StepKeyword<S extends Step> extends Keyword {
   /** One or more words that begin the step; also the `kind` of its data. */
   readonly name: S['kind'];
   /** Whether it takes nested steps, after a colon. */

@@ -7,7 +7,7 @@ import { notation } from '../../language/quantity-format.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
 import { concurrently } from './concurrently.js';
 import { stepsIn } from './shared-syntax.js';
-import type { Inside, Step, StepWord } from './step.js';
+import type { Inside, Step, StepKeyword } from './step.js';
 
 interface Together {
   readonly kind: 'together';
@@ -23,7 +23,7 @@ interface First {
 /** How many steps must succeed: a number, or a share of them. */
 type Need = { readonly steps: number } | { readonly share: number };
 
-export const together: StepWord<Together> = {
+export const together: StepKeyword<Together> = {
   name: 'together',
   about:
     'Executes these steps in parallel and waits for all. A list among them is a sequence of steps. Fails with the first failure.',
@@ -39,7 +39,7 @@ export const together: StepWord<Together> = {
   withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
 };
 
-export const first: StepWord<First> = {
+export const first: StepKeyword<First> = {
   name: 'first',
   about:
     'Executes these steps in parallel and goes on when this many have succeeded, or this share of them, as in first 95% of: [ call every shards ]. The others are abandoned, though the nodes they have called go on working. Missing answers do not make the answer degraded.',

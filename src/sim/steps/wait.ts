@@ -1,14 +1,14 @@
 /** `wait`: waits for something outside the scenario: a disk, a provider, another program. */
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { durationIn } from './shared-syntax.js';
-import type { StepWord } from './step.js';
+import type { StepKeyword } from './step.js';
 
 interface Wait {
   readonly kind: 'wait';
   readonly time: Distribution;
 }
 
-export const wait: StepWord<Wait> = {
+export const wait: StepKeyword<Wait> = {
   name: 'wait',
   about: 'Waits this long and occupies its thread meanwhile. A slow node waits longer.',
   example: 'wait lognormal(p50=6ms, p99=40ms)',

@@ -5,7 +5,7 @@
  * intended arrival. `src/sim/calls` implements policies.
  */
 
-import type { Told } from '../../analysis/history/history.js';
+import type { Reported } from '../../analysis/history/history.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
 import { mapped } from '../../kernel/collect.js';
@@ -14,12 +14,12 @@ import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
-import type { Ask } from '../../model/message.js';
+import type { RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge, Operation } from '../calls/edge.js';
 import { joinTokens } from '../calls/identity.js';
-import type { Answer, Question } from '../calls/question.js';
+import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { compileDraw } from '../world/draw.js';
 import { nodeName } from '../world/node.js';
 import type { World } from '../world/world.js';
@@ -33,7 +33,7 @@ import { type Keyspace, shown, type Transaction, Transactions } from './transact
 const OPERATIONS_MAX = 2 ** 26;
 
 /** An operation in progress. */
-interface PendingOperation extends Question {
+interface PendingOperation extends OutgoingRequest {
   /** Number of the client in its group, from 0. */
   readonly client: number;
   readonly of: Session;
@@ -93,7 +93,7 @@ class Driver {
   private readonly transactions: Transactions | undefined;
   private readonly sessions: Sessions;
   /** Seed of the first operation, less one. The ranges of groups do not overlap. */
-  private readonly dice: number;
+  private readonly operationSeed: number;
   private underWay = 0;
   /** `ended` is called for operations with lower numbers. */
   private awaitedBelow = 0;
@@ -123,15 +123,17 @@ class Driver {
     this.mix = new Mix(group, stream);
     this.transactions = keyspace && new Transactions(group, keyspace, stream);
     this.sessions = new Sessions(group.count, allocate);
-    this.dice = Math.floor(stream('dice')() * OPERATIONS_MAX) * OPERATIONS_MAX;
+    this.operationSeed = Math.floor(stream('operationSeed')() * OPERATIONS_MAX) * OPERATIONS_MAX;
     const { kernel } = world;
     this.event = {
       arrive: kernel.handler((client) => this.arrive(client)),
       think: kernel.handler((client) => this.ask(client, kernel.now)),
     };
     const clientName = (index: number) => nodeName(name, index + 1);
-    kernel.describe(this.event.arrive, { tell: (index) => `an operation arrives at ${clientName(index)}` });
-    kernel.describe(this.event.think, { tell: (index) => `${clientName(index)} asks` });
+    kernel.describe(this.event.arrive, {
+      describe: (index) => `an operation arrives at ${clientName(index)}`,
+    });
+    kernel.describe(this.event.think, { describe: (index) => `${clientName(index)} asks` });
     this.who = stream('client');
     const think = group.arrivals.kind === 'closed' ? group.arrivals.think : undefined;
     this.thinkTime = think === undefined ? () => 0 : compileDraw(think).bind(() => stream('think'));
@@ -186,21 +188,21 @@ class Driver {
     const ordinal = ++this.asked;
     const drawn = this.mix.next();
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
-    const ask = transaction === undefined ? drawn : this.transactions!.ask(transaction);
+    const request = transaction === undefined ? drawn : this.transactions!.ask(transaction);
     const session = this.sessions.take(client);
-    const recorded = recorder.invoke(session.number, shown(ask, transaction), now, intendedAt);
+    const recorded = recorder.invoke(session.number, shown(request, transaction), now, intendedAt);
     if (this.underWay >= group.maxInFlight) {
-      world.spans?.calls.shed(this.edges[client]!, ask.f);
+      world.spans?.calls.shed(this.edges[client]!, request.f);
       recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations under way');
       this.finish(client, session, true);
       return;
     }
     this.underWay++;
     const question: PendingOperation = {
-      ask,
+      request,
       session: session.number,
       sequence: ++session.sequence,
-      dice: this.dice + ordinal,
+      operationSeed: this.operationSeed + ordinal,
       tokens: session.tokens,
       priority: group.priority,
       parent: undefined,
@@ -215,29 +217,29 @@ class Driver {
     world.callers.calls.ask(this.edges[client]!, question, this.answered);
   }
 
-  private readonly answered = this.onAnswer.bind(this);
+  private readonly answered = this.onResponse.bind(this);
 
-  private onAnswer(answer: Answer, { question, doubt }: Operation): void {
-    const { ask, of: session, client, recorded, ordinal, transaction } = question as PendingOperation;
+  private onResponse(answer: Response, { question: outgoing, unknownOutcome }: Operation): void {
+    const { request, of: session, client, recorded, ordinal, transaction } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens, degraded } = answer;
     const { world } = this;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
-    let outcome: Told = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
+    let outcome: Reported = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
     if (transaction !== undefined && status === 'no' && isAbort(code)) {
       // An earlier attempt may have committed.
-      outcome = doubt === undefined ? 'fail' : 'info';
-      if (outcome === 'fail' && this.restart(question as PendingOperation, node, answer)) return;
+      outcome = unknownOutcome === undefined ? 'fail' : 'info';
+      if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, answer)) return;
     }
     this.underWay--;
     if (ordinal < this.awaitedBelow) this.awaited();
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
-    if (outcome === 'ok' && this.mix.compares) this.learn(ask, value);
+    if (outcome === 'ok' && this.mix.compares) this.learn(request, value);
     if (tokens !== undefined) session.tokens = joinTokens(session.tokens, tokens);
     this.finish(client, session, outcome !== 'info' && outcome !== 'degraded');
   }
 
   /** Schedules the restart of an aborted transaction, if the policy allows one. */
-  private restart(aborted: PendingOperation, node: string | undefined, { error, code }: Answer): boolean {
+  private restart(aborted: PendingOperation, node: string | undefined, { error, code }: Response): boolean {
     const {
       recorder,
       world: { kernel, callers },
@@ -248,15 +250,15 @@ class Driver {
     if (at === undefined) return false;
     recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error, code);
     // It is invoked before the pause, so that it counts if the run ends meanwhile.
-    const ask = transactions.ask(transaction);
+    const request = transactions.ask(transaction);
     const recorded = recorder.invoke(
       session.number,
-      shown(ask, transaction),
+      shown(request, transaction),
       kernel.now,
       transaction.intendedAt,
     );
     const until = transactions.deadlineOf(transaction);
-    const question = { ...aborted, ask, sequence: ++session.sequence, until, recorded };
+    const question = { ...aborted, request, sequence: ++session.sequence, until, recorded };
     callers.calls.laterAt(edge, at, () => callers.calls.ask(edge, question, this.answered));
     return true;
   }
@@ -271,10 +273,10 @@ class Driver {
     kernel.post(kernel.now + Math.max(1, this.thinkTime()), this.event.think, client, 0, undefined);
   }
 
-  private learn(ask: Ask, value: Json): void {
-    if (ask.key === undefined) return;
-    if (ask.f === 'read') this.mix.saw(ask.key, value);
-    else if (ask.f === 'write') this.mix.saw(ask.key, ask.value ?? null);
-    else if (ask.f === 'cas') this.mix.saw(ask.key, (ask.value as readonly Json[])[1]!);
+  private learn(request: RequestSpec, value: Json): void {
+    if (request.key === undefined) return;
+    if (request.f === 'read') this.mix.saw(request.key, value);
+    else if (request.f === 'write') this.mix.saw(request.key, request.value ?? null);
+    else if (request.f === 'cas') this.mix.saw(request.key, (request.value as readonly Json[])[1]!);
   }
 }

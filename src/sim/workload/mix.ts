@@ -7,7 +7,7 @@ import { mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import { keyPicker } from '../../language/keys/index.js';
-import type { Ask } from '../../model/message.js';
+import type { RequestSpec } from '../../model/message.js';
 import type { ClientGroup } from './client-group.js';
 
 /** Operations without a value; all others carry a unique one. */
@@ -40,7 +40,7 @@ export class Mix {
   }
 
   /** The next operation. */
-  next(): Ask {
+  next(): RequestSpec {
     const { f, value } = this.kinds.length === 1 ? this.kinds[0]! : this.pick();
     const key = this.key();
     if (value === 'none') return { f, key, value: null };

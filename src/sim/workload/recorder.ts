@@ -5,7 +5,7 @@
  * digest, whether or not the history is kept.
  */
 
-import type { Operation, Outcome, Told } from '../../analysis/history/history.js';
+import type { Operation, Outcome, Reported } from '../../analysis/history/history.js';
 import type { Observed } from '../../analysis/metrics/metrics.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { objectList, sumOf } from '../../kernel/collect.js';
@@ -13,15 +13,15 @@ import type { Digest } from '../../kernel/digest.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Ask } from '../../model/message.js';
+import type { RequestSpec } from '../../model/message.js';
 
 export interface Recorder {
   /** Records the start of an operation; returns its number. */
-  invoke(session: number, ask: Ask, now: Instant, intendedAt: Instant): number;
+  invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number;
   /** Records the end of an operation. */
   complete(
     operation: number,
-    told: Told,
+    told: Reported,
     value: Json,
     now: Instant,
     node: string | undefined,
@@ -57,15 +57,15 @@ export interface Positions {
 export function createRecorder(name: string, positions: Positions, digest: Digest): Recorder {
   const operations = objectList<Recording>();
   return {
-    invoke(process, ask, now, intendedAt) {
+    invoke(process, request, now, intendedAt) {
       const id = operations.length;
-      digestAsk(digest, ask);
+      digestRequest(digest, request);
       operations.push({
         id,
         process,
-        f: ask.f,
-        key: ask.key,
-        input: ask.value ?? null,
+        f: request.f,
+        key: request.key,
+        input: request.value ?? null,
         output: null,
         outcome: 'info',
         start: positions.next++,
@@ -91,7 +91,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       operation.node = node;
       if (error !== undefined) operation.error = error;
       if (code !== undefined) operation.code = code;
-      digestAnswer(digest, told, value);
+      digestResponse(digest, told, value);
     },
     pending: () => sumOf(operations, ({ completedAt }) => (completedAt === undefined ? 1 : 0)),
     end() {}, // operations without a completion stay open
@@ -121,13 +121,13 @@ export class PassingRecorder implements Recorder {
     private readonly watch: Watch,
   ) {}
 
-  invoke(_session: number, ask: Ask, now: Instant, intendedAt: Instant): number {
-    digestAsk(this.digest, ask);
+  invoke(_session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
+    digestRequest(this.digest, request);
     this.positions.next++;
     this.watch.began?.(intendedAt);
     const place = this.free ?? this.addPlace();
     this.free = place.nextFree;
-    place.f = ask.f;
+    place.f = request.f;
     place.invokedAt = now;
     place.intendedAt = intendedAt;
     place.open = true;
@@ -136,14 +136,14 @@ export class PassingRecorder implements Recorder {
 
   complete(
     id: number,
-    told: Told,
+    told: Reported,
     value: Json,
     now: Instant,
     node: string | undefined,
     error: string | undefined,
     code?: ErrorCode,
   ): void {
-    digestAnswer(this.digest, told, value);
+    digestResponse(this.digest, told, value);
     this.positions.next++;
     const place = this.places[id]!;
     place.open = false;
@@ -182,7 +182,7 @@ export class PassingRecorder implements Recorder {
 
 function observed(
   { f, invokedAt, intendedAt }: Place,
-  told: Told,
+  told: Reported,
   completedAt?: Instant,
   node?: string,
   error?: string,
@@ -206,16 +206,16 @@ function observed(
   };
 }
 
-const outcomeOf = (told: Told): Outcome =>
+const outcomeOf = (told: Reported): Outcome =>
   told === 'no' || told === 'restarted' ? 'fail' : told === 'degraded' ? 'info' : told;
 
-function digestAsk(digest: Digest, ask: Ask): void {
-  digest.name(ask.f);
-  digest.value(ask.key);
-  digest.value(ask.value);
+function digestRequest(digest: Digest, request: RequestSpec): void {
+  digest.name(request.f);
+  digest.value(request.key);
+  digest.value(request.value);
 }
 
-function digestAnswer(digest: Digest, told: Told, value: Json): void {
+function digestResponse(digest: Digest, told: Reported, value: Json): void {
   digest.word(told === 'ok' ? 1 : told === 'info' ? 3 : told === 'degraded' ? 4 : 2);
   digest.value(value);
 }

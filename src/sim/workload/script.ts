@@ -5,20 +5,20 @@
  * The history has each line as a `STATEMENT`, and each transaction as a `txn`.
  */
 
-import type { Told } from '../../analysis/history/history.js';
+import type { Reported } from '../../analysis/history/history.js';
 import { STATEMENT } from '../../analysis/history/transaction.js';
 import type { ClientRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import { MILLISECOND } from '../../kernel/time.js';
-import type { Ask } from '../../model/message.js';
+import type { RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { type Access, TXN } from '../../model/transaction.js';
 import { policyOf } from '../calls/defaults.js';
 import type { Edge } from '../calls/edge.js';
 import { joinTokens, type Tokens } from '../calls/identity.js';
-import type { Answer } from '../calls/question.js';
+import type { Response } from '../calls/outgoing.js';
 import type { World } from '../world/world.js';
 import type { ClientGroup } from './client-group.js';
 import type { Clients } from './clients.js';
@@ -30,7 +30,7 @@ import { idsOf, LAST_LINE, type Line, SKIPPED } from './transaction-kinds/script
 /** Statements count as blocked when no connection has had an answer for this long. */
 const BLOCKED_AFTER = 250 * MILLISECOND;
 
-type Work<Result = void> = Generator<Ask, Result, Answer>;
+type Work<Result = void> = Generator<RequestSpec, Result, Response>;
 
 interface Connection {
   readonly session: number;
@@ -71,7 +71,7 @@ export class ScriptedClients implements Clients {
     // The first line waits until every shard has a leader.
     this.lines = [{ ...LAST_LINE, text: 'select * from test; -- at the start' }, ...script, LAST_LINE];
     const goOn = kernel.handler(() => this.goOn(true));
-    kernel.describe(goOn, { tell: () => `the script of ${name} goes on` });
+    kernel.describe(goOn, { describe: () => `the script of ${name} goes on` });
     this.silence = kernel.timer(goOn, 0, 0);
     kernel.setTimer(this.silence, group.from);
   }
@@ -131,7 +131,7 @@ export class ScriptedClients implements Clients {
     else this.goOn(true);
   }
 
-  private resume(connection: Connection, answer?: Answer): void {
+  private resume(connection: Connection, answer?: Response): void {
     const { queue, session } = connection;
     this.tokens = joinTokens(this.tokens, answer?.tokens);
     const next = queue[0]?.next(answer!);
@@ -145,10 +145,10 @@ export class ScriptedClients implements Clients {
       const ask = { ...next.value, key: this.ids[0] };
       const sequence = ++connection.sequence;
       const question = {
-        ask,
+        request: ask,
         session,
         sequence,
-        dice: sequence,
+        operationSeed: sequence,
         tokens: this.tokens,
         priority: undefined,
         parent: undefined,
@@ -222,7 +222,7 @@ export class ScriptedClients implements Clients {
   /** Records the end of a transaction, and returns the effect of its last statement. */
   private end(
     open: NonNullable<Connection['open']>,
-    told: Told,
+    told: Reported,
     error: string | undefined,
     code?: ErrorCode,
   ): string {

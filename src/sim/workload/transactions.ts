@@ -7,12 +7,12 @@
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, END_OF_TIME, type Instant, MICROSECOND } from '../../kernel/time.js';
 import { keyPicker } from '../../language/keys/index.js';
-import type { Ask } from '../../model/message.js';
+import type { RequestSpec } from '../../model/message.js';
 import { isCondition, type MicroOp, TXN } from '../../model/transaction.js';
 import { Pauses } from '../calls/backoff.js';
 import type { ClientGroup } from './client-group.js';
-import { transactionWord } from './transaction-kinds/index.js';
-import type { Source } from './transaction-kinds/word.js';
+import { transactionKeyword } from './transaction-kinds/index.js';
+import type { Source } from './transaction-kinds/keyword.js';
 
 /** Reads return whole lists, so lists must stay short. Elle's `max-writes-per-key`. */
 const APPENDS_MAX = 32;
@@ -72,8 +72,8 @@ export class Transactions {
     const source: Source = { keys: keyspace.count, key, uniform: stream('transactions') };
     this.jitter = { uniform: stream('restarts') };
     for (const [name, kind] of Object.entries(group.transactions ?? {})) {
-      const word = transactionWord(kind);
-      this.draws.set(name, () => word.draw(kind, source));
+      const keyword = transactionKeyword(kind);
+      this.draws.set(name, () => keyword.draw(kind, source));
     }
   }
 
@@ -84,7 +84,7 @@ export class Transactions {
   }
 
   /** The request for its next start. */
-  ask({ plan }: Transaction): Ask {
+  ask({ plan }: Transaction): RequestSpec {
     const value = this.keyspace.fill(plan);
     return { f: TXN, key: value[0]![1], value };
   }
@@ -104,5 +104,5 @@ export class Transactions {
 }
 
 /** A request as histories show it: a transaction under its name, and without a key. */
-export const shown = (ask: Ask, transaction: Transaction | undefined): Ask =>
-  transaction === undefined ? ask : { f: transaction.name, key: undefined, value: ask.value };
+export const shown = (request: RequestSpec, transaction: Transaction | undefined): RequestSpec =>
+  transaction === undefined ? request : { f: transaction.name, key: undefined, value: request.value };

@@ -6,13 +6,13 @@
 
 import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
-import type { Ask, Failure, Message, Ping, Received, Reply, Request } from '../../model/message.js';
+import type { Failure, Message, Ping, Received, Reply, Request, RequestSpec } from '../../model/message.js';
 import type { Callee, Policy } from '../../model/policy.js';
 import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
 import { Edge, type Operation } from '../calls/edge.js';
 import { REFUSED } from '../calls/engine.js';
 import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
-import type { Answer, Question } from '../calls/question.js';
+import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
@@ -63,7 +63,7 @@ export class Callers {
     const { name: group, model } = first.group;
     const edge: Edge = new Edge(
       {
-        asker: node.id,
+        caller: node.id,
         clock: node.clock,
         callee: to,
         place: node.id - node.group.members[0]!,
@@ -91,17 +91,17 @@ export class Callers {
   ask(
     node: Node,
     to: Callee,
-    ask: Ask,
+    spec: RequestSpec,
     identity: Identity,
     request: Request | undefined,
     policy: Partial<Policy> | undefined,
-    answered: (answer: Answer) => void,
+    answered: (answer: Response) => void,
   ): Operation {
     const edge = this.edge(node, to, policy);
-    const question = this.question(node, edge, ask, identity, request);
+    const outgoing = this.question(node, edge, spec, identity, request);
     return this.calls.ask(
       edge,
-      question,
+      outgoing,
       (answer) => {
         if (request !== undefined) this.keepTokens(request, answer);
         answered(answer);
@@ -110,7 +110,7 @@ export class Callers {
     );
   }
 
-  private keepTokens({ id }: Request, { tokens }: Answer): void {
+  private keepTokens({ id }: Request, { tokens }: Response): void {
     if (tokens !== undefined) this.seen.set(id, joinTokens(this.seen.get(id), tokens)!);
   }
 
@@ -118,17 +118,17 @@ export class Callers {
   private question(
     node: Node,
     edge: Edge,
-    ask: Ask,
+    spec: RequestSpec,
     identity: Identity,
     request: Request | undefined,
-  ): Question {
-    const { session, sequence, dice } = identity;
+  ): OutgoingRequest {
+    const { session, sequence, operationSeed } = identity;
     const seen = request === undefined || this.seen.size === 0 ? undefined : this.seen.get(request.id);
     return {
-      ask,
+      request: spec,
       session,
       sequence,
-      dice,
+      operationSeed,
       tokens: joinTokens(request?.tokens, seen),
       priority: request?.priority,
       parent: request?.id,
@@ -145,17 +145,17 @@ export class Callers {
   /** Forwards a request unchanged, and answers it with the callee's answer. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
     const edge = this.edge(node, to, policy);
-    const question = this.question(node, edge, request, request, request);
-    const operation = this.calls.ask(edge, question, this.forwarded, policy);
+    const outgoing = this.question(node, edge, request, request, request);
+    const operation = this.calls.ask(edge, outgoing, this.forwarded, policy);
     if (request.revocable !== undefined)
       this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }
 
   private readonly forwarded = this.passOn.bind(this);
 
-  private passOn(answer: Answer, { edge, question }: Operation): void {
-    const node = this.world.nodes[edge.asker]!;
-    const request = question.ask as Request;
+  private passOn(answer: Response, { edge, question: outgoing }: Operation): void {
+    const node = this.world.nodes[edge.caller]!;
+    const request = outgoing.request as Request;
     const { status, value, error, degraded, failure, meta, code } = answer;
     // The connection to this node is intact, whatever happened to the next one.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
@@ -165,9 +165,9 @@ export class Callers {
   }
 
   /** Sends a request without waiting for an answer. */
-  tell(node: Node, to: Callee, ask: Ask): void {
+  tell(node: Node, to: Callee, request: RequestSpec): void {
     const session = ownSession(node.id, node.taken.sessions++);
-    this.calls.tell(this.edge(node, to, undefined), ask, session);
+    this.calls.tell(this.edge(node, to, undefined), request, session);
   }
 
   /** Sends an answer with the tokens received meanwhile. `where`: details of a redirect or a failure. */

@@ -35,7 +35,7 @@ export class Connections {
     this.retransmission = kernel.handler((from, to, blocked) =>
       this.retransmit(this.pipe(from, to), blocked),
     );
-    kernel.describe(this.retransmission, { tell: () => 'a connection retransmits' });
+    kernel.describe(this.retransmission, { describe: () => 'a connection retransmits' });
   }
 
   connect(self: NodeId, peer: Node): void {

@@ -14,14 +14,14 @@ import { handlerOf } from './handlers.js';
 import type { Group, Node } from './node.js';
 import type { World } from './world.js';
 
-export interface Looks {
+export interface ContentsSampler {
   /** Takes a sample. */
   look(): void;
   /** The record at the end of the run. `every`: interval between samples. */
   record(every: Duration): ContentsRecord;
 }
 
-export function createLooks(world: World, group: Group): Looks {
+export function createCheckpoints(world: World, group: Group): ContentsSampler {
   const members = group.members.map((id) => ({
     id,
     series: [] as { at: Instant; digest: string | undefined }[],
@@ -42,7 +42,7 @@ export function createLooks(world: World, group: Group): Looks {
       return {
         group: group.name,
         every,
-        askedAt: asked.at,
+        requestedAt: asked.at,
         members: members.map(({ id, series }) => {
           const node = world.nodes[id]!;
           const cut = cutOff.has(id) ? 'cut off' : undefined;

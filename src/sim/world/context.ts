@@ -8,19 +8,19 @@ import { reportVersion } from '../../analysis/history/version-order.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import type { Disk, FigureOptions } from '../../model/context.js';
+import type { Disk, MeasureOptions } from '../../model/context.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from '../../model/job.js';
 import type {
-  Ask,
   CallResult,
-  Doubt,
   Failure,
   Message,
   NodeId,
   Relayed,
   Reply,
   Request,
+  RequestSpec,
+  UnknownOutcome,
 } from '../../model/message.js';
 import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Callee, Policy } from '../../model/policy.js';
@@ -134,7 +134,7 @@ export class NodeContext implements ContextWithTimers {
     );
   }
 
-  unknown(request: Request, error: string | Doubt, failure?: Failure): void {
+  unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void {
     const details = failure && { failure };
     this.world.callers.answer(
       this.node,
@@ -189,8 +189,8 @@ export class NodeContext implements ContextWithTimers {
     return tokens?.[this.node.group.name];
   }
 
-  draw({ dice }: Request, purpose: string): number {
-    return drawFrom(dice, purpose);
+  draw({ operationSeed }: Request, purpose: string): number {
+    return drawFrom(operationSeed, purpose);
   }
 
   timeLeft({ until }: Request): Duration {
@@ -200,12 +200,12 @@ export class NodeContext implements ContextWithTimers {
 
   fault<Value>({ name }: FaultEffect<Value>): Value | undefined {
     const effect = this.node.effects?.findLast((each) => each.name === name);
-    if (effect !== undefined) effect.touched++;
+    if (effect !== undefined) effect.affected++;
     return effect?.value as Value | undefined;
   }
 
-  tell(to: Callee, ask: Ask): void {
-    this.world.callers.tell(this.node, to, ask);
+  tell(to: Callee, request: RequestSpec): void {
+    this.world.callers.tell(this.node, to, request);
   }
 
   setTimer(message: Message, after: Duration): void {
@@ -217,7 +217,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   after(delay: Duration, message: Message): void {
-    this.world.tellSelfLater(this.self, delay, signed(message, this.self));
+    this.world.sendToSelfLater(this.self, delay, signed(message, this.self));
   }
 
   serve(
@@ -295,8 +295,8 @@ export class NodeContext implements ContextWithTimers {
     counters.set(name, (counters.get(name) ?? 0) + by);
   }
 
-  measure(measure: string, value: number | boolean, options?: FigureOptions): void {
-    this.world.figures.note(this.node.group.name, measure, value, options);
+  measure(measure: string, value: number | boolean, options?: MeasureOptions): void {
+    this.world.measures.note(this.node.group.name, measure, value, options);
   }
 
   emit<Event>(channel: Channel<Event>, event: Event): void {
@@ -324,12 +324,12 @@ export class NodeContext implements ContextWithTimers {
     yield { kind: 'sleep', duration };
   }
 
-  *call(to: Callee, ask: Ask, policy?: Partial<Policy>): Process<CallResult> {
-    return (yield { kind: 'call', to, ask, policy }) as CallResult;
+  *call(to: Callee, request: RequestSpec, policy?: Partial<Policy>): Process<CallResult> {
+    return (yield { kind: 'call', to, request, policy }) as CallResult;
   }
 
   *relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
-    return (yield { kind: 'relay', to, ask: request, policy }) as Relayed;
+    return (yield { kind: 'relay', to, request: request, policy }) as Relayed;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

@@ -11,8 +11,8 @@ import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { Conditions } from './conditions.js';
 import type { FamilyObservers } from './family-observers.js';
-import type { Figures } from './figures.js';
 import type { Inboxes } from './inbox.js';
+import type { MeasureRegistry } from './measures.js';
 import type { Meters } from './meters.js';
 import type { Network } from './network.js';
 import type { Group, Node } from './node.js';
@@ -40,7 +40,7 @@ export interface WorldCore extends TimerPort {
   readonly observers: FamilyObservers | undefined;
   readonly series: SeriesPoint[];
   readonly conditions: Conditions;
-  readonly figures: Figures;
+  readonly measures: MeasureRegistry;
   readonly meters: Meters;
   /** The recorded order of versions by group, if an expectation needs it. */
   readonly orders: ReadonlyMap<string, OrderRecord>;
@@ -61,7 +61,7 @@ export interface WorldCore extends TimerPort {
   later(node: Node, delay: Duration, run: () => void): void;
   send(from: NodeId, to: NodeId, message: Message): void;
   /** Delivers a message to the node after a time on its clock, unless it has crashed. */
-  tellSelfLater(id: NodeId, delay: Duration, message: Message): void;
+  sendToSelfLater(id: NodeId, delay: Duration, message: Message): void;
   /** Starts a sync of the node's disk, and delivers `done` when it is complete. */
   sync(id: NodeId, done: Message, isGroupCommit: boolean): void;
 }

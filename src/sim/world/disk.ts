@@ -18,7 +18,7 @@ interface Log {
 }
 
 /** The effect of a disk fault while it lasts. */
-export interface DiskTrouble {
+export interface DiskCondition {
   /** Duration of a sync; `undefined` for no change. The latest fault takes precedence. */
   readonly sync: Draw | undefined;
   /** Whether the disk is full, so that no sync completes. */
@@ -36,7 +36,7 @@ const NO_RECORDS: readonly unknown[] = objectList();
 
 export class NodeDisk {
   /** Active faults, in the order of their start; faults add and remove themselves. */
-  readonly troubles = objectList<DiskTrouble>();
+  readonly faults = objectList<DiskCondition>();
   private readonly values = new Map<string, unknown>();
   private readonly logs = new Map<string, Log>();
   private lastLog: Log | undefined = undefined;
@@ -93,7 +93,7 @@ export class NodeDisk {
    * `Infinity` if the disk is full.
    */
   startSync(now: Instant, slowness = 1): Instant {
-    const sync = this.troubles.length === 0 ? this.syncTime : syncIn(this.troubles, this.syncTime);
+    const sync = this.faults.length === 0 ? this.syncTime : syncIn(this.faults, this.syncTime);
     if (sync === undefined) return Infinity;
     this.busyUntil = Math.max(now, this.busyUntil) + wholeNs(sync() * slowness);
     // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
@@ -132,7 +132,7 @@ export class NodeDisk {
    */
   restart(): number {
     let lost = 0;
-    for (const trouble of this.troubles) {
+    for (const trouble of this.faults) {
       if (trouble.corrupt === 0) continue;
       for (const { records } of this.logs.values()) {
         const keep = firstLost(records.length, trouble);
@@ -166,11 +166,11 @@ export const createDisk = (syncTime: Draw): NodeDisk => new NodeDisk(syncTime);
  * Draws the duration of a sync under the active faults; `undefined` if the disk is full. Counts it for the faults that
  * matter.
  */
-function syncIn(troubles: readonly DiskTrouble[], byDefault: Draw): Draw | undefined {
+function syncIn(faults: readonly DiskCondition[], byDefault: Draw): Draw | undefined {
   let sync = byDefault;
-  let decided: DiskTrouble | undefined;
+  let decided: DiskCondition | undefined;
   let full = false;
-  for (const trouble of troubles) {
+  for (const trouble of faults) {
     if (trouble.full) {
       full = true;
       trouble.syncs++;
@@ -185,7 +185,7 @@ function syncIn(troubles: readonly DiskTrouble[], byDefault: Draw): Draw | undef
 }
 
 /** Index of the first lost record, or `length`. */
-function firstLost(length: number, { corrupt, draw }: DiskTrouble): number {
+function firstLost(length: number, { corrupt, draw }: DiskCondition): number {
   for (let i = 0; i < length; i++) if (draw() < corrupt) return i;
   return length;
 }

@@ -20,19 +20,19 @@ export function describeEvents(kernel: Kernel, event: Events, nodes: readonly No
   const name = (id: number) => nodes[id]!.name;
   kernel.describe(event.deliver, {
     carries: (_to, _from, message) => message,
-    tell: (to, from, kind) => `delivery of ${kind} from ${name(from)} to ${name(to)}`,
+    describe: (to, from, kind) => `delivery of ${kind} from ${name(from)} to ${name(to)}`,
   });
   kernel.describe(event.self, {
     carries: (_id, _incarnation, message) => message,
-    tell: (id, _incarnation, kind) => `${kind} of ${name(id)} to itself`,
+    describe: (id, _incarnation, kind) => `${kind} of ${name(id)} to itself`,
   });
   kernel.describe(event.timer, {
     carries: (id, index) => nodes[id]!.ctx.timers.message(index),
-    tell: (id, _index, kind) => `timer ${kind} of ${name(id)}`,
+    describe: (id, _index, kind) => `timer ${kind} of ${name(id)}`,
   });
   kernel.describe(event.synced, {
     carries: (_id, _incarnation, sync) => (sync as { readonly done: Message }).done,
-    tell: (id, _incarnation, kind) => `sync of ${name(id)} is complete (${kind})`,
+    describe: (id, _incarnation, kind) => `sync of ${name(id)} is complete (${kind})`,
   });
-  kernel.describe(event.callback, { tell: (id) => `a process of ${name(id)} goes on` });
+  kernel.describe(event.callback, { describe: (id) => `a process of ${name(id)} goes on` });
 }

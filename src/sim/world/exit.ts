@@ -20,7 +20,9 @@ export function exitIn(world: World): (id: NodeId, down: Duration) => void {
   return (id, down) => {
     if (event === undefined) {
       event = kernel.handler(toggle);
-      kernel.describe(event, { tell: (node) => `${nodes[node]!.name} crashes by itself, or starts again` });
+      kernel.describe(event, {
+        describe: (node) => `${nodes[node]!.name} crashes by itself, or starts again`,
+      });
     }
     kernel.post(kernel.now, event, id, nodes[id]!.incarnation, down);
   };

@@ -35,7 +35,7 @@ export class Inboxes {
       this.go(node);
     });
     kernel.describe(this.stepDone, {
-      tell: (id) => `${nodes[id]!.name}, which is delayed, takes what came next`,
+      describe: (id) => `${nodes[id]!.name}, which is delayed, takes what came next`,
     });
   }
 
@@ -56,7 +56,7 @@ export class Inboxes {
       inbox.left = undefined;
       for (let run = waiting.shift(); run !== undefined; run = waiting.shift()) run();
     } else if (inbox.step === undefined && waiting.length > 0) {
-      if (inbox.left === undefined) delay.touched++;
+      if (inbox.left === undefined) delay.affected++;
       inbox.stepEnds = this.kernel.now + (inbox.left ?? delay.by());
       inbox.left = undefined;
       inbox.step = this.kernel.schedule(inbox.stepEnds, this.stepDone, id, 0, undefined);

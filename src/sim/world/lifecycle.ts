@@ -120,7 +120,7 @@ export function failRequests(node: Node, by: FailBy): void {
 /** The fault that makes the node fail the request that has just arrived, if any. */
 export function fails({ failing }: Node): FailBy | undefined {
   const by = failing.find(({ share, draw }) => share === 1 || draw() < share);
-  if (by !== undefined) by.touched++;
+  if (by !== undefined) by.affected++;
   return by;
 }
 
@@ -134,7 +134,7 @@ export function stopFailing(node: Node, by: FailBy): void {
 export function slowDown(world: LifecyclePort, node: Node, by: SlowBy): void {
   node.slowBy.push(by);
   changeSpeed(world, node);
-  for (const station of node.stations ?? []) by.touched += station.occupancy().inService;
+  for (const station of node.stations ?? []) by.affected += station.occupancy().inService;
 }
 
 /** Ends a fault that slows the node down. */

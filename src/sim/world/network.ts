@@ -25,7 +25,7 @@ export interface Rule {
   /** Whether it also applies to what a node sends to itself. */
   readonly hitsOwn?: boolean;
   /** Number of messages that it dropped or held. */
-  touched: number;
+  affected: number;
   readonly held: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[];
   /** Continues the connections that it holds up. */
   resumes?: (() => void)[];
@@ -42,7 +42,7 @@ export interface CompiledLink extends Omit<Link, 'latency'> {
 export interface Override {
   applies(from: NodeId, to: NodeId): boolean;
   readonly link: Partial<CompiledLink>;
-  touched: number;
+  affected: number;
   /** When the last message that it affected arrives. */
   arrives: Instant;
 }
@@ -173,7 +173,7 @@ export class Network {
     this.sent++;
     for (const rule of this.rules) {
       if (!rule.blocks(from, to, message)) continue;
-      rule.touched++;
+      rule.affected++;
       this.dropped++;
       this.port.trace?.(from, to, message, undefined, rule.action === 'hold' ? 'held' : 'partition');
       return rule.action === 'hold' && rule;
@@ -202,7 +202,7 @@ export class Network {
   }
 
   private block(rule: Rule, from: NodeId, to: NodeId, message: Message): void {
-    rule.touched++;
+    rule.affected++;
     const holds = rule.action === 'hold';
     if (holds) {
       rule.held.push({ from, to, message });
@@ -305,7 +305,7 @@ export class Network {
     for (let i = 0; i < this.overrides.length; i++) {
       const override = this.overrides[i]!;
       if (!override.applies(from, to)) continue;
-      override.touched++;
+      override.affected++;
       link = withChanges(link, override.link);
     }
     return link;

@@ -35,7 +35,7 @@ export interface Group {
   // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's state
   readonly monitor: Monitor<any> | undefined;
   /** How often each rule of the model was checked. */
-  readonly judged: Readonly<Record<string, number>>;
+  readonly checked: Readonly<Record<string, number>>;
   /** Effect of a crash on unsynced writes, unless the fault overrides it. */
   readonly onCrash: 'lose' | 'tear';
   /** Call policies of its nodes by callee, as stated in the file. */
@@ -81,7 +81,7 @@ export interface Node {
   /** Active faults that make it fail requests. */
   readonly failing: FailBy[];
   /** Effects of the faults of families, in the order in which they began; see `ctx.fault`. */
-  effects?: readonly { readonly name: string; readonly value: unknown; touched: number }[];
+  effects?: readonly { readonly name: string; readonly value: unknown; affected: number }[];
   pausedAt: Instant;
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];
@@ -121,7 +121,7 @@ export interface Inbox {
 export interface DelayBy {
   readonly by: Draw;
   /** Number of messages, timers and completions that it delayed. */
-  touched: number;
+  affected: number;
 }
 
 /** A fault that slows a node down. */
@@ -129,7 +129,7 @@ export interface SlowBy {
   /** Factor by which work takes longer. */
   readonly factor: number;
   /** Number of jobs and disk syncs that it affected. */
-  touched: number;
+  affected: number;
 }
 
 /** A fault that makes a node fail requests. */
@@ -140,7 +140,7 @@ export interface FailBy {
   readonly share: number;
   readonly draw: Stream;
   /** Number of requests that it failed. */
-  touched: number;
+  affected: number;
 }
 
 /** The name of a node, from its group and its number from 1. */

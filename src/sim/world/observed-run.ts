@@ -32,8 +32,8 @@ export interface ObservedRun {
   /** The parsed expectations that need this observer. */
   readonly expectations: readonly object[];
   now(): Instant;
-  /** The `dice` of the operation for which the node has sent this request, whatever its call policy hides. */
-  diceOf(sender: NodeId, request: number): number | undefined;
+  /** The `operationSeed` of the operation for which the node has sent this request, whatever its call policy hides. */
+  operationSeedOf(sender: NodeId, request: number): number | undefined;
 }
 
 /** An observer in one run. */

@@ -8,11 +8,11 @@
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Ticket, WorkOptions } from '../../model/job.js';
-import { type CallResult, doubt, type Relayed, type Request } from '../../model/message.js';
+import { type CallResult, type Relayed, type Request, unknownOutcome } from '../../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
 import type { Operation } from '../calls/edge.js';
 import { hashOf, type Identity, mix, stepOf } from '../calls/identity.js';
-import type { Answer } from '../calls/question.js';
+import type { Response } from '../calls/outgoing.js';
 
 export interface ProcessPort {
   /** Tells an observer which request the next job is for. */
@@ -24,7 +24,7 @@ export interface ProcessPort {
     call: Call,
     identity: Identity,
     request: Request | undefined,
-    answered: (answer: Answer) => void,
+    answered: (answer: Response) => void,
   ) => Operation;
   readonly abandon: (operation: Operation) => void;
   /** Queues a job at a resource; `started` runs when its service begins, `done` when it ends. Like `ctx.serve`. */
@@ -165,7 +165,7 @@ export class Processes {
         this.call(running, wait);
         return;
       case 'relay':
-        this.relay(running, wait, wait.ask);
+        this.relay(running, wait, wait.request);
         return;
       case 'calls':
         this.makeCalls(running, wait.calls, wait.need);
@@ -272,13 +272,13 @@ export class Processes {
     };
   }
 
-  private makeCall(running: Running, call: Call, answered: (answer: Answer) => void): Operation {
+  private makeCall(running: Running, call: Call, answered: (answer: Response) => void): Operation {
     const { request } = running;
     if (request !== undefined)
       return this.port.ask(call, this.identityOf(running, request, call), request, answered);
     const session = this.freeSessions.pop() ?? { number: this.port.nextSession(), sequence: 0 };
     const sequence = ++session.sequence;
-    const identity = { session: session.number, sequence, dice: mix(session.number, sequence) };
+    const identity = { session: session.number, sequence, operationSeed: mix(session.number, sequence) };
     return this.port.ask(call, identity, undefined, (answer) => {
       if (answer.status !== 'unknown') this.freeSessions.push(session);
       answered(answer);
@@ -287,7 +287,7 @@ export class Processes {
 
   /** The identity of a call, from the callee and the number of earlier calls to it. */
   private identityOf(running: Running, request: Request, call: Call): Identity {
-    const asked = mix(this.port.step(call), hashOf(call.ask.f));
+    const asked = mix(this.port.step(call), hashOf(call.request.f));
     const step = running.branch === 0 ? asked : mix(running.branch, asked);
     if (running.firstStep === undefined) {
       running.firstStep = step;
@@ -339,15 +339,15 @@ export class Processes {
 }
 
 /** The result of a call that was still in progress. */
-const UNDER_WAY: CallResult = { ok: false, status: 'unknown', error: doubt('still under way') };
+const UNDER_WAY: CallResult = { ok: false, status: 'unknown', error: unknownOutcome('still under way') };
 
-function resultOf({ status, value, error = status, code, degraded }: Answer): CallResult {
+function resultOf({ status, value, error = status, code, degraded }: Response): CallResult {
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };
-  if (status === 'unknown') return { ok: false, status, error: doubt(error), code };
+  if (status === 'unknown') return { ok: false, status, error: unknownOutcome(error), code };
   return { ok: false, status: status === 'no' ? status : 'failed', error, code };
 }
 
-function relayedOf(answer: Answer): Relayed {
+function relayedOf(answer: Response): Relayed {
   const timedOut = answer.status === 'unknown' && answer.from === undefined;
   const kind = answer.failure?.kind;
   const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;

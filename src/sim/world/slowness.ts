@@ -25,5 +25,5 @@ export function setSlowness(node: Node, now: Instant): void {
 
 /** Counts a job or a disk sync during which the node is slow. */
 export function noteSlowed({ slowBy }: Node): void {
-  for (const each of slowBy) each.touched++;
+  for (const each of slowBy) each.affected++;
 }

@@ -17,16 +17,16 @@ export function watchedBy(
   { name: model, rules = [] }: AnyModel,
   { members, name, measure }: Pick<AnyWatched, 'members' | 'name' | 'measure'>,
 ): AnyWatched {
-  const judged: Record<string, number> = copyOf(zeros(rules));
+  const evaluated: Record<string, number> = copyOf(zeros(rules));
   return {
     members,
     name,
     measure,
-    judged,
+    checked: evaluated,
     check(rule, holds, explanation) {
-      const times = judged[rule];
+      const times = evaluated[rule];
       if (times === undefined) throw new Error(`"${rule}" is not among the rules of ${model}`);
-      judged[rule] = times + 1;
+      evaluated[rule] = times + 1;
       return holds ? undefined : { rule, explanation: explanation() };
     },
   };
@@ -34,17 +34,17 @@ export function watchedBy(
 
 /** Declares the measures of a new group; creates its model's monitor, if there is one, and the counts of its rules. */
 export function monitored(
-  { nodes, figures }: Pick<WorldCore, 'nodes' | 'figures'>,
+  { nodes, measures: metrics }: Pick<WorldCore, 'nodes' | 'measures'>,
   group: string,
   members: readonly NodeId[],
   model: AnyModel | undefined,
-): Pick<Group, 'monitor' | 'judged'> {
-  figures.declare(group, model?.measures ?? {});
-  if (model?.monitor === undefined) return { monitor: undefined, judged: {} };
+): Pick<Group, 'monitor' | 'checked'> {
+  metrics.declare(group, model?.measures ?? {});
+  if (model?.monitor === undefined) return { monitor: undefined, checked: {} };
   const watched = watchedBy(model, {
     members,
     name: (node) => nodes[node]!.name,
-    measure: (measure, value, options) => figures.note(group, measure, value, options),
+    measure: (measure, value, options) => metrics.note(group, measure, value, options),
   });
-  return { monitor: model.monitor(watched), judged: watched.judged };
+  return { monitor: model.monitor(watched), checked: watched.checked };
 }

@@ -25,11 +25,11 @@ import type { Connections } from './connections.js';
 import type { WorldCore } from './core.js';
 import { describeEvents } from './events.js';
 import type { FamilyObservers } from './family-observers.js';
-import { Figures } from './figures.js';
 import { addNodes, type GroupOptions } from './groups.js';
 import { compileHandlers, handlerOf, operationOf, requestOf } from './handlers.js';
 import { Inboxes, MAX_WAITING } from './inbox.js';
 import { fails, start } from './lifecycle.js';
+import { MeasureRegistry } from './measures.js';
 import { DISK, Meters } from './meters.js';
 import type { Network } from './network.js';
 import { networkOf } from './network-of.js';
@@ -66,7 +66,7 @@ export class World implements WorldCore {
   readonly series: SeriesPoint[] = [];
   readonly violations: ViolationRecord[] = [];
   readonly conditions = new Conditions();
-  readonly figures = new Figures();
+  readonly measures = new MeasureRegistry();
   readonly meters = new Meters();
   readonly orders = new Map<string, OrderRecord>();
   /** Why the run was stopped early, if it was. */
@@ -136,7 +136,7 @@ export class World implements WorldCore {
     const { name, model } = options;
     invariant(!this.groups.has(name), `group ${name} exists already`);
     const members = numbersFrom(this.nodes.length, options.count);
-    const { monitor, judged } = monitored(this, name, members, model);
+    const { monitor, checked: evaluated } = monitored(this, name, members, model);
     const group: Group = {
       name,
       members,
@@ -144,7 +144,7 @@ export class World implements WorldCore {
       handlers: model === undefined ? objectList() : compileHandlers(model).slice(),
       hasClasses: this.byOperation && model?.resources !== undefined,
       monitor,
-      judged,
+      checked: evaluated,
       onCrash: options.disk?.onCrash ?? 'lose',
       calls: options.calls ?? {},
     };
@@ -332,7 +332,7 @@ export class World implements WorldCore {
     });
   }
 
-  tellSelfLater(id: NodeId, delay: Duration, message: Message): void {
+  sendToSelfLater(id: NodeId, delay: Duration, message: Message): void {
     if (this.freeze === true) deepFreeze(message);
     const { kernel } = this;
     const node = this.nodes[id]!;

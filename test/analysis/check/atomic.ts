@@ -88,7 +88,7 @@ function complete({ effect, lost, ...one }: Active, end: number): Operation {
 }
 
 /** The same history with the answer of one operation changed; itself if none has an answer. */
-export function withOneAnswerChanged(
+export function withOneResponseChanged(
   operations: readonly Operation[],
   random: Random,
   object: AtomicObject,

@@ -237,7 +237,7 @@ describe('reads that were answered null', () => {
     const checked = checkHistory(text, { model: 'register', initial: 0 });
     expect(checked).toMatchObject({
       kind: 'checked',
-      result: { verdict: 'pass', judged: 2 },
+      result: { verdict: 'pass', checked: 2 },
       summary: { unknownReads: 1 },
     });
     if (checked.kind === 'checked')
@@ -335,7 +335,7 @@ describe('what comes with a verdict', () => {
 
   it('judges nothing in an empty text', () => {
     expect(checkHistory('', { model: 'register' })).toMatchObject({
-      result: { verdict: 'pass', judged: 0 },
+      result: { verdict: 'pass', checked: 0 },
     });
   });
 

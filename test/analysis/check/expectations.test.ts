@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Judgement, LinearizabilityCheck } from '../../../src/analysis/check/judgement.js';
+import type { Evaluation, LinearizabilityCheck } from '../../../src/analysis/check/evaluation.js';
 import { createMetrics } from '../../../src/analysis/metrics/metrics.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import type { Expectation } from '../../../src/scenario/expectations/index.js';
-import { judge } from '../../../src/scenario/expectations/index.js';
+import { evaluate } from '../../../src/scenario/expectations/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import {
   bound,
@@ -19,15 +19,15 @@ import {
 } from '../../experiment/runs.js';
 import { MS, operation } from '../operations.js';
 
-function judged(
+function evaluated(
   expectation: Expectation,
   run: RunRecord,
   check: LinearizabilityCheck = content,
   of: Scenario = scenario(),
-): Judgement {
+): Evaluation {
   const recorder = createMetrics({ duration: 1000 * MS, warmUp: 0, faults: run.faults });
   for (const { name, operations } of run.clients) for (const each of operations) recorder.record(name, each);
-  return judge(expectation, { scenario: of, record: run, metrics: recorder.metrics, linearizable: check });
+  return evaluate(expectation, { scenario: of, record: run, metrics: recorder.metrics, linearizable: check });
 }
 const p = (quantile: number) => ({ kind: 'quantile', quantile }) as const;
 
@@ -39,26 +39,26 @@ describe('bounds', () => {
 
   test('a quantile is held against its bound', () => {
     // Latencies 1.00 .. 10.99 ms in steps of 0.01: the 990th is 10.89 ms.
-    const kept = judged(bound('p99(app) < 12ms', p(0.99), '<', 12 * MS), thousand);
-    expect(kept).toMatchObject({ verdict: 'pass', judged: 1000 });
+    const kept = evaluated(bound('p99(app) < 12ms', p(0.99), '<', 12 * MS), thousand);
+    expect(kept).toMatchObject({ verdict: 'pass', checked: 1000 });
     expect(kept.value! / MS).toBeCloseTo(10.89, 1);
     expect(kept.observed).toMatch(/^10\.\d ms$/);
-    expect(judged(bound('p99(app) < 10ms', p(0.99), '<', 10 * MS), thousand).verdict).toBe('fail');
-    expect(judged(bound('p99(app) > 10ms', p(0.99), '>', 10 * MS), thousand).verdict).toBe('pass');
+    expect(evaluated(bound('p99(app) < 10ms', p(0.99), '<', 10 * MS), thousand).verdict).toBe('fail');
+    expect(evaluated(bound('p99(app) > 10ms', p(0.99), '>', 10 * MS), thousand).verdict).toBe('pass');
   });
 
   test('too few operations for a quantile: unknown, never the maximum', () => {
     const run = record('1', many(500));
-    expect(judged(bound('', p(0.999), '<', 50 * MS), run)).toMatchObject({
+    expect(evaluated(bound('', p(0.999), '<', 50 * MS), run)).toMatchObject({
       verdict: 'inconclusive',
       reason: 'too few operations (500) for p99.9, which needs 5,000',
     });
-    expect(judged(bound('', p(0.99), '<', 50 * MS), run).verdict).toBe('pass');
+    expect(evaluated(bound('', p(0.99), '<', 50 * MS), run).verdict).toBe('pass');
   });
 
   test('a bound inside the bucket of the figure cannot be told apart from it', () => {
     const p50 = bound('', p(0.5), '<', 6.0 * MS);
-    const answer = judged(
+    const answer = evaluated(
       p50,
       record(
         '1',
@@ -74,8 +74,8 @@ describe('bounds', () => {
       '1',
       many(1000, () => ({ took: 50 })),
     );
-    expect(judged(bound('', p(0.99), '<=', 50 * MS), run).verdict).toBe('pass');
-    expect(judged(bound('', p(0.99), '<', 50 * MS), run)).toMatchObject({
+    expect(evaluated(bound('', p(0.99), '<=', 50 * MS), run).verdict).toBe('pass');
+    expect(evaluated(bound('', p(0.99), '<', 50 * MS), run)).toMatchObject({
       verdict: 'fail',
       observed: '50.0 ms',
     });
@@ -86,12 +86,12 @@ describe('bounds', () => {
       '1',
       many(1000, (i) => ({ outcome: i % 40 === 0 ? 'info' : i % 50 === 1 ? 'fail' : 'ok' })),
     );
-    expect(judged(bound('', { kind: 'availability' }, '>', 0.9), run)).toMatchObject({
+    expect(evaluated(bound('', { kind: 'availability' }, '>', 0.9), run)).toMatchObject({
       verdict: 'pass',
       observed: '95.5 % (955 of 1,000)',
       value: 0.955,
     });
-    expect(judged(bound('', { kind: 'errors' }, '<', 0.01), run)).toMatchObject({
+    expect(evaluated(bound('', { kind: 'errors' }, '<', 0.01), run)).toMatchObject({
       verdict: 'fail',
       observed: '4.50 % (45 of 1,000)',
     });
@@ -100,7 +100,7 @@ describe('bounds', () => {
   test('throughput counts what was answered, by the time there was', () => {
     const run = record('1', many(500), { faults: [fault(1)] });
     const per = (during: 'always' | 'outside faults' | 'during faults') =>
-      judged(bound('', { kind: 'throughput' }, '>', 0, { during }), run).value!;
+      evaluated(bound('', { kind: 'throughput' }, '>', 0, { during }), run).value!;
     expect(per('always')).toBe(500);
     // One every 1.8 ms, each 1 ms long: the 222nd (400.6 ms) to the 332nd (598.6 ms) are answered in the fault.
     expect(per('during faults')).toBe(111 / 0.2);
@@ -120,8 +120,8 @@ describe('bounds', () => {
       {},
     ],
   ] as const)('judging nothing is a failure: %s', (_, run, parts) => {
-    const answer = judged(bound('', { kind: 'max' }, '<', 1e12, parts), run);
-    expect(answer).toMatchObject({ verdict: 'fail', judged: 0 });
+    const answer = evaluated(bound('', { kind: 'max' }, '<', 1e12, parts), run);
+    expect(answer).toMatchObject({ verdict: 'fail', checked: 0 });
     expect(answer.reason).toMatch(/^judged nothing: /);
   });
 
@@ -131,18 +131,18 @@ describe('bounds', () => {
       { at: 1, took: 2 },
       { at: 2, took: 6 },
     ]);
-    expect(judged(bound('', { kind: 'mean' }, '<=', 3 * MS), run)).toMatchObject({
+    expect(evaluated(bound('', { kind: 'mean' }, '<=', 3 * MS), run)).toMatchObject({
       verdict: 'pass',
       value: 3 * MS,
     });
-    expect(judged(bound('', { kind: 'max' }, '<', 6 * MS), run).verdict).toBe('fail');
+    expect(evaluated(bound('', { kind: 'max' }, '<', 6 * MS), run).verdict).toBe('fail');
   });
 });
 
 describe('linearizable', () => {
   const broken: LinearizabilityCheck = (operations) => ({
     verdict: 'fail',
-    judged: operations.length,
+    checked: operations.length,
     explanation: 'read 4 saw a value that was overwritten',
     window: [1, 2],
   });
@@ -153,16 +153,16 @@ describe('linearizable', () => {
       seen.push(operations.length, object);
       return content(operations, object);
     };
-    expect(judged(linearizable, record('1', many(7)), spy)).toMatchObject({
+    expect(evaluated(linearizable, record('1', many(7)), spy)).toMatchObject({
       verdict: 'pass',
       observed: '7 operations',
-      judged: 7,
+      checked: 7,
     });
     expect(seen).toEqual([7, 'register']);
   });
 
   test('gives the window of a failure as operations of their clients', () => {
-    expect(judged(linearizable, record('1', many(7)), broken)).toMatchObject({
+    expect(evaluated(linearizable, record('1', many(7)), broken)).toMatchObject({
       verdict: 'fail',
       reason: 'read 4 saw a value that was overwritten',
       window: [
@@ -189,7 +189,7 @@ describe('linearizable', () => {
       starts = operations.map(({ start }) => start);
       return broken(operations, 'register');
     };
-    const answer = judged(linearizable, run, spy, of);
+    const answer = evaluated(linearizable, run, spy, of);
     expect(starts).toEqual([0, 2, 4]);
     expect(answer.window).toEqual([
       { client: 'batch', id: 0 },
@@ -202,23 +202,23 @@ describe('linearizable', () => {
       throw new Error('out of memory');
     };
     const run = record('1', many(3));
-    expect(judged(linearizable, run, crash)).toMatchObject({
+    expect(evaluated(linearizable, run, crash)).toMatchObject({
       verdict: 'inconclusive',
       reason: 'the checker crashed: out of memory',
     });
     const outOfBudget: LinearizabilityCheck = () => ({
       verdict: 'inconclusive',
-      judged: 0,
+      checked: 0,
       explanation: 'budget of 1,000 steps ended',
       window: [],
     });
-    expect(judged(linearizable, run, outOfBudget)).toMatchObject({
+    expect(evaluated(linearizable, run, outOfBudget)).toMatchObject({
       verdict: 'inconclusive',
       reason: 'budget of 1,000 steps ended',
     });
-    const blind: LinearizabilityCheck = () => ({ verdict: 'pass', judged: 0, explanation: '', window: [] });
-    expect(judged(linearizable, run, blind).verdict).toBe('fail');
-    expect(judged(linearizable, record('1', []))).toMatchObject({
+    const blind: LinearizabilityCheck = () => ({ verdict: 'pass', checked: 0, explanation: '', window: [] });
+    expect(evaluated(linearizable, run, blind).verdict).toBe('fail');
+    expect(evaluated(linearizable, record('1', []))).toMatchObject({
       verdict: 'fail',
       reason: 'judged nothing: app did no operation',
     });
@@ -227,41 +227,41 @@ describe('linearizable', () => {
 
 describe('invariants', () => {
   const rules = [
-    { group: 'db', rule: 'election safety', judged: 12 },
-    { group: 'db', rule: 'log matching', judged: 400 },
-    { group: 'db', rule: 'leader completeness', judged: 0 },
+    { group: 'db', rule: 'election safety', checked: 12 },
+    { group: 'db', rule: 'log matching', checked: 400 },
+    { group: 'db', rule: 'leader completeness', checked: 0 },
   ];
 
   test('hold if they were put to the test and never broken', () => {
     const run = record('1', many(1), { rules });
-    expect(judged(invariantOf('log matching'), run)).toMatchObject({
+    expect(evaluated(invariantOf('log matching'), run)).toMatchObject({
       verdict: 'pass',
       observed: '400 checks',
     });
-    expect(judged(invariantOf(undefined), run)).toMatchObject({
+    expect(evaluated(invariantOf(undefined), run)).toMatchObject({
       verdict: 'pass',
-      judged: 412,
+      checked: 412,
       untested: ['leader completeness'],
     });
   });
 
   test('fail if broken, by their own rule only', () => {
     const run = record('1', many(1), { rules, violations: [violation()] });
-    expect(judged(invariantOf('log matching'), run)).toMatchObject({
+    expect(evaluated(invariantOf('log matching'), run)).toMatchObject({
       verdict: 'fail',
       observed: '1 violation in 400 checks',
       reason: 'log matching broken on db/2: entry 3 differs from that of db/1',
     });
-    expect(judged(invariantOf(undefined), run).verdict).toBe('fail');
-    expect(judged(invariantOf('election safety'), run).verdict).toBe('pass');
+    expect(evaluated(invariantOf(undefined), run).verdict).toBe('fail');
+    expect(evaluated(invariantOf('election safety'), run).verdict).toBe('pass');
   });
 
   test('that judged nothing fail, with that reason', () => {
     const run = record('1', many(1), { rules });
-    expect(judged(invariantOf('leader completeness'), run)).toMatchObject({
+    expect(evaluated(invariantOf('leader completeness'), run)).toMatchObject({
       verdict: 'fail',
       reason: 'judged nothing: db.leader completeness was never checked',
     });
-    expect(judged(invariantOf('no such'), run).verdict).toBe('fail');
+    expect(evaluated(invariantOf('no such'), run).verdict).toBe('fail');
   });
 });

@@ -16,7 +16,7 @@ import { stack } from '../../../src/analysis/check/objects/stack.js';
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
 import { effort } from '../../support/effort.js';
 import type { AtomicObject } from './atomic.js';
-import { atomicHistory, randomFrom, withOneAnswerChanged } from './atomic.js';
+import { atomicHistory, randomFrom, withOneResponseChanged } from './atomic.js';
 import {
   atomicCounter,
   atomicKv,
@@ -70,7 +70,7 @@ function tinyHistory(seed: number, object: () => AtomicObject): readonly Operati
   const shape = SHAPES[random(SHAPES.length)] as (typeof SHAPES)[number];
   let history: readonly Operation[] = atomicHistory(shape, random, object);
   for (let changes = random(3); changes > 0; changes--)
-    history = withOneAnswerChanged(history, random, object());
+    history = withOneResponseChanged(history, random, object());
   return history;
 }
 
@@ -88,9 +88,10 @@ describe.each(SUBJECTS)('$name', ({ model, object }) => {
   });
 
   it('agrees with trying all orders without the hints of the model', () => {
-    const { name, functions, initial, step, key, describeState, describeCall, tellsWhenFailed } = model();
+    const { name, functions, initial, step, key, describeState, describeCall, informativeWhenFailed } =
+      model();
     const bare = { name, functions, initial, step, key, describeState, describeCall };
-    const plain: AnyModel = tellsWhenFailed === undefined ? bare : { ...bare, tellsWhenFailed };
+    const plain: AnyModel = informativeWhenFailed === undefined ? bare : { ...bare, informativeWhenFailed };
     fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), plain, checkLinearizable)),
       { numRuns: effort(25, 100), seed: 2 },
@@ -250,14 +251,14 @@ describe('verdicts', () => {
   });
 
   it('nothing at all is valid, and judged nothing', () => {
-    expect(checkLinearizable([], register())).toMatchObject({ verdict: 'pass', judged: 0, partitions: [] });
+    expect(checkLinearizable([], register())).toMatchObject({ verdict: 'pass', checked: 0, partitions: [] });
   });
 
   it('failed operations did not happen, or were refused', () => {
     const history = [op(0, 'write', 1, 0, 1), op(1, 'cas', [1, 2], 2, 3, { outcome: 'fail', output: null })];
     expect(checkLinearizable(history, casRegister())).toMatchObject({
       verdict: 'pass',
-      judged: 1,
+      checked: 1,
       skipped: 1,
     });
     expect(checkLinearizable(history, casRegister(), { failed: 'observed' }).verdict).toBe('fail');

@@ -25,7 +25,7 @@ test('judges by the object’s name', () => {
 
 test('an operation that the object does not have accuses nobody', () => {
   const outcome = linearizableObject([operation('checkout', {})], 'cas-register');
-  expect(outcome).toMatchObject({ verdict: 'inconclusive', judged: 0 });
+  expect(outcome).toMatchObject({ verdict: 'inconclusive', checked: 0 });
   expect(outcome.explanation).toMatch(/no operation checkout, only .*read, write, cas$/);
 });
 

@@ -7,10 +7,10 @@ import { atomicHistory, randomFrom } from './atomic.js';
 import { atomicList } from './atomic-objects.js';
 import { history } from './sessions/history.js';
 
-const judge = (object: string, lines: readonly string[], held?: (value: Json) => boolean) =>
+const evaluate = (object: string, lines: readonly string[], held?: (value: Json) => boolean) =>
   checkLostUpdates(history(...lines), { object, ...(held && { held }) });
 const contents = (...held: readonly (Json | undefined)[]): ContentsRecord => ({
-  ...{ group: 'db', every: 1, askedAt: 0 },
+  ...{ group: 'db', every: 1, requestedAt: 0 },
   members: held.map((last, i) => ({
     ...{ node: `db/${i + 1}`, series: [], last, out: last === undefined ? 'down' : undefined },
   })),
@@ -29,13 +29,13 @@ describe('lost updates', () => {
     ['an element is gone', 'list-append', ['A a x 1', 'B a x 2', 'B r x [2]'], 'fail'],
     ['all are there', 'list-append', ['A a x 1', 'B a x 2', 'B r x [1,2]'], 'pass'],
   ])('%s', (_, object, lines, verdict) => {
-    expect(judge(object, lines).verdict).toBe(verdict);
+    expect(evaluate(object, lines).verdict).toBe(verdict);
   });
 
   test('what replicas hold counts more than what a read showed', () => {
     const lines = ['A w x 1', 'A w x 2', 'B r x 1'];
-    expect(judge('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('pass');
-    const lost = judge('register', lines, heldAtEnd(contents([['x', 1]], { x: 1 })));
+    expect(evaluate('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('pass');
+    const lost = evaluate('register', lines, heldAtEnd(contents([['x', 1]], { x: 1 })));
     expect(lost.failure?.explanation).toMatch(
       /^"write 2" of process A \(event 2\) on key "x", answered at event 3, is lost: nothing can have overwritten it/,
     );

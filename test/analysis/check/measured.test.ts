@@ -8,14 +8,14 @@ import { createTails } from '../../../src/experiment/aggregate/tails.js';
 import { ANY_LENGTH } from '../../../src/experiment/steadiness.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
-import { judgeMeasured, type Measured } from '../../../src/scenario/expectations/measured.js';
+import { evaluateMeasured, type Measured } from '../../../src/scenario/expectations/measured.js';
 import { MS, S, scenario } from '../../support/scenario.js';
 
-const judgeValues = (
+const evaluateValues = (
   bound: Measured,
   values: readonly number[],
-  interval?: Parameters<typeof judgeMeasured>[2],
-) => judgeMeasured(bound, { values }, interval);
+  interval?: Parameters<typeof evaluateMeasured>[2],
+) => evaluateMeasured(bound, { values }, interval);
 
 const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
@@ -85,30 +85,30 @@ describe('verdicts', () => {
 
   test('the largest decides, and the bound itself', () => {
     const seconds = [1 * S, 3 * S, 2 * S];
-    expect(judgeValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'pass', judged: 3, value: 3 * S });
-    expect(judgeValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'fail' });
-    expect(judgeValues(rto('<= 3s'), seconds).verdict).toBe('pass');
-    expect(judgeValues(rto('> 3s'), seconds).observed).toBe('3.00 s (3 figures)');
+    expect(evaluateValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'pass', checked: 3, value: 3 * S });
+    expect(evaluateValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'fail' });
+    expect(evaluateValues(rto('<= 3s'), seconds).verdict).toBe('pass');
+    expect(evaluateValues(rto('> 3s'), seconds).observed).toBe('3.00 s (3 figures)');
   });
 
   test('shares are means of zeros and ones, counts are plain numbers', () => {
     const stale = read('mean(db.stale) < 1%');
-    expect(judgeValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'fail', value: 0.25 });
-    expect(judgeValues(stale, [0, 0, 0, 0]).verdict).toBe('pass');
-    expect(judgeValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
+    expect(evaluateValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'fail', value: 0.25 });
+    expect(evaluateValues(stale, [0, 0, 0, 0]).verdict).toBe('pass');
+    expect(evaluateValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
   });
 
   test('what was never measured is no success, and few figures have no p99', () => {
-    expect(judgeValues(rto('< 4s'), [])).toMatchObject({ verdict: 'fail', judged: 0 });
+    expect(evaluateValues(rto('< 4s'), [])).toMatchObject({ verdict: 'fail', checked: 0 });
     const p99 = read('p99(leader.rto) < 4s');
     expect(
-      judgeValues(
+      evaluateValues(
         p99,
         Array.from({ length: 499 }, () => 1),
       ).verdict,
     ).toBe('inconclusive');
     expect(
-      judgeValues(
+      evaluateValues(
         p99,
         Array.from({ length: 500 }, () => 1),
       ).verdict,
@@ -124,7 +124,7 @@ describe('verdicts', () => {
       ]);
       const heard = runs.map((values, i) => ({
         seed: String(i),
-        judgement: judgeValues(expectation, values),
+        evaluation: evaluateValues(expectation, values),
       }));
       const all = {
         merged: emptyMetrics(scenario({})),
@@ -137,7 +137,7 @@ describe('verdicts', () => {
     };
     /** 100 values, of which this many are 1, evenly spread. */
     const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));
-    expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'pass', judged: 300 });
+    expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'pass', checked: 300 });
     expect(pooled([stale(0), stale(0), stale(3)]).observed).toMatch(
       /^1\.00 %, between 0\.\d+ % and .* % \(300 figures\)$/,
     );
@@ -147,7 +147,7 @@ describe('verdicts', () => {
         [0, 0],
         [1, 0],
       ]),
-    ).toMatchObject({ verdict: 'inconclusive', judged: 6 });
+    ).toMatchObject({ verdict: 'inconclusive', checked: 6 });
     // One run alone is over the bound, and is not named as long as all together keep it.
     expect(pooled([stale(20), stale(31), stale(20)])).toMatchObject({ verdict: 'pass', seeds: [] });
     expect(pooled([stale(45), stale(45), stale(29)])).toMatchObject({
@@ -163,6 +163,7 @@ test.each([
   [0.5, 0.4, 0.6, ' ± 10.0 %'],
 ])('the interval of the share %f stays within 0 and 100 percent', (value, low, high, printed) => {
   expect(
-    judgeValues({ ...read('max(leader.rto) < 5s'), unit: 'ratio' }, [value], () => ({ low, high })).observed,
+    evaluateValues({ ...read('max(leader.rto) < 5s'), unit: 'ratio' }, [value], () => ({ low, high }))
+      .observed,
   ).toContain(printed);
 });

@@ -14,7 +14,7 @@ export function isLinearizable<S>(
   initial: S,
 ): boolean {
   const rest = operations.filter(
-    (operation) => operation.outcome !== 'fail' || model.tellsWhenFailed?.(operation) === true,
+    (operation) => operation.outcome !== 'fail' || model.informativeWhenFailed?.(operation) === true,
   );
   return canFinish(rest, model, initial);
 }

@@ -1,13 +1,13 @@
 /** Progress: from the healing on somebody is answered every so often, as long as somebody asks. */
 import { describe, expect, test } from 'vitest';
-import { judgeProgress } from '../../../src/analysis/check/progress.js';
+import { evaluateProgress } from '../../../src/analysis/check/progress.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
 import type { ClientGroup } from '../../../src/sim/workload/client-group.js';
 import { clientGroup, fault, record, scenario } from '../../experiment/runs.js';
 import { type Brief, MS } from '../operations.js';
 
 /** In a run of one second. */
-function judged(
+function evaluated(
   briefs: readonly Brief[],
   faults: readonly FaultRecord[] = [],
   group: Partial<ClientGroup> = {},
@@ -15,7 +15,7 @@ function judged(
 ) {
   const expectation = { kind: 'progress', text: '', client: 'app', within: within * MS } as const;
   const of = scenario([], { clients: [{ ...clientGroup('app'), ...group }] });
-  return judgeProgress(expectation, { scenario: of, record: record('1', briefs, { faults }) });
+  return evaluateProgress(expectation, { scenario: of, record: record('1', briefs, { faults }) });
 }
 
 /** Asked every 10 ms from one time to another, answered after 1 ms; failed or unanswered between two others. */
@@ -42,28 +42,28 @@ const cut = (from: number, to: number, parts: Partial<FaultRecord> = {}): FaultR
 
 describe('without faults', () => {
   test('counts from the start', () => {
-    expect(judged(asking(0, 1000))).toMatchObject({ verdict: 'pass', value: MS, judged: 100 });
-    expect(judged(asking(0, 1000, [0, 90])).verdict).toBe('pass');
-    expect(judged(asking(0, 1000, [0, 150]))).toMatchObject({ verdict: 'fail', value: 151 * MS });
+    expect(evaluated(asking(0, 1000))).toMatchObject({ verdict: 'pass', value: MS, checked: 100 });
+    expect(evaluated(asking(0, 1000, [0, 90])).verdict).toBe('pass');
+    expect(evaluated(asking(0, 1000, [0, 150]))).toMatchObject({ verdict: 'fail', value: 151 * MS });
   });
 
   test('the longest wait decides, wherever it is', () => {
-    expect(judged(asking(0, 1000, [400, 480])).verdict).toBe('pass');
-    const stuck = judged(asking(0, 1000, [400, 600], 'fail'));
+    expect(evaluated(asking(0, 1000, [400, 480])).verdict).toBe('pass');
+    const stuck = evaluated(asking(0, 1000, [400, 600], 'fail'));
     expect(stuck).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 500 * MS });
-    expect(judged(asking(0, 1000, [600, 1000])).verdict).toBe('fail');
+    expect(evaluated(asking(0, 1000, [600, 1000])).verdict).toBe('fail');
   });
 
   test('nobody who asks, nobody who waits', () => {
-    expect(judged([...asking(0, 300), ...asking(700, 1000)]).verdict).toBe('pass');
-    expect(judged(asking(0, 300)).verdict).toBe('pass');
+    expect(evaluated([...asking(0, 300), ...asking(700, 1000)]).verdict).toBe('pass');
+    expect(evaluated(asking(0, 300)).verdict).toBe('pass');
   });
 
   test('too little to judge by is nothing', () => {
-    expect(judged([])).toMatchObject({ verdict: 'fail', judged: 0 });
-    expect(judged(asking(0, 50))).toMatchObject({
+    expect(evaluated([])).toMatchObject({ verdict: 'fail', checked: 0 });
+    expect(evaluated(asking(0, 50))).toMatchObject({
       verdict: 'fail',
-      judged: 0,
+      checked: 0,
       reason: 'judged nothing: app asked for 41.0 ms, and 100 ms are allowed',
     });
   });
@@ -72,8 +72,8 @@ describe('without faults', () => {
 describe('after faults', () => {
   test('what happened before the last one had ended does not count', () => {
     const faults = [cut(100, 300), cut(200, 500)];
-    expect(judged(asking(0, 1000, [100, 560]), faults).verdict).toBe('pass');
-    const slow = judged(asking(0, 1000, [100, 700]), faults);
+    expect(evaluated(asking(0, 1000, [100, 560]), faults).verdict).toBe('pass');
+    const slow = evaluated(asking(0, 1000, [100, 700]), faults);
     expect(slow).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 600 * MS });
     expect(slow.reason).toBe(
       'nobody was answered ok for 201 ms, from 0.5 s to 0.701 s, though app asked db for 25 operations meanwhile ' +
@@ -84,27 +84,27 @@ describe('after faults', () => {
 
   test('a fault that lasts until the end is what a minority suffers', () => {
     const faults = [cut(100, 300), cut(200, 1000)];
-    expect(judged(asking(0, 1000, [100, 350]), faults).verdict).toBe('pass');
-    expect(judged(asking(0, 1000, [100, 500]), faults).verdict).toBe('fail');
+    expect(evaluated(asking(0, 1000, [100, 350]), faults).verdict).toBe('pass');
+    expect(evaluated(asking(0, 1000, [100, 500]), faults).verdict).toBe('fail');
   });
 
   test('a fault that found nobody did not happen', () => {
-    expect(judged(asking(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('fail');
+    expect(evaluated(asking(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('fail');
   });
 
   test('what was asked before may be lost, unless the client asks again by itself', () => {
     const lost: Brief[] = [...asking(0, 400), { at: 400, took: 500, outcome: 'info' }, ...asking(900, 1000)];
     const faults = [cut(300, 450)];
-    expect(judged([...lost, { at: 890 }], faults).verdict).toBe('pass');
-    expect(judged(lost, faults, { attempts: Infinity, timeout: 20 * MS })).toMatchObject({
+    expect(evaluated([...lost, { at: 890 }], faults).verdict).toBe('pass');
+    expect(evaluated(lost, faults, { attempts: Infinity, timeout: 20 * MS })).toMatchObject({
       verdict: 'fail',
       value: 431 * MS,
     });
   });
 
   test('too little asked after them is nothing', () => {
-    expect(judged(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', judged: 0 });
-    expect(judged(asking(0, 500), [cut(100, 450)]).reason).toMatch(
+    expect(evaluated(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', checked: 0 });
+    expect(evaluated(asking(0, 500), [cut(100, 450)]).reason).toMatch(
       /^judged nothing: app asked for .* \(0\.45 s\)/,
     );
   });
@@ -112,8 +112,8 @@ describe('after faults', () => {
 
 test('a slow sync that outlasts its fault is part of the fault', () => {
   const syncedAt = (ms: number) =>
-    judged(asking(0, 1000, [100, 600]), [cut(100, 200, { syncedAt: ms * MS })]);
+    evaluated(asking(0, 1000, [100, 600]), [cut(100, 200, { syncedAt: ms * MS })]);
   expect(syncedAt(600).verdict).toBe('pass');
   expect(syncedAt(300).verdict).toBe('fail');
-  expect(syncedAt(2000).judged).toBe(0);
+  expect(syncedAt(2000).checked).toBe(0);
 });

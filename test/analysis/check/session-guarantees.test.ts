@@ -176,18 +176,18 @@ describe('where the order of writes is known', () => {
 });
 
 describe('what is counted', () => {
-  const judged = (guarantee: GuaranteeName, ...lines: string[]) =>
+  const evaluated = (guarantee: GuaranteeName, ...lines: string[]) =>
     checkSessionGuarantee(history(...lines), guarantee, { object: 'cas-register' });
 
   test('operations of which something was wanted', () => {
     const lines = ['A w x 1', 'A r x 1', 'A r x 1', 'A w y 2', 'B r y 2'];
-    expect(GUARANTEE_NAMES.map((guarantee) => judged(guarantee, ...lines).judged)).toEqual([2, 1, 1, 1]);
+    expect(GUARANTEE_NAMES.map((guarantee) => evaluated(guarantee, ...lines).checked)).toEqual([2, 1, 1, 1]);
   });
 
   test('nothing if nothing was', () => {
     for (const guarantee of GUARANTEE_NAMES)
-      expect(judged(guarantee, 'A w x 1', 'B r x 1')).toMatchObject({ verdict: 'pass', judged: 0 });
-    expect(judged(MW, 'A w x 1', 'A w x 2', 'B r x 1').judged).toBe(0); // nobody saw the second
+      expect(evaluated(guarantee, 'A w x 1', 'B r x 1')).toMatchObject({ verdict: 'pass', checked: 0 });
+    expect(evaluated(MW, 'A w x 1', 'A w x 2', 'B r x 1').checked).toBe(0); // nobody saw the second
   });
 
   test('a process that asks two things at once is no session', () => {

@@ -16,7 +16,7 @@ const timed = (...lines: readonly string[]): readonly Operation[] =>
     invokedAt: each.start * MS,
     completedAt: each.end === Infinity ? undefined : each.end * MS,
   }));
-const figures = (operations: readonly Operation[], order?: () => readonly Json[]) =>
+const metrics = (operations: readonly Operation[], order?: () => readonly Json[]) =>
   measureStaleness(operations, { object, ...(order && { order }) }).stale.map(({ read, time, versions }) => [
     read.id,
     time / MS,
@@ -25,7 +25,7 @@ const figures = (operations: readonly Operation[], order?: () => readonly Json[]
 
 describe('staleness', () => {
   test('counts from the first acknowledgement of what was missed, and every version since', () => {
-    expect(figures(timed('A w x 1', 'A w x 2', 'A w x 3', 'B r x 1', 'B r x 3', 'B r x -'))).toEqual([
+    expect(metrics(timed('A w x 1', 'A w x 2', 'A w x 3', 'B r x 1', 'B r x 3', 'B r x -'))).toEqual([
       [3, 6 - 3, 2],
       [5, 10 - 1, 3],
     ]);
@@ -33,21 +33,21 @@ describe('staleness', () => {
 
   test('what may have come before what was read does not count', () => {
     const operations = timed('A w x 1 ?', 'B w x 2', 'C r x 1');
-    expect(figures(operations)).toEqual([]);
+    expect(metrics(operations)).toEqual([]);
     // Once somebody saw it, what was written after that came later.
-    expect(figures(timed('A w x 1 ?', 'B r x 1', 'B w x 2', 'C r x 1'))).toEqual([[3, 1, 1]]);
+    expect(metrics(timed('A w x 1 ?', 'B r x 1', 'B w x 2', 'C r x 1'))).toEqual([[3, 1, 1]]);
   });
 
   test('a known order counts, whatever the clock says', () => {
     const operations = timed('A w x 1', 'A w x 2', 'B r x 1', 'B r x 2');
-    expect(figures(operations, () => [2, 1])).toEqual([[3, 6 - 1, 1]]);
-    expect(figures(operations, () => [1, 2])).toEqual([[2, 4 - 3, 1]]);
+    expect(metrics(operations, () => [2, 1])).toEqual([[3, 6 - 1, 1]]);
+    expect(metrics(operations, () => [1, 2])).toEqual([[2, 4 - 3, 1]]);
   });
 
   test('lists show what they lack', () => {
     const operations = timed('A a x 1', 'A a x 2', 'B r x [1]', 'B r x []', 'B r x [1,2]');
-    const { stale, judged } = measureStaleness(operations, { object: 'list-append' });
-    expect(judged).toBe(3);
+    const { stale, checked } = measureStaleness(operations, { object: 'list-append' });
+    expect(checked).toBe(3);
     expect(stale.map(({ read, versions }) => [read.id, versions])).toEqual([
       [2, 1],
       [3, 2],
@@ -77,9 +77,9 @@ describe('staleness', () => {
 
   test('without times nothing is said of time', () => {
     const operations = history('A w x 1', 'A w x 2', 'B r x 1');
-    const judge = (unit: 'time' | 'versions') =>
+    const evaluate = (unit: 'time' | 'versions') =>
       checkStaleness(operations, { unit, limit: 1, inclusive: false }, { object }).verdict;
-    expect([judge('time'), judge('versions')]).toEqual(['inconclusive', 'fail']);
+    expect([evaluate('time'), evaluate('versions')]).toEqual(['inconclusive', 'fail']);
   });
 });
 
@@ -129,9 +129,9 @@ describe('against its definition', () => {
     const shape = { clients: 4, operations: 60, infoPercent: 10, keys: 2 };
     for (let seed = 0; seed < 100; seed++) {
       const operations = atomicHistory(shape, randomFrom(seed), atomicList);
-      const { stale, judged } = measureStaleness(operations, { object: 'list-append' });
+      const { stale, checked } = measureStaleness(operations, { object: 'list-append' });
       expect({ seed, stale }).toEqual({ seed, stale: [] });
-      expect(judged).toBeGreaterThan(0);
+      expect(checked).toBeGreaterThan(0);
     }
   });
 });

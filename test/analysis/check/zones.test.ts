@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { casRegister, register } from '../../../src/analysis/check/objects/register.js';
 import { fitsInZones } from '../../../src/analysis/check/zones.js';
 import type { Operation } from '../../../src/analysis/history/history.js';
-import { atomicHistory, randomFrom, withOneAnswerChanged } from './atomic.js';
+import { atomicHistory, randomFrom, withOneResponseChanged } from './atomic.js';
 import { atomicRegister } from './atomic-objects.js';
 import { isLinearizable } from './oracle.js';
 
-type Judge = (operations: readonly Operation[]) => boolean;
+type Checker = (operations: readonly Operation[]) => boolean;
 
 /** A short history, right or with answers changed, without the operations that failed. */
 function tinyHistory(seed: number, withCas: boolean, infoPercent: number): readonly Operation[] {
@@ -16,19 +16,19 @@ function tinyHistory(seed: number, withCas: boolean, infoPercent: number): reado
   const object = atomicRegister(withCas, true);
   let history: readonly Operation[] = atomicHistory(shape, random, object);
   for (let changes = random(3); changes > 0; changes--)
-    history = withOneAnswerChanged(history, random, object());
+    history = withOneResponseChanged(history, random, object());
   return history.filter(({ outcome }) => outcome !== 'fail');
 }
 
-const isRight: Judge = (history) => isLinearizable(history, casRegister(), null);
-const fits: Judge = (history) => fitsInZones(casRegister(), null, history);
+const isRight: Checker = (history) => isLinearizable(history, casRegister(), null);
+const fits: Checker = (history) => fitsInZones(casRegister(), null, history);
 
 /** Fails where the judge and the definition differ. */
-const agrees = (judge: Judge, withCas: boolean, infoPercent: number) =>
+const agrees = (evaluate: Checker, withCas: boolean, infoPercent: number) =>
   fc.check(
     fc.property(fc.integer(), (seed) => {
       const history = tinyHistory(seed, withCas, infoPercent);
-      return judge(history) === isRight(history);
+      return evaluate(history) === isRight(history);
     }),
     { numRuns: 1500, seed: 1 },
   );
@@ -48,7 +48,7 @@ describe('registers whose values are written once', () => {
   });
 
   it('a judge without regard to real time is caught', () => {
-    const timeless: Judge = (history) => fits(history.map((one) => ({ ...one, start: 0, end: 1 })));
+    const timeless: Checker = (history) => fits(history.map((one) => ({ ...one, start: 0, end: 1 })));
     expect(agrees(timeless, false, 0).failed).toBe(true);
     expect(agrees(timeless, true, 0).failed).toBe(true);
   });

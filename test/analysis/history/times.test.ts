@@ -7,11 +7,11 @@ function read(times: readonly unknown[], timeUnit?: TimeUnit, field = 'time') {
   const lines = times.map((time, at) =>
     JSON.stringify({ process: 0, type: at % 2 ? 'ok' : 'invoke', f: 'read', value: at, [field]: time }),
   );
-  const { events, notes, problems, doubtfulTimes } = readHistory(
+  const { events, notes, problems, timesWarning } = readHistory(
     lines.join('\n'),
     timeUnit === undefined ? {} : { timeUnit },
   );
-  return { at: events.map(({ time }) => time), notes: notes.join('; '), problems, doubtfulTimes };
+  return { at: events.map(({ time }) => time), notes: notes.join('; '), problems, timesWarning };
 }
 
 describe('units', () => {
@@ -46,10 +46,10 @@ describe('units', () => {
   });
 
   it('what no network can do is doubted, and what has fractions is taken for seconds', () => {
-    expect(read([1000, 1012]).doubtfulTimes).toContain('half of the operations took 12.0 ns');
+    expect(read([1000, 1012]).timesWarning).toContain('half of the operations took 12.0 ns');
     expect(read([0.5, 1.25])).toMatchObject({
       at: [5e8, 125e7],
-      doubtfulTimes: expect.stringContaining('--time-unit'),
+      timesWarning: expect.stringContaining('--time-unit'),
     });
   });
 
@@ -57,7 +57,7 @@ describe('units', () => {
     expect(read([1000, 1012], 'ms')).toMatchObject({
       at: [1e9, 1.012e9],
       notes: '',
-      doubtfulTimes: undefined,
+      timesWarning: undefined,
     });
     expect(read([1000, 1012], undefined, 'time_us').at).toEqual([1e6, 1.012e6]);
   });

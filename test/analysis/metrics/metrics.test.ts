@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, finiteCountOf, maxOf, minOf, quantileOf } from '../../../src/analysis/metrics/histogram.js';
 import {
-  askedOf,
   createMetrics,
   emptyMetrics,
   failuresOf,
   type Metrics,
   mergeMetrics,
-  tallyOf,
+  requestsOf,
+  statsOf,
   timeOf,
   windowsOf,
 } from '../../../src/analysis/metrics/metrics.js';
@@ -25,14 +25,14 @@ const metricsOf = (briefs: readonly Brief[], options = OPTIONS): Metrics => {
   return recorder.metrics;
 };
 const outcomes = (metrics: Metrics, share: 'always' | 'outside faults' | 'during faults', f?: string) => {
-  const { ok, fail, info } = tallyOf(metrics, 'app', f, share);
+  const { ok, fail, info } = statsOf(metrics, 'app', f, share);
   return { ok, fail, info };
 };
 
 describe('latency', () => {
   test('counts from the intended start, so that waiting in line is not omitted', () => {
     const metrics = metricsOf([{ at: 200, invokedAt: 290, took: 100 }]);
-    expect(maxOf(tallyOf(metrics, 'app', 'read', 'always').latency)).toBe(100 * MS);
+    expect(maxOf(statsOf(metrics, 'app', 'read', 'always').latency)).toBe(100 * MS);
   });
 
   test('is that of all operations: those without an answer are slower than any number', () => {
@@ -43,10 +43,10 @@ describe('latency', () => {
       { at: 200, took: 500, outcome: 'info', error: 'timeout', code: 'timeout' },
       { at: 200, took: 6, outcome: 'info', error: 'timeout', code: 'timeout', node: 'web/1' },
     ]);
-    const tally = tallyOf(metrics, 'app', undefined, 'always');
-    expect([countOf(tally.latency), finiteCountOf(tally.latency)]).toEqual([5, 2]);
-    expect(maxOf(tally.latency)).toBe(7 * MS);
-    expect(tally).toMatchObject({ ok: 1, no: 1, fail: 1, info: 2, timedOut: 1, patience: 500 * MS });
+    const stats = statsOf(metrics, 'app', undefined, 'always');
+    expect([countOf(stats.latency), finiteCountOf(stats.latency)]).toEqual([5, 2]);
+    expect(maxOf(stats.latency)).toBe(7 * MS);
+    expect(stats).toMatchObject({ ok: 1, no: 1, fail: 1, info: 2, timedOut: 1, patience: 500 * MS });
   });
 
   test('of failures is the time until the client was told, and unknown of those that are cut off', () => {
@@ -71,8 +71,8 @@ describe('latency', () => {
 
   test('is that of operations asked in the window, however late their answers', () => {
     const metrics = metricsOf([{ at: 99.9 }, { at: 999, took: 400 }, { at: 1000 }]);
-    const tally = tallyOf(metrics, 'app', undefined, 'always');
-    expect([tally.ok, maxOf(tally.latency)]).toEqual([1, 400 * MS]);
+    const stats = statsOf(metrics, 'app', undefined, 'always');
+    expect([stats.ok, maxOf(stats.latency)]).toEqual([1, 400 * MS]);
   });
 });
 
@@ -137,7 +137,7 @@ describe('shares of a run', () => {
           spans.some((span) => each.intendedAt! <= span.to && each.completedAt! >= span.from),
         );
         const asked = hit.filter((each) => each.intendedAt! < 1000 * MS);
-        expect(askedOf(tallyOf(recorder.metrics, 'app', undefined, 'during faults'))).toBe(asked.length);
+        expect(requestsOf(statsOf(recorder.metrics, 'app', undefined, 'during faults'))).toBe(asked.length);
       }),
     );
   });
@@ -174,9 +174,9 @@ describe('merging', () => {
     for (const each of list) recorder.record('app', each);
     return recorder.metrics;
   };
-  const figures = (metrics: Metrics) =>
+  const statistics = (metrics: Metrics) =>
     (['always', 'outside faults', 'during faults'] as const).flatMap((share) =>
-      [undefined, 'read', 'write'].map((f) => tallyOf(metrics, 'app', f, share)),
+      [undefined, 'read', 'write'].map((f) => statsOf(metrics, 'app', f, share)),
     );
 
   test('equals recording all of it at once', () => {
@@ -186,7 +186,7 @@ describe('merging', () => {
         mergeMetrics(merged, recorded(a));
         mergeMetrics(merged, recorded(b));
         const together = recorded([...a, ...b]);
-        expect(figures(merged)).toEqual(figures(together));
+        expect(statistics(merged)).toEqual(statistics(together));
         for (const f of [undefined, 'read', 'write'])
           expect(windowsOf(merged, 'app', f)).toEqual(windowsOf(together, 'app', f));
         expect(merged.runs).toBe(2);
@@ -200,7 +200,7 @@ describe('merging', () => {
     // 100 operations of 1 ms in one run, 900 of 100 ms in another: the pooled median is 100 ms.
     const slow = metricsOf(Array.from({ length: 900 }, () => ({ at: 200, took: 100 })));
     const quick = metricsOf(Array.from({ length: 100 }, () => ({ at: 200, took: 1 })));
-    const p50 = (metrics: Metrics) => quantileOf(tallyOf(metrics, 'app', undefined, 'always').latency, 0.5)!;
+    const p50 = (metrics: Metrics) => quantileOf(statsOf(metrics, 'app', undefined, 'always').latency, 0.5)!;
     const averaged = (p50(slow) + p50(quick)) / 2;
     mergeMetrics(slow, quick);
     expect(p50(slow) / MS).toBeCloseTo(100, 0);

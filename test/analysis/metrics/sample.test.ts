@@ -9,16 +9,16 @@ import {
 } from '../../../src/analysis/metrics/sample.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { count } from '../../../src/model/index.js';
-import { Figures } from '../../../src/sim/world/figures.js';
+import { MeasureRegistry } from '../../../src/sim/world/measures.js';
 
 test('a long run keeps count, mean and maximum exactly, and quantiles within 0.8 %', () => {
   const random = createStreams('1').named('values');
   // They spread over time, so the first ones alone would give other figures.
   const all = Array.from({ length: 3 * EXACT_MAX }, (_, i) => (random() - 0.2) * i);
-  const figures = new Figures();
-  figures.declare('db', { length: count('a length') });
-  for (const value of all) figures.note('db', 'length', value);
-  const sample = sorted(figures.records()[0]!);
+  const metrics = new MeasureRegistry();
+  metrics.declare('db', { length: count('a length') });
+  for (const value of all) metrics.note('db', 'length', value);
+  const sample = sorted(metrics.records()[0]!);
   const exact = sorted({ values: all });
 
   expect(sample.values.length + sample.bins!.length).toBeLessThan(EXACT_MAX + 5000);

@@ -4,22 +4,22 @@ import { mean } from '../../../src/analysis/stats/interval.js';
 import { normal, slack, stream, times } from './experiments.js';
 
 const EXPERIMENTS = 2000;
-const judge = (values: readonly number[], comparison: Comparison, limit: number) =>
+const evaluate = (values: readonly number[], comparison: Comparison, limit: number) =>
   boundVerdict(values, { comparison, limit });
 
 describe('a bound', () => {
   test('is met, failed or undecided; by hand', () => {
     // Mean 3, s / sqrt(n) = 0.7071068; t(4) at 0.95 is 2.131847: one-sided limits 3 ± 1.50744.
     const values = [1, 2, 3, 4, 5];
-    const { limits } = judge(values, '<', 5);
+    const { limits } = evaluate(values, '<', 5);
     expect(limits!.low).toBeCloseTo(3 - 1.50744, 5);
     expect(limits!.high).toBeCloseTo(3 + 1.50744, 5);
-    expect(judge(values, '<', 4.6).verdict).toBe('pass');
-    expect(judge(values, '<', 4.4)).toMatchObject({ verdict: 'inconclusive', favours: 'pass' });
-    expect(judge(values, '<', 1.6)).toMatchObject({ verdict: 'inconclusive', favours: 'fail' });
-    expect(judge(values, '<', 1.4).verdict).toBe('fail');
-    expect(judge(values, '>', 1.4).verdict).toBe('pass');
-    expect(judge(values, '>=', 4.6).verdict).toBe('fail');
+    expect(evaluate(values, '<', 4.6).verdict).toBe('pass');
+    expect(evaluate(values, '<', 4.4)).toMatchObject({ verdict: 'inconclusive', favours: 'pass' });
+    expect(evaluate(values, '<', 1.6)).toMatchObject({ verdict: 'inconclusive', favours: 'fail' });
+    expect(evaluate(values, '<', 1.4).verdict).toBe('fail');
+    expect(evaluate(values, '>', 1.4).verdict).toBe('pass');
+    expect(evaluate(values, '>=', 4.6).verdict).toBe('fail');
   });
 
   test('the verdict is where the limit lies, and sureness is the confidence at which it would turn', () => {
@@ -27,14 +27,14 @@ describe('a bound', () => {
     for (let i = 0; i < 200; i++) {
       const values = times(6, () => normal(next));
       const limit = normal(next);
-      const { verdict, sureness, limits } = judge(values, '<=', limit);
+      const { verdict, confidenceReached, limits } = evaluate(values, '<=', limit);
       expect(verdict === 'pass').toBe(limits!.high <= limit);
       expect(verdict === 'fail').toBe(limits!.low >= limit);
       const at = (confidence: number) =>
         boundVerdict(values, { comparison: '<=', limit }, { confidence }).verdict;
-      if (sureness! < 0.501 || sureness! > 0.998) continue;
-      expect(at(sureness! - 0.0005)).not.toBe('inconclusive');
-      expect(at(sureness! + 0.0005)).toBe('inconclusive');
+      if (confidenceReached! < 0.501 || confidenceReached! > 0.998) continue;
+      expect(at(confidenceReached! - 0.0005)).not.toBe('inconclusive');
+      expect(at(confidenceReached! + 0.0005)).toBe('inconclusive');
     }
   });
 
@@ -43,7 +43,7 @@ describe('a bound', () => {
     const verdicts = times(
       EXPERIMENTS,
       () =>
-        judge(
+        evaluate(
           times(8, () => 10 + normal(next)),
           '<',
           10,
@@ -74,9 +74,9 @@ describe('a bound', () => {
   });
 
   test('of one run is undecided', () => {
-    expect(judge([3], '<', 4)).toEqual({
+    expect(evaluate([3], '<', 4)).toEqual({
       verdict: 'inconclusive',
-      sureness: undefined,
+      confidenceReached: undefined,
       favours: 'pass',
       limits: undefined,
     });
@@ -84,11 +84,14 @@ describe('a bound', () => {
 
   test('of runs that all agree is as sure as their number, and knows < from <=', () => {
     const same = times(5, () => 3);
-    expect(judge(same, '<', 4)).toMatchObject({ verdict: 'pass', sureness: 1 - 1 / 32 });
-    expect(judge(same.slice(1), '<', 4)).toMatchObject({ verdict: 'inconclusive', sureness: 1 - 1 / 16 });
-    expect(judge(same, '<', 3).verdict).toBe('fail');
-    expect(judge(same, '<=', 3).verdict).toBe('pass');
-    expect(judge(same, '>', 3).verdict).toBe('fail');
-    expect(judge(same, '>=', 3).verdict).toBe('pass');
+    expect(evaluate(same, '<', 4)).toMatchObject({ verdict: 'pass', confidenceReached: 1 - 1 / 32 });
+    expect(evaluate(same.slice(1), '<', 4)).toMatchObject({
+      verdict: 'inconclusive',
+      confidenceReached: 1 - 1 / 16,
+    });
+    expect(evaluate(same, '<', 3).verdict).toBe('fail');
+    expect(evaluate(same, '<=', 3).verdict).toBe('pass');
+    expect(evaluate(same, '>', 3).verdict).toBe('fail');
+    expect(evaluate(same, '>=', 3).verdict).toBe('pass');
   });
 });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type QueueDescription, theoryOfQueue } from '../../../src/analysis/stats/theory.js';
 import type { Distribution } from '../../../src/language/distributions/index.js';
-import { expectClose, figure } from './theory/figures.js';
+import { expectClose, statistic } from './theory/metrics.js';
 
 const exponential: Distribution = { kind: 'exponential', mean: 1 };
 const constant: Distribution = { kind: 'constant', value: 1 };
@@ -77,7 +77,7 @@ test('orders that do not look at sizes keep the means and lose the percentiles',
     (discipline) => theoryOf({ discipline })!,
   );
   for (const theory of [lifo!, random!]) {
-    expect(figure(theory, 'wait')).toBe(figure(fifo!, 'wait'));
+    expect(statistic(theory, 'wait')).toBe(statistic(fifo!, 'wait'));
     expect(theory.predictions.every(({ quantile }) => quantile === undefined)).toBe(true);
     expect(theory.assumes).not.toContain('FIFO');
   }
@@ -90,10 +90,14 @@ test('priority classes are told apart by name', () => {
     { name: 'other', rate: 0.5, service: exponential, priority: 2 },
   ];
   const theory = theoryOf({ discipline: 'priority', classes })!;
-  expect(figure(theory, 'wait', { of: 'urgent' })).toBeLessThan(figure(theory, 'wait', { of: 'other' }));
-  expectClose(figure(theory, 'wait'), figure(theoryOf({})!, 'wait'), 1e-12); // of all together
+  expect(statistic(theory, 'wait', { of: 'urgent' })).toBeLessThan(
+    statistic(theory, 'wait', { of: 'other' }),
+  );
+  expectClose(statistic(theory, 'wait'), statistic(theoryOf({})!, 'wait'), 1e-12); // of all together
   const preemptive = theoryOf({ discipline: 'preemptive', classes })!;
-  expect(figure(preemptive, 'wait', { of: 'urgent' })).toBeLessThan(figure(theory, 'wait', { of: 'urgent' }));
+  expect(statistic(preemptive, 'wait', { of: 'urgent' })).toBeLessThan(
+    statistic(theory, 'wait', { of: 'urgent' }),
+  );
 });
 
 test('properties: whatever is predicted is a number in its bounds and obeys Little’s law', () => {
@@ -135,10 +139,10 @@ test('properties: whatever is predicted is a number in its bounds and obeys Litt
           expect(Number.isFinite(value) && value >= 0).toBe(true);
           if (unit === 'ratio') expect(value).toBeLessThanOrEqual(1);
         }
-        const served = figure(theory, 'throughput') * figure(theory, 'sojourn');
+        const served = statistic(theory, 'throughput') * statistic(theory, 'sojourn');
         // Who gives up is there as well, but in no figure of those who were served.
-        if (impatient) expect(figure(theory, 'in system')).toBeGreaterThan(served * (1 - 1e-9));
-        else expectClose(figure(theory, 'in system'), served, 1e-9);
+        if (impatient) expect(statistic(theory, 'in system')).toBeGreaterThan(served * (1 - 1e-9));
+        else expectClose(statistic(theory, 'in system'), served, 1e-9);
       },
     ),
     { numRuns: 300, seed: 6 },

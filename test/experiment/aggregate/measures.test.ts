@@ -27,7 +27,7 @@ describe('quantiles', () => {
   test('are order statistics of all runs together', () => {
     const rows = measureRows([[duration(upTo(100))], [duration(upTo(100, 100))]]);
     // 1 to 200 ms: the smallest figure that half of them do not exceed is 100 ms.
-    expect(at(rows, 0.5)).toMatchObject({ value: 100, unit: 'ms', figures: 200, of: 'db' });
+    expect(at(rows, 0.5)).toMatchObject({ value: 100, unit: 'ms', samples: 200, of: 'db' });
     expect(at(rows, 0.9)!.value).toBe(180);
     expect(at(rows, null)!.value).toBeCloseTo(100.5, 12);
   });
@@ -67,7 +67,7 @@ describe('intervals', () => {
   test('never go below nothing', () => {
     const rows = measureRows([[share([0, 0, 0, 1])], [share([0, 0, 0, 0])]]);
     expect(rows).toHaveLength(1);
-    expect(rows[0]).toMatchObject({ quantile: null, unit: 'ratio', value: 0.125, figures: 8 });
+    expect(rows[0]).toMatchObject({ quantile: null, unit: 'ratio', value: 0.125, samples: 8 });
     expect(rows[0]!.ciLow).toBeGreaterThan(0);
     expect(rows[0]!.ciLow).toBeLessThan(0.125);
   });

@@ -4,8 +4,8 @@ import type { What } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, entryOf, windowAt } from '../../../src/analysis/metrics/metrics.js';
 import { windowCount } from '../../../src/analysis/metrics/windows.js';
 import { shareInterval } from '../../../src/analysis/stats/share-interval.js';
-import { intervalOf } from '../../../src/experiment/aggregate/figures.js';
 import { createShares } from '../../../src/experiment/aggregate/shares.js';
+import { intervalOf } from '../../../src/experiment/aggregate/statistics.js';
 import { createTails } from '../../../src/experiment/aggregate/tails.js';
 import { ANY_LENGTH } from '../../../src/experiment/steadiness.js';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -43,7 +43,7 @@ function runOf({ availability, runs, operations, burst = 1 / availability }: Des
   for (let window = 0; window < windowCount(metrics); window++)
     for (let room = operations / runs / windowCount(metrics); room > 0; ) {
       const taken = Math.min(room, left);
-      for (const tally of [entry.outside, windowAt(entry, window)]) tally[failing ? 'fail' : 'ok'] += taken;
+      for (const stats of [entry.outside, windowAt(entry, window)]) stats[failing ? 'fail' : 'ok'] += taken;
       room -= taken;
       left -= taken;
       if (left > 0) continue;

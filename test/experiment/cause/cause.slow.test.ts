@@ -1,6 +1,6 @@
 /** The cause of a symptom is tested by runs with fewer faults, and nothing in the report contradicts it. */
 import { describe, expect, test } from 'vitest';
-import { firstToGive } from '../../../src/analysis/results/first-to-give.js';
+import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
@@ -46,8 +46,8 @@ describe('the cause', () => {
     expect(cause).toMatchObject({ faults: CAUSE, symptom: 'availability(users) > 95%', complete: true });
     expect([plain.cause, plain.system]).toEqual([cause, undefined]);
     expect(system!.findings[0]).toContain(CAUSE[0]);
-    expect(system!.story).toContainEqual(expect.objectContaining({ at: 'a → extra', incidental: true }));
-    expect(firstToGive(system!.story)!.at).toBe('a → db');
+    expect(system!.timeline).toContainEqual(expect.objectContaining({ at: 'a → extra', incidental: true }));
+    expect(firstToFail(system!.timeline)!.at).toBe('a → db');
   });
 
   test('is that of the symptom in the story if no expectation fails', () => {
@@ -120,7 +120,7 @@ test('removing a fault does not change the node that an identical one hits', () 
 
 describe('a busy resource', () => {
   const first = (...parts: Parameters<typeof scenarioWith>) =>
-    firstToGive(experimentOf(parts, 'system').conclude().result.system!.story);
+    firstToFail(experimentOf(parts, 'system').conclude().result.system!.timeline);
 
   test('gives first only if an expectation fails', () => {
     const nodes = { a: service(['call b']), b: service(['wait 99ms'], {}, { threads: 1 }) };

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
 import { circumstances } from '../../../src/experiment/detail/circumstances.js';
-import { findStaleRead, type Owned, tellStaleRead } from '../../../src/experiment/detail/stale-read.js';
+import { explainStaleRead, findStaleRead, type Owned } from '../../../src/experiment/detail/stale-read.js';
 import { MS, operation } from '../../analysis/operations.js';
 import { fault } from '../runs.js';
 
@@ -43,7 +43,7 @@ describe('a stale read', () => {
       { f: 'read', at: 67, output: 471 },
     );
     expect(found!.staleBy).toBe(56 * MS);
-    expect(tellStaleRead(found!)).toBe(
+    expect(explainStaleRead(found!)).toBe(
       'app#3 read 471 from key "x": it asked at 0.067 s, 56.0 ms after app#1 had been told that 502 was written.',
     );
   });
@@ -56,7 +56,7 @@ describe('a stale read', () => {
     );
     expect(swapped!.overwrittenBy.operation.id).toBe(1);
     const nothing = stale({ f: 'write', at: 0, input: 1 }, { f: 'read', at: 20 });
-    expect(tellStaleRead(nothing!)).toContain('app#1 read nothing from key "x"');
+    expect(explainStaleRead(nothing!)).toContain('app#1 read nothing from key "x"');
   });
 
   test('was overwritten by what nobody acknowledged, once somebody else had read that', () => {
@@ -66,7 +66,7 @@ describe('a stale read', () => {
       { f: 'read', at: 20, output: 2 },
       { f: 'read', at: 31, output: 1 },
     );
-    expect(tellStaleRead(found!)).toBe(
+    expect(explainStaleRead(found!)).toBe(
       'app#3 read 1 from key "x": it asked at 0.031 s, 10.0 ms after app#2 had read 2.',
     );
   });

@@ -42,10 +42,10 @@ const outcome: fc.Arbitrary<Outcome> = fc.oneof(
       events: fc.nat(1e9),
       operations: fc.nat(500),
       failures: fc.oneof({ arbitrary: fc.constant([]), weight: 4 }, fc.array(failure, { maxLength: 2 })),
-      claims: fc
+      expectations: fc
         .tuple(fc.nat(90), fc.nat(9))
         .map((counts) =>
-          counts.map((judged, i) => ({ claim: ['invariant(db)', 'linearizable(app)'][i]!, judged })),
+          counts.map((checked, i) => ({ expectation: ['invariant(db)', 'linearizable(app)'][i]!, checked })),
         ),
       unknown: fc.option(fc.constantFrom('ran out of budget', 'stopped'), { nil: undefined, freq: 6 }),
       conditions: fc.tuple(...CONDITIONS.map(() => fc.tuple(fc.nat(2), kinds))).map((all) =>
@@ -135,7 +135,7 @@ const example: Campaign = {
       i === 3 || i === 10
         ? [{ signature: 'linearizable(app)', explanation: `${i}`, context: '', at: 1, expect: [] }]
         : [],
-    claims: [{ claim: 'linearizable(app)', judged: 5 }],
+    expectations: [{ expectation: 'linearizable(app)', checked: 5 }],
     unknown: undefined,
     conditions: [{ group: 'db', condition: 'a vote is lost', times: i === 5 ? 1 : 0, during: ['crash'] }],
     faults: [],

@@ -1,6 +1,6 @@
 /** Values that a hunt draws within ranges: each seed its own, small ones as often as large ones. */
 import { expect, test } from 'vitest';
-import { drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { stillVaried } from '../../../src/experiment/hunt/run.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { once } from '../../support/once.js';
@@ -21,8 +21,8 @@ hunt:
 
 const SEEDS = 200;
 const drawnWith = once((vary: string) => drawn(casesOf(shop(vary)), SEEDS));
-const valuesOf = (vary: string, figureOf: (scenario: Scenario) => number): readonly number[] =>
-  drawnWith(vary).map(figureOf);
+const valuesOf = (vary: string, metricOf: (scenario: Scenario) => number): readonly number[] =>
+  drawnWith(vary).map(metricOf);
 
 const rateOf = ({ clients: [users] }: Scenario): number => {
   const { arrivals } = users!;
@@ -36,8 +36,8 @@ test.each([
   ['clients.users.arrivals: 10/s..1000/s', rateOf, 10, 1000],
   ['nodes.shop.calls.payments.timeout: 50ms..5s', timeoutOf, 50, 5000],
   ['nodes.shop.params.threads: 10..1000', threadsOf, 10, 1000],
-])('%s: each seed draws its own, small and large ones as often', (vary, figureOf, low, high) => {
-  const values = valuesOf(vary, figureOf);
+])('%s: each seed draws its own, small and large ones as often', (vary, metricOf, low, high) => {
+  const values = valuesOf(vary, metricOf);
   expect(Math.min(...values)).toBeGreaterThanOrEqual(low);
   expect(Math.max(...values)).toBeLessThanOrEqual(high);
   expect(new Set(values).size).toBeGreaterThan(60);
@@ -82,7 +82,7 @@ hunt: { vary: { nodes.db.params.heartbeat: 10ms..140ms, nodes.db.params.election
 `;
   const cases = casesOf(text);
   const heartbeats = Array.from({ length: 40 }, (_, i) => {
-    const { params } = drawScenario(cases, models, String(i)).nodes[0]!;
+    const { params } = generateScenario(cases, models, String(i)).nodes[0]!;
     return params.heartbeat as number;
   });
   expect(new Set(heartbeats).size).toBeGreaterThan(20);

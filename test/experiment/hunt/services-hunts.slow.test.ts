@@ -1,7 +1,7 @@
 /** The two hunts on whole systems in `scenarios/services` find what they are there for, and nothing where it is not. */
 import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { minimalText, minimise } from '../../../src/experiment/hunt/minimal.js';
 import { effort } from '../../support/effort.js';
 import { textOf } from '../../support/small-scenario.js';
@@ -14,7 +14,7 @@ function smallestOf(file: string, seeds: number, set: Readonly<Record<string, st
     Object.entries(set).map(([path, value]) => ({ path, value })),
   );
   for (let seed = 1; seed <= seeds; seed++) {
-    const [failure] = runCase(drawScenario(cases, models, String(seed)), models).failures;
+    const [failure] = runCase(generateScenario(cases, models, String(seed)), models).failures;
     if (failure === undefined) continue;
     const { signature } = failure;
     const minimised = minimise(cases, models, { ...failure, seeds: [String(seed)] });

@@ -1,11 +1,11 @@
 /** Systems of services come down to those that a failure needs, doing no more than it needs. */
 import { expect, test } from 'vitest';
+import { isSmaller, measureOf } from '../../../src/experiment/hunt/candidates/measure.js';
+import { PASSES } from '../../../src/experiment/hunt/candidates.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { controlsOf } from '../../../src/experiment/hunt/controls.js';
 import { minimise } from '../../../src/experiment/hunt/minimal.js';
 import { shrink } from '../../../src/experiment/hunt/shrink.js';
-import { isSmaller, measureOf } from '../../../src/experiment/hunt/simpler/measure.js';
-import { PASSES } from '../../../src/experiment/hunt/simpler.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { defaultSettings } from '../../../src/scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../../src/scenario/scenario.js';

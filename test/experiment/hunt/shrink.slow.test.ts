@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
+import { isSmaller, measureOf } from '../../../src/experiment/hunt/candidates/measure.js';
 import { type Failure, runCase } from '../../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { shrink } from '../../../src/experiment/hunt/shrink.js';
-import { isSmaller, measureOf } from '../../../src/experiment/hunt/simpler/measure.js';
 import type { Models } from '../../../src/experiment/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { Selector } from '../../../src/language/selectors/selector.js';
@@ -216,7 +216,7 @@ const failureOf = (candidate: Scenario, models: Models, signature?: string): Fai
 function huntFor(models: Models, seedsMax: number): { scenario: Scenario; failure: Failure } {
   const { cases } = readRaft(RAFT, models);
   for (let seed = 1; seed <= seedsMax; seed++) {
-    const drawn = drawScenario(cases, models, String(seed));
+    const drawn = generateScenario(cases, models, String(seed));
     const failure = failureOf(drawn, models);
     if (failure !== undefined) return { scenario: { ...drawn, expect: failure.expect }, failure };
   }

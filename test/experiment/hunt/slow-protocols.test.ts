@@ -1,7 +1,7 @@
 /** Protocols whose times are long: a hunt draws faults by them, and finds what shorter ones would miss. */
 import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
-import { createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { ownTimes } from '../../../src/experiment/hunt/own-times.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { type AnyModel, duration, flag, type NodeId, nodes, type Request } from '../../../src/model/index.js';
@@ -28,10 +28,10 @@ const origin = {
   params: { lease: duration('10s', 'how long a copy may be used') },
   init: (): Origin => ({ value: null, lentUntil: 0, waiting: [] }),
   on: {
-    get(state: Origin, { from, askedAt }: { from: NodeId; askedAt: number }, ctx: Ctx) {
+    get(state: Origin, { from, requestedAt }: { from: NodeId; requestedAt: number }, ctx: Ctx) {
       if (state.waiting.length > 0) return;
       state.lentUntil = ctx.monotonicClock() + ctx.params.lease;
-      ctx.send(from, { kind: 'lent', value: state.value, askedAt } as never);
+      ctx.send(from, { kind: 'lent', value: state.value, requestedAt } as never);
     },
     put(state: Origin, { request }: { request: Request }, ctx: Ctx) {
       state.waiting.push(request);
@@ -66,12 +66,12 @@ const copy = {
       else if (now < state.until) ctx.ok(request, state.value as never);
       else {
         ctx.fail(request, 'no copy');
-        ctx.send(ctx.params.origin[0], { kind: 'get', askedAt: now } as never);
+        ctx.send(ctx.params.origin[0], { kind: 'get', requestedAt: now } as never);
       }
     },
-    lent(state: Copy, { value, askedAt }: { value: unknown; askedAt: number }, ctx: Ctx) {
+    lent(state: Copy, { value, requestedAt }: { value: unknown; requestedAt: number }, ctx: Ctx) {
       state.value = value;
-      state.until = askedAt + ctx.params.lease * 0.99;
+      state.until = requestedAt + ctx.params.lease * 0.99;
     },
   },
 } as unknown as AnyModel;
@@ -97,7 +97,7 @@ expect: [ linearizable(app) ]
 function found(lease: string, wall: boolean, seeds = 200): number | undefined {
   const cases = casesOf(lease, wall);
   for (let seed = 1; seed <= seeds; seed++)
-    if (runCase(drawScenario(cases, models, String(seed)), models).failures.length > 0) return seed;
+    if (runCase(generateScenario(cases, models, String(seed)), models).failures.length > 0) return seed;
   return undefined;
 }
 
@@ -118,9 +118,9 @@ test.each(['2s', '10s'])(
 );
 
 test('the models speak of their leases, and a run has room for many of them', () => {
-  const { variants, hunting, habits } = casesOf('10s', true);
+  const { variants, hunting, probeResults } = casesOf('10s', true);
   expect(ownTimes(variants[0]!, models).map(({ name }) => name)).toEqual(['origin.lease', 'copies.lease']);
-  expect(habits?.groups.map(({ readsWallClock }) => readsWallClock)).toEqual([false, true]);
-  const drawn = drawScenario({ variants, hunting, habits: habits! }, models, '1');
+  expect(probeResults?.groups.map(({ readsWallClock }) => readsWallClock)).toEqual([false, true]);
+  const drawn = generateScenario({ variants, hunting, probeResults: probeResults! }, models, '1');
   expect(drawn.duration).toBeGreaterThan(200e9);
 });

@@ -1,7 +1,7 @@
 /** What tests of hunts on systems of services share: the systems, as files have them, and cases drawn from them. */
 
-import { readableOf } from '../../../src/experiment/hunt/draw/values.js';
-import { type Cases, createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { readableOf } from '../../../src/experiment/hunt/generate/values.js';
+import { type Cases, createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { variations } from '../../../src/experiment/hunt/run.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { Hunting, Scenario } from '../../../src/scenario/scenario.js';
@@ -35,4 +35,4 @@ export function casesOf(text: string, settings: readonly Setting[] = []): Cases 
 }
 
 export const drawn = (cases: Cases, seeds: number): readonly Scenario[] =>
-  Array.from({ length: seeds }, (_, i) => drawScenario(cases, models, String(i + 1)));
+  Array.from({ length: seeds }, (_, i) => generateScenario(cases, models, String(i + 1)));

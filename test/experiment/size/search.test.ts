@@ -6,8 +6,8 @@ import {
   type Found,
   type Goal,
   type Range,
+  type SizeVerdict,
   searchSize,
-  type Told,
 } from '../../../src/experiment/size/search.js';
 
 const whole = (from: number, to: number, open = false): Range => ({
@@ -24,21 +24,21 @@ const quantity = (from: number, to: number, open = false): Range => ({
 });
 
 interface Searched extends Found {
-  readonly tried: readonly { readonly number: number; readonly verdict: Told }[];
+  readonly tried: readonly { readonly number: number; readonly verdict: SizeVerdict }[];
 }
 
 function search(
   range: Range,
-  judge: (value: number) => Told,
+  evaluate: (value: number) => SizeVerdict,
   goal?: Goal,
   byDefault: Goal = 'smallest',
 ): Searched {
-  const tried: { number: number; verdict: Told }[] = [];
+  const tried: { number: number; verdict: SizeVerdict }[] = [];
   const steps = searchSize(range, goal, byDefault);
   for (let step = steps.next(); ; ) {
     if (step.done) return { ...step.value, tried };
     expect(tried.map(({ number }) => number)).not.toContain(step.value); // nothing is judged twice
-    const verdict = judge(step.value);
+    const verdict = evaluate(step.value);
     tried.push({ number: step.value, verdict });
     step = steps.next(verdict);
   }
@@ -46,11 +46,11 @@ function search(
 
 const from =
   (least: number) =>
-  (value: number): Told =>
+  (value: number): SizeVerdict =>
     value >= least ? 'pass' : 'fail';
 const upTo =
   (most: number) =>
-  (value: number): Told =>
+  (value: number): SizeVerdict =>
     value <= most ? 'pass' : 'fail';
 
 test('whole numbers: exactly the smallest or largest, and its neighbour', () => {
@@ -116,7 +116,7 @@ describe('the ends', () => {
 describe('undecided values', () => {
   const fog =
     (low: number, high: number) =>
-    (value: number): Told =>
+    (value: number): SizeVerdict =>
       value < low ? 'fail' : value >= high ? 'pass' : 'inconclusive';
 
   test('count as not meeting, so that the answer is sure', () => {
@@ -124,9 +124,12 @@ describe('undecided values', () => {
   });
 
   test('at the lower end do not turn the search around', () => {
-    const judge = (value: number): Told => (value < 5 ? 'inconclusive' : value <= 70 ? 'pass' : 'fail');
-    expect(search(quantity(2, 2048, true), judge, undefined, 'largest')).toMatchObject({ goal: 'largest' });
-    const { answer } = search(quantity(2, 2048, true), judge, undefined, 'largest');
+    const evaluate = (value: number): SizeVerdict =>
+      value < 5 ? 'inconclusive' : value <= 70 ? 'pass' : 'fail';
+    expect(search(quantity(2, 2048, true), evaluate, undefined, 'largest')).toMatchObject({
+      goal: 'largest',
+    });
+    const { answer } = search(quantity(2, 2048, true), evaluate, undefined, 'largest');
     expect(answer! > 69 && answer! <= 70).toBe(true);
   });
 
@@ -140,7 +143,7 @@ describe('responses that are not monotone', () => {
   test('are noticed where a cheaper value meets and a dearer one fails', () => {
     const hump =
       (low: number, high: number) =>
-      (value: number): Told =>
+      (value: number): SizeVerdict =>
         value < low || (value > high && value < 2000) ? 'fail' : 'pass';
     const wide = search(whole(1, 4096), hump(10, 60));
     expect(wide.answer).toBe(2000); // above it everything that was tried meets

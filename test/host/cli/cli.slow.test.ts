@@ -56,7 +56,7 @@ test('a valid scenario exits with 0 and writes what it names', () => {
     'reasons',
     'digest',
     'expectations',
-    'judged',
+    'informational',
     'rows',
     'resources',
     'steadiness',
@@ -64,7 +64,7 @@ test('a valid scenario exits with 0 and writes what it names', () => {
     'files',
   ]);
   expect(result.verdict).toBe('pass');
-  expect(result.expectations[0].judged).toBeGreaterThan(50);
+  expect(result.expectations[0].checked).toBeGreaterThan(50);
   for (const path of Object.values<string>(result.files))
     expect(readFileSync(join(DIR, path), 'utf8')).not.toBe('');
   const latest = realpathSync(join(DIR, 'out/tiny/latest'));
@@ -112,7 +112,7 @@ test('a session guarantee can be checked of a history too', () => {
   expect(JSON.parse(check('read-your-writes', '--json').stdout)).toMatchObject({
     guarantee: 'read-your-writes',
     verdict: 'fail',
-    judged: 1,
+    checked: 1,
     failure: { window: [{ id: 0 }, { id: 1 }] },
   });
   expect(check('monotonic-reads')).toMatchObject({

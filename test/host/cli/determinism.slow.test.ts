@@ -17,7 +17,7 @@ const foretell = foretellIn(DIR);
 const determinism = (...args: readonly string[]) => foretell('determinism', ...args);
 
 /** A model of a user's own, whose timer runs `delay` milliseconds. */
-function dice(name: string, delay: string): string {
+function operationSeed(name: string, delay: string): string {
   writeFileSync(
     join(DIR, `${name}.js`),
     `let runs = 0;
@@ -44,7 +44,7 @@ export const model = {
 }
 
 test('the same: exit 0, in words and as JSON', () => {
-  const file = dice('fair', '1 + ctx.random()');
+  const file = operationSeed('fair', '1 + ctx.random()');
   const told = determinism(file, '--seed', '7', '--set', 'duration=100ms');
   expect(told).toMatchObject({ status: 0, stderr: '' });
   expect(told.stdout).toMatch(
@@ -67,7 +67,7 @@ test.each([
   ['a variable of the module', '1 + runs / 100'],
 ])('different, by %s: exit 1, with the event that set the timer', (_by, delay) => {
   const name = `dice${delay.length}`;
-  const told = determinism(dice(name, delay));
+  const told = determinism(operationSeed(name, delay));
   expect(told).toMatchObject({ status: 1, stderr: '' });
   expect(told.stdout).toMatch(new RegExp(`^FAIL {2}${name}\n`));
   expect(told.stdout).toMatch(/Event 3 is the first that differs, in its time/);
@@ -77,7 +77,7 @@ test.each([
 });
 
 test('mistakes: exit 64, without a stack', () => {
-  const file = dice('right', '1');
+  const file = operationSeed('right', '1');
   for (const args of [['no-such.yaml'], [file, '--against', 'time'], [file, '--set', 'duration'], []]) {
     const { status, stdout, stderr } = determinism(...args);
     expect([status, stdout]).toEqual([64, '']);

@@ -93,9 +93,9 @@ describe('a model that forgets what it has not saved', () => {
     const again = foretell('replay', path, '--json', '--no-report');
     expect(again.status).toBe(1);
     expect(again.stderr).toBe(`the same run as was written down: digest ${minimal!.digest}\n`);
-    expect(JSON.parse(again.stdout).expectations.map(({ text: claim }: { text: string }) => claim)).toEqual([
-      'linearizable(app)',
-    ]);
+    expect(
+      JSON.parse(again.stdout).expectations.map(({ text: expectation }: { text: string }) => expectation),
+    ).toEqual(['linearizable(app)']);
     expect(foretell('replay', dirname(path), '--json', '--no-report').stdout).toContain(minimal!.digest);
     expect(foretell('replay', 'out/forgetful', '--json', '--no-report').status).toBe(1);
   });

@@ -261,7 +261,7 @@ test.each(['nodes.worker.count=1,2,3', 'clients.users.arrivals=constant(30/s),po
 test('--sensitivity ranks by the bound that fails', () => {
   const text = queue(15, 'p50(users) < 1s', 'lag(worker) < 50ms');
   const { sensitivity } = result.parse(ask('run', text, '--sensitivity', '--runs', '2').json);
-  expect(sensitivity).toMatchObject({ figure: 'lag(worker)', unit: 'ms', base: { value: 101 } });
+  expect(sensitivity).toMatchObject({ statistic: 'lag(worker)', unit: 'ms', base: { value: 101 } });
   expect(sensitivity!.guesses[0]!.path).toBe('nodes.worker.count');
 });
 

@@ -55,9 +55,9 @@ test('an exception is told with file and line, before what follows from it, and 
 });
 
 test('a model that answers differently each time is named, with the event where two runs part', () => {
-  const dice =
+  const operationSeed =
     "if (Math.random() < 0.5) ctx.ok(request, 1); else ctx.setTimer({ kind: 'later', request }, 1e6);";
-  const { status, stderr } = foretell('run', design('dice', dice), '--no-report');
+  const { status, stderr } = foretell('run', design('operationSeed', operationSeed), '--no-report');
   expect(status).toBe(64);
   expect(stderr).toMatch(/dice\.yaml: the model \.\/dice\.js answers differently each time/);
   expect(stderr).toMatch(/They part in event \d+ at /);

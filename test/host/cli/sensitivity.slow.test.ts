@@ -23,12 +23,12 @@ clients:
 expect: [ mean(users) < 150ms ]
 `;
 
-const figures = (of: Sensitivity | undefined) =>
+const metrics = (of: Sensitivity | undefined) =>
   of!.guesses.map(({ label, ends }) => [label, ...ends.map(({ value }) => Math.round(value!))]);
 
 test('run names the three numbers that move the figure most, and where the verdict changes', () => {
   const { json, said, status } = ask('run', SUM, '--sensitivity');
-  expect(figures(result.parse(json).sensitivity)).toEqual([
+  expect(metrics(result.parse(json).sensitivity)).toEqual([
     ['api wait 100ms', 120, 160],
     ['api wait 30ms', 134, 146],
     ['api wait 10ms', 138, 142],
@@ -43,7 +43,7 @@ test('run names the three numbers that move the figure most, and where the verdi
 test('compare changes a shared number in both designs, and another in its own', () => {
   const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
   const { json, said } = ask('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
-  expect(figures(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
+  expect(metrics(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
     ['B: fault 1 by 2', 60, 140],
     ['api compute 100ms', 80, 120],
     ['users arrivals 50/s', 100, 100],
@@ -58,7 +58,7 @@ test('size searches again: threads follow Little’s law', () => {
   );
   const threads = (perS: number, s: number) => Math.ceil((perS * s) / 0.48);
   expect(answer?.number).toBe(threads(50, 0.14));
-  expect(figures(sensitivity).slice(0, 2)).toEqual([
+  expect(metrics(sensitivity).slice(0, 2)).toEqual([
     ['users arrivals 50/s', threads(40, 0.14), threads(60, 0.14)],
     ['api wait 100ms', threads(50, 0.12), threads(50, 0.16)],
   ]);

@@ -302,14 +302,14 @@ sweep:
       },
       { path: 'condition', label: 'condition', unit: null, values: [{ text: 'healthy' }, { text: 'crash' }] },
     ]);
-    const findings = result.points.map(({ judged }) => judged.map(({ finding }) => finding));
+    const findings = result.points.map(({ informational }) => informational.map(({ finding }) => finding));
     expect(findings).toEqual([
       ['violated', 'holds'],
       ['violated', 'holds'],
       ['holds', 'holds'],
       ['holds', 'holds'],
     ]);
-    const csv = readFileSync(join(DIR, result.files.judged!), 'utf8').split('\n');
+    const csv = readFileSync(join(DIR, result.files.informational!), 'utf8').split('\n');
     expect(csv[0]).toBe('mode,condition,claim,finding,seed,against,runs,judged,observed');
     expect(csv[1]).toMatch(
       /^reads anywhere,healthy,linearizable\(app\),violated,1,2,2,\d+,violated in 2 of 2 runs$/,
@@ -327,7 +327,7 @@ sweep:
   });
 
   test('a violation is shown by the command that comes with it', () => {
-    const { replay, seeds } = result.points[1]!.judged[0]!;
+    const { replay, seeds } = result.points[1]!.informational[0]!;
     expect(replay).toBe(
       `foretell run modes.yaml --seed ${seeds[0]} --runs 1 --set 'mode=reads anywhere' --set condition=crash`,
     );

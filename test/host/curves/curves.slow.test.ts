@@ -4,7 +4,7 @@ import { createKeyCache } from '../../../models/kit/eviction/index.js';
 import { che, zipfClasses } from '../../../src/analysis/stats/theory.js';
 import { Future } from '../../../src/host/cli/cache/future.js';
 import { Census } from '../../../src/host/curves/census.js';
-import { type Asked, Curves } from '../../../src/host/curves/curves.js';
+import { type CurveOptions, Curves } from '../../../src/host/curves/curves.js';
 import { Requests } from '../../../src/host/traces/requests.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { zipfLaw } from '../../../src/language/distributions/zipf.js';
@@ -25,7 +25,7 @@ const batches = [2e2, 2e2, 2e2, 2e2, 6e4, 1e6, 1e10].map((largest) => {
 const keys = batches.flatMap((batch) => [...batch.keys.subarray(0, LENGTH)]);
 const sizes = batches.flatMap((batch) => [...batch.sizes.subarray(0, LENGTH)]);
 
-function rowsOf(asked: Partial<Asked> & Pick<Asked, 'sizes'>, trace = batches) {
+function rowsOf(asked: Partial<CurveOptions> & Pick<CurveOptions, 'sizes'>, trace = batches) {
   const curves = new Curves(
     { policies: ['lru'], settings: {}, seed: '1', sample: 1, operations: false, warmUp: 0, ...asked },
     trace[0]!,
@@ -73,7 +73,7 @@ test('a warm LRU cache is within 0.3 points of it (three standard errors), and F
 });
 
 test('95 % intervals of samples hold the exact ratio in at least 85 % of the seeds, and are narrow', () => {
-  const policies = effort<Asked['policies']>(
+  const policies = effort<CurveOptions['policies']>(
     ['lru', 's3-fifo'],
     ['lru', 'fifo', 'lfu', 'arc', 'lirs', 'w-tinylfu', 'sieve', 's3-fifo'],
   );

@@ -21,9 +21,9 @@ test.each([
 test.each<[string, string, Settings, Settings]>([
   ['scan', 'p90(users) < 5ms', { [POLICY]: 'sieve' }, {}],
   ['normal-day', 'availability(users) > 99%', {}, { 'nodes.cache.params.capacity': '500' }],
-])('%s: %s holds for one cache and not for the other', (name, claim, ...designs) => {
+])('%s: %s holds for one cache and not for the other', (name, expectation, ...designs) => {
   const verdicts = designs.map(
-    (design) => pointOf(`caching/${name}.yaml`, design, { runs: 1, expect: [claim] }).verdict,
+    (design) => pointOf(`caching/${name}.yaml`, design, { runs: 1, expect: [expectation] }).verdict,
   );
   expect(verdicts).toEqual(['pass', 'fail']);
 });

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { type RunOptions, runJob } from '../../../src/experiment/run-one.js';
 import { createModuleFolder, packModules, unpackModules } from '../../../src/host/fleet/modules.js';
 import { packChunk, packOutcomes, unpackChunk, unpackOutcomes } from '../../../src/host/fleet/packet.js';
-import { withoutWords } from '../../../src/language/outside.js';
+import { withoutKeywords } from '../../../src/language/outside.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 
 const options: RunOptions = { queue: 'fast', shuffleTies: false };
@@ -23,7 +23,7 @@ test('outcomes come back as they were, Maps, typed arrays and infinities include
 test('scenarios arrive as they were', () => {
   const chunk = {
     options,
-    points: [{ name: 'x', scenario: withoutWords(scenario), modules }],
+    points: [{ name: 'x', scenario: withoutKeywords(scenario), modules }],
     runs: [{ point: 0, seed: '1' }],
   };
   expect(unpackChunk(packChunk(chunk))).toEqual(chunk);

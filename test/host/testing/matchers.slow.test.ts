@@ -134,8 +134,13 @@ describe('toSatisfy', () => {
         }),
       );
     const [stale, log] = [sessions('stale'), sessions('log')];
-    for (const claim of ['read-your-writes', 'monotonic-reads', 'writes-follow-reads', 'monotonic-writes'])
-      expect(log).toSatisfy(claim);
+    for (const expectation of [
+      'read-your-writes',
+      'monotonic-reads',
+      'writes-follow-reads',
+      'monotonic-writes',
+    ])
+      expect(log).toSatisfy(expectation);
     expect(stale).not.toSatisfy('monotonic-reads');
     const message = narrow(messageOf(() => expect(stale).toSatisfy('monotonic-reads(app)')));
     expect(message).toMatch(/^monotonic-reads\(app\) does not hold/);

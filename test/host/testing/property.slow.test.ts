@@ -96,22 +96,22 @@ describe('Raft', () => {
 describe('claims', () => {
   test('take the place of what the file expects', () => {
     const message = messageOf(() =>
-      assertHolds(load('claims', forgetful), { claims: ['linearizable'], out: OUT }),
+      assertHolds(load('claims', forgetful), { expectations: ['linearizable'], out: OUT }),
     );
     expect(message).toMatch(/^linearizable\(app\) does not hold/);
-    const { runs } = assertHolds(raft('stale'), { claims: ['invariant'], runs: 10 });
+    const { runs } = assertHolds(raft('stale'), { expectations: ['invariant'], runs: 10 });
     expect(runs).toBe(10);
   });
 
   test('that are figures, or none, are refused', () => {
-    expect(messageOf(() => assertHolds(load('bound', durable), { claims: ['p99(app) < 1s'] }))).toMatch(
+    expect(messageOf(() => assertHolds(load('bound', durable), { expectations: ['p99(app) < 1s'] }))).toMatch(
       /figures say nothing of cases drawn at random/,
     );
     const nothing = TEXT.replace(/expect:[\s\S]*/, '');
     expect(messageOf(() => assertHolds(load('nothing', durable, {}, nothing)))).toMatch(/nothing to hold/);
-    expect(messageOf(() => assertHolds(load('unread', durable), { claims: ['linearizable(ap)'] }))).toMatch(
-      /did you mean app\?/,
-    );
+    expect(
+      messageOf(() => assertHolds(load('unread', durable), { expectations: ['linearizable(ap)'] })),
+    ).toMatch(/did you mean app\?/);
   });
 });
 

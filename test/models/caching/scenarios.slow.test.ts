@@ -9,8 +9,8 @@ import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { models, pointOf, type Settings, scenarioOf } from '../../support/small-scenario.js';
 
-const judged = (file: string, settings: Settings) =>
-  runOne(scenarioOf(`caching/${file}.yaml`, settings), models, '1').summary.judged;
+const informational = (file: string, settings: Settings) =>
+  runOne(scenarioOf(`caching/${file}.yaml`, settings), models, '1').summary.informational;
 
 test('a cold restart is not recovered from, and the figures over time show it', () => {
   const point = pointOf(
@@ -18,7 +18,7 @@ test('a cold restart is not recovered from, and the figures over time show it', 
     { duration: '20s', judge: '["recovers(users) within 2s"]' },
     { runs: 1 },
   );
-  expect(point.judged[0]!.finding).toBe('violated');
+  expect(point.informational[0]!.finding).toBe('violated');
   const { windows, store, storeServers } = cacheData.in(point)!;
   const stateAt = (time: number) => {
     const { hits, reads, atStore, answered } = windows.find(({ time_s }) => time_s === time)!;
@@ -34,8 +34,8 @@ test('a cold restart is not recovered from, and the figures over time show it', 
 });
 
 test('a cache is accused of keeping what a lagging replica said, but not of the lag', () => {
-  expect(judged('lagging-replica', { design: 'leases' })[0]!.reason).toContain('its source was stale');
-  const [staleness, own] = judged('lagging-replica', { design: 'no cache' });
+  expect(informational('lagging-replica', { design: 'leases' })[0]!.reason).toContain('its source was stale');
+  const [staleness, own] = informational('lagging-replica', { design: 'no cache' });
   expect([staleness!.verdict, own!.verdict]).toEqual(['pass', 'fail']);
   expect(own!.reason).not.toContain('The cache at');
 });
@@ -59,6 +59,6 @@ test.each(
   const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: [] });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { summary } = runOne(parsed.scenario, models, '1');
-  expect(new Set(summary.judgements.map(({ verdict }) => verdict))).toEqual(new Set(['pass']));
-  for (const { reason } of summary.judged) expect(reason).toContain('The cache at');
+  expect(new Set(summary.evaluations.map(({ verdict }) => verdict))).toEqual(new Set(['pass']));
+  for (const { reason } of summary.informational) expect(reason).toContain('The cache at');
 });

@@ -48,8 +48,8 @@ describe('each clock', () => {
   test.each(NAMES)('%s is asked for what it promises, and keeps it', (name) => {
     const { violations, rules } = runOf(name);
     expect(violations).toEqual([]);
-    const judged = rules.filter((each) => each.judged > 100).map(({ rule }) => rule);
-    expect(judged.toSorted()).toEqual(clockNamed(name).keeps.toSorted());
+    const informational = rules.filter((each) => each.checked > 100).map(({ rule }) => rule);
+    expect(informational.toSorted()).toEqual(clockNamed(name).keeps.toSorted());
   });
 
   test('each rule is somebody’s promise', () => {

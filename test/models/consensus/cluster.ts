@@ -260,7 +260,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
     ask(node, f, key = null, value = null, session = 1, sequence = ++requests) {
       requests = Math.max(requests, sequence);
       const id = replies.length + wire.length + 1 + requests * 1000;
-      const identity = { session, sequence, dice: 0 };
+      const identity = { session, sequence, operationSeed: 0 };
       const request: Request = { kind: 'request', from: CLIENT, id, ...identity, f, key, value };
       cluster.give(node, CLIENT, request);
       return id;

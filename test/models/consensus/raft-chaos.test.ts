@@ -16,13 +16,13 @@ test(`nothing is wrong in ${SEEDS} runs of chaos: reads by ReadIndex, by lease a
 });
 
 test('each of its rules is put to the test, and each fault hits somebody', () => {
-  const judged = new Map<string, number>();
+  const evaluated = new Map<string, number>();
   for (const seed of [1, 2, 3]) {
     const record = chaosRecord(seed);
-    for (const rule of record.rules) judged.set(rule.rule, (judged.get(rule.rule) ?? 0) + rule.judged);
-    expect(record.faults.filter(({ touched }) => touched === 0).map(({ text }) => text)).toEqual([]);
+    for (const rule of record.rules) evaluated.set(rule.rule, (evaluated.get(rule.rule) ?? 0) + rule.checked);
+    expect(record.faults.filter(({ affected }) => affected === 0).map(({ text }) => text)).toEqual([]);
   }
-  expect(RULES.filter((rule) => (judged.get(rule) ?? 0) === 0)).toEqual([]);
+  expect(RULES.filter((rule) => (evaluated.get(rule) ?? 0) === 0)).toEqual([]);
 });
 
 test('the same seed gives the same run', () => {

@@ -22,15 +22,15 @@ function measure(
   const text = readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
   const parsed = parseScenario(text, { file: path, models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  const figures = new Map<string, number[]>();
+  const metrics = new Map<string, number[]>();
   for (const seed of seeds) {
     const { record } = simulate(parsed.scenario, models, { seed });
     expect(record.violations).toEqual([]);
     for (const { group, name: measured, values } of record.measures) {
-      if (measured === name) figures.set(group, [...(figures.get(group) ?? []), ...values]);
+      if (measured === name) metrics.set(group, [...(metrics.get(group) ?? []), ...values]);
     }
   }
-  return figures;
+  return metrics;
 }
 
 /**

@@ -86,7 +86,7 @@ test('an administrator asks for what Raft carries out', () => {
   );
   const alone = scenario({ duration: 10 * S, nodes: [raftGroup(3)], clients: [app()], faults: asks });
   const { record } = simulate(alone, models(), { seed: '1' });
-  expect(record.faults.map(({ touched }) => touched)).toEqual([1, 1]);
+  expect(record.faults.map(({ affected }) => affected)).toEqual([1, 1]);
   expect(record.violations).toEqual([]);
   const last = record.clients[0]!.operations.filter(({ outcome }) => outcome === 'ok').at(-1)!;
   expect(last.completedAt).toBeGreaterThan(9 * S); // a single member serves on

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { PASSES } from '../../../src/experiment/hunt/simpler.js';
+import { PASSES } from '../../../src/experiment/hunt/candidates.js';
 import { followed, hopsOf, scenarioWith, service } from '../../sim/spans/followed.js';
 import { foretellIn } from '../../support/foretell.js';
 import { models } from '../../support/small-scenario.js';

@@ -3,16 +3,16 @@
 import { describe, expect, test } from 'vitest';
 import { backlogData } from '../../../models/messaging/plugin/backlog-data.js';
 import { flowsAbout } from '../../../models/messaging/plugin/check-delivery.js';
-import type { DeliveryClaim, Lag } from '../../../models/messaging/plugin/expectations.js';
+import type { DeliveryExpectation, Lag } from '../../../models/messaging/plugin/expectations.js';
 import { flowEvents } from '../../../models/messaging/plugin/flow-history.js';
 import { deliveries } from '../../../models/messaging/plugin/observer.js';
-import { checkTallyHistory } from '../../../src/analysis/check/tallies/from-text.js';
+import { checkCountingHistory } from '../../../src/analysis/check/counting/from-text.js';
 import { readJsonlHistory, writeJsonlHistory } from '../../../src/analysis/history/jsonl.js';
 import { resultOf } from '../../../src/analysis/observed.js';
 import { worst } from '../../../src/analysis/verdict.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
-import { claimOf } from '../../../src/scenario/expectations/index.js';
+import { keywordAndDataOf } from '../../../src/scenario/expectations/index.js';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
 import { load, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -49,15 +49,20 @@ const parking = (params = '') => ({
 const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
 /** `verdict: reason` of one claim. Without clauses, the run's written history must get the same verdict. */
-function told(file: string, claim: string, settings: Settings): string {
-  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([claim]), judge: '[]' });
-  const { verdict, reason, observed, judged } = runOne(scenario, models, '1').summary.judgements[0]!;
-  const asked = (claimOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryClaim | Lag;
-  if ('group' in asked && /^[\w-]+\(\w+\)( < \S+)?$/.test(claim) && judged > 0) {
+function told(file: string, expectation: string, settings: Settings): string {
+  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), judge: '[]' });
+  const {
+    verdict,
+    reason,
+    observed,
+    checked: checkedCount,
+  } = runOne(scenario, models, '1').summary.evaluations[0]!;
+  const asked = (keywordAndDataOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryExpectation | Lag;
+  if ('group' in asked && /^[\w-]+\(\w+\)( < \S+)?$/.test(expectation) && checkedCount > 0) {
     const { record } = simulate(scenario, models, { seed: '1' });
     const verdicts = flowsAbout(asked, record).map((flow) => {
       const history = readJsonlHistory(writeJsonlHistory(flowEvents(flow, record)));
-      const checked = checkTallyHistory(
+      const checked = checkCountingHistory(
         history,
         asked.kind,
         asked.kind === 'lag' ? { lagMax: asked.limit } : {},
@@ -126,8 +131,8 @@ test.each<[string, RegExp, Settings]>([
   ['lag(billing) < 200ms within 5s', /^pass/, OUTAGE],
   ['lag(billing) < 200ms within 2s', /^fail/, OUTAGE],
   ['lag(billing) < 200ms within 7s', /^inconclusive/, OUTAGE],
-])('%s is %s with %j', (claim, expected, settings) => {
-  expect(told(FILE, claim, { ...SMALL, ...settings })).toMatch(expected);
+])('%s is %s with %j', (expectation, expected, settings) => {
+  expect(told(FILE, expectation, { ...SMALL, ...settings })).toMatch(expected);
 });
 
 test.each<[string, Settings, string]>([
@@ -224,8 +229,8 @@ test.each<[string, string, RegExp, Settings]>([
     /^fail: 9\d\d of 2,000.*crash splitter/,
     { 'nodes.batches.params.deduplicate': '0s' },
   ],
-])('%s: %s is %s with %j', (name, claim, expected, settings) => {
-  expect(told(`messaging/${name}.yaml`, claim, settings)).toMatch(expected);
+])('%s: %s is %s with %j', (name, expectation, expected, settings) => {
+  expect(told(`messaging/${name}.yaml`, expectation, settings)).toMatch(expected);
 });
 
 test('a sync that outlasts its fault is no reason to call a message stuck', () => {
@@ -238,9 +243,17 @@ test('a sync that outlasts its fault is no reason to call a message stuck', () =
 test.each([
   ['outbox', 5],
   ['read-model', 3],
-])('hunts of the %s judge all %d claims and find nothing', (name, claims) => {
-  const { failures, unknown, judged } = hunted(`messaging/${name}-hunt.yaml`, {}, effort(20, 10_000));
-  expect({ failures, unknown, claims: judged.size }).toEqual({ failures: {}, unknown: [], claims });
+])('hunts of the %s judge all %d claims and find nothing', (name, expectations) => {
+  const {
+    failures,
+    unknown,
+    checked: evaluated,
+  } = hunted(`messaging/${name}-hunt.yaml`, {}, effort(20, 10_000));
+  expect({ failures, unknown, expectations: evaluated.size }).toEqual({
+    failures: {},
+    unknown: [],
+    expectations,
+  });
 });
 
 test('a queue without priorities expires the dead letters of a priority queue on time', () => {

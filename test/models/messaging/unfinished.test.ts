@@ -1,7 +1,7 @@
 /** Messages that are never acknowledged count as slower than any bound, and retries count as duplicates. */
 import { describe, expect, test } from 'vitest';
 import { measureRows, tableRows } from '../../../src/experiment/aggregate/measures.js';
-import { judged } from '../../support/judged.js';
+import { evaluated } from '../../support/evaluated.js';
 
 /** 40 messages a second for 5 s; the worker does 10 a second unless `steps` says otherwise. */
 const queue = (params: string, expectations: string, steps = 'compute 100ms', more = '') => `duration: 5s
@@ -23,27 +23,27 @@ describe('lag and the measures of a queue', () => {
     ['overflow at the head', 'maxLength: 5, overflow: drop-head'],
     ['overflow at the tail', 'maxLength: 5, overflow: drop-new'],
   ])('fail if messages %s', (_, params) => {
-    const { judgements } = judged(queue(params, `${BOUNDS}, p90(jobs.wait) < 1min`));
-    expect(judgements.map(({ verdict, value }) => [verdict, value])).toEqual(
+    const { evaluations } = evaluated(queue(params, `${BOUNDS}, p90(jobs.wait) < 1min`));
+    expect(evaluations.map(({ verdict, value }) => [verdict, value])).toEqual(
       Array(5).fill(['fail', Infinity]),
     );
     const count = /^(\d+) of \d+ messages never acknowledged; longest lag of the successful/.exec(
-      judgements[0]!.observed,
+      evaluations[0]!.observed,
     )![1];
-    expect(judgements[1]!.observed).toMatch(
+    expect(evaluations[1]!.observed).toMatch(
       new RegExp(`^no p90, as ${count} of \\d+ never finished; p90 of the successful ones: \\d`),
     );
   });
 
   test('count messages that still wait with their age', () => {
-    const { judgements, verdicts } = judged(queue('', BOUNDS));
+    const { evaluations, verdicts } = evaluated(queue('', BOUNDS));
     expect(verdicts).toEqual(Array(4).fill('pass'));
-    expect(judgements[3]!.value! / judgements[0]!.value!).toBeCloseTo(1, 2);
+    expect(evaluations[3]!.value! / evaluations[0]!.value!).toBeCloseTo(1, 2);
   });
 
   test('fail if a crash loses confirmed messages, but not if they are durable', () => {
     const verdicts = (confirm: string) =>
-      judged(
+      evaluated(
         queue(
           `confirm: ${confirm}`,
           'lag(worker) < 1min unless dropped, max(jobs.done) < 1min',
@@ -59,11 +59,16 @@ describe('lag and the measures of a queue', () => {
   test('count a rejected message as never done, but as delivered', () => {
     const expectations =
       'lag(worker) < 1s, lag(worker) < 1s unless dropped, max(jobs.done) < 1s, max(jobs.wait) < 1s';
-    expect(judged(queue('', expectations, 'answer no')).verdicts).toEqual(['fail', 'pass', 'fail', 'pass']);
+    expect(evaluated(queue('', expectations, 'answer no')).verdicts).toEqual([
+      'fail',
+      'pass',
+      'fail',
+      'pass',
+    ]);
   });
 
   test('keep the percentiles below the unfinished messages, and give rows without Infinity', () => {
-    const { record, verdicts, judgements } = judged(
+    const { record, verdicts, evaluations } = evaluated(
       queue('ttl: 500ms', 'p10(jobs.done) < 1s, lag(jobs) < 1s'),
     );
     expect(verdicts).toEqual(['pass', 'fail']);
@@ -71,7 +76,7 @@ describe('lag and the measures of a queue', () => {
     expect(JSON.parse(JSON.stringify(rows))).toEqual(rows);
     const p90 = rows.find(({ measured, quantile }) => measured === 'done' && quantile === 0.9)!;
     expect(p90).toMatchObject({ value: null, missing: 'not finished', ciLow: null });
-    expect(p90.unfinished).toBe(2 * Number.parseInt(judgements[1]!.observed, 10));
+    expect(p90.unfinished).toBe(2 * Number.parseInt(evaluations[1]!.observed, 10));
     // The TTL, and the work of at most two messages.
     expect(p90.successful_ms).toBeGreaterThan(500);
     expect(p90.successful_ms).toBeLessThan(710);
@@ -81,7 +86,7 @@ describe('lag and the measures of a queue', () => {
 describe('no-duplicates', () => {
   const charge = (steps: string, keys: boolean, fault = '{ at: 0s, for: 1.2s, fail: ledger, as: reset }') => {
     const calls = `calls: { ledger: { attempts: 5, backoff: constant(500ms), idempotencyKeys: ${keys} } }`;
-    return judged(`duration: 5s
+    return evaluated(`duration: 5s
 nodes:
   jobs: { model: messaging/queue, params: { consumers: worker } }
   worker: { model: service, params: { operations: [ ${steps} ] }${steps.includes('ledger') ? `, ${calls}` : ''} }
@@ -90,7 +95,7 @@ nodes:
 clients:
   app: { target: jobs, arrivals: 'trace([1s])', operations: { job: 100% } }
 faults: [${fault}]
-expect: [no-duplicates(worker)]`).judgements[0]!;
+expect: [no-duplicates(worker)]`).evaluations[0]!;
   };
 
   test.each(['call ledger.write', 'call api.charge'])(

@@ -8,7 +8,7 @@ import { dropOthers } from '../../../models/partitioning/hot-keys/cool.js';
 import { read } from '../../../models/partitioning/hot-keys/read.js';
 import type { Ctx, State } from '../../../models/partitioning/hot-keys/state.js';
 import type { Cell } from '../../../models/partitioning/shard.js';
-import type { Ask, Call, CallResult, Json, Process, Request } from '../../../src/model/index.js';
+import type { Call, CallResult, Json, Process, Request, RequestSpec } from '../../../src/model/index.js';
 import { effort } from '../../support/effort.js';
 import { runHotKeys } from './hot-keys.js';
 
@@ -21,15 +21,19 @@ describe('what is kept', () => {
     '%s: nobody misses a write while keys become hot and cool down',
     (mitigation) => {
       for (const seed of effort(['1'], ['1', '2', '3'])) {
-        const { figure, linearizable, invariant } = runHotKeys({
+        const {
+          statistic: metric,
+          linearizable,
+          invariant,
+        } = runHotKeys({
           ...cooling,
           params: params(mitigation),
           seed,
           latency: '3ms',
         });
         expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
-        expect(figure('keys cooled down')).toBeGreaterThanOrEqual(2);
-        expect(figure('reads that missed an acknowledged write')).toBe(0);
+        expect(metric('keys cooled down')).toBeGreaterThanOrEqual(2);
+        expect(metric('reads that missed an acknowledged write')).toBe(0);
       }
     },
   );
@@ -38,7 +42,7 @@ describe('what is kept', () => {
 describe('who cools down', () => {
   test('nobody whose share does not fall', () => {
     const count = (later: string) =>
-      runHotKeys({ ...cooling, params: params('mitigation: split'), later }).figure('keys cooled down');
+      runHotKeys({ ...cooling, params: params('mitigation: split'), later }).statistic('keys cooled down');
     expect(count('')).toBe(0);
     expect(count(cooling.later)).toBeGreaterThanOrEqual(2);
   });
@@ -48,7 +52,7 @@ describe('who cools down', () => {
       runHotKeys({
         ...cooling,
         params: `mitigation: split, coldBelow: ${coldBelow}, window: 200ms, requestsMin: 60`,
-      }).figure('keys cooled down');
+      }).statistic('keys cooled down');
     expect(count('60%')).toBe(2);
     expect(count('20%')).toBe(0);
     expect(count('0%')).toBe(0);
@@ -59,7 +63,7 @@ describe('who cools down', () => {
       runHotKeys({
         ...cooling,
         params: `mitigation: copy, coldBelow: 60%, window: ${window}, requestsMin: 60`,
-      }).figure('time to cool down');
+      }).statistic('time to cool down');
     expect(time('100ms')).toBeGreaterThan(0);
     expect(time('400ms')).toBeGreaterThan(1.5 * time('100ms'));
   });
@@ -98,7 +102,7 @@ describe('races that are too rare to wait for', () => {
         return (yield { kind: 'calls', calls, need: undefined }) as readonly CallResult[];
       },
       ok: (_request: Request, value: Json) => answers.push(value),
-      tell: (to: number, ask: Ask) => sent.push({ to, ...ask }),
+      tell: (to: number, request: RequestSpec) => sent.push({ to, ...request }),
       send: (to: number) => dropped.push(to),
     } as unknown as Ctx;
     const process = read(state, { session: 0 } as Request, 'k', ctx);
@@ -109,7 +113,7 @@ describe('races that are too rare to wait for', () => {
       });
       const step = process.next(cells.length === 0 ? undefined : results);
       if (step.done === true || step.value.kind !== 'calls') return [];
-      return step.value.calls.map(({ to, ask }) => `${ask.f} ${to}`);
+      return step.value.calls.map(({ to, request }) => `${request.f} ${to}`);
     };
     const coolDown = () => {
       state.hot.delete('k');

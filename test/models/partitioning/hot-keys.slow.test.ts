@@ -23,19 +23,23 @@ const run = once((params: string, keys?: string, seed?: string, latency?: string
 describe('what is kept', () => {
   test.each(['none', 'split'])('%s: nobody misses a write, hot or not', (mitigation) => {
     for (const seed of effort(['1'], ['1', '2', '3'])) {
-      const { figure, linearizable, invariant } = run(`mitigation: ${mitigation}`, undefined, seed);
+      const {
+        statistic: metric,
+        linearizable,
+        invariant,
+      } = run(`mitigation: ${mitigation}`, undefined, seed);
       expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
-      expect(figure('requests for keys found hot')).toBeGreaterThan(0.2);
-      expect(figure('reads that missed an acknowledged write')).toBe(0);
+      expect(metric('requests for keys found hot')).toBeGreaterThan(0.2);
+      expect(metric('reads that missed an acknowledged write')).toBe(0);
     }
   });
 
   test('copies: nobody misses an acknowledged write, but who sees one early may not see it again, unless reads are clean', () => {
     const verdicts = (params: string) =>
       ['4', '9', '11'].map((seed) => {
-        const { figure, invariant, linearizable } = run(params, 'hot(50, 2, 60%)', seed, '3ms');
+        const { statistic: metric, invariant, linearizable } = run(params, 'hot(50, 2, 60%)', seed, '3ms');
         expect(invariant).toBe('pass');
-        expect(figure('reads that missed an acknowledged write')).toBe(0);
+        expect(metric('reads that missed an acknowledged write')).toBe(0);
         return linearizable;
       });
     expect(verdicts('mitigation: copy')).toContain('fail');
@@ -49,13 +53,13 @@ describe('what is kept', () => {
   ])('%s: some reads miss a write, and the checker says so', (_name, params) => {
     const runs = ['1', '2', '3'].map((seed) => run(params, 'hot(50, 2, 60%)', seed, '3ms'));
     expect(runs.map(({ linearizable }) => linearizable)).toContain('fail');
-    for (const { figure } of runs)
-      expect(figure('reads that missed an acknowledged write')).toBeGreaterThan(0);
+    for (const { statistic: metric } of runs)
+      expect(metric('reads that missed an acknowledged write')).toBeGreaterThan(0);
   });
 
   test('no answer is older than a cache keeps it, give or take the way', () => {
     const worst = (ttl: number) =>
-      run(`mitigation: near-cache, ttl: ${ttl}ms`).figure(
+      run(`mitigation: near-cache, ttl: ${ttl}ms`).statistic(
         'time since the first write that such a read missed',
       );
     expect(worst(20)).toBeLessThan(30);
@@ -65,17 +69,17 @@ describe('what is kept', () => {
 
 describe('who is found', () => {
   test('nobody where nobody is hot, and the celebrity where there is one', () => {
-    expect(run('mitigation: none', 'uniform(100)').figure('keys found hot')).toBe(0);
-    expect(run('mitigation: none', 'hot(1000, 1, 30%)').figure('keys found hot')).toBe(1);
+    expect(run('mitigation: none', 'uniform(100)').statistic('keys found hot')).toBe(0);
+    expect(run('mitigation: none', 'hot(1000, 1, 30%)').statistic('keys found hot')).toBe(1);
   });
 
   test('with too few counters the celebrity is not found: Space-Saving cannot tell it from the others', () => {
-    expect(run('mitigation: none, watched: 1', 'hot(1000, 1, 30%)').figure('keys found hot')).toBe(0);
+    expect(run('mitigation: none, watched: 1', 'hot(1000, 1, 30%)').statistic('keys found hot')).toBe(0);
   });
 
   test('a sketch that is far too narrow finds nobody more, as both have to agree', () => {
     expect(
-      run('mitigation: none, sketchWidth: 2, sketchDepth: 1', 'uniform(100)').figure('keys found hot'),
+      run('mitigation: none, sketchWidth: 2, sketchDepth: 1', 'uniform(100)').statistic('keys found hot'),
     ).toBe(0);
   });
 });
@@ -84,18 +88,18 @@ describe('what it costs', () => {
   const cost = (mitigation: string) => run(`mitigation: ${mitigation}`, 'hot(1000, 1, 50%)');
   test('splitting and copying multiply one side of the work and divide the load of the owner', () => {
     const none = cost('none');
-    expect(none.figure('work for the shards per request')).toBeCloseTo(1, 10);
+    expect(none.statistic('work for the shards per request')).toBeCloseTo(1, 10);
     for (const mitigation of ['split', 'copy']) {
-      const { figure } = cost(mitigation);
-      expect(figure('busiest shard over the mean')).toBeLessThan(
-        none.figure('busiest shard over the mean') - 0.5,
+      const { statistic: metric } = cost(mitigation);
+      expect(metric('busiest shard over the mean')).toBeLessThan(
+        none.statistic('busiest shard over the mean') - 0.5,
       );
-      expect(figure('work for the shards per request')).toBeGreaterThan(1.4);
+      expect(metric('work for the shards per request')).toBeGreaterThan(1.4);
     }
   });
   test('caching and coalescing save work', () => {
     for (const mitigation of ['near-cache', 'coalesce'])
-      expect(cost(mitigation).figure('work for the shards per request')).toBeLessThan(1);
+      expect(cost(mitigation).statistic('work for the shards per request')).toBeLessThan(1);
   });
 });
 
@@ -115,12 +119,12 @@ test('a read misses what was acknowledged before it began, and is newer than wha
 });
 
 test('the monitor tells of a read that missed a write, unless such reads are part of the deal', () => {
-  const judge = (strict: number, missed: number) => {
+  const evaluate = (strict: number, missed: number) => {
     const { group } = watched(hotKeys);
     const state = { reads: { strict, missed }, hot: new Map([['k', {}]]) };
     return hotKeys.monitor!(group).after(0, state as never, 0);
   };
-  expect(judge(1, 1)).toMatchObject({ rule: 'reads-see-what-was-acknowledged' });
-  expect(judge(1, 0)).toBeUndefined();
-  expect(judge(0, 0)).toBeUndefined();
+  expect(evaluate(1, 1)).toMatchObject({ rule: 'reads-see-what-was-acknowledged' });
+  expect(evaluate(1, 0)).toBeUndefined();
+  expect(evaluate(0, 0)).toBeUndefined();
 });

@@ -53,10 +53,10 @@ export function runHotKeys({ seed = '1', ...options }: HotKeysOptions) {
   const experiment = createExperiment(scenario, models, { seeds, version: 'test', file: 'hot.yaml' });
   experiment.add(runOne(scenario, models, seed));
   const { result } = experiment.conclude();
-  const figure = (metric: string, of = 'router') =>
+  const statistic = (metric: string, of = 'router') =>
     result.rows.find((row) => row.metric === metric && row.of === of && row.quantile === undefined)?.value ??
     0;
   const verdict = (name: string) =>
     result.expectations.find(({ text: said }) => said.startsWith(name))!.verdict;
-  return { figure, linearizable: verdict('linearizable'), invariant: verdict('invariant') };
+  return { statistic, linearizable: verdict('linearizable'), invariant: verdict('invariant') };
 }

@@ -5,10 +5,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ALGORITHMS, layoutOf, looksOf, member } from '../../../models/kit/partitioners/index.js';
-import { CHANGES, type Figures, measure } from '../../../models/partitioning/placement/measure.js';
+import { CHANGES, measure, type PlacementMetrics } from '../../../models/partitioning/placement/measure.js';
 import {
-  looksExpected,
   movedExpected,
+  probesExpected,
   standardErrorExpected,
 } from '../../../models/partitioning/placement/theory.js';
 import { placement } from '../../../models/partitioning/placement.js';
@@ -35,7 +35,7 @@ const runsOf = (algorithm: string, members: number, points?: number) =>
     ),
   );
 
-const squareOf = ({ balance }: Figures): number => balance!.standardError * balance!.standardError;
+const squareOf = ({ balance }: PlacementMetrics): number => balance!.standardError * balance!.standardError;
 
 function apart(values: readonly number[], expected: number): number {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -97,10 +97,10 @@ describe('closed forms', () => {
     ['anchor', 10],
     ['anchor', 60],
   ])('looks of %s with %i members', (algorithm, members) => {
-    const looks = runsOf(algorithm, members).map((figures) => figures.looks!);
-    const expected = looksExpected(layout(algorithm, members, 0))!;
-    expect(apart(looks, expected)).toBeLessThan(4);
-    expect(apart(looks, 1.1 * expected)).toBeGreaterThan(4);
+    const probes = runsOf(algorithm, members).map((metrics) => metrics.looks!);
+    const expected = probesExpected(layout(algorithm, members, 0))!;
+    expect(apart(probes, expected)).toBeLessThan(4);
+    expect(apart(probes, 1.1 * expected)).toBeGreaterThan(4);
   });
 });
 
@@ -126,39 +126,39 @@ describe('a cache in front', () => {
 
 test('lookups cost what they are said to', () => {
   const key = randomKeys(1, 'one').at(0);
-  const looks = (algorithm: string) => looksOf(layout(algorithm, 64, 0))?.(key);
-  expect(looks('maglev')).toBe(1);
-  expect(looks('modulo')).toBe(1);
-  expect(looks('rendezvous')).toBe(64);
-  expect(looks('range')).toBe(7);
-  expect(looks('ring')).toBe(12); // 64 · 40 points lie between 2^11 and 2^12
-  expect(looks('multi-probe')).toBe(21 * 7);
-  expect(looks('anchor')).toBeGreaterThanOrEqual(1);
+  const probes = (algorithm: string) => looksOf(layout(algorithm, 64, 0))?.(key);
+  expect(probes('maglev')).toBe(1);
+  expect(probes('modulo')).toBe(1);
+  expect(probes('rendezvous')).toBe(64);
+  expect(probes('range')).toBe(7);
+  expect(probes('ring')).toBe(12); // 64 · 40 points lie between 2^11 and 2^12
+  expect(probes('multi-probe')).toBe(21 * 7);
+  expect(probes('anchor')).toBeGreaterThanOrEqual(1);
 });
 
 describe('the monitor', () => {
-  const state = (algorithm: string, parts: Partial<Figures> = {}) => {
+  const state = (algorithm: string, parts: Partial<PlacementMetrics> = {}) => {
     const own = layout(algorithm, 5, 0);
     return { layout: own, figures: { ...measure(own, randomKeys(500, 'm'), 1, 'all'), ...parts } };
   };
-  const judge = (algorithm: string, parts?: Partial<Figures>) => {
+  const evaluate = (algorithm: string, parts?: Partial<PlacementMetrics>) => {
     return placement.monitor!(watched(placement).group).after(0, state(algorithm, parts), 0)?.rule;
   };
   const strayed = { moves: { join: { moved: 0.2, strayed: 0.01, least: 0.2 } } };
   test('has nothing to say of what is right', () => {
-    for (const { name } of ALGORITHMS) expect([name, judge(name)]).toEqual([name, undefined]);
+    for (const { name } of ALGORITHMS) expect([name, evaluate(name)]).toEqual([name, undefined]);
   });
   test('tells of keys that nobody owns, and of those that moved for nothing', () => {
-    expect(judge('ring', { lost: 1 })).toBe('owned');
-    expect(judge('ring', strayed)).toBe('moves-least');
-    expect(judge('modulo', strayed)).toBeUndefined();
+    expect(evaluate('ring', { lost: 1 })).toBe('owned');
+    expect(evaluate('ring', strayed)).toBe('moves-least');
+    expect(evaluate('modulo', strayed)).toBeUndefined();
   });
 });
 
 test('what is not told is not measured', () => {
-  const figures = (told: 'balance' | 'movement' | 'cost') =>
+  const metrics = (told: 'balance' | 'movement' | 'cost') =>
     Object.keys(measure(layout('ring', 5, 0), randomKeys(100, 'm'), 1, told));
-  expect(figures('balance')).toEqual(['keys', 'lost', 'balance']);
-  expect(figures('movement')).toEqual(['keys', 'lost', 'moves']);
-  expect(figures('cost')).toEqual(['keys', 'lost', 'looks']);
+  expect(metrics('balance')).toEqual(['keys', 'lost', 'balance']);
+  expect(metrics('movement')).toEqual(['keys', 'lost', 'moves']);
+  expect(metrics('cost')).toEqual(['keys', 'lost', 'looks']);
 });

@@ -17,7 +17,7 @@ const FOLDER = 'partitioning';
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** The means of a figure of some runs, and what theory says. */
-function figures(file: string, name: string, settings: Settings, runs = 8) {
+function metrics(file: string, name: string, settings: Settings, runs = 8) {
   const scenario = scenarioOf(`${FOLDER}/${file}.yaml`, settings);
   const records = Array.from(
     { length: runs },
@@ -37,7 +37,7 @@ function apart(values: readonly number[], expected: number): number {
 
 describe('tenants', () => {
   const hurt = (isolation: string, name: string, file = 'shuffle-sharding') =>
-    figures(file, name, { 'nodes.router.params.isolation': isolation });
+    metrics(file, name, { 'nodes.router.params.isolation': isolation });
 
   test.each([
     ['cells', 1 / 4],
@@ -90,7 +90,7 @@ describe('tenants', () => {
 
 describe('a secondary index', () => {
   const slow = (index: string, shards: number) =>
-    figures('secondary-index', 'slow queries', {
+    metrics('secondary-index', 'slow queries', {
       'nodes.router.params.index': index,
       'nodes.shard.count': `${shards}`,
     });
@@ -118,7 +118,7 @@ describe('a secondary index', () => {
 
 describe('tablets', () => {
   const BUSIEST = 'busiest server over the mean, by window';
-  const uneven = (settings: Settings) => figures('timestamp-keys', BUSIEST, settings, 1);
+  const uneven = (settings: Settings) => metrics('timestamp-keys', BUSIEST, settings, 1);
   const keyed = (by: string, splitAbove: string) =>
     uneven({ 'nodes.router.params.keyedBy': by, 'nodes.router.params.splitAbove': splitAbove }).values[0]!;
 
@@ -161,14 +161,14 @@ describe('tablets', () => {
   });
 
   test('gaps and overlaps are told', () => {
-    const judge = (...froms: string[]) =>
+    const evaluate = (...froms: string[]) =>
       tablets.monitor!(watched(tablets).group).after(
         0,
         { tablets: froms.map((from) => fresh(from, 1, 0)) },
         0,
       )?.rule;
-    expect(judge('', 'g', 'p')).toBeUndefined();
+    expect(evaluate('', 'g', 'p')).toBeUndefined();
     for (const wrong of [['a', 'g'], ['', 'g', 'g'], ['', 'p', 'g'], []])
-      expect(judge(...wrong)).toBe('every-key-has-one-tablet');
+      expect(evaluate(...wrong)).toBe('every-key-has-one-tablet');
   });
 });

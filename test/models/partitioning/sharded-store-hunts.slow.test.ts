@@ -28,12 +28,17 @@ describe('the store is linearizable, and nothing committed is lost', () => {
       ['a slot is given away while a request for it waits for the server'],
     ],
   ])('%s', { timeout: TIMEOUT }, (_, settings, idle) => {
-    const { failures, unknown, judged, missed } = hunted(FILE, settings, SEEDS, {
+    const {
+      failures,
+      unknown,
+      checked: evaluated,
+      missed,
+    } = hunted(FILE, settings, SEEDS, {
       seedsMin: effort(25, SEEDS),
       rare: [...RARE, ...idle],
     });
     expect({ failures, unknown }).toEqual({ failures: {}, unknown: [] });
-    expect([...judged]).toEqual(['invariant(db)', 'linearizable(app)']);
+    expect([...evaluated]).toEqual(['invariant(db)', 'linearizable(app)']);
     expect(missed).toEqual([]);
   });
 });

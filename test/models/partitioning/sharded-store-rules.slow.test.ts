@@ -83,8 +83,8 @@ describe('each rule', () => {
   test('is put to the test by a change of members and a replaced owner, and kept', () => {
     const record = runOf(SMALL);
     expect(record.violations).toEqual([]);
-    const judged = record.rules.filter((each) => each.judged > 0).map(({ rule }) => rule);
-    expect(judged).toEqual(expect.arrayContaining([...RULES]));
+    const informational = record.rules.filter((each) => each.checked > 0).map(({ rule }) => rule);
+    expect(informational).toEqual(expect.arrayContaining([...RULES]));
   });
 
   test.each(BROKEN)('%s is broken where %s', (rule, _, models) => {

@@ -107,6 +107,6 @@ test('nodes that leave hand over everything first', { timeout: TIMEOUT }, () => 
 test('the coordinator alone cannot hold keys, and who asks for it is told', () => {
   const faults = '[{ at: 200ms, ask: coordinator(store), f: change-membership, nodes: [store/1] }]';
   const record = runOf({ ...NOTHING, faults });
-  expect(record.faults.map(({ touched }) => touched)).toEqual([0]);
+  expect(record.faults.map(({ affected }) => affected)).toEqual([0]);
   expect(record.violations).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Who is served next: one server under every discipline, against what is known of their waits and sojourns. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation } from './markov.js';
-import { average, figures, misfits, simulated, type Tally } from './simulated.js';
+import { average, metrics, misfits, simulated, type Tally } from './simulated.js';
 
 /** 1 customer per ms; as many of each operation as of any other. */
 const open = (station: string, operations = '') => `
@@ -13,7 +13,7 @@ const measured = (
   take: (q: Tally) => Readonly<Record<string, number>>,
   duration = 10,
   warmUp = 0.3,
-) => figures(nodes, { warmUp, duration }, (outcome) => take(outcome('q.servers')));
+) => metrics(nodes, { warmUp, duration }, (outcome) => take(outcome('q.servers')));
 
 const MS = 1e3;
 const ofClass = (values: readonly number[], q: Tally, name: string): number =>

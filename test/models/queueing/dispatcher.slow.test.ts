@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { chiSquare } from '../../kernel/goodness.js';
 import { shortest } from './markov.js';
-import { average, figures, LEVEL, misfits, simulated } from './simulated.js';
+import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
 /** Customers at 1 per ms ask a dispatcher with so many servers. */
 const farm = (servers: number, service: string, params: string, pause = 'exponential(1ms)') => `
@@ -11,7 +11,7 @@ const farm = (servers: number, service: string, params: string, pause = 'exponen
   q: { model: queueing/station, count: ${servers}, params: { service: ${service} } }`;
 
 const sojourns = (nodes: string) =>
-  figures(nodes, { warmUp: 0.2, duration: 4 }, (outcome) => ({
+  metrics(nodes, { warmUp: 0.2, duration: 4 }, (outcome) => ({
     sojournMs: average(outcome('users.asked').sojourns) * 1e3,
     present: outcome('q.servers').present,
   }));

@@ -1,6 +1,6 @@
 /** Fork and join: as slow as the slowest that is needed, hedged, cancelled, refused, given up. */
 import { describe, expect, test } from 'vitest';
-import { average, figures, misfits, share, simulated } from './simulated.js';
+import { average, metrics, misfits, share, simulated } from './simulated.js';
 
 const tree = (params: string, leaf: string, count: number, pause = 'exponential(1ms)') => `
   users: { model: queueing/source, params: { interarrival: ${pause}, targets: [root] } }
@@ -12,7 +12,7 @@ const harmonic = (n: number): number =>
 const endless = 'servers: unlimited, service: exponential(1ms)';
 
 test('two queues: Nelson and Tantawi 1988, equation 6', () => {
-  const of = figures(
+  const of = metrics(
     tree('', 'service: exponential(0.6ms)', 2),
     { warmUp: 0.2, duration: 10 },
     (outcome) => ({
@@ -27,7 +27,7 @@ test('two queues: Nelson and Tantawi 1988, equation 6', () => {
 
 describe('leaves without queues: order statistics of exponentials', () => {
   const joinMs = (params: string, leaves: number, duration = 1) =>
-    figures(tree(params, endless, leaves), { warmUp: 0.01, duration }, (outcome) => ({
+    metrics(tree(params, endless, leaves), { warmUp: 0.01, duration }, (outcome) => ({
       joinMs: average(outcome('root.join').sojourns) * 1e3,
     }));
 
@@ -41,7 +41,7 @@ describe('leaves without queues: order statistics of exponentials', () => {
 
   test('all of two thousand', () => {
     const wide = tree('', endless, 2000, 'exponential(20ms)');
-    const of = figures(wide, { warmUp: 0.01, duration: 0.2, runs: 5 }, (outcome) => ({
+    const of = metrics(wide, { warmUp: 0.01, duration: 0.2, runs: 5 }, (outcome) => ({
       joinMs: average(outcome('root.join').sojourns) * 1e3,
     }));
     expect(misfits(of, { joinMs: harmonic(2000) })).toEqual([]);
@@ -82,7 +82,7 @@ describe('hedging', () => {
   };
 
   const of = (params: string) =>
-    figures(tree(params, endless, 20), { warmUp: 0.01, duration: 1 }, (outcome) => {
+    metrics(tree(params, endless, 20), { warmUp: 0.01, duration: 1 }, (outcome) => {
       const { sojourns } = outcome('root.join');
       return { meanMs: average(sojourns) * 1e3, late: share(sojourns.map((s) => s > 6e-3)) };
     });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { chiSquare } from '../../kernel/goodness.js';
 import { birthDeath, expectation, stationary } from './markov.js';
-import { average, figures, LEVEL, misfits, simulated } from './simulated.js';
+import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
 describe('an open network with feedback', () => {
   const nodes = `
@@ -18,7 +18,7 @@ describe('an open network with feedback', () => {
   };
 
   test('each station is as Jackson says', () => {
-    const of = figures(nodes, { warmUp: 0.5, duration: 10 }, (outcome) => ({
+    const of = metrics(nodes, { warmUp: 0.5, duration: 10 }, (outcome) => ({
       cpuRate: outcome('cpu.servers').came / 10e3,
       cpu: outcome('cpu.servers').present,
       disk: outcome('disk.servers').present,
@@ -42,7 +42,7 @@ describe('closed networks', () => {
       const down = expectation(p, (n) => n);
       return { down, asked: down, waitMs: down / ((10 - down) / 5) };
     };
-    const of = figures(nodes, { warmUp: 0.2, duration: 5 }, (outcome) => ({
+    const of = metrics(nodes, { warmUp: 0.2, duration: 5 }, (outcome) => ({
       down: outcome('repair.servers').present,
       asked: outcome('machines.asked').present,
       waitMs: average(outcome('machines.asked').sojourns) * 1e3,
@@ -73,7 +73,7 @@ describe('closed networks', () => {
       });
       return { cpu: expectation(p, (i) => states[i]![0]), disk: expectation(p, (i) => states[i]![1]) };
     };
-    const of = figures(nodes, { warmUp: 0.2, duration: 5 }, (outcome) => ({
+    const of = metrics(nodes, { warmUp: 0.2, duration: 5 }, (outcome) => ({
       cpu: outcome('cpu.servers').present,
       disk: outcome('disk.servers').present,
     }));

@@ -13,7 +13,7 @@ import type { AnyModel, ParamSpec } from '../../../src/model/index.js';
 import type { Now, StationWatch, Visit } from '../../../src/sim/world/resource/watch.js';
 import type { World } from '../../../src/sim/world/world.js';
 import { createWorld } from '../../support/world.js';
-import { askers } from './askers.js';
+import { askers } from './callers.js';
 
 /** A true figure is outside its interval once in a thousand times. */
 export const LEVEL = 1e-3;
@@ -175,7 +175,7 @@ class Watch implements StationWatch {
 }
 
 /** Figures of several runs, by name; each list in the order of the seeds. */
-export type Figures = Readonly<Record<string, readonly number[]>>;
+export type Metrics = Readonly<Record<string, readonly number[]>>;
 
 interface Plan {
   readonly runs?: number;
@@ -184,11 +184,11 @@ interface Plan {
 }
 
 /** Runs it with seeds 1, 2, … and takes the same figures of each run. */
-export function figures(
+export function metrics(
   nodes: string,
   { runs = 10, ...plan }: Plan,
   take: (outcome: Outcome) => Readonly<Record<string, number>>,
-): Figures {
+): Metrics {
   const taken = Array.from({ length: runs }, (_, i) =>
     take(simulated(nodes, { seed: String(i + 1), ...plan })),
   );
@@ -205,7 +205,7 @@ export function fits(values: readonly number[] | undefined, truth: number): bool
 }
 
 /** Which figures do not fit their truth, in words; nothing if all do. */
-export function misfits(of: Figures, truths: Readonly<Record<string, number>>): readonly string[] {
+export function misfits(of: Metrics, truths: Readonly<Record<string, number>>): readonly string[] {
   return Object.entries(truths)
     .filter(([name, truth]) => !fits(of[name], truth))
     .map(([name, truth]) => `${name}: ${mean(of[name]!)} for ${truth}`);

@@ -1,7 +1,7 @@
 /** One station against Markov chains: waiting, loss, impatience, balking, retrials, batches. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation, stationary } from './markov.js';
-import { average, dropShare, type Figures, figures, misfits, share, type Tally } from './simulated.js';
+import { average, dropShare, type Metrics, metrics, misfits, share, type Tally } from './simulated.js';
 
 /** 1 customer per ms on average; `station` and `source` are more parameters. */
 const open = (station: string, source = '') => `
@@ -12,7 +12,7 @@ const measured = (
   nodes: string,
   duration: number,
   take: (q: Tally) => Readonly<Record<string, number>>,
-): Figures => figures(nodes, { warmUp: 0.5, duration }, (outcome) => take(outcome('q.servers')));
+): Metrics => metrics(nodes, { warmUp: 0.5, duration }, (outcome) => take(outcome('q.servers')));
 
 describe('M/M/c', () => {
   /** Arrivals 1 and service mu per server, in ms; the wait of those who are served in order. */
@@ -195,7 +195,7 @@ describe('retrials: those who find the server busy come back', () => {
     return { present: orbit + busy, busy, noRoom, full: given };
   };
   const of = (retries: string) =>
-    figures(
+    metrics(
       open(`queueLimit: 0, service: exponential(0.6ms), retries: ${retries}, retryAfter: exponential(2ms)`),
       { warmUp: 0.5, duration: 10 },
       (outcome) => {
@@ -208,15 +208,15 @@ describe('retrials: those who find the server busy come back', () => {
     const rho = 0.6;
     const { present, busy } = truth(false);
     expect(present - busy).toBeCloseTo((rho * rho) / (1 - rho) + (2 * rho) / (1 - rho), 6);
-    const figuresOf = of('unlimited');
-    expect(misfits(figuresOf, truth(false))).toEqual([]);
-    expect(misfits(figuresOf, truth(true)).length).toBe(4);
+    const metricsOf = of('unlimited');
+    expect(misfits(metricsOf, truth(false))).toEqual([]);
+    expect(misfits(metricsOf, truth(true)).length).toBe(4);
   });
 
   test('once, and are then refused', () => {
-    const figuresOf = of('1');
-    expect(misfits(figuresOf, truth(true))).toEqual([]);
-    expect(misfits(figuresOf, truth(false)).length).toBe(4);
+    const metricsOf = of('1');
+    expect(misfits(metricsOf, truth(true))).toEqual([]);
+    expect(misfits(metricsOf, truth(false)).length).toBe(4);
   });
 });
 

@@ -1,14 +1,14 @@
 /** The thread pool of `service`: a request holds its thread while it computes and waits. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation } from './markov.js';
-import { average, type Figures, figures, misfits, simulated } from './simulated.js';
+import { average, type Metrics, metrics, misfits, simulated } from './simulated.js';
 
 const pool = (params: string, population = 40) => `
   users: { model: test/asker, params: { population: ${population}, pause: 1us, targets: [app] } }
   app: { model: service, params: { operations: [compute exponential(1ms), wait exponential(4ms)], ${params} } }`;
 
-const saturated = (threads: number): Figures =>
-  figures(pool(`threads: ${threads}, cores: 2`), { warmUp: 0.2, duration: 4 }, (outcome) => ({
+const saturated = (threads: number): Metrics =>
+  metrics(pool(`threads: ${threads}, cores: 2`), { warmUp: 0.2, duration: 4 }, (outcome) => ({
     busy: outcome('app.cores').busy,
     present: outcome('app.cores').present,
     threads: outcome('app.threads').busy,

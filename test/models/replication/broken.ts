@@ -43,7 +43,7 @@ export function lastWriteTiesByArrival(unit: number): Resolution<Op | undefined,
   const time = ({ stamp }: Op) => Math.floor(stamp.time / unit);
   return {
     empty: undefined,
-    prepare: (winner: Op | undefined, ask, ticket) => right.prepare(winner, ask, ticket),
+    prepare: (winner: Op | undefined, request, ticket) => right.prepare(winner, request, ticket),
     apply: (winner, op) => (winner === undefined || time(op) >= time(winner) ? op : winner),
     read: (winner: Op | undefined) => right.read(winner),
   };

@@ -9,9 +9,14 @@ const TIMEOUT = 120_000;
 
 describe('a chain is linearizable, and each node has what its successor has', () => {
   test.each(['tail', 'any'])('reads: %s', { timeout: TIMEOUT }, (reads) => {
-    const { failures, unknown, judged, missed } = covered('chain-hunt', { [`${P}.reads`]: reads }, SEEDS);
+    const {
+      failures,
+      unknown,
+      checked: evaluated,
+      missed,
+    } = covered('chain-hunt', { [`${P}.reads`]: reads }, SEEDS);
     expect({ failures, unknown, missed }).toEqual({ failures: {}, unknown: [], missed: [] });
-    expect([...judged]).toEqual(['invariant(db)', 'linearizable(app)']);
+    expect([...evaluated]).toEqual(['invariant(db)', 'linearizable(app)']);
   });
 
   // Leases last as long as clocks are within the bound (`assumes`); far beyond it a dropped tail answers on.

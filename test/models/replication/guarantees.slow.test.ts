@@ -8,7 +8,7 @@ import { once } from '../../support/once.js';
 import { load, pointOf } from '../../support/small-scenario.js';
 
 const FILE = 'replication/guarantees.yaml';
-const CLAIMS = ['linearizable', 'read-your-writes', 'monotonic-reads', 'converges'] as const;
+const EXPECTATION_KEYWORDS = ['linearizable', 'read-your-writes', 'monotonic-reads', 'converges'] as const;
 
 /** One letter for each of the claims: h(olds), v(iolated), n(ot asked). */
 const TABLE: readonly (readonly [mode: string, condition: string, findings: string, seed?: string])[] = [
@@ -42,21 +42,23 @@ describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
   test(`comes out as ${findings}`, () => {
     const point = pointAt(mode!, condition!, seed ?? '1');
     expect(point.reasons).toEqual([]);
-    const found = CLAIMS.map((claim) => point.judged.find(({ text }) => text.startsWith(claim))!);
+    const found = EXPECTATION_KEYWORDS.map(
+      (expectation) => point.informational.find(({ text }) => text.startsWith(expectation))!,
+    );
     expect(found.map(({ finding }) => finding[0]).join('')).toBe(findings);
-    for (const { judged, finding } of found) expect(judged > 0).toBe(finding !== 'not asked');
+    for (const { checked, finding } of found) expect(checked > 0).toBe(finding !== 'not asked');
   });
 });
 
 test('what is not linearizable is faster, and answers more often in a partition', () => {
-  const figure = (mode: string, condition: string, metric: string, operation: string, quantile?: number) =>
+  const statistic = (mode: string, condition: string, metric: string, operation: string, quantile?: number) =>
     pointAt(mode, condition, '1').rows.find(
       (row) => row.metric === metric && row.operation === operation && row.quantile === quantile,
     )!.value!;
-  const p90 = (mode: string) => figure(mode, 'healthy', 'latency', 'write', 0.9);
+  const p90 = (mode: string) => statistic(mode, 'healthy', 'latency', 'write', 0.9);
   expect(p90('R+W<=N')).toBeLessThan(0.4 * p90('R+W>N vectors'));
   expect(p90('leader async')).toBeLessThan(0.4 * p90('leader sync'));
-  const served = (mode: string) => figure(mode, 'partition', 'availability', 'all');
+  const served = (mode: string) => statistic(mode, 'partition', 'availability', 'all');
   expect(served('R+W<=N')).toBe(1);
   expect(served('sloppy quorum')).toBe(1);
   expect(served('R+W>N vectors')).toBeLessThan(0.9);

@@ -3,19 +3,19 @@ import * as fc from 'fast-check';
 import type { Resolution } from '../../../models/replication/multi-leader/resolution.js';
 import type { Op } from '../../../models/replication/multi-leader/types.js';
 import { covers } from '../../../models/replication/multi-leader/version-vector.js';
-import type { Ask, Json } from '../../../src/model/index.js';
+import type { Json, RequestSpec } from '../../../src/model/index.js';
 
 export const REPLICAS = 3;
 
 /** A replica does something, or one gets the next operation of another. */
 type Step =
-  | { readonly kind: 'ask'; readonly at: number; readonly ask: Ask }
+  | { readonly kind: 'ask'; readonly at: number; readonly ask: RequestSpec }
   | { readonly kind: 'deliver'; readonly from: number; readonly to: number };
 
 /** An operation, what was asked, and which ones its replica had seen. */
 export interface Event {
   readonly op: Op;
-  readonly ask: Ask;
+  readonly ask: RequestSpec;
 }
 
 export interface Replica<S> {
@@ -118,7 +118,10 @@ const knows = (later: Event, { op }: Event): boolean => later.op.deps[op.stamp.o
 export type Oracle = (events: readonly Event[]) => Json;
 
 export const sumOf: Oracle = (events) =>
-  events.reduce((sum, { ask }) => sum + (ask.f === 'dec' ? -Number(ask.value) : Number(ask.value)), 0);
+  events.reduce(
+    (sum, { ask: request }) => sum + (request.f === 'dec' ? -Number(request.value) : Number(request.value)),
+    0,
+  );
 
 export const latestOf: Oracle = (events) => {
   const inOrder = [...events].sort(
@@ -129,13 +132,13 @@ export const latestOf: Oracle = (events) => {
 
 /** An element is there if some addition of it is known to no removal of it. */
 export const addedAndNotRemoved: Oracle = (events) => {
-  const removals = events.filter(({ ask }) => ask.f === 'remove');
+  const removals = events.filter(({ ask: request }) => request.f === 'remove');
   const left = events.filter(
     (event) =>
       event.ask.f === 'add' &&
       !removals.some((removal) => removal.ask.value === event.ask.value && knows(removal, event)),
   );
-  return [...new Set(left.map(({ ask }) => Number(ask.value)))].sort((a, b) => a - b);
+  return [...new Set(left.map(({ ask: request }) => Number(request.value)))].sort((a, b) => a - b);
 };
 
 interface Insert {

@@ -11,17 +11,17 @@ describe('with fencing and enough copies the store is linearizable, and no ackno
     ['semi-sync, one follower of two', { [`${P}.replication`]: 'semi-sync' }],
     ['suspected by phi', { [`${P}.detector`]: 'phi', [`${P}.threshold`]: '3' }],
   ])('%s', { timeout: TIMEOUT }, (_, settings) => {
-    const { failures, unknown, judged, missed } = covered('leader-hunt', settings, SEEDS);
+    const { failures, unknown, checked: evaluated, missed } = covered('leader-hunt', settings, SEEDS);
     expect({ failures, unknown }).toEqual({ failures: {}, unknown: [] });
-    expect([...judged]).toEqual(['invariant(db)', 'linearizable(app)']);
+    expect([...evaluated]).toEqual(['invariant(db)', 'linearizable(app)']);
     expect(missed).toEqual([]);
   });
 });
 
 test('tokens keep all session guarantees over asynchronous followers', { timeout: TIMEOUT }, () => {
-  const { failures, unknown, judged, missed } = covered('leader-tokens-hunt', {}, SEEDS);
+  const { failures, unknown, checked: evaluated, missed } = covered('leader-tokens-hunt', {}, SEEDS);
   expect({ failures, unknown, missed }).toEqual({ failures: {}, unknown: [], missed: [] });
-  expect(judged.size).toBe(5);
+  expect(evaluated.size).toBe(5);
 });
 
 describe('what is not promised breaks', () => {
@@ -48,8 +48,8 @@ describe('what is not promised breaks', () => {
       { 'nodes.db.count': '5', [`${P}.replication`]: 'semi-sync' },
       'linearizable(app)',
     ],
-  ])('%s', { timeout: TIMEOUT }, (_, file, settings, claim) => {
-    const { failures } = hunted(file, settings, SEEDS, claim);
-    expect(Object.keys(failures)).toContain(claim);
+  ])('%s', { timeout: TIMEOUT }, (_, file, settings, expectation) => {
+    const { failures } = hunted(file, settings, SEEDS, expectation);
+    expect(Object.keys(failures)).toContain(expectation);
   });
 });

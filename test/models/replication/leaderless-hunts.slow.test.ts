@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
-import { createCases, drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { assertHolds, loadScenario } from '../../../src/host/testing/index.js';
 import { effort } from '../../support/effort.js';
 import { load, models } from '../../support/small-scenario.js';
@@ -26,11 +26,11 @@ const ALWAYS = ['invariant(db)', 'converges(db) within 2.5s'];
 const param = (name: string) => `nodes.db.params.${name}`;
 
 type Settings = Readonly<Record<string, string>>;
-const holds = (file: string, set: Settings, claims: readonly string[]) =>
-  assertHolds(loadScenario(file, { set }), { claims, runs: CLEAN_RUNS }).operations;
-const fails = (file: string, set: Settings, claims: readonly string[]) =>
+const holds = (file: string, set: Settings, expectations: readonly string[]) =>
+  assertHolds(loadScenario(file, { set }), { expectations, runs: CLEAN_RUNS }).operations;
+const fails = (file: string, set: Settings, expectations: readonly string[]) =>
   expect(() =>
-    assertHolds(loadScenario(file, { set }), { claims, runs: RUNS, shrinkTries: 0, out: 'out/tests' }),
+    assertHolds(loadScenario(file, { set }), { expectations, runs: RUNS, shrinkTries: 0, out: 'out/tests' }),
   );
 
 describe('holds whatever goes wrong', () => {
@@ -77,8 +77,8 @@ describe('is found out', () => {
       { [param('versions')]: 'lww', 'nodes.db.clock': '{ offset: "uniform(0ms, 100ms)" }' },
       'read-your-writes(app)',
     ],
-  ] as const)('%s', { timeout: 60_000 }, (_name, settings, claim) => {
-    fails(FILE, settings, [claim]).toThrow(`${claim} does not hold`);
+  ] as const)('%s', { timeout: 60_000 }, (_name, settings, expectation) => {
+    fails(FILE, settings, [expectation]).toThrow(`${expectation} does not hold`);
   });
 
   // It had read a write that was still under way, and wrote over it without knowing: reads are regular, not atomic
@@ -91,7 +91,7 @@ describe('is found out', () => {
         expect: '[read-your-writes(app)]',
       });
       if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-      const scenario = drawScenario(createCases([parsed.scenario], parsed.hunt, models), models, '262');
+      const scenario = generateScenario(createCases([parsed.scenario], parsed.hunt, models), models, '262');
       return runCase(scenario, models).failures.map(({ signature }) => signature);
     };
     expect(failures('none')).toEqual(['read-your-writes(app)']);

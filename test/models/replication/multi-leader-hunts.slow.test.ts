@@ -56,7 +56,7 @@ const late = {
 
 interface Case {
   readonly set?: Settings;
-  readonly claims: readonly string[];
+  readonly expectations: readonly string[];
   readonly model?: AnyModel;
   readonly runs?: number;
   /** Whether latencies are drawn, or are those of `set`. */
@@ -64,11 +64,11 @@ interface Case {
 }
 
 /** What the file expects of registers is not said of other objects. */
-const hold = ({ set = {}, claims, model = multiLeader, runs = RUNS, network = true }: Case) =>
+const hold = ({ set = {}, expectations, model = multiLeader, runs = RUNS, network = true }: Case) =>
   assertHolds(
     loadScenario(FILE, { set: { expect: `[${CONVERGES}]`, ...set }, models: { [model.name]: model } }),
     {
-      claims,
+      expectations,
       runs,
       network,
       workload: false,
@@ -78,41 +78,44 @@ const hold = ({ set = {}, claims, model = multiLeader, runs = RUNS, network = tr
 
 describe('holds', () => {
   test.each<[string, Case]>([
-    ['registers, all that the file expects', { claims: [CONVERGES, INVARIANT, ...SESSIONS], runs: 200 }],
-    ['registers that hear of each other late', { set: late, claims: SESSIONS, runs: 20 }],
-    ['registers as CRDTs', { set: params({ conflicts: 'crdt' }), claims: [CONVERGES, ...SESSIONS] }],
-    ['registers in a ring', { set: params({ topology: 'ring' }), claims: [INVARIANT, ...SESSIONS] }],
-    ['registers in a star', { set: params({ topology: 'star' }), claims: [INVARIANT, ...SESSIONS] }],
+    [
+      'registers, all that the file expects',
+      { expectations: [CONVERGES, INVARIANT, ...SESSIONS], runs: 200 },
+    ],
+    ['registers that hear of each other late', { set: late, expectations: SESSIONS, runs: 20 }],
+    ['registers as CRDTs', { set: params({ conflicts: 'crdt' }), expectations: [CONVERGES, ...SESSIONS] }],
+    ['registers in a ring', { set: params({ topology: 'ring' }), expectations: [INVARIANT, ...SESSIONS] }],
+    ['registers in a star', { set: params({ topology: 'star' }), expectations: [INVARIANT, ...SESSIONS] }],
     [
       'registers without causal delivery',
-      { set: params({ delivery: 'fifo' }), claims: [CONVERGES, ...SESSIONS.slice(0, 2)] },
+      { set: params({ delivery: 'fifo' }), expectations: [CONVERGES, ...SESSIONS.slice(0, 2)] },
     ],
     [
       'counters as CRDTs',
-      { set: { ...COUNTER, ...params({ conflicts: 'crdt' }) }, claims: [CONVERGES, INVARIANT] },
+      { set: { ...COUNTER, ...params({ conflicts: 'crdt' }) }, expectations: [CONVERGES, INVARIANT] },
     ],
     [
       'counters as merged siblings',
-      { set: { ...COUNTER, ...params({ conflicts: 'merge' }) }, claims: [CONVERGES, INVARIANT] },
+      { set: { ...COUNTER, ...params({ conflicts: 'merge' }) }, expectations: [CONVERGES, INVARIANT] },
     ],
     [
       'sets as CRDTs',
-      { set: { ...SET, ...params({ conflicts: 'crdt' }) }, claims: [CONVERGES, INVARIANT], runs: 100 },
+      { set: { ...SET, ...params({ conflicts: 'crdt' }) }, expectations: [CONVERGES, INVARIANT], runs: 100 },
     ],
     [
       'sets as merged siblings',
       {
         set: { ...SET, ...params({ conflicts: 'merge', delivery: 'fifo' }) },
-        claims: [CONVERGES, INVARIANT],
+        expectations: [CONVERGES, INVARIANT],
       },
     ],
     [
       'lists as CRDTs',
-      { set: { ...LIST, ...params({ conflicts: 'crdt' }) }, claims: [CONVERGES, INVARIANT], runs: 100 },
+      { set: { ...LIST, ...params({ conflicts: 'crdt' }) }, expectations: [CONVERGES, INVARIANT], runs: 100 },
     ],
     [
       'lists, the last write wins',
-      { set: { ...LIST, ...params({ conflicts: 'lww' }) }, claims: [CONVERGES, INVARIANT] },
+      { set: { ...LIST, ...params({ conflicts: 'lww' }) }, expectations: [CONVERGES, INVARIANT] },
     ],
   ])('%s', (_name, each) => {
     const { runs = RUNS } = each;
@@ -128,12 +131,12 @@ describe('holds', () => {
   ])('linearizable for a single client that stays with one member: %s', (object, operations) => {
     hold({
       set: { ...alone(object, operations), ...params({ conflicts: 'crdt' }) },
-      claims: ['linearizable(app)'],
+      expectations: ['linearizable(app)'],
       runs: effort(8, 30),
     });
     hold({
       set: { ...alone(object, operations), ...params({ conflicts: 'merge' }) },
-      claims: ['linearizable(app)'],
+      expectations: ['linearizable(app)'],
       runs: effort(8, 30),
     });
   });
@@ -151,14 +154,14 @@ describe('does not hold', () => {
   test.each<[string, Case, RegExp]>([
     [
       'wall clocks that differ',
-      { set: params({ stamps: 'wall' }), claims: ['read-your-writes(app)'] },
+      { set: params({ stamps: 'wall' }), expectations: ['read-your-writes(app)'] },
       /read-your-writes/,
     ],
     [
       'fifo delivery',
       {
         set: { ...late, ...params({ delivery: 'fifo' }) },
-        claims: ['writes-follow-reads(app)'],
+        expectations: ['writes-follow-reads(app)'],
         runs: 100,
         network: false,
       },
@@ -166,10 +169,10 @@ describe('does not hold', () => {
     ],
     [
       'any member at any time',
-      { set: { 'clients.app.balance': 'random' }, claims: ['read-your-writes(app)'] },
+      { set: { 'clients.app.balance': 'random' }, expectations: ['read-your-writes(app)'] },
       /read-your-writes/,
     ],
-    ['many clients', { claims: ['linearizable(app)'] }, /linearizable/],
+    ['many clients', { expectations: ['linearizable(app)'] }, /linearizable/],
   ])('with %s', (_name, each, message) => {
     expect(() => hold(each)).toThrow(message);
   });
@@ -235,7 +238,7 @@ describe('a planted mistake is found', () => {
   test.each<[string, Case, RegExp]>([
     [
       'last writes that tie by arrival, by their contents',
-      { model: lwwTiesByArrival, claims: [INVARIANT] },
+      { model: lwwTiesByArrival, expectations: [INVARIANT] },
       /strong-eventual-consistency/,
     ],
     [
@@ -243,13 +246,13 @@ describe('a planted mistake is found', () => {
       {
         model: withoutMonitor(lwwTiesByArrival),
         set: { ...busy, 'clients.app.keys': 'uniform(30)' },
-        claims: [CONVERGES],
+        expectations: [CONVERGES],
       },
       /converges/,
     ],
     [
       'an OR-set that removes what it has not seen, by its contents',
-      { model: removesUnseen, set: { ...SET, ...params({ conflicts: 'crdt' }) }, claims: [INVARIANT] },
+      { model: removesUnseen, set: { ...SET, ...params({ conflicts: 'crdt' }) }, expectations: [INVARIANT] },
       /strong-eventual-consistency/,
     ],
     [
@@ -257,13 +260,13 @@ describe('a planted mistake is found', () => {
       {
         model: withoutMonitor(removesUnseen),
         set: { ...SET, ...params({ conflicts: 'crdt' }) },
-        claims: [CONVERGES],
+        expectations: [CONVERGES],
       },
       /converges/,
     ],
     [
       'an operation that is applied again when it is sent again',
-      { model: appliedAgain, set: lossy, claims: [INVARIANT] },
+      { model: appliedAgain, set: lossy, expectations: [INVARIANT] },
       /applied-once/,
     ],
     [
@@ -271,7 +274,7 @@ describe('a planted mistake is found', () => {
       {
         model: relayForgets,
         set: { ...lossy, ...params({ topology: 'ring', antiEntropy: 'unlimited' }) },
-        claims: [CONVERGES],
+        expectations: [CONVERGES],
       },
       /converges/,
     ],
@@ -280,7 +283,7 @@ describe('a planted mistake is found', () => {
       {
         model: addsUp,
         set: { ...alone('counter', '{ read: 50%, add: 50% }'), ...params({ conflicts: 'crdt' }) },
-        claims: ['linearizable(app)'],
+        expectations: ['linearizable(app)'],
       },
       /linearizable/,
     ],
@@ -293,7 +296,7 @@ describe('a planted mistake is found', () => {
           'clients.app.arrivals': 'poisson(300/s)',
           faults: '[{ at: 1s, every: 300ms, until: 3s, for: 1ms, crash: random(db), disk: lose }]',
         },
-        claims: ['read-your-writes(app)'],
+        expectations: ['read-your-writes(app)'],
         runs: 100,
       },
       /read-your-writes/,

@@ -15,7 +15,7 @@ const scenarioFile = (name: string) =>
   new URL(`../../../scenarios/replication/${name}.yaml`, import.meta.url);
 
 /** A session and the number of its operation. */
-const SAME = { session: 1, sequence: 1, dice: 0 };
+const SAME = { session: 1, sequence: 1, operationSeed: 0 };
 
 const HUNTED = scenarioFile('multi-leader-hunt');
 

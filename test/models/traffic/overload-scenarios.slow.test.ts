@@ -10,11 +10,11 @@ test.each([
   ['metastable', 'setting', 'adaptive LIFO', 'recovers(users) within 5s'],
   ['priority-shedding', 'queue', 'serves by priority', 'availability(checkout) < 85%'],
   ['remedies', 'remedy', 'backpressure', 'availability(users) > 65%'],
-])('%s with %s %s: %s', (file, path, variant, claim) => {
+])('%s with %s %s: %s', (file, path, variant, expectation) => {
   const point = pointOf(
     `overload/${file}.yaml`,
     { [path]: variant },
-    { runs: variant === 'no limit' ? 20 : 1, expect: [claim] },
+    { runs: variant === 'no limit' ? 20 : 1, expect: [expectation] },
   );
   // Without a limit the backlog grows too, which is a reason of its own.
   const others = point.reasons.filter(

@@ -89,7 +89,7 @@ export function balance(params: string, requests: readonly Sent[], setup: Setup 
             ctx.after(Math.round(at * S), {
               kind: 'send',
               n,
-              request: { id: -n, session: n, sequence: 1, dice: n, priority },
+              request: { id: -n, session: n, sequence: 1, operationSeed: n, priority },
             });
       },
     },

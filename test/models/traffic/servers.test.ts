@@ -1,7 +1,7 @@
 /** The servers and weights of a balancer must fit the groups of the scenario. */
 import { expect, test } from 'vitest';
 import { leadership } from '../../../reports/charts/leadership.js';
-import { fewerNodes } from '../../../src/experiment/hunt/simpler/nodes.js';
+import { fewerNodes } from '../../../src/experiment/hunt/candidates/nodes.js';
 import { models, parsed } from '../../experiment/queues.js';
 
 const balanced = (params: string) =>

@@ -64,15 +64,15 @@ test.each([
   ['replication/chain-hunt.yaml', {}],
   ['replication/leaderless-hunt.yaml', { resend: 'idempotent' }],
 ])('%s %o', (file, fixed) => {
-  let judged = 0;
+  let checked = 0;
   const property = fc.property(anyParams, oneOf('never', 'on-answer'), fc.nat(), (params, cancel, seed) => {
-    const { failures, unknown, claims } = caseOf(behind(file, { ...params, ...fixed }, cancel), seed);
+    const { failures, unknown, expectations } = caseOf(behind(file, { ...params, ...fixed }, cancel), seed);
     expect(failures.map(({ signature, explanation }) => `${signature}: ${explanation}`)).toEqual([]);
     expect(unknown).toBeUndefined();
-    judged += claims[0]!.judged;
+    checked += expectations[0]!.checked;
   });
   fc.assert(property, { numRuns: effort(6, 200), seed: 1 });
-  expect(judged).toBeGreaterThan(0);
+  expect(checked).toBeGreaterThan(0);
 });
 
 test('control: resending writes breaks a store that does not recognise them', () => {

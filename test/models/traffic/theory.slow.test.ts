@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { shortest } from '../queueing/markov.js';
-import { average, figures, misfits } from '../queueing/simulated.js';
+import { average, metrics, misfits } from '../queueing/simulated.js';
 
 const sojourns = (how: string, servers: number, load: number, warmUp: number, duration: number) =>
-  figures(
+  metrics(
     `
   users: { model: test/asker, params: { pause: exponential(${Math.round(1e9 / servers / load)}ns), targets: [lb] } }
   lb: { model: traffic/load-balancer, params: { servers: q, timeout: unlimited, balance: ${how} } }

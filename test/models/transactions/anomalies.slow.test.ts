@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
-import { judged } from '../../support/judged.js';
+import { evaluated } from '../../support/evaluated.js';
 import { textOf } from '../../support/small-scenario.js';
 
 const guide = readFileSync(new URL('../../../models/transactions/README.md', import.meta.url), 'utf8');
@@ -13,7 +13,7 @@ const rows = [...guide.matchAll(/^\| `(\S+)` ((?:\| [✓–] )+)\|$/gm)].map(
 
 function verdicts(file: string, isolation: string, count = 1, replicas = 1) {
   const text = textOf(file).replace(/^expect:\n.*\njudge:/m, 'expect:');
-  return judged(text, {
+  return evaluated(text, {
     'nodes.db.count': `${count}`,
     'nodes.db.params': JSON.stringify({ isolation, replicas }),
   }).verdicts;
@@ -36,8 +36,8 @@ test.each(rows)('%s keeps a doctor on call if it prevents write skew', (level, c
 });
 
 test('a phantom breaks serializability and snapshot isolation, but not Adya’s repeatable read', () => {
-  const claims =
+  const expectations =
     '[repeatable-read(app), never-shows(app.G2-item), snapshot-isolation(app), serializable(app)]';
-  const { verdicts } = judged(textOf('anomalies/pmp.yaml'), { expect: claims, judge: '[]' });
+  const { verdicts } = evaluated(textOf('anomalies/pmp.yaml'), { expect: expectations, judge: '[]' });
   expect(verdicts).toEqual(['pass', 'pass', 'fail', 'fail']);
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { sagasOf } from '../../../models/transactions/plugin/sagas.js';
-import { judged, parsed } from '../../support/judged.js';
+import { evaluated, parsed } from '../../support/evaluated.js';
 import { MS, S } from '../../support/scenario.js';
 import { pointOf, type Settings, textOf } from '../../support/small-scenario.js';
 
@@ -18,7 +18,7 @@ clients:
 expect: [every-saga-ends(orders), money-is-kept(ledger)]`;
 
 function shop(settings: Settings) {
-  const run = judged(SHOP, settings);
+  const run = evaluated(SHOP, settings);
   const { effects } = sagasOf(run.record)[0]!;
   const course = effects.map(({ group, net }) => `${net > 0 ? '+' : '-'}${group}`).join(' ');
   return { ...run, course, order: run.record.clients[0]!.operations[0]! };
@@ -56,20 +56,20 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   test('a step after the pivot is repeated, and a saga that cannot finish is reported', () => {
     const pivot = { 'nodes.orders.params.pivot': 'ledger' };
     expect(run({ ...pivot, 'nodes.ship.params.refuses': '80%' }).course).toBe('+stock +ledger +ship');
-    expect(run({ ...pivot, ...refusal }).judgements[0]!.reason).toContain('had not ended');
+    expect(run({ ...pivot, ...refusal }).evaluations[0]!.reason).toContain('had not ended');
   });
 
   test('an expired reservation is refunded, or else oversells', () => {
     const expiry = { 'nodes.stock.params.expiresAfter': '50ms', 'nodes.orders.params.pivot': 'ship' };
     expect(run(expiry)).toMatchObject({ course: '+stock -stock +ledger -ledger', verdicts: VALID });
-    const { judgements } = run({
+    const { evaluations } = run({
       ...expiry,
       'nodes.stock.params.lateConfirm': 'accept',
       'clients.app.maxOperations': '2',
       expect: '[every-saga-ends(orders), never-oversold(stock)]',
     });
-    expect(judgements[0]!.reason).toContain('completed without an effect at stock');
-    expect(judgements[1]!.reason).toContain('a stock of 1, but 2 were sold');
+    expect(evaluations[0]!.reason).toContain('completed without an effect at stock');
+    expect(evaluations[1]!.reason).toContain('a stock of 1, but 2 were sold');
   });
 
   test('a client that asks again joins its saga', () => {
@@ -105,7 +105,7 @@ test('a store behind a service executes a step once, although the orchestrator c
     'clients:\n  reader: { target: db, arrivals: constant(2/s), from: 8s, operations: { read: 100% }, keys: uniform(1) }',
   );
   const appended = (keys: boolean) =>
-    judged(text, {
+    evaluated(text, {
       faults: '[{ at: 500ms, for: 1s, crash: orders }]',
       'nodes.orders.calls': `{ ship: { timeout: 2s, idempotencyKeys: ${keys} } }`,
     }).record.clients[0]!.operations[0]!.output;
@@ -140,19 +140,21 @@ test.each([
   ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.doubt) > 3s', 'pass'],
   ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'pass'],
   ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'fail'],
-] as const)('%s with %j: %s is %s', (file, settings, claim, verdict) => {
+] as const)('%s with %j: %s is %s', (file, settings, expectation, verdict) => {
   // One run is too small a sample for a bound on a share.
-  const runs = claim.endsWith('%') ? 10 : 1;
-  expect(pointOf(`transactions/${file}.yaml`, settings, { runs, expect: [claim] }).verdict).toBe(verdict);
+  const runs = expectation.endsWith('%') ? 10 : 1;
+  expect(pointOf(`transactions/${file}.yaml`, settings, { runs, expect: [expectation] }).verdict).toBe(
+    verdict,
+  );
 });
 
 test('a hot row takes one increment per lock time, and 16 rows several times as many', () => {
   const rate = (counter: string) =>
-    judged(textOf('transactions/hot-row.yaml'), {
+    evaluated(textOf('transactions/hot-row.yaml'), {
       counter,
       duration: '1s',
       expect: '[throughput(fans) > 0/s]',
-    }).judgements[0]!.value!;
+    }).evaluations[0]!.value!;
   const oneRow = S / (3.1 * MS);
   expect(rate('one row') / oneRow).toBeCloseTo(1, 1);
   expect(rate('16 rows')).toBeGreaterThan(6 * oneRow);
@@ -165,16 +167,16 @@ test.each(['stock', 'ship'])(
       shop({
         [`nodes.${group}.params`]: `{ service: 300ms, keysKept: ${keysKept} }`,
         faults: '[{ at: 200ms, for: 1s, crash: orders }]',
-      }).judgements[0]!;
+      }).evaluations[0]!;
     expect(ends('500ms').reason).toContain(`more than once at ${group}`);
     expect(ends('5s').verdict).toBe('pass');
   },
 );
 
 test('an unlimited stock is no evidence against overselling', () => {
-  const { judgements } = shop({
+  const { evaluations } = shop({
     'nodes.stock.params.available': 'unlimited',
     expect: '[never-oversold(stock)]',
   });
-  expect(judgements[0]!.reason).toContain('judged nothing');
+  expect(evaluations[0]!.reason).toContain('judged nothing');
 });

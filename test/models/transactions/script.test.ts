@@ -5,7 +5,7 @@ import { pairTransactions } from '../../../src/analysis/history/transaction.js';
 import { createAggregate } from '../../../src/experiment/aggregate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { printScenario } from '../../../src/scenario/print.js';
-import { judged, parsed } from '../../support/judged.js';
+import { evaluated, parsed } from '../../support/evaluated.js';
 import { models, scenarioOf } from '../../support/small-scenario.js';
 import { differences, scripted } from './scripted.js';
 
@@ -38,8 +38,8 @@ test('a script shares its store with no other clients', () => {
 });
 
 test('a printed script reads the same, and its history has the effects beside the transactions', () => {
-  const { scenario, record } = judged(scripted(`${START}select * from t where id in (2, 3);`));
-  expect(judged(printScenario(scenario, models)).scenario).toEqual(scenario);
+  const { scenario, record } = evaluated(scripted(`${START}select * from t where id in (2, 3);`));
+  expect(evaluated(printScenario(scenario, models)).scenario).toEqual(scenario);
   const events = recordEvents(record);
   expect(JSON.stringify(events)).toContain('(2, 3);","shows 2 => 20"');
   expect(pairTransactions(events, 'append')).toMatchObject({ problems: [], transactions: { length: 4 } });
@@ -77,9 +77,9 @@ test('a select that blocks may show a later write', () => {
 test('nothing counts as prevented because of further rows, or because the run is too short', () => {
   const text = (rows: string) =>
     anomaly(`begin;\nupdate t set value = value + 1;\nrollback;\nselect * from t; -- shows ${rows}`);
-  expect(judged(text('1 => 11')).verdicts).toEqual(['pass']);
-  expect(judged(text('1 => 10')).verdicts).toEqual(['fail']);
-  expect(judged(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['fail']);
+  expect(evaluated(text('1 => 11')).verdicts).toEqual(['pass']);
+  expect(evaluated(text('1 => 10')).verdicts).toEqual(['fail']);
+  expect(evaluated(text('1 => 11'), { duration: '5ms' }).verdicts).toEqual(['fail']);
 });
 
 test('an explanation names transactions as the script does', () => {
@@ -89,8 +89,9 @@ test('an explanation names transactions as the script does', () => {
     update t set value = 0; -- T1
     select * from t where id = 2; -- T7
     commit; -- T7`;
-  const { reason } = judged(scripted(script, 'isolation: read-committed'), { expect: '[serializable(app)]' })
-    .judgements[0]!;
+  const { reason } = evaluated(scripted(script, 'isolation: read-committed'), {
+    expect: '[serializable(app)]',
+  }).evaluations[0]!;
   for (const step of ['T7 < T1,', 'T1 < T1′,', 'T1′ < T7,']) expect(reason).toContain(step);
 });
 

@@ -1,8 +1,8 @@
 /** The transactional store: conflicts, deadlocks, two-phase commit, and what each level keeps under faults. */
 import { expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
+import { evaluated } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
-import { judged } from '../../support/judged.js';
 import { pointOf, textOf } from '../../support/small-scenario.js';
 import { differences } from './scripted.js';
 
@@ -41,7 +41,7 @@ test.each([1, 3])('a deadlock of three on %i shards aborts only the one that clo
 
 /** The longest times, in seconds. */
 function dying(fault: string, settings = {}) {
-  const { record, verdicts } = judged(textOf('transactions/coordinator-dies.yaml'), {
+  const { record, verdicts } = evaluated(textOf('transactions/coordinator-dies.yaml'), {
     faults: `[{ at: 2s, ${fault} }]`,
     ...settings,
   });
@@ -106,7 +106,7 @@ test.each([
   ['snapshot-isolation', 'read-write', '0s', 'pass'],
   ['optimistic', 'add', '0s', 'pass'],
 ])('a bank at %s by %s, audited from %s: %s', (level, by, from, verdict) => {
-  const { verdicts } = judged(textOf('transactions/bank.yaml'), {
+  const { verdicts } = evaluated(textOf('transactions/bank.yaml'), {
     ...{ duration: '3s', 'clients.app.until': '2s', 'clients.auditor.from': from },
     ...{ 'nodes.db.params.isolation': level, 'clients.app.transactions.pay': `transfer(by=${by})` },
     ...{ expect: '[money-is-kept(db)]', judge: '[]' },
@@ -115,7 +115,7 @@ test.each([
 });
 
 test('plain reads and writes are linearizable across a failover', () => {
-  const { verdicts } = judged(`duration: 3s
+  const { verdicts } = evaluated(`duration: 3s
 nodes: { db: { model: transactions/store, count: 6, params: { replicas: 3 } } }
 clients: { app: { target: db, arrivals: poisson(100/s), attempts: 10, backoff: constant(100ms) } }
 faults: [{ at: 1s, crash: leader(db) }]
@@ -124,7 +124,7 @@ expect: [linearizable(app), availability(app) > 99%]`);
 });
 
 test('a snapshot aborts if thousands of versions have followed it', () => {
-  const { record } = judged(`duration: 3s
+  const { record } = evaluated(`duration: 3s
 nodes: { db: { model: transactions/store, params: { isolation: snapshot-isolation, roundTrip: 2.5s, service: 1us }, disk: { sync: 1us } } }
 clients:
   slow: { target: db, arrivals: 'trace([10ms])', transactions: { look: 'exactly(r(0), r(0))' }, timeout: 9s }

@@ -1,9 +1,9 @@
 /** Charts of comparisons and sizings: specifications, edge cases, and the words of their titles. */
 import { describe, expect, test } from 'vitest';
 import { comparison as comparisonChart } from '../../../reports/charts/comparison.js';
-import { signed, signedRange } from '../../../reports/charts/comparison-words.js';
+import { signed, signedRange } from '../../../reports/charts/comparison-text.js';
 import { comparisonCharts, sizingCharts } from '../../../reports/charts/index.js';
-import { nextCheaperText, sizing as sizingChart, surenessText } from '../../../reports/charts/sizing.js';
+import { confidenceText, nextCheaperText, sizing as sizingChart } from '../../../reports/charts/sizing.js';
 import type { ComparisonResult, SizingResult, SizingStep } from '../../../src/analysis/results/sweep.js';
 import {
   compared,
@@ -256,7 +256,7 @@ describe('sizing', () => {
   });
 
   test('the next cheaper value may be undecided, or there may be none', () => {
-    const undecided = { ...last(sizing()), verdict: 'inconclusive' as const, sureness: 0.8 };
+    const undecided = { ...last(sizing()), verdict: 'inconclusive' as const, confidenceReached: 0.8 };
     expect(nextCheaperText({ ...sizing(), nextCheaper: undecided })).toMatch(
       /^3, the next cheaper, is inconclusive: .*, no more than 80 % sure either way$/,
     );
@@ -265,8 +265,8 @@ describe('sizing', () => {
   });
 
   test('sureness is rounded down', () => {
-    expect(surenessText(0.94999)).toBe('94.99 % sure');
-    expect(surenessText(0.999999)).toBe('more than 99.99 % sure');
-    expect(surenessText(null)).toContain('cannot be told');
+    expect(confidenceText(0.94999)).toBe('94.99 % sure');
+    expect(confidenceText(0.999999)).toBe('more than 99.99 % sure');
+    expect(confidenceText(null)).toContain('cannot be told');
   });
 });

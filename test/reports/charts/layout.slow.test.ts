@@ -1,6 +1,6 @@
 /** Geometry and choices inside the charts: bands, ticks, gaps, arrows, labels. */
 import { expect, test } from 'vitest';
-import { figureScale, logTicks } from '../../../reports/charts/axes.js';
+import { logTicks, valueScale } from '../../../reports/charts/axes.js';
 import { bandRows, faultBands } from '../../../reports/charts/fault-bands.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { categoryColors, leadership } from '../../../reports/charts/leadership.js';
@@ -20,7 +20,7 @@ const fault = (from_s: number, to_s: number): RunDetail['faults'][number] => ({
   from_s,
   to_s,
   nodes: [],
-  touched: 1,
+  affected: 1,
   unit: 'nodes crashed',
 });
 
@@ -59,14 +59,14 @@ test('log ticks enclose the values', () => {
 });
 
 test('the scale is logarithmic only where values spread widely', () => {
-  expect(figureScale([1, 29], 'x').scale).not.toHaveProperty('type');
-  expect(figureScale([1, 31], 'x').scale).toHaveProperty('type', 'log');
-  expect(figureScale([0, 0], 'x').scale).not.toHaveProperty('type');
+  expect(valueScale([1, 29], 'x').scale).not.toHaveProperty('type');
+  expect(valueScale([1, 31], 'x').scale).toHaveProperty('type', 'log');
+  expect(valueScale([0, 0], 'x').scale).not.toHaveProperty('type');
 });
 
 test('0 stands at the lower edge of a logarithmic scale, and the axis says so', async () => {
-  const figures = figureScale([0, 1, 100], 'ms');
-  const y = { field: 'y', type: 'quantitative', ...figures };
+  const metrics = valueScale([0, 1, 100], 'ms');
+  const y = { field: 'y', type: 'quantitative', ...metrics };
   const values = [0, 1, 100].map((each, x) => ({ x, y: each }));
   const { compile } = await import('vega-lite');
   const { parse, View } = await import('vega');
@@ -80,8 +80,8 @@ test('0 stands at the lower edge of a logarithmic scale, and the axis says so', 
   const view = await new View(parse(compile(spec as never).spec)).runAsync();
   const scale = view.scale('y') as (value: number) => number;
   expect([scale(0), scale(100)]).toEqual([90, 0]);
-  expect(figures.axis).toMatchObject({ title: 'ms, log scale, 0 at the edge' });
-  expect(figureScale([1, 100], 'ms').axis).toMatchObject({ title: 'ms, log scale' });
+  expect(metrics.axis).toMatchObject({ title: 'ms, log scale, 0 at the edge' });
+  expect(valueScale([1, 100], 'ms').axis).toMatchObject({ title: 'ms, log scale' });
 });
 
 test('a line breaks where nothing was answered', () => {

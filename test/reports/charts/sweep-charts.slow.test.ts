@@ -13,7 +13,7 @@ import type { Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { sweepCharts } from '../../support/charts.js';
 import { coldCache } from '../pages/fixture-cache.js';
-import { guaranteesSweep, judgedSweep } from '../pages/fixture-judged.js';
+import { evaluatedSweep, guaranteesSweep } from '../pages/fixture-informational.js';
 import { changes } from '../pages/fixture-moves.js';
 import { placement } from '../pages/fixture-placement.js';
 import { policies } from '../pages/fixture-policies.js';
@@ -91,8 +91,8 @@ keepsContract({
     ['two designs', pooling()],
     ['a grid with cells that are missing', grid()],
     ['what was judged', guaranteesSweep()],
-    ['a claim that always holds', judgedSweep(['one'], ['always'], ['linearizable(app)'], () => 'holds')],
-    ['sixty designs, twelve conditions, nine claims', manyJudged()],
+    ['a claim that always holds', evaluatedSweep(['one'], ['always'], ['linearizable(app)'], () => 'holds')],
+    ['sixty designs, twelve conditions, nine claims', manyEvaluated()],
     ['one point', hockeyStick({ loads: [50] })],
     ['points that are all too few', hockeyStick({ upTo: () => 0 })],
     ['one run without intervals', hockeyStick({ runs: 1, theory: false })],
@@ -153,13 +153,21 @@ keepsContract({
 });
 
 /** More than a page has room for. */
-function manyJudged(): SweepResult {
+function manyEvaluated(): SweepResult {
   const designs = range(0, 1, 60).map((i) => `a design with a name that is rather long, number ${i}`);
   const conditions = range(0, 1, 12).map((i) => `condition ${i}`);
-  const claims = ['a-b', 'c-d', 'a-b-c', 'max(app) < 3ms', 'p99(app) < 2ms', 'x', 'y', 'z', 'u-v-w'].map(
-    (name) => (/</.test(name) ? name : `${name}(app)`),
-  );
-  return judgedSweep(designs, conditions, claims, (d, c, i) =>
+  const expectations = [
+    'a-b',
+    'c-d',
+    'a-b-c',
+    'max(app) < 3ms',
+    'p99(app) < 2ms',
+    'x',
+    'y',
+    'z',
+    'u-v-w',
+  ].map((name) => (/</.test(name) ? name : `${name}(app)`));
+  return evaluatedSweep(designs, conditions, expectations, (d, c, i) =>
     (d + c + i) % 3 === 0 ? 'violated' : 'holds',
   );
 }
@@ -175,7 +183,7 @@ test('guarantees: the title counts the variants for which all of them hold, and 
   expect(subtitleOf(spec)).toContain('RYW: read-your-writes');
   expect(guarantees.howToRead(guaranteesSweep())).toContain('no proof');
   // Control: with a violation more, one variant less.
-  const none = judgedSweep(['a'], ['b'], ['linearizable(app)'], () => 'violated');
+  const none = evaluatedSweep(['a'], ['b'], ['linearizable(app)'], () => 'violated');
   expect(titleOf(guarantees.spec(none))).toBe('linearizable holds for 0 of 1 variant');
 });
 

@@ -8,7 +8,7 @@ import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
 import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
-import { ARROWS_TOLD, raised } from '../../../reports/charts/unanswered.js';
+import { ARROWS_LEGEND, raised } from '../../../reports/charts/unanswered.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import type { Json } from '../../../src/kernel/json.js';
@@ -68,8 +68,8 @@ describe('of a run', () => {
     for (const arrow of arrows) expect(arrow).toMatchObject({ time_s: 2.5, latency_ms: 1000 });
     expect(subtitle).toContain('over 1.00 s (timeout)');
     expect(subtitle).toContain('between 2 s and 3 s');
-    expect(subtitle).toContain(ARROWS_TOLD);
-    expect(latencyOverTime.howToRead(outage('timeout', 1000))).toContain(ARROWS_TOLD);
+    expect(subtitle).toContain(ARROWS_LEGEND);
+    expect(latencyOverTime.howToRead(outage('timeout', 1000))).toContain(ARROWS_LEGEND);
   });
 
   test('a refusal at once stands as high as the highest figure, not at the bottom', () => {

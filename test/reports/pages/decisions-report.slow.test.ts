@@ -11,7 +11,7 @@ import {
   sizingWithoutAnswer,
   tooFewCompared,
 } from './fixture-decisions.js';
-import { guaranteesSweep } from './fixture-judged.js';
+import { guaranteesSweep } from './fixture-informational.js';
 import { stationRun } from './fixture-stations.js';
 import { grid, hockeyStick, range } from './fixture-sweeps.js';
 

@@ -7,7 +7,7 @@ import type { SweepPoint, SweepResult } from '../../../src/analysis/results/swee
 import { sweepSummary } from '../../../src/host/builtin.js';
 import { effort } from '../../support/effort.js';
 import { comparison, sizing, sizingWithoutAnswer, tooFewCompared } from './fixture-decisions.js';
-import { guaranteesSweep } from './fixture-judged.js';
+import { guaranteesSweep } from './fixture-informational.js';
 import {
   grid,
   hockeyStick,

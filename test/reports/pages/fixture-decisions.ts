@@ -133,7 +133,7 @@ export function sizing(bound = 90): SizingResult {
       value,
       ciLow,
       ciHigh,
-      sureness: verdict === 'inconclusive' ? 0.81 : 0.9993,
+      confidenceReached: verdict === 'inconclusive' ? 0.81 : 0.9993,
       observed: `p99 ${value} ms`,
       load: round(Math.min(1, 2.5 / servers), 3),
       runs,
@@ -173,7 +173,7 @@ export function sizingWithoutAnswer(): SizingResult {
             value: null,
             ciLow: null,
             ciHigh: null,
-            sureness: null,
+            confidenceReached: null,
             observed: 'too few operations',
             verdict: 'inconclusive',
           }

@@ -29,9 +29,9 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
     reasons: [],
     seeds: { first: '1', done: 1000, asked: 1000 },
     digest: '5b1e7c90d2f4a638',
-    claims: [
-      { claim: 'invariant(db)', judged: 18_203_441 },
-      { claim: 'linearizable(app)', judged: 213_452 },
+    expectations: [
+      { expectation: 'invariant(db)', checked: 18_203_441 },
+      { expectation: 'linearizable(app)', checked: 213_452 },
     ],
     failures: [],
     regressions: [],
@@ -170,7 +170,7 @@ export function staleHunt(): HuntResult {
     reasons: [`scenarios/regressions/stale-read.yaml: ${reasons[0]}`],
     seeds: { first: '1', done: 0, asked: null },
     regressions: [{ file: 'scenarios/regressions/stale-read.yaml', verdict: 'fail', reasons }],
-    ...{ claims: [], conditions: [], faults: [], operations: 0, events: 0, digest: '0'.repeat(16) },
+    ...{ expectations: [], conditions: [], faults: [], operations: 0, events: 0, digest: '0'.repeat(16) },
     rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --for 60s',
   });
 }

@@ -300,7 +300,7 @@ export const MEASURES: readonly MeasureRow[] = ['db', 'log'].flatMap((of, group)
     value: round(value, 3),
     ciLow: group === 0 ? round(value * 0.9, 3) : null,
     ciHigh: group === 0 ? round(value * 1.1, 3) : null,
-    figures: 120,
+    samples: 120,
   });
   const quantiles = Array.from({ length: 91 }, (_, i) => (i + 5) / 100);
   return [
@@ -317,7 +317,7 @@ export const FAULTS: RunDetail['faults'] = [
     from_s: 10,
     to_s: 20,
     nodes: ['db/1'],
-    touched: 1604,
+    affected: 1604,
     unit: 'messages dropped',
   },
   {
@@ -326,7 +326,7 @@ export const FAULTS: RunDetail['faults'] = [
     from_s: 35,
     to_s: 37,
     nodes: ['db/4'],
-    touched: 1,
+    affected: 1,
     unit: 'nodes crashed',
   },
 ];

@@ -26,14 +26,14 @@ export function quorums({
       const said = (value: number) => (theory ? { theory: round(value, 6) } : {});
       const seen = times.map((after_ms, n): Row => {
         const share = meets ? 1 : 1 - (0.5 / (r + w - 1)) * Math.exp(-after_ms / 5);
-        const figure = {
+        const metric = {
           metric: `reads that see a write after ${after_ms} ms`,
           of: 'db',
           unit: 'ratio',
           after_ms,
         };
         const measured = meets ? 1 : Math.min(1, share * noise(n + 10 * i + k, 0.002));
-        return { ...row(figure, measured, meets ? 0 : 0.004, runs), ...said(share) };
+        return { ...row(metric, measured, meets ? 0 : 0.004, runs), ...said(share) };
       });
       const latency = (operation: string, value: number): Row => ({
         ...row({ metric: 'latency', of: 'app', unit: 'ms', quantile: 0.999, operation }, value, 0.03, runs),

@@ -47,7 +47,7 @@ export function stationRun(): ReportData {
           from_s: 20,
           to_s: 30,
           nodes: ['server/1'],
-          touched: 812,
+          affected: 812,
           unit: 'jobs slowed',
         },
       ],

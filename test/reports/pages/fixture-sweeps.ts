@@ -43,19 +43,19 @@ export function sojournMs(quantile: number, arrivals: number, rate: number, serv
   return 1000 * low;
 }
 
-export interface Figure extends Partial<Row> {
+export interface Metric extends Partial<Row> {
   readonly metric: string;
   readonly of: string;
   readonly unit: string;
 }
 
 /** A row with an interval of `spread` on either side; without one where there is a single run. */
-export function row(figure: Figure, value: number | null, spread: number, runs: number): Row {
+export function row(metric: Metric, value: number | null, spread: number, runs: number): Row {
   const ends =
     value === null || runs < 2 || spread === 0
       ? { ciLow: null, ciHigh: null }
       : { ciLow: round(value * (1 - spread), 4), ciHigh: round(value * (1 + spread), 4) };
-  return { operation: 'all', value: value === null ? null : round(value, 4), ...ends, runs, ...figure };
+  return { operation: 'all', value: value === null ? null : round(value, 4), ...ends, runs, ...metric };
 }
 
 interface Station {
@@ -85,12 +85,12 @@ export function stationRows(it: Station): Row[] {
     slower * (saturated ? 20_000 * quantile * (load - 0.9) : sojournMs(quantile, arrivals, rate, servers));
   const quantiles = (metric: string, of: string, withTheory: boolean) =>
     QUANTILES.map((quantile, i): Row => {
-      const figure = { metric, of, unit: 'ms', quantile };
-      if (quantile > upTo) return { ...row(figure, null, 0, runs), missing: 'too few' };
+      const statistic = { metric, of, unit: 'ms', quantile };
+      if (quantile > upTo) return { ...row(statistic, null, 0, runs), missing: 'too few' };
       const exact = time(quantile);
       const wide = spread * (1 + 2 * i);
       const seen = exact * noise(seed + 10 * i, wide / 1.5);
-      return { ...row(figure, seen, wide, runs), ...(withTheory ? said(exact) : {}) };
+      return { ...row(statistic, seen, wide, runs), ...(withTheory ? said(exact) : {}) };
     });
   const share = (metric: string, value: number): Row => ({
     ...row({ metric, of: station, unit: 'ratio' }, Math.min(1, value * noise(seed + 3, 0.004)), 0.003, runs),
@@ -119,7 +119,16 @@ export function stationRows(it: Station): Row[] {
 }
 
 export function point(at: readonly number[], rows: readonly Row[], seeds: readonly string[]): SweepPoint {
-  return { at, verdict: 'pass', reasons: [], digest: '5d1f8a90c3b2e746', seeds, lost: [], judged: [], rows };
+  return {
+    at,
+    verdict: 'pass',
+    reasons: [],
+    digest: '5d1f8a90c3b2e746',
+    seeds,
+    lost: [],
+    informational: [],
+    rows,
+  };
 }
 
 export const seedsUpTo = (runs: number): string[] => Array.from({ length: runs }, (_, i) => String(i + 1));
@@ -283,7 +292,7 @@ export function threads(options: { readonly kappa?: number; readonly runs?: numb
   const counts = [1, 2, 4, 8, 12, 16, 24, 32, 48, 64, 96];
   const parameter = numbers('clients.workers.count', 'workers', 'count', counts);
   const points = counts.map((n, i) => {
-    const figure = { metric: 'throughput', of: 'workers', unit: '1/s' };
+    const metric = { metric: 'throughput', of: 'workers', unit: '1/s' };
     const quantiles = [0.5, 0.99].map((quantile) =>
       row(
         { metric: 'latency', of: 'workers', unit: 'ms', quantile },
@@ -295,7 +304,7 @@ export function threads(options: { readonly kappa?: number; readonly runs?: numb
     const availability = row({ metric: 'availability', of: 'workers', unit: 'ratio' }, 1, 0, runs);
     return point(
       [i],
-      [row(figure, law(n) * noise(7 * i, 0.02), 0.015, runs), availability, ...quantiles],
+      [row(metric, law(n) * noise(7 * i, 0.02), 0.015, runs), availability, ...quantiles],
       seedsUpTo(runs),
     );
   });
@@ -378,8 +387,8 @@ export function curve(points: readonly (readonly [number, number | null])[], uni
       ),
     ],
     points.map(([, y], i) => {
-      const figure = { metric: 'latency', of: 'users', unit: 'ms', quantile: 0.99 };
-      const told: Row = row(figure, y, 0.1, 3);
+      const metric = { metric: 'latency', of: 'users', unit: 'ms', quantile: 0.99 };
+      const told: Row = row(metric, y, 0.1, 3);
       return point([i], [y === null ? { ...told, missing: 'too few' } : told], seedsUpTo(3));
     }),
   );

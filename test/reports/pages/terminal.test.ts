@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { summary } from '../../../reports/pages/run-page.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
-import type { LinearizabilityCheck } from '../../../src/analysis/check/judgement.js';
+import type { LinearizabilityCheck } from '../../../src/analysis/check/evaluation.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
 import { detailOf } from '../../../src/experiment/detail.js';
@@ -33,7 +33,7 @@ const rare = bound('p99.9(app) < 1s', { kind: 'quantile', quantile: 0.999 }, '<'
 
 const late: LinearizabilityCheck = (operations) => ({
   verdict: operations[1]!.completedAt! > 30 * MS ? 'fail' : 'pass',
-  judged: operations.length,
+  checked: operations.length,
   explanation: 'write 15 was acknowledged, but the read that followed it did not see it',
   window: [15, 16],
 });
@@ -50,11 +50,11 @@ function reported(
   const run = runs[shown]!;
   const { seed, why } = aggregate.runToShow();
   expect(seed).toBe(run.seed);
-  const { judgements, judged } = summarise(of, run, check ?? content);
+  const { evaluations, informational } = summarise(of, run, check ?? content);
   const file = 'scenarios/consensus/raft-leader-partition.yaml';
   return aggregate.report(
     result,
-    detailOf(of, run, { file, why, judgements, judged, result, window: undefined }),
+    detailOf(of, run, { file, why, evaluations, informational, result, window: undefined }),
   );
 }
 
@@ -64,10 +64,10 @@ function failing(): ReportData {
     name: 'Raft loses its leader to a partition',
     question: 'Does a 5-node Raft store stay linearizable, and for how long can nobody write to it?',
   });
-  const partition = (touched: number) =>
-    fault(touched, { text: 'partition isolate(leader(db)) at 400ms for 200ms', unit: 'messages dropped' });
-  const crash = (touched: number) =>
-    fault(touched, { text: 'crash random(db) at 700ms for 100ms', from: 700 * MS, to: 800 * MS });
+  const partition = (affected: number) =>
+    fault(affected, { text: 'partition isolate(leader(db)) at 400ms for 200ms', unit: 'messages dropped' });
+  const crash = (affected: number) =>
+    fault(affected, { text: 'crash random(db) at 700ms for 100ms', from: 700 * MS, to: 800 * MS });
   const runs = ['1', '2', '3'].map((seed, run) =>
     record(
       seed,

@@ -42,12 +42,12 @@ test('the observer sees an adaptive limit at its present size', () => {
     warmUp: '1s',
     judge: '[]',
   });
-  const { edges, story } = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!;
+  const { edges, timeline } = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!;
   const { pool } = edges.find(({ to }) => to === 'api')!;
   expect(pool).toMatchObject({ name: 'adaptive limit', size: 8, queueMax: 0 });
   // 200 of 800 per second get in, and Poisson arrivals see time averages.
   expect(pool!.saturation).toBeCloseTo(0.75, 1);
-  expect(story.map(({ text }) => text).join()).toMatch(/The adaptive limit of web → api is reached/);
+  expect(timeline.map(({ text }) => text).join()).toMatch(/The adaptive limit of web → api is reached/);
 });
 
 test.each([2, 1.5])('client-side throttling sends %d times what is accepted, and stops afterwards', (k) => {

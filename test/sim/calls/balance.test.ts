@@ -1,10 +1,10 @@
 /** Balancers that compare members, as a caller drives them. */
 import { expect, test } from 'vitest';
-import { type Ask, MILLISECOND, type Router, SECOND } from '../../../src/model/index.js';
+import { MILLISECOND, type RequestSpec, type Router, SECOND } from '../../../src/model/index.js';
 import type { Balance } from '../../../src/model/policy.js';
 import { createBalancer } from '../../../src/sim/calls/balance.js';
 
-const ASK = { f: 'read' } as Ask;
+const ASK = { f: 'read' } as RequestSpec;
 
 const balancer = (balance: Balance, place = 0, now = () => 0) =>
   createBalancer(balance, { members: [4, 5, 6], place, now, uniform: () => 0, router: () => ({}) as Router });

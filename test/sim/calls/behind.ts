@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { builtinModels } from '../../../models/index.js';
 import { type CaseOutcome, runCase } from '../../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import type { AnyModel, Policy, Request } from '../../../src/model/index.js';
 import type { Balance } from '../../../src/model/policy.js';
 import { huntingOf } from '../../../src/scenario/read/hunt.js';
@@ -71,7 +71,11 @@ export function behind(scenario: Scenario, services: readonly Service[]): Scenar
 
 /** One case, with faults, network and workload of the seed. */
 export function caseOf(scenario: Scenario, seed: number): CaseOutcome {
-  const drawn = drawScenario({ variants: [scenario], hunting: huntingOf(scenario) }, models, String(seed));
+  const drawn = generateScenario(
+    { variants: [scenario], hunting: huntingOf(scenario) },
+    models,
+    String(seed),
+  );
   return runCase(drawn, models, { freeze: true });
 }
 

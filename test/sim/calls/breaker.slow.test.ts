@@ -129,9 +129,9 @@ clients: { app: { target: db, arrivals: poisson(${rate}/s), operations: { read: 
   };
 
   test.each(['failures(3, open=100ms)', 'share(100%, last=3, min=3, open=100ms)'])('%s', (breaker) => {
-    const figures = seen(0.3, breaker);
-    expect(misfits(figures, refused(0.3, 3))).toEqual([]);
-    expect(misfits(figures, refused(0.3, 4))).toHaveLength(1);
-    expect(misfits(figures, refused(0.25, 3))).toHaveLength(1);
+    const metrics = seen(0.3, breaker);
+    expect(misfits(metrics, refused(0.3, 3))).toEqual([]);
+    expect(misfits(metrics, refused(0.3, 4))).toHaveLength(1);
+    expect(misfits(metrics, refused(0.25, 3))).toHaveLength(1);
   });
 });

@@ -30,7 +30,7 @@ function passedOn() {
     world.addGroup({ name, count: 1, model, params: () => ({}) });
   const send = (instant: number, message: object) =>
     at(world, instant, () => world.send(0, 1, message as Message));
-  const asked = { f: 'read', session: 1, sequence: 1, dice: 1, revocable: 'on-answer' };
+  const asked = { f: 'read', session: 1, sequence: 1, operationSeed: 1, revocable: 'on-answer' };
   send(0, { kind: 'request', from: 0, id: 1000, ...asked });
   return { world, arrivals, send };
 }

@@ -27,7 +27,7 @@ test('a monitor sees what a step noted once, also when a request is taken back',
   world.addGroup({ name: 'db', count: 1, model, params: () => ({}) });
   const send = (instant: number, message: object) =>
     at(world, instant, () => world.send(0, 1, message as Message));
-  send(0, { kind: 'request', f: 'read', id: 1, session: 1, sequence: 1, dice: 1 });
+  send(0, { kind: 'request', f: 'read', id: 1, session: 1, sequence: 1, operationSeed: 1 });
   send(20 * MS, { kind: CANCEL, id: 1 });
   world.run(50 * MS, 100);
   expect(seen).toEqual([[], ['began', 'after'], ['went on', 'after'], ['after']]);

@@ -131,14 +131,14 @@ clients: { app: { target: api, balance: random, arrivals: constant(20/s), operat
       { shop, db },
     );
     const steps = new Map<string, Set<string>>();
-    const askers = new Map<string, Set<number>>();
+    const callers = new Map<string, Set<number>>();
     for (const { session, sequence, f, key, from } of db.got) {
       const id = `${session}/${sequence}`;
       steps.set(id, (steps.get(id) ?? new Set()).add(`${f} ${key}`));
-      askers.set(id, (askers.get(id) ?? new Set()).add(from));
+      callers.set(id, (callers.get(id) ?? new Set()).add(from));
     }
     expect([...steps.values()].every(({ size }) => size === 1)).toBe(true);
-    expect([...askers.values()].some(({ size }) => size > 1)).toBe(true);
+    expect([...callers.values()].some(({ size }) => size > 1)).toBe(true);
     // Three steps for each operation, and no more however often it was repeated.
     expect(steps.size).toBeGreaterThan(290);
     expect(steps.size).toBeLessThanOrEqual(300);

@@ -1,7 +1,7 @@
 /** A pool of connections to servers that are never busy is a queue: who waits, how long, and who is refused. */
 import { expect, test } from 'vitest';
 import { mmck } from '../../../src/analysis/stats/theory.js';
-import { figure } from '../../analysis/stats/theory/figures.js';
+import { statistic } from '../../analysis/stats/theory/metrics.js';
 import { average, misfits, share } from '../../models/queueing/simulated.js';
 import { latencies, over } from './running.js';
 
@@ -33,7 +33,7 @@ test('with a short queue it is an M/M/c/K', () => {
   const seen = pooled(600, `${SIZE}, queue=4`);
   const theory = (queue: number) => {
     const of = mmck({ arrivals: 600, service: SERVICE, servers: SIZE, capacity: SIZE + queue }, []);
-    return { refused: figure(of, 'loss probability'), wait: figure(of, 'wait') };
+    return { refused: statistic(of, 'loss probability'), wait: statistic(of, 'wait') };
   };
   expect(misfits(seen, theory(4))).toEqual([]);
   expect(misfits(seen, theory(8))).toHaveLength(2);

@@ -1,7 +1,7 @@
 /** What clients say of their priority decides at a station behind a service, as the closed forms say. */
 import { expect, test } from 'vitest';
 import { priorities } from '../../../src/analysis/stats/theory.js';
-import { figure } from '../../analysis/stats/theory/figures.js';
+import { statistic } from '../../analysis/stats/theory/metrics.js';
 import { average, misfits } from '../../models/queueing/simulated.js';
 import { latencies, over } from './running.js';
 
@@ -32,7 +32,8 @@ function theory(preemptive: boolean) {
     { name: 'urgent', rate: 150, service, priority: 1 },
     { name: 'patient', rate: 200, service, priority: 2 },
   ];
-  const sojourn = (of: string) => figure(priorities({ classes, servers: 1, preemptive })!, 'sojourn', { of });
+  const sojourn = (of: string) =>
+    statistic(priorities({ classes, servers: 1, preemptive })!, 'sojourn', { of });
   return { urgent: sojourn('urgent'), patient: sojourn('patient') };
 }
 

@@ -4,7 +4,7 @@ import type { Operation } from '../../../src/analysis/history/history.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel, Request } from '../../../src/model/index.js';
-import type { Figures } from '../../models/queueing/simulated.js';
+import type { Metrics } from '../../models/queueing/simulated.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 
 const S = 1e9;
@@ -47,7 +47,7 @@ export function over(
   text: string,
   models: Readonly<Record<string, AnyModel>>,
   take: (record: ReturnType<typeof run>) => Readonly<Record<string, number>>,
-): Figures {
+): Metrics {
   const taken = Array.from({ length: runs }, (_, i) => take(run(text, models, String(i + 1))));
   return Object.fromEntries(Object.keys(taken[0]!).map((name) => [name, taken.map((each) => each[name]!)]));
 }

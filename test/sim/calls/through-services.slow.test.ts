@@ -11,9 +11,9 @@ test.each([
   ['replication/leaderless-hunt.yaml', 'services/quorums-hunt.yaml'],
 ])('%s and %s', (direct, through) => {
   for (const file of [direct, through]) {
-    const { failures, unknown, judged } = hunted(file, {}, SEEDS);
+    const { failures, unknown, checked: evaluated } = hunted(file, {}, SEEDS);
     expect({ file, failures, unknown }).toEqual({ file, failures: {}, unknown: [] });
-    expect(judged.size).toBeGreaterThan(1);
+    expect(evaluated.size).toBeGreaterThan(1);
   }
 });
 

@@ -130,7 +130,7 @@ describe('several calls at once', () => {
     modelOf(
       {
         *request(_: unknown, request: Request, ctx: Ctx) {
-          const calls = ctx.params.next.map((to: number) => ({ to, ask: request }));
+          const calls = ctx.params.next.map((to: number) => ({ to, request: request }));
           const results = yield* ctx.firstOf(need, calls);
           ctx.ok(request, results.filter(({ ok }) => ok).length);
         },

@@ -50,35 +50,35 @@ function told(work: string, faults: object[] = []) {
   };
   const parsed = parseScenario(JSON.stringify(file), { file: 'a.yaml', models, readFile: () => undefined });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  const { story, findings } = simulateAndFollow(parsed.scenario, models, { seed: '1' }, 'system').system!;
-  return { story, findings, backlogs: story.filter(({ kind }) => kind === 'backlog') };
+  const { timeline, findings } = simulateAndFollow(parsed.scenario, models, { seed: '1' }, 'system').system!;
+  return { timeline, findings, backlogs: timeline.filter(({ kind }) => kind === 'backlog') };
 }
 
 const PAUSE = [{ at: '5s', for: '5s', pause: 'b' }];
 
 test('a backlog that stays after its fault means that the system is not back to normal', () => {
-  const { story, backlogs } = told('98ms', PAUSE);
+  const { timeline, backlogs } = told('98ms', PAUSE);
   expect(backlogs).toMatchObject([{ at: 'a', text: expect.stringMatching(/spool of a.* at the end/) }]);
-  expect(story.at(-1)!.kind).toBe('not recovered');
+  expect(timeline.at(-1)!.kind).toBe('not recovered');
 });
 
 test('the system is back to normal when the backlog has drained', () => {
   // 50 requests wait at 10 s, and 10 fewer each second: 10 are left at 14 s, and none at 15 s.
-  const { story, backlogs } = told('48ms', PAUSE);
+  const { timeline, backlogs } = told('48ms', PAUSE);
   expect(Math.abs(backlogs[0]!.until_s! - 14)).toBeLessThanOrEqual(1);
-  expect(Math.abs(story.find(({ kind }) => kind === 'recovered')!.time_s - 15)).toBeLessThanOrEqual(1);
+  expect(Math.abs(timeline.find(({ kind }) => kind === 'recovered')!.time_s - 15)).toBeLessThanOrEqual(1);
 });
 
 test('an overloaded consumer is shown with the rate that is offered to the queue in front of it', () => {
-  const { story, backlogs } = told('198ms');
+  const { timeline, backlogs } = told('198ms');
   expect(backlogs).toHaveLength(1);
-  expect(story.find(({ kind }) => kind === 'full')!.text).toMatch(
+  expect(timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
     /arrive at [45]\.\d+\/s.*spool of a.* (9\.9\d|10\.0)\/s are offered to it and [45]\.\d+\/s are completed/,
   );
 });
 
 test('a queue that keeps up has no backlog, and a meter can be the busiest resource', () => {
-  const { story, findings } = told('48ms');
-  expect(story).toEqual([]);
+  const { timeline, findings } = told('48ms');
+  expect(timeline).toEqual([]);
   expect(findings[0]).toBe('The busiest resource: sender at a, 50 %.');
 });

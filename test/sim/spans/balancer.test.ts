@@ -34,6 +34,8 @@ test.each(['close', 'open'])('the pause before a retry is no work (connections: 
 
 test('handshakes do not lower the share of retries', () => {
   const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2 }, 2);
-  const { story } = followed(nodes, PATIENT, { faults: [{ at: '0s', crash: 'b/1' }] });
-  expect(story.find(({ kind }) => kind === 'retries')!.text).toBe('50 % of the attempts a → b are retries.');
+  const { timeline } = followed(nodes, PATIENT, { faults: [{ at: '0s', crash: 'b/1' }] });
+  expect(timeline.find(({ kind }) => kind === 'retries')!.text).toBe(
+    '50 % of the attempts a → b are retries.',
+  );
 });

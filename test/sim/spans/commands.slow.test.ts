@@ -46,7 +46,7 @@ test('the timeline tells when health checks take a server out and bring it back'
 test('sweep and compare show each variant, the same from any thread', () => {
   const swept = json('sweep', '--set', 'nodes.b.params.servers=1,3', '--jobs', '2');
   const { a, b } = json('compare', '--set', 'nodes.b.params.servers=3', '--jobs', '1');
-  expect([a.system.story.length, b.system.story.length]).toEqual([1, 0]);
+  expect([a.system.timeline.length, b.system.timeline.length]).toEqual([1, 0]);
   expect([swept.points[0].system, swept.points[1].system]).toEqual([a.system, b.system]);
   expect(read(swept.files.markdown)).toContain('(charts/system-graph-2.svg)');
 });

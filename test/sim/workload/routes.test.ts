@@ -7,7 +7,7 @@ import { clientGroup, MS, nodeGroup, retrying, scenario } from '../../support/sc
 const SERVERS = 4;
 const MOVES_AT = 500 * MS;
 
-interface Asked {
+interface SearchInput {
   readonly at: number;
   readonly key: number;
   readonly server: number;
@@ -26,7 +26,7 @@ interface Setting {
 }
 
 /** Moves all keys on by one after half a second; whoever does not have a key sends the client away. */
-function movingStore(asked: Asked[], { news, deaf }: Setting): AnyModel {
+function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
   return defineModel({
     name: 'test/moving',
     about: 'Has a part of the keys.',
@@ -51,7 +51,7 @@ function movingStore(asked: Asked[], { news, deaf }: Setting): AnyModel {
 }
 
 function ask(setting: Setting) {
-  const asked: Asked[] = [];
+  const asked: SearchInput[] = [];
   const model = movingStore(asked, setting);
   const client = clientGroup({
     name: 'app',
@@ -69,7 +69,7 @@ function ask(setting: Setting) {
 }
 
 /** How often a server was asked for a key that it did not have. */
-const inVain = (asked: readonly Asked[]): number =>
+const inVain = (asked: readonly SearchInput[]): number =>
   asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).whom({ f: '', key }) !== server).length;
 
 test('the node that has the key is asked, and one redirect teaches the whole layout', () => {

@@ -5,14 +5,14 @@ import type { AnyModel } from '../../../src/model/index.js';
 import { defineModel } from '../../../src/model/index.js';
 import { clientGroup, MS, nodeGroup, S, scenario } from '../../support/scenario.js';
 
-interface Asked {
+interface SearchInput {
   readonly session: number;
   readonly sequence: number;
   readonly token: unknown;
 }
 
 /** Answers each request with a token that names it; every fifth request gets no answer. */
-function tokens(asked: Asked[], hands: boolean): AnyModel {
+function tokens(asked: SearchInput[], hands: boolean): AnyModel {
   return defineModel({
     name: 'test/tokens',
     about: 'Hands out tokens.',
@@ -33,8 +33,8 @@ function tokens(asked: Asked[], hands: boolean): AnyModel {
   }) as AnyModel;
 }
 
-function ask(hands: boolean): readonly Asked[] {
-  const asked: Asked[] = [];
+function ask(hands: boolean): readonly SearchInput[] {
+  const asked: SearchInput[] = [];
   const model = tokens(asked, hands);
   const client = clientGroup({
     name: 'app',

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkTransactionHistory } from '../../../src/analysis/check/transactions/from-text.js';
 import { readHistory } from '../../../src/analysis/history/read-history.js';
 import { historyJsonl } from '../../../src/analysis/history/record-history.js';
-import { tallyOf } from '../../../src/analysis/metrics/metrics.js';
+import { statsOf } from '../../../src/analysis/metrics/metrics.js';
 import {
   type Context,
   defineModel,
@@ -13,21 +13,21 @@ import {
 } from '../../../src/model/index.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { TRANSACTIONS } from '../../../src/sim/workload/transaction-kinds/index.js';
-import { judged, parsed } from '../../support/judged.js';
+import { evaluated, parsed } from '../../support/evaluated.js';
 import { MS } from '../../support/scenario.js';
 import { models } from '../../support/small-scenario.js';
 
-const store = (isolation: string, transactions: string, claims = '') => `
+const store = (isolation: string, transactions: string, expectations = '') => `
 duration: 1s
 nodes: { db: { model: transactions/store, params: { isolation: ${isolation}, roundTrip: exponential(2ms) } } }
 clients: { app: { target: db, count: 4, arrivals: closed(think=5ms), keys: uniform(5), transactions: { ${transactions} }, restarts: 2 } }
-expect: [${claims}]`;
+expect: [${expectations}]`;
 
 /** One transaction, against a model that answers its nth request in this way. */
 function scripted(
   policy: string,
   answer: (request: Request, ctx: Pick<Context<ModelTypes>, 'ok' | 'no' | 'abort'>, nth: number) => void,
-  claims = '',
+  expectations = '',
 ) {
   const own = defineModel({
     ...{ name: 'own', about: '', source: '', leavesOut: '', params: {} },
@@ -39,12 +39,12 @@ duration: 1s
 nodes: { db: { model: own } }
 network: { latency: 1ms }
 clients: { app: { target: db, arrivals: constant(10/s), maxOperations: 1, transactions: { t: exactly(r(1), append(1)) }, ${policy} } }
-expect: [${claims}]`;
-  const run = judged(text, {}, new Map([['own', own]]));
+expect: [${expectations}]`;
+  const run = evaluated(text, {}, new Map([['own', own]]));
   return {
     ...run,
     history: run.record.clients[0]!.operations,
-    tally: tallyOf(run.metrics, 'app', 't', 'always'),
+    tally: statsOf(run.metrics, 'app', 't', 'always'),
   };
 }
 
@@ -55,14 +55,14 @@ describe('restarts', () => {
       : ctx.ok(request, runBuffered(request, () => null)!.answer);
 
   test.each([true, false])('count once, with all their time; history: %s', (history) => {
-    const claims = 'max(app.t) < 1s, aborted(app) < 50%, deadlocks(app) < 50%';
-    const { tally, judgements } = scripted(
+    const expectations = 'max(app.t) < 1s, aborted(app) < 50%, deadlocks(app) < 50%';
+    const { tally, evaluations } = scripted(
       `restarts: 2, backoff: constant(10ms), history: ${history}`,
       thirdCommits,
-      claims,
+      expectations,
     );
     expect(tally).toMatchObject({ ok: 1, fail: 0, no: 0 });
-    expect(judgements.map(({ value }) => value)).toEqual([26 * MS, 2 / 3, 1 / 3]);
+    expect(evaluations.map(({ value }) => value)).toEqual([26 * MS, 2 / 3, 1 / 3]);
   });
 
   test('write new values', () => {
@@ -101,7 +101,7 @@ test.each([
   ['snapshot-isolation', 't: read-modify-write(forUpdate=true)', 'serializable(app)', 'shows(app.G2-item)'],
   ['two-phase-locking', 't: registers, u: read-only', 'strict-serializable(app)', 'deadlocks(app) <= 0%'],
 ])('%s with %s keeps %s, and not %s', (isolation, transactions, kept, broken) => {
-  expect(judged(store(isolation, transactions, `${kept}, ${broken}`)).verdicts).toEqual(['pass', 'fail']);
+  expect(evaluated(store(isolation, transactions, `${kept}, ${broken}`)).verdicts).toEqual(['pass', 'fail']);
 });
 
 test.each([
@@ -112,20 +112,21 @@ test.each([
   ['read-committed', 't: reserve(20, by=add)', 'never-oversold', /^pass 100 /],
   ['read-committed', 't: reserve(20, by=for-update)', 'never-oversold', /^pass 100 /],
   ['snapshot-isolation', 't: reserve(3, rows=8)', 'never-oversold', /has a stock of 3/],
-])('%s with %s: %s', (isolation, transactions, claim, expected) => {
-  const { verdict, observed, reason } = judged(store(isolation, transactions, `${claim}(db)`)).judgements[0]!;
+])('%s with %s: %s', (isolation, transactions, expectation, expected) => {
+  const { verdict, observed, reason } = evaluated(store(isolation, transactions, `${expectation}(db)`))
+    .evaluations[0]!;
   expect(reason ?? `${verdict} ${observed}`).toMatch(expected);
 });
 
 test.each(['null', '[["r",1,null]]', '[["r",1,null],["append",1,[1]]]', '[["r",1,7],["append",1,1]]'])(
   'the answer %s is malformed',
   (answer) => {
-    const { judgements } = scripted(
+    const { evaluations } = scripted(
       '',
       (request, ctx) => ctx.ok(request, JSON.parse(answer)),
       'serializable(app), shows(app.G0)',
     );
-    for (const each of judgements)
+    for (const each of evaluations)
       expect(each).toMatchObject({ verdict: 'fail', observed: 'a malformed answer' });
   },
 );
@@ -135,7 +136,7 @@ test('groups share short lists and unique values, and their history can be check
     /app: (.*) }\n/,
     'app: $1, more: $1 }\n',
   );
-  const { record } = judged(text);
+  const { record } = evaluated(text);
   const values = record.clients.flatMap(({ operations }) =>
     operations.flatMap(({ output }) => (output ?? []) as unknown[][]),
   );
@@ -152,7 +153,7 @@ test.each(TRANSACTIONS)(
   '$example commits with a single key, and is printed as it was read',
   ({ example }) => {
     const text = store('optimistic', `t: ${example}, u: audit, v: audit`, 'throughput(app.t) > 0/s');
-    const { scenario, verdicts } = judged(text, { duration: '200ms', 'clients.app.keys': 'uniform(1)' });
+    const { scenario, verdicts } = evaluated(text, { duration: '200ms', 'clients.app.keys': 'uniform(1)' });
     expect(verdicts).toEqual(['pass']);
     expect(parsed(printScenario(scenario, models))).toMatchObject({ scenario });
   },
@@ -169,8 +170,8 @@ test.each([
   ['t: increment, a: audit', 'money-is-kept(db)', 't writes too'],
   ['t: registers', 'linearizable(app)', 'write strict-serializable(app)'],
   ['t: registers', 'shows(app.lost-updates)', 'did you mean lost-update?'],
-])('%s %s is refused: %s', (transactions, claim, message) => {
-  expect(JSON.stringify(parsed(store('optimistic', transactions, claim)))).toContain(message);
+])('%s %s is refused: %s', (transactions, expectation, message) => {
+  expect(JSON.stringify(parsed(store('optimistic', transactions, expectation)))).toContain(message);
 });
 
 test('isolation is not judged beside writes that are no transactions', () => {

@@ -38,7 +38,7 @@ describe('maxima and mistakes', () => {
     ['resources', modelOf({}, { resources: boom })],
     [
       'a monitor',
-      modelOf({ go: () => {} }, { monitor: () => ({ rules: [], after: boom, judged: () => 0 }) }),
+      modelOf({ go: () => {} }, { monitor: () => ({ rules: [], after: boom, checked: () => 0 }) }),
     ],
     [
       'a process after a sleep',

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createStreams } from '../../../src/kernel/random.js';
-import { createDisk, type DiskTrouble, type NodeDisk } from '../../../src/sim/world/disk.js';
+import { createDisk, type DiskCondition, type NodeDisk } from '../../../src/sim/world/disk.js';
 import { crash, start } from '../../../src/sim/world/lifecycle.js';
 import { at, type Ctx, constant, createWorld, MS, modelOf } from '../../support/world.js';
 
@@ -196,7 +196,7 @@ describe('syncs', () => {
 
 describe('trouble', () => {
   const draw = createStreams('1').named('trouble');
-  const trouble = (what: Partial<DiskTrouble>): DiskTrouble => ({
+  const trouble = (what: Partial<DiskCondition>): DiskCondition => ({
     sync: undefined,
     full: false,
     corrupt: 0,
@@ -209,13 +209,13 @@ describe('trouble', () => {
   test('a slow disk takes longer, the latest trouble decides, and each counts what it did', () => {
     const disk = createDisk(() => 10);
     const [slow, slower] = [trouble({ sync: () => 50 }), trouble({ sync: () => 70 })];
-    disk.troubles.push(slow);
+    disk.faults.push(slow);
     expect(disk.startSync(0)).toBe(50);
-    disk.troubles.push(slower);
+    disk.faults.push(slower);
     expect(disk.startSync(1000)).toBe(1070);
-    disk.troubles.shift(); // the first ends, the second goes on
+    disk.faults.shift(); // the first ends, the second goes on
     expect(disk.startSync(2000)).toBe(2070);
-    disk.troubles.shift();
+    disk.faults.shift();
     expect(disk.startSync(3000)).toBe(3010);
     expect([slow.syncs, slower.syncs]).toEqual([1, 2]);
   });
@@ -223,11 +223,11 @@ describe('trouble', () => {
   test('a full disk completes no sync; what was pending goes with the next one', () => {
     const disk = createDisk(() => 10);
     const full = trouble({ full: true });
-    disk.troubles.push(full);
+    disk.faults.push(full);
     disk.append('a', 1);
     expect(disk.startSync(0)).toBe(Infinity);
     expect([disk.pendingWrites(), full.syncs]).toEqual([1, 1]);
-    disk.troubles.length = 0;
+    disk.faults.length = 0;
     expect(disk.startSync(5)).toBeLessThan(Infinity);
     disk.completeSync(disk.writes());
     expect(disk.crash(0)).toEqual({ kept: 0, lost: 0 });
@@ -243,7 +243,7 @@ describe('trouble', () => {
       disk.write('v', 1);
       disk.completeSync(disk.writes());
       const corrupts = trouble({ corrupt: 0.1 });
-      disk.troubles.push(corrupts);
+      disk.faults.push(corrupts);
       disk.crash(0);
       expect(disk.log('a')).toHaveLength(10);
       disk.restart();

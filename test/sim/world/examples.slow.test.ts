@@ -72,7 +72,7 @@ test('a front end degrades while one of its services is down, and fails without 
   expect(new Set(during(0, 1.9 * S))).toEqual(new Set(['full']));
   expect(new Set(during(2.1 * S, 3.9 * S))).toEqual(new Set(['poor']));
   expect(new Set(during(6.1 * S, 7.8 * S))).toEqual(new Set(['connection refused']));
-  expect(record.faults.map((f) => f.touched)).toEqual([1, 1]);
+  expect(record.faults.map((f) => f.affected)).toEqual([1, 1]);
 });
 
 test('a rumour reaches ten thousand peers in the logarithm of their number', () => {

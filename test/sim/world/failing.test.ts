@@ -27,7 +27,7 @@ describe('fail', () => {
     expect(failed.every(({ invokedAt }) => invokedAt >= 1e9 && invokedAt < 2e9)).toBe(true);
     expect(new Set(failed.map(({ error }) => error))).toEqual(new Set(['internal error']));
     expect(db.got.length).toBe(operations.length - failed.length);
-    expect(fault).toMatchObject({ kind: 'fail', touched: failed.length, unit: 'requests failed' });
+    expect(fault).toMatchObject({ kind: 'fail', affected: failed.length, unit: 'requests failed' });
   });
 
   test('fails all where no share is said, of the nodes that it names alone', () => {

@@ -102,12 +102,12 @@ const EVERY_KIND: readonly [FaultAction, string, number | 'some'][] = [
 ];
 
 describe('each kind', () => {
-  test.each(EVERY_KIND)('%o reports what it touched', (action, unit, touched) => {
+  test.each(EVERY_KIND)('%o reports what it touched', (action, unit, affected) => {
     const [record] = town([fault(action, S + MS / 2, S)]).run();
     expect(record).toMatchObject({ kind: action.kind, from: S + MS / 2, to: 2 * S + MS / 2, unit });
     expect(record!.nodes.length).toBeGreaterThan(0);
-    if (touched === 'some') expect(record!.touched).toBeGreaterThan(10);
-    else expect(record!.touched).toBe(touched);
+    if (affected === 'some') expect(record!.affected).toBeGreaterThan(10);
+    else expect(record!.affected).toBe(affected);
   });
 
   test('restart touches nodes that are down; corruption the records that a restart finds lost', () => {
@@ -117,8 +117,8 @@ describe('each kind', () => {
       fault({ kind: 'restart', nodes: all }, 3 * S),
     ]).run();
     expect(records.map(({ unit }) => unit)).toEqual(['records lost', 'nodes crashed', 'nodes restarted']);
-    expect(records[0]!.touched).toBeGreaterThan(0);
-    expect(records[2]).toMatchObject({ touched: 1, nodes: ['db/1'], from: 3 * S, to: 3 * S });
+    expect(records[0]!.affected).toBeGreaterThan(0);
+    expect(records[2]).toMatchObject({ affected: 1, nodes: ['db/1'], from: 3 * S, to: 3 * S });
     expect(records[1]).toMatchObject({ from: 2 * S, to: 3 * S }); // it was over when the other restarted it
   });
 
@@ -137,7 +137,7 @@ describe('each kind', () => {
     expect(world.network.overrides).toEqual([]);
     for (const each of world.nodes.slice(0, 3)) {
       const { mode, delay, slowness, disk } = each;
-      expect([mode, delay, slowness, disk.troubles.length]).toEqual(['up', undefined, 1, 0]);
+      expect([mode, delay, slowness, disk.faults.length]).toEqual(['up', undefined, 1, 0]);
       expect(each.clock.inVirtualTime(S)).toBe(S);
     }
   });
@@ -156,7 +156,7 @@ describe('a fault that finds nobody', () => {
       { kind: 'ask', node: leader, f: 'x', value: null, nodes: undefined },
     ] satisfies FaultAction[]) {
       const [record] = town([fault(action, S, S)]).run();
-      expect(record).toMatchObject({ touched: 0, unit: 'nothing found to hit', nodes: [], from: S, to: S });
+      expect(record).toMatchObject({ affected: 0, unit: 'nothing found to hit', nodes: [], from: S, to: S });
     }
   });
 
@@ -165,7 +165,7 @@ describe('a fault that finds nobody', () => {
       leads: (id, now) => id === 1 && now > 1.5 * S,
     });
     const [record] = run();
-    expect(record).toMatchObject({ touched: 1, nodes: ['db/2'] });
+    expect(record).toMatchObject({ affected: 1, nodes: ['db/2'] });
     expect(record!.from - 1.5 * S).toBeLessThanOrEqual(10 * MS);
     expect(record!.to).toBe(record!.from + 2 * S);
   });
@@ -174,7 +174,7 @@ describe('a fault that finds nobody', () => {
     const { run } = town([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, S / 2)], {
       leads: (_, now) => now > 2 * S,
     });
-    expect(run()[0]!.touched).toBe(0);
+    expect(run()[0]!.affected).toBe(0);
   });
 
   test('looks a bounded number of times, however long it lasts', () => {
@@ -188,7 +188,7 @@ describe('a fault that finds nobody', () => {
 
   test('one that is still to come when the run ends is over before it began', () => {
     expect(town([fault({ kind: 'pause', nodes: all }, END + S, S)]).run()[0]).toMatchObject({
-      touched: 0,
+      affected: 0,
       from: END,
       to: END,
     });
@@ -211,14 +211,14 @@ describe('overlapping faults', () => {
       crashOne(3, 5), // until 8
     ]);
     const seen = modes(world, [1.5, 2.5, 3.5, 6, 8.5]);
-    expect(run().map(({ touched }) => touched)).toEqual([1, 1, 1]);
+    expect(run().map(({ affected }) => affected)).toEqual([1, 1, 1]);
     expect(seen).toEqual(['down', 'up', 'down', 'down', 'up']);
   });
 
   test('a node that is down already is crashed when it is up again', () => {
     const { world, run } = town([crashOne(1, 2), crashOne(2.001, 3)]);
     const seen = modes(world, [1.5, 2.9, 3.0005, 3.1, 6.1]);
-    expect(run().map(({ touched }) => touched)).toEqual([1, 1]);
+    expect(run().map(({ affected }) => affected)).toEqual([1, 1]);
     expect(seen).toEqual(['down', 'down', 'up', 'down', 'up']);
   });
 
@@ -229,7 +229,7 @@ describe('overlapping faults', () => {
       fault({ kind: 'pause', nodes: one }, 4 * S, 4 * S),
     ]);
     const seen = modes(world, [1.5, 2.5, 3.5, 4.5, 6, 8.5]);
-    expect(run().map(({ touched }) => touched)).toEqual([1, 1, 1]);
+    expect(run().map(({ affected }) => affected)).toEqual([1, 1, 1]);
     expect(seen).toEqual(['paused', 'down', 'up', 'paused', 'paused', 'up']);
   });
 
@@ -247,7 +247,7 @@ describe('overlapping faults', () => {
     for (const t of [1.5, 3, 5, 7]) {
       at(world, t * S, () => {
         const { disk, clock } = world.nodes[0]!;
-        seen.push([disk.troubles.length, clock.inVirtualTime(1000)]);
+        seen.push([disk.faults.length, clock.inVirtualTime(1000)]);
       });
     }
     run();
@@ -316,7 +316,7 @@ describe('the administrator', () => {
 
   test('asks with the nodes it was given, once if that does it', () => {
     const { requests, run } = town([ask]);
-    expect(run()[0]!.touched).toBe(1);
+    expect(run()[0]!.affected).toBe(1);
     expect(requests).toMatchObject([{ f: 'change', value: [0, 1, 2] }]);
   });
 
@@ -329,7 +329,7 @@ describe('the administrator', () => {
       else if (request.sequence < 3) ctx.fail(request, 'not now');
       else ctx.ok(request, null);
     });
-    expect(run()[0]!.touched).toBe(1);
+    expect(run()[0]!.affected).toBe(1);
     expect(asked.slice(0, 2)).toEqual([0, 2]);
     expect(new Set(requests.map(({ session }) => session)).size).toBe(1);
     expect(requests.at(-1)!.sequence).toBe(3);
@@ -339,14 +339,14 @@ describe('the administrator', () => {
     const { requests, run, answerBy } = town([ask]);
     answerBy((request, ctx) => ctx.redirect(request, ctx.self === 0 ? 1 : 0)); // round in a circle
     const [record] = run();
-    expect(record).toMatchObject({ touched: 0, unit: 'requests carried out' });
+    expect(record).toMatchObject({ affected: 0, unit: 'requests carried out' });
     expect(requests.length).toBeLessThanOrEqual(50);
     expect(requests.length).toBeGreaterThan(10);
   });
 
   test('two errands at once are two sessions', () => {
     const { requests, run } = town([ask, { ...ask, text: 'again', at: S + 1 }]);
-    expect(run().map(({ touched }) => touched)).toEqual([1, 1]);
+    expect(run().map(({ affected }) => affected)).toEqual([1, 1]);
     expect(new Set(requests.map(({ session }) => session)).size).toBe(2);
   });
 });

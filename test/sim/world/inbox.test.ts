@@ -6,7 +6,7 @@ import { crash, delay, endDelay, pause, resume, start } from '../../../src/sim/w
 import type { World } from '../../../src/sim/world/world.js';
 import { type Ctx, constant, MS, modelOf, noting, numbered, pair } from '../../support/world.js';
 
-const effect = (by: number) => ({ by: () => by, touched: 0 });
+const effect = (by: number) => ({ by: () => by, affected: 0 });
 
 describe('a pause', () => {
   test('keeps messages, timers and syncs, and handles them in order when it ends, before what comes then', () => {
@@ -148,7 +148,7 @@ describe('a delay of each message', () => {
       sends(world, when, [0, 1, 2, 50]);
       world.run(100 * MS, 100);
       expect(log).toEqual(['11 numbered 1', '21 numbered 2', '31 numbered 3', '61 numbered 4']);
-      expect(late.touched).toBe(4);
+      expect(late.affected).toBe(4);
     }
   });
 
@@ -172,7 +172,7 @@ describe('a delay of each message', () => {
     when(20 * MS, () => resume(world, db));
     world.run(100 * MS, 100);
     expect(log).toEqual(['27 numbered 1', '37 numbered 2', '47 numbered 3']);
-    expect(late.touched).toBe(3);
+    expect(late.affected).toBe(3);
   });
 
   test('a crash during a delay drops it; the next incarnation is still delayed', () => {

@@ -128,7 +128,7 @@ describe('a crash', () => {
       rules: [],
       after: () => undefined,
       crashed: (node: number, now: number) => crashed.push([node, now]),
-      judged: () => 0,
+      checked: () => 0,
     });
     const { world, db, when } = pair(modelOf({ track }, { monitor }));
     world.send(1, 0, { kind: 'track' });

@@ -228,7 +228,7 @@ describe('rules per link', () => {
     const override = (link: Partial<Link>) => ({
       applies: () => true,
       link: compilePartialLink(link),
-      touched: 0,
+      affected: 0,
       arrives: 0,
     });
     const slower = override({ latency: constant(50) });
@@ -246,7 +246,7 @@ describe('rules per link', () => {
     world.run(1000, 10);
     expect(arrivals.map(({ at }) => at)).toEqual([5, 50, arrivals[2]!.at]);
     expect(arrivals[2]!.at).toBeGreaterThanOrEqual(60);
-    expect([slower.touched, lossy.touched]).toEqual([3, 1]);
+    expect([slower.affected, lossy.affected]).toEqual([3, 1]);
     expect([slower.arrives, lossy.arrives]).toEqual([arrivals[2]!.at, 0]);
   });
 });

@@ -150,7 +150,7 @@ describe('rules form a chain', () => {
   const hold = (from: number, duration?: number) => fault({ kind: 'hold', shape }, from, duration);
 
   /** Node 1 sends a number to node 2 each millisecond from 0.5 ms on; latency 0.1 ms. */
-  function story(faults: readonly Fault[], link = {}) {
+  function timeline(faults: readonly Fault[], link = {}) {
     const world = createWorld({ link: { latency: constant(MS / 10), ...link } });
     const arrivals = addListeners(world, 3);
     const plan = scheduleFaults(world, faults);
@@ -161,46 +161,46 @@ describe('rules form a chain', () => {
   const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i);
 
   test('a partition drops what is sent while it lasts, and counts it', () => {
-    const { arrivals, records } = story([partition(5 * MS, 5 * MS)]);
+    const { arrivals, records } = timeline([partition(5 * MS, 5 * MS)]);
     expect(numbersOf(arrivals)).toEqual([...range(0, 5), ...range(10, 20)]);
-    expect(records).toMatchObject([{ touched: 5, unit: 'messages dropped', nodes: ['n/1'] }]);
+    expect(records).toMatchObject([{ affected: 5, unit: 'messages dropped', nodes: ['n/1'] }]);
   });
 
   test('what was on its way when it began still arrives', () => {
-    const { arrivals } = story([partition(5 * MS - 450_000, 5 * MS)]);
+    const { arrivals } = timeline([partition(5 * MS - 450_000, 5 * MS)]);
     expect(numbersOf(arrivals).slice(0, 5)).toEqual(range(0, 5));
   });
 
   test('a hold keeps everything, in order, and releases it when it ends', () => {
     for (const order of ['any', 'fifo'] as const) {
-      const { arrivals, records, world } = story([hold(5 * MS, 5 * MS)], { order });
+      const { arrivals, records, world } = timeline([hold(5 * MS, 5 * MS)], { order });
       expect(numbersOf(arrivals)).toEqual(range(0, 20));
       expect(arrivals.filter(({ at: t }) => t >= 5 * MS && t < 10 * MS)).toEqual([]);
       for (const { at: t } of arrivals.slice(5, 10)) expect(t - 10 * MS - MS / 10).toBeLessThan(10);
-      expect(records[0]).toMatchObject({ touched: 5, unit: 'messages held' });
+      expect(records[0]).toMatchObject({ affected: 5, unit: 'messages held' });
       expect(world.network.sent).toBe(20); // released ones are not counted again
     }
   });
 
   test('lifting a rule lifts no other: overlapping partitions end one by one', () => {
-    const { arrivals, records, world } = story([partition(5 * MS, 6 * MS), partition(8 * MS, 7 * MS)]);
+    const { arrivals, records, world } = timeline([partition(5 * MS, 6 * MS), partition(8 * MS, 7 * MS)]);
     expect(numbersOf(arrivals)).toEqual([...range(0, 5), ...range(15, 20)]);
-    expect(records.map(({ touched }) => touched)).toEqual([6, 4]); // the first that decides has it
+    expect(records.map(({ affected }) => affected)).toEqual([6, 4]); // the first that decides has it
     expect(world.network.rules).toEqual([]);
   });
 
   test('what a hold releases into a partition is dropped there; what it releases into a hold waits on', () => {
-    expect(numbersOf(story([hold(2 * MS, 4 * MS), partition(4 * MS, 4 * MS)]).arrivals)).toEqual([
+    expect(numbersOf(timeline([hold(2 * MS, 4 * MS), partition(4 * MS, 4 * MS)]).arrivals)).toEqual([
       ...range(0, 2),
       ...range(8, 20),
     ]);
-    const held = story([hold(2 * MS, 4 * MS), hold(4 * MS, 6 * MS)]);
+    const held = timeline([hold(2 * MS, 4 * MS), hold(4 * MS, 6 * MS)]);
     expect(numbersOf(held.arrivals)).toEqual(range(0, 20));
     expect(held.arrivals[2]!.at).toBeGreaterThan(10 * MS);
   });
 
   test('a hold that never ends delivers nothing', () => {
-    expect(numbersOf(story([hold(5 * MS)]).arrivals)).toEqual(range(0, 5));
+    expect(numbersOf(timeline([hold(5 * MS)]).arrivals)).toEqual(range(0, 5));
   });
 
   test('a one-way cut leaves the way back open', () => {

@@ -59,7 +59,7 @@ describe('calls', () => {
     const { world, log } = pair(function* (ctx, log) {
       const asks = ['silence', 'read', 'write'].map((f, key) => ({
         to: 1,
-        ask: { f, key },
+        request: { f, key },
         policy: TIMEOUT,
       }));
       log.push(yield* ctx.callAll(asks), world.kernel.now / MS, yield* ctx.callAll([]));
@@ -119,8 +119,8 @@ describe('calls', () => {
   test('and of several calls at once none is counted twice for it', () => {
     const { world, log, caller } = pair(function* (ctx, log) {
       const calls = [
-        { to: 1, ask: { f: 'read', key: 1 }, policy: TIMEOUT },
-        { to: 1, ask: { f: 'late', key: 2 }, policy: { timeout: 50 * MS } },
+        { to: 1, request: { f: 'read', key: 1 }, policy: TIMEOUT },
+        { to: 1, request: { f: 'late', key: 2 }, policy: { timeout: 50 * MS } },
       ];
       log.push(yield* ctx.callAll(calls));
     });
@@ -132,9 +132,9 @@ describe('calls', () => {
 
   test('each call under way has a session of its own; sequences count up; sessions in doubt are not used again', () => {
     const { world, requests } = pair(function* (ctx) {
-      yield* ctx.callAll([0, 1].map((key) => ({ to: 1, ask: { f: 'read', key }, policy: TIMEOUT })));
+      yield* ctx.callAll([0, 1].map((key) => ({ to: 1, request: { f: 'read', key }, policy: TIMEOUT })));
       yield* call(ctx, 'silence');
-      yield* ctx.callAll([0, 1].map((key) => ({ to: 1, ask: { f: 'read', key }, policy: TIMEOUT })));
+      yield* ctx.callAll([0, 1].map((key) => ({ to: 1, request: { f: 'read', key }, policy: TIMEOUT })));
     });
     world.run(60 * MS, 100);
     const used = requests.map(({ session, sequence }) => [session, sequence]);
@@ -201,7 +201,7 @@ describe('waiting', () => {
             seen.push(state.n);
             return state.n === 2 ? { rule: 'small', explanation: 'it is 2' } : undefined;
           },
-          judged: () => seen.length,
+          checked: () => seen.length,
         }),
       },
     );

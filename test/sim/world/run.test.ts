@@ -85,7 +85,7 @@ describe('one scenario and one seed make one record', () => {
   const reference = run();
 
   test('that has everything in it', () => {
-    expect(reference.faults.map(({ touched }) => touched > 0)).toEqual(Array(6).fill(true));
+    expect(reference.faults.map(({ affected }) => affected > 0)).toEqual(Array(6).fill(true));
     for (const { operations } of reference.clients)
       expect(new Set(operations.map((o) => o.outcome)).size).toBeGreaterThan(1);
   });

@@ -5,7 +5,7 @@ import type { AnyModel, Discipline } from '../../../src/model/index.js';
 import { pause, resume, slowDown, speedUp } from '../../../src/sim/world/lifecycle.js';
 import { type Ctx, MS, modelOf, pair } from '../../support/world.js';
 
-const effect = (factor: number) => ({ factor, touched: 0 });
+const effect = (factor: number) => ({ factor, affected: 0 });
 
 /** Takes jobs of so many ms at the instant 1 ms, and notes when each is done, in ns. */
 function workshop(discipline: Discipline, services: readonly number[]) {
@@ -37,7 +37,7 @@ describe('a slow node', () => {
       when(14 * MS, () => speedUp(world, db, by));
       world.run(100 * MS, 1000);
       expect(done).toEqual([17 * MS]);
-      expect(by.touched).toBe(1);
+      expect(by.affected).toBe(1);
     },
   );
 

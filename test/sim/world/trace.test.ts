@@ -16,12 +16,12 @@ import {
 
 const noop = modelOf({ numbered: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.track('heard', 'yes') });
 
-function story(traced: boolean, link = {}) {
+function timeline(traced: boolean, link = {}) {
   const trace = traced ? createTrace(2 * MS, 20 * MS) : undefined;
   const world = createWorld({ trace, link });
   world.addGroup({ name: 'db', count: 1, model: noop });
   addListeners(world, 1, 'app');
-  const rule: Rule = { action: 'drop', blocks: () => true, touched: 0, held: [] };
+  const rule: Rule = { action: 'drop', blocks: () => true, affected: 0, held: [] };
   const send = (instant: number) => at(world, instant, () => world.send(1, 0, numbered(1)));
   send(MS / 2); // before the window
   send(5 * MS);
@@ -38,7 +38,7 @@ function story(traced: boolean, link = {}) {
 
 describe('a trace', () => {
   test('tells when each message of its window was received, or why it was not', () => {
-    const { trace } = story(true);
+    const { trace } = timeline(true);
     expect(trace!.messages).toEqual([
       { from: 1, to: 0, message: numbered(1), sentAt: 5 * MS, receivedAt: 6 * MS, fate: 'delivered' },
       { from: 1, to: 0, message: numbered(1), sentAt: 8 * MS, receivedAt: undefined, fate: 'down' },
@@ -56,7 +56,7 @@ describe('a trace', () => {
     const world = createWorld({ trace, link: { latency: constant(15 * MS) } });
     world.addGroup({ name: 'db', count: 1, model: noop });
     addListeners(world, 1, 'app');
-    const rule: Rule = { action: 'hold', blocks: () => true, touched: 0, held: [] };
+    const rule: Rule = { action: 'hold', blocks: () => true, affected: 0, held: [] };
     const send = (instant: number, n: number) => at(world, instant, () => world.send(1, 0, numbered(n)));
     send(3 * MS, 1); // arrives before the window
     send(6 * MS, 2); // arrives in it
@@ -82,12 +82,12 @@ describe('a trace', () => {
       [{ loss: 1 }, 'loss'],
       [{ corrupt: 1 }, 'corrupt'],
     ] as const)
-      expect(story(true, link).trace!.messages[0]).toMatchObject({ receivedAt: undefined, fate });
+      expect(timeline(true, link).trace!.messages[0]).toMatchObject({ receivedAt: undefined, fate });
   });
 
   test('changes nothing', () => {
-    expect(story(true).digest).toBe(story(false).digest);
-    expect(story(true).digest).not.toBe(story(true, { loss: 1 }).digest);
+    expect(timeline(true).digest).toBe(timeline(false).digest);
+    expect(timeline(true).digest).not.toBe(timeline(true, { loss: 1 }).digest);
   });
 
   test('keeps as many messages as it may, and counts the rest', () => {

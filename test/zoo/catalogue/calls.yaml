@@ -18,8 +18,8 @@ mutants:
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/outcomes.test.ts
-    find: 'doubt === undefined ? answer :'
-    replace: 'doubt !== null ? answer :'
+    find: 'unknownOutcome === undefined ? answer :'
+    replace: 'unknownOutcome !== null ? answer :'
     foundBy: ['one may have happened and the last was refused: nobody knows']
   - name: a redirect begins a new operation
     source: Raft §8

@@ -4,8 +4,8 @@ mutants:
     source: 'Gray and Cheriton, "Leases", SOSP 1989'
     file: models/replication/chain/node.ts
     scenario: scenarios/replication/chain-hunt.yaml
-    find: const mayAnswer = hasLease(state, ctx) && isMember(state);
-    replace: const mayAnswer = isMember(state);
+    find: const mayRespond = hasLease(state, ctx) && isMember(state);
+    replace: const mayRespond = isMember(state);
     foundBy: [linearizable(app)]
   - name: the master drops a node before its lease is over
     source: 'Gray and Cheriton, "Leases", SOSP 1989'

@@ -33,17 +33,17 @@ mutants:
     source: Raft §8
     seen: 'CurvineIO/curvine issue 676'
     file: models/kit/raft/apply.ts
-    find: if (state.pending.length > 0) answerPending
+    find: if (state.pending.length > 0) respondToPending
     replace: |-
       if (state.role !== 'leader') state.machine.sessions.delete(entry.command.client);
-          if (state.pending.length > 0) answerPending
+          if (state.pending.length > 0) respondToPending
     foundBy: [snapshot-complete, state-machine-safety, linearizable(app)]
   - name: an answer to an earlier operation is taken for this one's
     source: 'Raft §8: an answer is to one request'
     seen: 'redis/redis-py issue 2624, behind an outage of ChatGPT in March 2023; apache/cassandra-python-driver pull request 1114'
     file: src/sim/calls/calls.ts
     find: const attempt = this.waiting.find(id);
-    replace: const attempt = this.waiting.all().findLast((each) => each.operation.edge.asker === asker);
+    replace: const attempt = this.waiting.all().findLast((each) => each.operation.edge.caller === caller);
     foundBy: [linearizable(app)]
   - name: a timeout is taken for a failure
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
@@ -70,8 +70,8 @@ mutants:
     source: Raft §8
     seen: 'hashicorp/raft pull request 561 (how it is meant)'
     file: src/sim/calls/calls.ts
-    find: this.failed(attempt, reply as Answer,
-    replace: "this.failed(attempt, { ...reply, status: 'fail' } as Answer,"
+    find: this.failed(attempt, reply as Response,
+    replace: "this.failed(attempt, { ...reply, status: 'fail' } as Response,"
     foundBy: [linearizable(app)]
     scenario: scenarios/services/raft-hunt.yaml
   - name: a deposed leader says that what it has logged has failed

@@ -55,12 +55,12 @@ export const anchor: Algorithm = {
 };
 
 /** Counts the hashes and table entries that lookups use. */
-export interface Tally {
+export interface ProbeCounts {
   looks: number;
 }
 
 /** Returns the function from a key to a bucket with a member. */
-export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: Tally) => number {
+export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: ProbeCounts) => number {
   const buckets = table.length;
   invariant(vacant.length < buckets, 'somebody is there');
   const A = new Int32Array(buckets);
@@ -78,15 +78,15 @@ export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: Tall
   }
   return (key, tally) => {
     let b = remainder(key.high, key.low, buckets);
-    let looks = 1;
+    let probes = 1;
     while (A[b]! > 0) {
       const { high, low } = salted(key, b + 1);
       let h = remainder(high, low, A[b]!);
-      looks += 1;
-      for (; A[h]! >= A[b]!; looks++) h = K[h]!;
+      probes += 1;
+      for (; A[h]! >= A[b]!; probes++) h = K[h]!;
       b = h;
     }
-    if (tally !== undefined) tally.looks = looks;
+    if (tally !== undefined) tally.looks = probes;
     return b;
   };
 }

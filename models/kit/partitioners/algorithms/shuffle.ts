@@ -15,7 +15,7 @@ export const shuffle: Algorithm = {
   weighted: true,
   reads: ['hash', 'shardSize'],
   movesLeast: true,
-  asksAll: true,
+  probesAll: true,
   confines: true,
   build(layout: Layout): Partitioner {
     const { members, owner, order } = rendezvous.build(layout);

@@ -29,7 +29,7 @@ export function checkCommit(watch: Watch, { role, config }: Seen, state: State):
 
 function checkCounted(watch: Watch, state: State, config: Config): Found {
   const index = state.commitIndex;
-  watch.judged['commit-by-majority'] += 1;
+  watch.checked['commit-by-majority'] += 1;
   const term = termIn(state, index);
   if (term !== undefined && term !== state.term) {
     return {
@@ -101,7 +101,7 @@ export function checkCommitted(
       const found = checkLeadersHold(watch, committed[index - 1]!);
       if (found !== undefined) return found;
     } else if (entry !== undefined) {
-      watch.judged['state-machine-safety'] += 1;
+      watch.checked['state-machine-safety'] += 1;
       if (entry.term === known.entry.term && isSame(entry, known.entry)) continue;
       return unsafe(
         `${watch.name(seen.id)} committed "${describe(entry)}" of term ${entry.term} at index ${index}, where "${describe(known.entry)}" of term ${known.entry.term} was committed before.`,
@@ -124,7 +124,7 @@ export function checkApplied(watch: Watch, seen: Seen, state: State): Found {
     if (entry.command.kind !== 'operation' || entry.command.f === 'read') continue;
     const key = keyOf(entry.command.key);
     if (isWrittenAgain(watch.ledger, key, index, state.lastApplied)) continue;
-    watch.judged['state-machine-safety'] += 1;
+    watch.checked['state-machine-safety'] += 1;
     const actual = state.machine.data.get(key) ?? null;
     if (matches(after, actual)) continue;
     return unsafe(
@@ -151,7 +151,7 @@ export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
   const { log, machine, snapshot } = state;
   const known = watch.ledger.committed[snapshot.index - 1];
   if (known === undefined) return undefined;
-  watch.judged['snapshot-complete'] += 1;
+  watch.checked['snapshot-complete'] += 1;
   const broken = (explanation: string): Found => ({
     rule: 'snapshot-complete',
     explanation: `${watch.name(seen.id)}, at its snapshot of index ${snapshot.index}: ${explanation}`,
@@ -190,7 +190,7 @@ export function checkFollower(watch: Watch, state: State, peer: Peer, known: Kno
       explanation: `${watch.name(state.id)} was refused by ${watch.name(peer.id)} after index ${peer.refused} and goes on from ${peer.next} nevertheless: their logs never meet.`,
     };
   }
-  if (peer.refused !== Infinity) watch.judged['back-up'] += 1;
+  if (peer.refused !== Infinity) watch.checked['back-up'] += 1;
   const before = known.match;
   if (before === peer.match) return undefined;
   known.match = peer.match;
@@ -226,7 +226,7 @@ function checkAcknowledged(
   const match = leading.peers.get(follower)?.match ?? 0;
   // A leader of a later term may have replaced entries that were acknowledged in this one.
   if (match === 0 || following.term > leading.term) return undefined;
-  watch.judged['acknowledged-is-stored'] += 1;
+  watch.checked['acknowledged-is-stored'] += 1;
   const held = termIn(following, match);
   const expected = termIn(leading, match);
   const isHeld = held === undefined || expected === undefined ? endOf(following) >= match : held === expected;

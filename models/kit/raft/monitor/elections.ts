@@ -11,7 +11,7 @@ import { describe, endOf, type Found, isQuorum, lastOf, type Seen, termIn, type 
 export function checkElectionSafety(watch: Watch, seen: Seen, state: State): Found {
   const other = watch.leaders.get(state.term);
   watch.leaders.set(state.term, seen.id);
-  watch.judged['election-safety'] += 1;
+  watch.checked['election-safety'] += 1;
   if (other === undefined || other === seen.id) return undefined;
   return {
     rule: 'election-safety',
@@ -28,7 +28,7 @@ export function checkVotes(watch: Watch, seen: Seen, state: State): Found {
   }
   for (const [voter, granted] of state.votes) {
     if (!granted) continue;
-    watch.judged['one-vote-per-term'] += 1;
+    watch.checked['one-vote-per-term'] += 1;
     const other = ballots.get(voter);
     ballots.set(voter, seen.id);
     const casting = watch.nodes.get(voter)?.state;
@@ -81,7 +81,7 @@ export function checkVoteKept(watch: Watch, seen: Seen, state: State): Found {
     if (!other.up || candidate === undefined || other.id === seen.id) continue;
     if (candidate.role !== 'candidate' && candidate.role !== 'leader') continue;
     if (candidate.votes.get(seen.id) !== true) continue;
-    watch.judged['one-vote-per-term'] += 1;
+    watch.checked['one-vote-per-term'] += 1;
     if (state.term > candidate.term) continue;
     if (state.term === candidate.term && state.votedFor === other.id) continue;
     return {
@@ -96,7 +96,7 @@ export function checkVoteKept(watch: Watch, seen: Seen, state: State): Found {
 export function checkElectedByMajority(watch: Watch, seen: Seen, state: State): Found {
   const { config } = seen;
   if (config === undefined) return undefined;
-  watch.judged['elected-by-majority'] += 1;
+  watch.checked['elected-by-majority'] += 1;
   if (isQuorum(config, (voter) => state.votes.get(voter) === true)) return undefined;
   const voters = [...state.votes].filter(([, granted]) => granted).map(([voter]) => watch.name(voter));
   return {
@@ -116,7 +116,7 @@ export function checkElectedUpToDate(
   for (const [voter, granted] of state.votes) {
     const other = watch.nodes.get(voter);
     if (!granted || voter === seen.id || other?.state === undefined || other.term !== state.term) continue;
-    watch.judged['votes-up-to-date'] += 1;
+    watch.checked['votes-up-to-date'] += 1;
     const voterEnd = endOf(other.state);
     const voterTerm = termIn(other.state, voterEnd) ?? 0;
     if (voterTerm < endTerm || (voterTerm === endTerm && voterEnd <= end)) continue;
@@ -152,7 +152,7 @@ export function checkLeadersHold(watch: Watch, committed: Committed): Found {
 function checkHolds(watch: Watch, id: NodeId, state: State, committed: Committed): Found {
   const { entry, inTerm } = committed;
   if (inTerm >= state.term) return undefined;
-  watch.judged['leader-completeness'] += 1;
+  watch.checked['leader-completeness'] += 1;
   const term = termIn(state, entry.index);
   if (term === undefined || term === entry.term) return undefined;
   const instead = term < 0 ? 'nothing' : `an entry of term ${term}`;
@@ -175,7 +175,7 @@ export function noteAttempt(watch: Watch, seen: Seen, state: State, now: Instant
  */
 export function checkPreVote(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   if (!state.preVote) return undefined;
-  watch.judged['pre-vote'] += 1;
+  watch.checked['pre-vote'] += 1;
   const config = state.configs[state.configs.length - 1]!.config;
   if (!isQuorum(config, (voter) => state.preVotes.get(voter) === true)) {
     return {
@@ -198,7 +198,7 @@ export function checkPreVote(watch: Watch, seen: Seen, state: State, now: Instan
 
 /** Dissertation §3.10: a node skips the pre-votes only if the leader of that term asked it to take over. */
 export function checkHandover(watch: Watch, seen: Seen, { term }: State): Found {
-  watch.judged['undisturbed-leader'] += 1;
+  watch.checked['undisturbed-leader'] += 1;
   if (watch.handovers.get(term - 1)?.has(seen.id)) return undefined;
   return {
     rule: 'undisturbed-leader',
@@ -208,7 +208,7 @@ export function checkHandover(watch: Watch, seen: Seen, { term }: State): Found 
 
 /** §8: a new leader begins its term with an entry of its own. */
 export function checkFirstEntry(watch: Watch, seen: Seen, state: State): Found {
-  watch.judged['no-op-first'] += 1;
+  watch.checked['no-op-first'] += 1;
   const last = lastOf(state.log.entries);
   if (last?.term === state.term && last.command.kind === 'noop') return undefined;
   return {
@@ -239,7 +239,7 @@ export function checkUndisturbed(watch: Watch, seen: Seen, state: State, now: In
     };
   }
   if (candidate.term !== state.term || standing.transferTerm === state.term) return undefined;
-  watch.judged['undisturbed-leader'] += 1;
+  watch.checked['undisturbed-leader'] += 1;
   if (now - seen.heardAt >= state.lease / 2) return undefined;
   return {
     rule: 'undisturbed-leader',

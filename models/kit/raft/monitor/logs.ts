@@ -20,7 +20,7 @@ export function checkLog(watch: Watch, seen: Seen, state: State): Found {
     last < entries.length &&
     (last < 0 || entries[last] === seen.entries[last]);
   seen.changes += 1;
-  if (staysLeader(seen, state)) watch.judged['leader-append-only'] += 1;
+  if (staysLeader(seen, state)) watch.checked['leader-append-only'] += 1;
   let found = hasGrown && !isComparedWhole(seen, state) ? undefined : checkRemoved(watch, seen, state);
   seen.baseTerm = state.log.snapshotTerm;
   for (let i = seen.entries.length; i < entries.length; i++) {
@@ -109,7 +109,7 @@ export function checkDurable(watch: Watch, seen: Seen, state: State): Found {
   const { wrote } = seen;
   const later = seen.base + seen.entries.length - index;
   if (index <= seen.base || later < 0) return undefined;
-  watch.judged['acknowledged-is-stored'] += 1;
+  watch.checked['acknowledged-is-stored'] += 1;
   while (wrote.length > 0 && wrote[0]! <= state.durableWrites) wrote.shift();
   if (wrote.length <= later) return undefined;
   return {
@@ -140,7 +140,7 @@ function checkEntry(watch: Watch, seen: Seen, entry: Entry, index: number): Foun
   let same = watch.variants[index];
   while (same !== undefined && same.entry.term !== entry.term) same = same.other;
   if (same === undefined) watch.variants[index] = { entry, prevTerm, other: watch.variants[index] };
-  else watch.judged['log-matching'] += 1;
+  else watch.checked['log-matching'] += 1;
   if (same?.entry === entry && same.prevTerm === prevTerm) return undefined; // checked when it was first seen
   const wrong = mismatch(entry, index, prevTerm, same);
   if (wrong === undefined) return undefined;
@@ -170,7 +170,7 @@ function checkConfig(watch: Watch, seen: Seen, state: State, entry: Entry, next:
   const change = changeBefore(state, entry.index);
   if (change === undefined) return undefined;
   const before = change.config;
-  watch.judged['membership-by-joint'] += 1;
+  watch.checked['membership-by-joint'] += 1;
   const fromOld = before.outgoing.length === 0 && sameSet(next.outgoing, before.voters);
   const toNew =
     before.outgoing.length > 0 && next.outgoing.length === 0 && sameSet(next.voters, before.voters);

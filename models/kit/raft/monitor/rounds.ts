@@ -27,7 +27,7 @@ export function noteRounds({ rounds }: Seen, state: State, now: Instant): void {
  * Records that a follower that answered a round has heard from its leader, at the earliest when the round began. The
  * follower's own record is not used, because it may be wrong.
  */
-export function noteAnswer(watch: Watch, { rounds }: Seen, { id, round }: Peer, known: KnownPeer): void {
+export function noteResponse(watch: Watch, { rounds }: Seen, { id, round }: Peer, known: KnownPeer): void {
   known.round = round;
   const first = rounds[0]?.round ?? Infinity;
   const began = round < first ? undefined : rounds[round - first];
@@ -49,7 +49,7 @@ export function checkForfeited(watch: Watch, seen: Seen, state: State): Found {
   if (!state.transfer?.sent) return undefined;
   const asked = watch.handovers.get(state.term) ?? new Set();
   watch.handovers.set(state.term, asked.add(state.transfer.target));
-  watch.judged['undisturbed-leader'] += 1;
+  watch.checked['undisturbed-leader'] += 1;
   if (state.leaseForfeited) return undefined;
   return {
     rule: 'undisturbed-leader',
@@ -61,7 +61,7 @@ export function checkForfeited(watch: Watch, seen: Seen, state: State): Found {
 export function checkQuorumHeard(watch: Watch, seen: Seen, state: State): Found {
   const { roundBegan, quorumTimeout } = state;
   if (roundBegan.length < 2) return undefined;
-  watch.judged['check-quorum'] += 1;
+  watch.checked['check-quorum'] += 1;
   const silent = roundBegan[roundBegan.length - 1]! - roundBegan[0]!;
   if (silent <= quorumTimeout) return undefined;
   return {
@@ -73,7 +73,7 @@ export function checkQuorumHeard(watch: Watch, seen: Seen, state: State): Found 
 /** Dissertation §6.4: a round is complete when a quorum of voters has answered it. */
 export function checkRoundAnswered(watch: Watch, seen: Seen, state: State): Found {
   const round = state.confirmedRound;
-  watch.judged['check-quorum'] += 1;
+  watch.checked['check-quorum'] += 1;
   const answered = (voter: number) => voter === seen.id || (state.peers.get(voter)?.round ?? 0) >= round;
   const { config } = state.configs[state.configs.length - 1]!;
   // Membership may have changed in the same step, after the round was complete.
@@ -91,7 +91,7 @@ export function checkRoundAnswered(watch: Watch, seen: Seen, state: State): Foun
 export function checkReadRounds(watch: Watch, seen: Seen, state: State): Found {
   const { reads } = state;
   for (let i = reads.length - 1; i >= 0 && reads[i] !== seen.lastRead; i--) {
-    watch.judged['read-round'] += 1;
+    watch.checked['read-round'] += 1;
     if (reads[i]!.round > seen.round) continue;
     return {
       rule: 'read-round',

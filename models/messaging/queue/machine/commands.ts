@@ -2,7 +2,7 @@
 import type { Duration, Instant, Json, NodeId } from '../../../../src/model/index.js';
 
 /** A published message. */
-export interface Letter {
+export interface StoredMessage {
   readonly id: number;
   readonly f: string;
   readonly key: Json;
@@ -34,7 +34,7 @@ export type Verdict = 'ack' | 'requeue' | 'reject' | 'ignore';
 
 export type Command =
   /** `body`: what a defective replica stores instead. */
-  | { readonly kind: 'publish'; readonly letter: Letter; readonly body?: Letter }
+  | { readonly kind: 'publish'; readonly message: StoredMessage; readonly body?: StoredMessage }
   | { readonly kind: 'settle'; readonly receipt: Receipt; readonly verdict: Verdict }
   | { readonly kind: 'renew'; readonly receipt: Receipt }
   | { readonly kind: 'join'; readonly consumer: NodeId; readonly channel: Channel }
@@ -49,7 +49,7 @@ export type Command =
 export interface Deliver extends Receipt {
   readonly kind: 'deliver';
   readonly channel: Channel;
-  readonly letter: Letter;
+  readonly message: StoredMessage;
   readonly redelivered: boolean;
   /** As far as the queue remembers; after `recover` even a first delivery is flagged. */
   readonly isFirst: boolean;
@@ -69,15 +69,20 @@ export type Death = keyof typeof DEATHS;
 export type Effect =
   | Deliver
   | { readonly kind: 'deduplicated' | 'refused' | Death }
-  | { readonly kind: 'published'; readonly letter: Letter }
-  | { readonly kind: 'acked'; readonly letter: Letter; readonly subscription: number }
+  | { readonly kind: 'published'; readonly message: StoredMessage }
+  | { readonly kind: 'acked'; readonly message: StoredMessage; readonly subscription: number }
   /** A subscription has given up a message that it had accepted. It is also `dropped` or `dead-lettered`. */
   | {
       readonly kind: 'discarded';
-      readonly letter: Letter;
+      readonly message: StoredMessage;
       readonly subscription: number;
       readonly wasDelivered: boolean;
     }
-  | { readonly kind: 'dropped'; readonly letter: Letter; readonly subscription: number; readonly why: string }
+  | {
+      readonly kind: 'dropped';
+      readonly message: StoredMessage;
+      readonly subscription: number;
+      readonly why: string;
+    }
   | { readonly kind: 'dead-lettered'; readonly number: number }
   | { readonly kind: 'channel'; readonly consumer: NodeId };

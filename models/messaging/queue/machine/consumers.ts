@@ -28,7 +28,7 @@ export function join(queue: Queue, node: NodeId, channel: Channel): void {
     unanswered: new Map(),
     credit: 0,
     inTurn: false,
-    answeredAt: queue.now,
+    respondedAt: queue.now,
   };
   queue.consumers.set(node, consumer);
   queue.subscriptions[subscription]!.consumers.push(consumer);
@@ -78,11 +78,11 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
     else if (verdict === 'reject') kill(queue, item, 'rejected');
     else if (verdict === 'ack') {
       finish(queue, item);
-      queue.effects.push({ kind: 'acked', letter: item.letter, subscription: item.subscription });
+      queue.effects.push({ kind: 'acked', message: item.message, subscription: item.subscription });
     }
   }
   if (consumer?.unanswered.delete(receipt.tag)) {
-    consumer.answeredAt = queue.now;
+    consumer.respondedAt = queue.now;
     updateTurn(queue, consumer);
   }
   dispatchWithinLimit(queue, subscription);

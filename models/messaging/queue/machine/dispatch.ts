@@ -21,7 +21,7 @@ export function dispatch(queue: Queue, subscription: Subscription): void {
     if (consumer !== undefined) deliver(queue, subscription, head, consumer);
     else if (expiryOf(head) <= queue.now) kill(queue, head, 'expired');
     else {
-      if (head.letter.ttl < Infinity) insert(queue.timers, subscription, expiryOf(head), head.position);
+      if (head.message.ttl < Infinity) insert(queue.timers, subscription, expiryOf(head), head.position);
       break;
     }
   }
@@ -30,7 +30,7 @@ export function dispatch(queue: Queue, subscription: Subscription): void {
       lengthOf(queue, subscription) > maxLength * (subscription.isOverLimit ? REOPEN : 1);
 }
 
-const expiryOf = ({ letter }: Item): Instant => letter.publishedAt + letter.delay + letter.ttl;
+const expiryOf = ({ message }: Item): Instant => message.publishedAt + message.delay + message.ttl;
 
 /** The head; at `maxUnacked` only a message that was delivered before. */
 function nextItem({ setup }: Queue, { ready, unacked, returned }: Subscription): Item | undefined {
@@ -45,8 +45,8 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
   if (dispatch === 'round-robin' || dispatch === 'rotation') return turn.shift();
   if (dispatch === 'random') {
     // The linear congruential generator of Numerical Recipes, so that all replicas draw alike.
-    queue.dice = (Math.imul(queue.dice, 1664525) + 1013904223) >>> 0;
-    return turn.splice(Math.floor((queue.dice / 2 ** 32) * turn.length), 1)[0];
+    queue.operationSeed = (Math.imul(queue.operationSeed, 1664525) + 1013904223) >>> 0;
+    return turn.splice(Math.floor((queue.operationSeed / 2 ** 32) * turn.length), 1)[0];
   }
   const active = consumers.find(({ credit, unanswered }) => credit > 0 || unanswered.size > 0)!;
   return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;
@@ -67,7 +67,7 @@ export function updateTurn(queue: Queue, consumer: Consumer): void {
 
 function deliver(queue: Queue, subscription: Subscription, item: Item, consumer: Consumer): void {
   const { ack, onTimeout, checkEvery } = queue.setup.params;
-  const { letter, position, redelivered } = item;
+  const { message, position, redelivered } = item;
   const { node, channel, unanswered } = consumer;
   if (subscription.due.length > 0) promoteDue(queue, subscription);
   const tag = ++queue.counter;
@@ -78,13 +78,13 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
     position,
     tag,
     channel,
-    letter,
+    message,
     redelivered,
     isFirst: item.deliveries === 0,
   });
   if (ack === 'auto') finish(queue, item);
   else {
-    if (onTimeout === 'disconnect' && unanswered.size === 0 && queue.now - consumer.answeredAt > IDLE)
+    if (onTimeout === 'disconnect' && unanswered.size === 0 && queue.now - consumer.respondedAt > IDLE)
       checkAt(queue, consumer, queue.now + checkEvery);
     detach(queue, item);
     if (item.deliveries++ === 0) subscription.unacked++;

@@ -1,7 +1,7 @@
 /** The way of a message through one subscription: added, ready, returned, and finished or dead. */
 import { Fifo, type Instant } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
-import { DEATHS, type Death, type Letter } from './commands.js';
+import { DEATHS, type Death, type StoredMessage } from './commands.js';
 import { insert, remove } from './heap.js';
 import type { Item, Queue, Subscription } from './state.js';
 
@@ -19,14 +19,14 @@ const RANKS = {
   last: (n: number) => n + FAR,
 };
 
-export function add(queue: Queue, subscription: Subscription, letter: Letter): void {
+export function add(queue: Queue, subscription: Subscription, message: StoredMessage): void {
   const position = ++queue.counter;
   const item: Item = {
     kind: 'item',
     major: 0,
     minor: 0,
     place: -1,
-    letter,
+    message,
     subscription: subscription.index,
     position,
     status: 'moving',
@@ -40,20 +40,20 @@ export function add(queue: Queue, subscription: Subscription, letter: Letter): v
   };
   subscription.items.set(position, item);
   if (queue.setup.params.ordering === 'key') {
-    const group = subscription.groups.get(keyInData(letter.key));
+    const group = subscription.groups.get(keyInData(message.key));
     if (group !== undefined) {
       item.status = 'blocked';
       subscription.blocked++;
       group.push(item);
       return;
     }
-    subscription.groups.set(keyInData(letter.key), new Fifo());
+    subscription.groups.set(keyInData(message.key), new Fifo());
   }
   release(queue, item);
 }
 
 function release(queue: Queue, item: Item): void {
-  const due = item.letter.publishedAt + item.letter.delay;
+  const due = item.message.publishedAt + item.message.delay;
   if (due > queue.now) delayUntil(queue, item, due);
   else makeReady(queue, item, 'in-place');
 }
@@ -79,7 +79,7 @@ export function makeReady(queue: Queue, item: Item, where: 'in-place' | keyof ty
   const subscription = queue.subscriptions[item.subscription]!;
   if (item.deliveries > 0) subscription.returned++;
   if (where === 'last') subscription.due.push(item.position);
-  insert(subscription.ready, item, where === 'first' ? -1 : item.letter.priority, item.rank);
+  insert(subscription.ready, item, where === 'first' ? -1 : item.message.priority, item.rank);
 }
 
 /** `delayEnds: on-fetch`: a consumer takes a message, and so moves those whose delay is over into the queue. */
@@ -97,7 +97,7 @@ export function finish(queue: Queue, item: Item): void {
   subscription.items.delete(item.position);
   if (item.deliveries > 0) subscription.unacked--;
   if (queue.setup.params.ordering === 'none') return;
-  const key = keyInData(item.letter.key);
+  const key = keyInData(item.message.key);
   const next = subscription.groups.get(key)!.shift();
   if (next === undefined) subscription.groups.delete(key);
   else {
@@ -108,28 +108,28 @@ export function finish(queue: Queue, item: Item): void {
 
 /** Deletes an item that was not acknowledged. */
 export function discard(queue: Queue, item: Item): void {
-  const { letter, subscription, deliveries } = item;
+  const { message, subscription, deliveries } = item;
   finish(queue, item);
-  queue.effects.push({ kind: 'discarded', letter, subscription, wasDelivered: deliveries > 0 });
+  queue.effects.push({ kind: 'discarded', message, subscription, wasDelivered: deliveries > 0 });
 }
 
 export function kill(queue: Queue, item: Item, death: Death): void {
   discard(queue, item);
-  deadLetter(queue, item.letter, item.subscription, death);
+  deadLetter(queue, item.message, item.subscription, death);
 }
 
 /** As in RabbitMQ, a dead letter is dropped if it would close a cycle in which no consumer rejected it. */
-export function deadLetter(queue: Queue, letter: Letter, subscription: number, death: Death): void {
+export function deadLetter(queue: Queue, message: StoredMessage, subscription: number, death: Death): void {
   const { setup, effects } = queue;
   const [target] = setup.params.deadLetters;
-  const diedIn = death === 'rejected' ? [] : [...(letter.diedIn ?? []), setup.id];
+  const diedIn = death === 'rejected' ? [] : [...(message.diedIn ?? []), setup.id];
   effects.push({ kind: death });
   if (target === undefined || diedIn.includes(target)) {
     const why = target === undefined ? DEATHS[death] : `${DEATHS[death]}, in a cycle of dead letters`;
-    effects.push({ kind: 'dropped', letter, subscription, why });
+    effects.push({ kind: 'dropped', message, subscription, why });
     return;
   }
   const number = ++queue.counter;
-  queue.dead.set(number, { letter: { ...letter, diedIn }, subscription });
+  queue.dead.set(number, { message: { ...message, diedIn }, subscription });
   effects.push({ kind: 'dead-lettered', number });
 }

@@ -22,7 +22,7 @@ export function dropHeads(queue: Queue, subscription: Subscription): void {
     discard(queue, dropped.at(-1)!);
   }
   if (softLimit) dropped.reverse();
-  for (const { letter } of dropped) deadLetter(queue, letter, subscription.index, 'overflowed');
+  for (const { message } of dropped) deadLetter(queue, message, subscription.index, 'overflowed');
   dispatch(queue, subscription);
 }
 

@@ -1,16 +1,16 @@
 /** Publishing: deduplication, a copy for each subscription, and overflow. */
 import type { Json } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
-import type { Letter } from './commands.js';
+import type { StoredMessage } from './commands.js';
 import { dispatch } from './dispatch.js';
 import { add, deadLetter, discard } from './items.js';
 import { dropHeads } from './overflow.js';
 import { lengthOf, type Queue, type Subscription } from './state.js';
 
-export function publish(queue: Queue, letter: Letter, body?: Letter): void {
+export function publish(queue: Queue, message: StoredMessage, body?: StoredMessage): void {
   const { overflow, softLimit, deduplicate } = queue.setup.params;
   const { subscriptions, effects, seen } = queue;
-  const id = deduplicate > 0 && letter.diedIn === undefined ? idOf(queue, letter) : undefined;
+  const id = deduplicate > 0 && message.diedIn === undefined ? idOf(queue, message) : undefined;
   while (seen.size > 0 && seen.get(queue.seenInOrder.first!)! + deduplicate <= queue.now)
     seen.delete(queue.seenInOrder.shift()!);
   if (id !== undefined && seen.has(id)) {
@@ -20,7 +20,7 @@ export function publish(queue: Queue, letter: Letter, body?: Letter): void {
   const rejects = overflow === 'reject-publish-dlx' || (overflow === 'reject-publish' && !softLimit);
   const full = rejects ? fullOne(queue, 0) : undefined;
   if (full !== undefined) {
-    if (overflow === 'reject-publish-dlx') deadLetter(queue, letter, full.index, 'overflowed');
+    if (overflow === 'reject-publish-dlx') deadLetter(queue, message, full.index, 'overflowed');
     effects.push({ kind: 'refused' });
     return;
   }
@@ -28,9 +28,9 @@ export function publish(queue: Queue, letter: Letter, body?: Letter): void {
     seen.set(id, queue.now);
     queue.seenInOrder.push(id);
   }
-  queue.dice ^= letter.id ^ (letter.id / 2 ** 32);
-  const stored = body === undefined ? letter : { ...letter, id: body.id, f: body.f, value: body.value };
-  effects.push({ kind: 'published', letter: stored });
+  queue.operationSeed ^= message.id ^ (message.id / 2 ** 32);
+  const stored = body === undefined ? message : { ...message, id: body.id, f: body.f, value: body.value };
+  effects.push({ kind: 'published', message: stored });
   for (const subscription of subscriptions) store(queue, subscription, stored);
 }
 
@@ -42,19 +42,19 @@ export function fullOne(queue: Queue, coming: number): Subscription | undefined 
     : queue.subscriptions.find((each) => lengthOf(queue, each) + coming >= maxLength);
 }
 
-function idOf({ setup }: Queue, { id, key, value }: Letter): Json {
+function idOf({ setup }: Queue, { id, key, value }: StoredMessage): Json {
   const by = setup.params.deduplicateBy;
   return by === 'id' ? id : keyInData(by === 'key' ? key : [key, value]);
 }
 
-function store(queue: Queue, subscription: Subscription, letter: Letter): void {
+function store(queue: Queue, subscription: Subscription, message: StoredMessage): void {
   const { overflow, maxLength } = queue.setup.params;
   if (overflow === 'drop-new' && lengthOf(queue, subscription) >= maxLength) {
-    queue.effects.push({ kind: 'discarded', letter, subscription: subscription.index, wasDelivered: false });
-    deadLetter(queue, letter, subscription.index, 'overflowed');
+    queue.effects.push({ kind: 'discarded', message, subscription: subscription.index, wasDelivered: false });
+    deadLetter(queue, message, subscription.index, 'overflowed');
     return;
   }
-  add(queue, subscription, letter);
+  add(queue, subscription, message);
   dispatch(queue, subscription);
   dropHeads(queue, subscription);
 }
@@ -65,7 +65,7 @@ export function purge(queue: Queue, subscription: Subscription): void {
   while (ready.length > 0) {
     queue.effects.push({
       kind: 'dropped',
-      letter: ready[0]!.letter,
+      message: ready[0]!.message,
       subscription: index,
       why: 'the queue was purged',
     });

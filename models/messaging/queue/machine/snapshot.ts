@@ -6,8 +6,8 @@ import { emptyQueue, type Queue, type Setup } from './state.js';
 
 export type Snapshot = ReturnType<typeof save>;
 
-export const save = ({ now, counter, dice, subscriptions, seen, dead }: Queue) => ({
-  numbers: { now, counter, dice },
+export const save = ({ now, counter, operationSeed, subscriptions, seen, dead }: Queue) => ({
+  numbers: { now, counter, operationSeed },
   seen: [...seen],
   dead: [...dead],
   subscriptions: subscriptions.map(({ items, consumers, turn, ready, groups, due, ...numbers }) => ({
@@ -33,7 +33,7 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
     const { items, consumers, turn, ready, groups } = subscription;
     for (const { ...item } of saved.items) {
       items.set(item.position, item);
-      const key = keyInData(item.letter.key);
+      const key = keyInData(item.message.key);
       if (item.status === 'blocked') groups.get(key)!.push(item);
       else if (setup.params.ordering === 'key') groups.set(key, new Fifo());
       if (item.place >= 0) (item.status === 'ready' ? ready : queue.timers)[item.place] = item;
@@ -64,7 +64,7 @@ export function deliveriesSince(
         kind: 'deliver',
         ...receipt,
         channel,
-        letter: item.letter,
+        message: item.message,
         redelivered: !isFirst,
         isFirst,
       });

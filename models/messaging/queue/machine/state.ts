@@ -1,7 +1,7 @@
 /** The state of a queue: subscriptions with their copies of messages, consumers and timers. */
 import { Fifo, type Instant, type Json, type NodeId } from '../../../../src/model/index.js';
 import type { Params } from '../params.js';
-import type { Channel, Effect, Letter } from './commands.js';
+import type { Channel, Effect, StoredMessage } from './commands.js';
 import type { Ranked } from './heap.js';
 
 /** What never changes, and is the same on all replicas. */
@@ -19,7 +19,7 @@ export interface Setup {
 /** A subscription's copy of a message. In its heap `ready` while ready; among the timers while delayed or held. */
 export interface Item extends Ranked {
   readonly kind: 'item';
-  readonly letter: Letter;
+  readonly message: StoredMessage;
   readonly subscription: number;
   /** Rises in the order of publishing. */
   readonly position: number;
@@ -47,7 +47,7 @@ export interface Consumer extends Ranked {
   readonly unanswered: Map<number, number>;
   credit: number;
   inTurn: boolean;
-  answeredAt: Instant;
+  respondedAt: Instant;
 }
 
 /** Among the timers with the expiry of its head. */
@@ -83,7 +83,7 @@ export interface Queue {
   /** The last number used as a position, rank, tag or number of a dead letter. */
   counter: number;
   /** State of the generator for random dispatch. */
-  dice: number;
+  operationSeed: number;
   readonly subscriptions: readonly Subscription[];
   readonly consumers: Map<NodeId, Consumer>;
   readonly timers: (Item | Consumer | Subscription)[];
@@ -91,7 +91,7 @@ export interface Queue {
   readonly seen: Map<Json, Instant>;
   readonly seenInOrder: Fifo<Json>;
   /** Dead letters that their target has not confirmed, by number. */
-  readonly dead: Map<number, { readonly letter: Letter; readonly subscription: number }>;
+  readonly dead: Map<number, { readonly message: StoredMessage; readonly subscription: number }>;
   /** Effects of the current command. */
   effects: Effect[];
 }
@@ -100,7 +100,7 @@ export const emptyQueue = (setup: Setup): Queue => ({
   setup,
   now: -Infinity,
   counter: 0,
-  dice: 0,
+  operationSeed: 0,
   subscriptions: Array.from({ length: setup.subscriptions }, (_, index) => ({
     kind: 'subscription',
     major: 0,

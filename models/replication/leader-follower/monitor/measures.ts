@@ -15,7 +15,7 @@ export function measureFailovers(measure: Watched<LeaderFollower>['measure']) {
   let leader: NodeId | undefined;
   let latest = 0;
   let since: Instant | undefined;
-  let answeredAt: Instant = 0;
+  let respondedAt: Instant = 0;
   let crashedAt: Instant | undefined;
   const failoverEnds = (): void => {
     if (lost !== undefined) measure('rpo', lost);
@@ -27,7 +27,7 @@ export function measureFailovers(measure: Watched<LeaderFollower>['measure']) {
         failoverEnds();
         lost = 0;
         // Several promotions before a write is acknowledged count as one outage.
-        since ??= Math.min(crashedAt ?? answeredAt, now);
+        since ??= Math.min(crashedAt ?? respondedAt, now);
       }
       leader = node;
       latest = epoch;
@@ -38,7 +38,7 @@ export function measureFailovers(measure: Watched<LeaderFollower>['measure']) {
         measure('rto', now - since);
         since = undefined;
       }
-      answeredAt = now;
+      respondedAt = now;
     },
     lost(writes: number): void {
       if (lost !== undefined) lost += writes;

@@ -15,7 +15,7 @@ import { countWithin, type Written, writtenIn } from './written.js';
 /** Maximum total length of reads that are not a prefix of the longest one. */
 const ODD_MAX = 2_000_000;
 
-export interface ListAnswers {
+export interface ListResponses {
   readonly history: SessionHistory;
   readonly lists: Lists;
   readonly lanes: Lanes;
@@ -27,7 +27,7 @@ export interface ListAnswers {
 }
 
 /** Records in the history which version each read saw. */
-export function listAnswersOf(history: SessionHistory): ListAnswers {
+export function listResponsesOf(history: SessionHistory): ListResponses {
   const { operations, key, writes } = history;
   const lists = readLists(history);
   const lanes = lanesOf(history, happenedIn(history));
@@ -48,7 +48,7 @@ export function listAnswersOf(history: SessionHistory): ListAnswers {
 
 /** Checks the reads for which `of` is true. */
 export function findInLists(
-  answers: ListAnswers,
+  answers: ListResponses,
   of: (operation: number) => boolean,
 ): { readonly found: Finding | NotFound; readonly lanes: Lanes; readonly links: readonly Link[] } {
   const wrong = wrongElements(answers, of);
@@ -60,7 +60,7 @@ export function findInLists(
 }
 
 function findInCauses(
-  answers: ListAnswers,
+  answers: ListResponses,
   { lanes, links }: { readonly lanes: Lanes; readonly links: readonly Link[] },
   of: (operation: number) => boolean,
 ): Finding | NotFound {
@@ -82,7 +82,7 @@ function findInCauses(
 
 /** Elements that were never appended, or that occur twice. */
 export function wrongElements(
-  { history, lists }: ListAnswers,
+  { history, lists }: ListResponses,
   of: (operation: number) => boolean,
 ): Finding | undefined {
   const { operations, key } = history;
@@ -103,7 +103,7 @@ export function wrongElements(
  * Links from each element to the reads that saw it. For prefixes of the longest read, they go through a lane that
  * collects its elements in order, with a node for each length that occurs.
  */
-function knownCauses({ history, lists, lanes, length }: ListAnswers): { lanes: Lanes; links: Link[] } {
+function knownCauses({ history, lists, lanes, length }: ListResponses): { lanes: Lanes; links: Link[] } {
   const { operations, key } = history;
   const lengths: number[][] = lists.longest.map(() => []);
   for (let i = 0; i < operations.length; i++) if (length[i]! > 0) lengths[key[i]!]!.push(length[i]!);
@@ -133,7 +133,7 @@ function knownCauses({ history, lists, lanes, length }: ListAnswers): { lanes: L
 
 /** An append in the past of a read that the read lacks. */
 function lackingIn(
-  { history, lists, written, length, rank }: ListAnswers,
+  { history, lists, written, length, rank }: ListResponses,
   past: Past,
   of: (operation: number) => boolean,
 ): Finding | undefined {

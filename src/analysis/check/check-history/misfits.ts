@@ -37,13 +37,13 @@ export function misfits(spec: Specification, operations: readonly Operation[]): 
 export const malformed = (
   operations: readonly Operation[],
   wantedOf: (operation: Operation) => string | undefined,
-  judge: 'model' | 'checker',
+  evaluate: 'model' | 'checker',
 ): HistoryProblem[] =>
   operations.flatMap((operation): HistoryProblem[] => {
     const wanted = wantedOf(operation);
     if (wanted === undefined) return [];
     const { f, start, input, output } = operation;
-    const hint = `is the history keyed, or for another ${judge}?`;
+    const hint = `is the history keyed, or for another ${evaluate}?`;
     return [{ index: start, expected: `${f} to have ${wanted}`, received: showJson([input, output]), hint }];
   });
 

@@ -23,7 +23,7 @@ export interface Violation {
 
 export interface Findings {
   /** Number of messages that could have violated the claim. */
-  readonly judged: number;
+  readonly checked: number;
   readonly violations: readonly Violation[];
   /** Replaces that of the checker. */
   readonly offence?: string;

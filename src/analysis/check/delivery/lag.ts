@@ -18,14 +18,14 @@ export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
       .map((wait) => ({
         messages: [wait.message],
         moment: wait.message.publishes[0]!.sent,
-        explain: () => tellWait(wait, setting),
+        explain: () => describeWait(wait, setting),
       }));
     const isTested = violations.length > 0 || waits.some(({ to }) => to < Infinity);
-    return { judged: isTested ? waits.length : 0, violations };
+    return { checked: isTested ? waits.length : 0, violations };
   },
 });
 
-export function tellWait(wait: Wait, setting: Setting): string {
+export function describeWait(wait: Wait, setting: Setting): string {
   const { message, from } = wait;
   const { publishes, deliveries } = message;
   const nodes = [...publishes, ...deliveries].map((each) => each.to);

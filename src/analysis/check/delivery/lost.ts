@@ -22,7 +22,7 @@ export const atLeastOnce: DeliveryChecker = {
     const lost = confirmed.filter((each) => ['missing', 'dropped'].includes(fateOf(each)));
     const unexpected = messages.filter((each) => each.publishes.length === 0 && each.deliveries.length > 0);
     return {
-      judged: confirmed.length + unexpected.length,
+      checked: confirmed.length + unexpected.length,
       ...(unexpected.length > 0 && { offence: 'lost or never published' }),
       violations: [
         ...lost.map((each) => loss(each, setting)),

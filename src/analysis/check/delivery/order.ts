@@ -30,7 +30,7 @@ export const inOrder: DeliveryChecker = {
   check(messages, setting) {
     const all = messages.flatMap((message) => doneOf(message, setting));
     const violations: Violation[] = [];
-    let judged = 0;
+    let checked = 0;
     for (const own of groupedBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
       const later = own.toSorted((a, b) => a.published - b.published);
       // Goes back in time. Of the messages published after a confirmation, `fastest` was acknowledged first.
@@ -41,11 +41,11 @@ export const inOrder: DeliveryChecker = {
           if (fastest === undefined || next.latest < fastest.latest) fastest = next;
         }
         if (fastest === undefined) continue;
-        judged++;
+        checked++;
         if (fastest.latest < one.earliest) violations.push(overtaken(one, fastest, setting));
       }
     }
-    return { judged, violations };
+    return { checked, violations };
   },
 };
 

@@ -68,21 +68,21 @@ const copiesIn = (publishes: readonly Transfer[]): number =>
   );
 
 function repeats(
-  isJudged: (received: readonly Transfer[], message: MessageHistory) => boolean,
+  isChecked: (received: readonly Transfer[], message: MessageHistory) => boolean,
   find: (received: readonly Transfer[], message: MessageHistory) => Repeat | undefined,
 ): DeliveryChecker['check'] {
   return (messages, setting) => {
-    let judged = 0;
+    let checked = 0;
     const violations = messages.flatMap((message) => {
       const received = message.deliveries.filter(({ receipts }) => receipts > 0);
-      if (!isJudged(received, message)) return [];
-      judged++;
+      if (!isChecked(received, message)) return [];
+      checked++;
       const repeat = find(received, message);
       if (repeat === undefined) return [];
       const moment = repeat.second.answered ?? repeat.second.sent;
       return [{ messages: [message], moment, explain: () => explain(message, repeat, setting) }];
     });
-    return { judged, violations };
+    return { checked, violations };
   };
 }
 

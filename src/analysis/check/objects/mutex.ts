@@ -18,8 +18,8 @@ export function mutex(): Specification<boolean> {
     key: (held) => (held ? 1 : 0),
     describeState: (held) => (held ? 'held' : 'free'),
     describeCall: (call) => `${call.f}${call.outcome === 'fail' ? ' (refused)' : ''}`,
-    tell: tellBothHeld,
-    tellsWhenFailed: (call) => call.f === 'acquire',
+    explain: explainBothHeld,
+    informativeWhenFailed: (call) => call.f === 'acquire',
     isRead: (call) => call.outcome === 'fail',
   };
 }
@@ -32,7 +32,7 @@ interface Hold {
 }
 
 /** The last two processes that held it at the same time before the completion without an explanation. */
-function tellBothHeld(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
+function explainBothHeld(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
   const last = new Map<Operation['process'], Hold>();
   const holds: Hold[] = [];
   for (const operation of operations) {
@@ -51,10 +51,10 @@ function tellBothHeld(operations: readonly Operation[], stuckAt: Operation): Con
     if (longest !== undefined && until(longest) > hold.acquire.end) both = [longest, hold];
     if (longest === undefined || until(hold) > until(longest)) longest = hold;
   }
-  return both === undefined ? undefined : tell(both);
+  return both === undefined ? undefined : explain(both);
 }
 
-function tell([one, other]: readonly [Hold, Hold]): Contradiction {
+function explain([one, other]: readonly [Hold, Hold]): Contradiction {
   const releases = [one.release, other.release].filter((release) => release !== undefined);
   const first = releases.sort(byStart)[0];
   const { key, process } = other.acquire;

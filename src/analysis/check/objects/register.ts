@@ -29,7 +29,7 @@ function registerLike(name: string, functions: readonly string[]): Specification
     describeCall,
     malformed: (call) =>
       call.f === 'cas' && pairOf(call) === undefined ? 'a value [expected, new]' : undefined,
-    tellsWhenFailed: (call) => call.f === 'cas',
+    informativeWhenFailed: (call) => call.f === 'cas',
     isRead: (call) => call.f === 'read' || call.outcome === 'fail',
     isBlind: (call) => call.f === 'write',
     needs: (call) => {
@@ -81,7 +81,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
   };
   const unfinished: (readonly [Json, Json])[] = [];
   /** The last position at which the value matters: an operation needs it or was refused because of it. */
-  const toldApartUntil = new Map<string | number, number>();
+  const distinguishedUntil = new Map<string | number, number>();
   for (const call of operations) {
     if (call.f === 'read' && call.outcome === 'ok') need(call.output, call.end);
     if (call.f !== 'cas') continue;
@@ -92,7 +92,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
     else {
       anyUntil = Math.max(anyUntil, call.end);
       const key = jsonKey(pair[0]);
-      toldApartUntil.set(key, Math.max(call.end, toldApartUntil.get(key) ?? -1));
+      distinguishedUntil.set(key, Math.max(call.end, distinguishedUntil.get(key) ?? -1));
     }
   }
   const untilOf = (value: Json) => Math.max(anyUntil, neededUntil.get(jsonKey(value)) ?? -1);
@@ -106,7 +106,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
   return {
     fade: (state, position) => {
       const key = jsonKey(state);
-      const until = Math.max(neededUntil.get(key) ?? -1, toldApartUntil.get(key) ?? -1);
+      const until = Math.max(neededUntil.get(key) ?? -1, distinguishedUntil.get(key) ?? -1);
       return until < position ? FADED : state;
     },
     matters: (call) => {

@@ -34,11 +34,11 @@ export interface Specification<S = State> {
   /** Describes the difference between an illegal answer and the expected one, if these are long. */
   difference?(state: S, call: Call): Difference | undefined;
   /** Explains why a completion is impossible, in terms of the object; `undefined` for the general explanation. */
-  tell?(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined;
+  explain?(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined;
   /** What is wrong with an invalid value; `undefined` if it is valid. */
   malformed?(call: Call): string | undefined;
   /** Whether a failed call gives information about the state (`--failed observed`). Default never. */
-  tellsWhenFailed?(call: Call): boolean;
+  informativeWhenFailed?(call: Call): boolean;
   /** Whether the call never changes a state; such calls take effect as soon as they are legal. */
   isRead?(call: Call): boolean;
   /** Whether the call is legal in every state, and the new state depends only on the call. */
@@ -70,7 +70,7 @@ export type Decision<S = State> =
        * Explains the contradiction. `history`: the whole history, of which a prefix was judged; `stuckAt`: the
        * completion that causes the contradiction.
        */
-      tell(history: readonly Operation[], stuckAt: Operation): Contradiction;
+      explain(history: readonly Operation[], stuckAt: Operation): Contradiction;
       /**
        * If prefixes cannot be judged: a completion at which the history is certainly wrong. A short search may find an
        * earlier one.

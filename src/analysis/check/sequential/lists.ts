@@ -6,7 +6,7 @@
  * valid.
  */
 import { type Lanes, type Link, withSilentLanes } from '../causes/lanes.js';
-import type { ListAnswers } from '../causes/lists.js';
+import type { ListResponses } from '../causes/lists.js';
 import { NONE } from '../sessions/history.js';
 
 /** `undefined` if values are not unique. Every answer must be a prefix of the longest one. */
@@ -17,7 +17,7 @@ export function linksOfLists({
   written,
   length,
   rank,
-}: ListAnswers): { readonly lanes: Lanes; readonly links: readonly Link[] } | undefined {
+}: ListResponses): { readonly lanes: Lanes; readonly links: readonly Link[] } | undefined {
   const { operations, key, writes } = history;
   if (lists.longest.some((longest) => longest?.elements.includes(NONE))) return undefined;
   if (operations.some(({ f, outcome }, i) => f === 'append' && outcome === 'ok' && writes[i] === 0))

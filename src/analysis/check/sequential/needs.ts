@@ -20,7 +20,7 @@ export interface Needs {
   isUnseen(node: number): boolean;
 }
 
-interface Asked {
+interface SearchInput {
   readonly operations: readonly Operation[];
   readonly spec: Specification;
   readonly initial: State;
@@ -29,7 +29,7 @@ interface Asked {
   readonly lanes: Lanes;
 }
 
-export function createNeeds({ operations, spec, initial, key, keys, lanes }: Asked): Needs | undefined {
+export function createNeeds({ operations, spec, initial, key, keys, lanes }: SearchInput): Needs | undefined {
   const nameOf = (value: string | number, node: number) => `${key[node]} ${typeof value} ${value}`;
   const numbered = numberValues(spec, operations, lanes.lanes.flat(), nameOf);
   if (numbered === undefined) return undefined;

@@ -51,19 +51,19 @@ function wantOwnWrites(wanting: Wanting): number {
   const { history, order, of } = wanting;
   const { operations, slot, writes, saw } = history;
   const own = new Int32Array(history.slots).fill(NONE);
-  let judged = 0;
+  let checked = 0;
   for (let i = 0; i < slot.length; i++) {
     const at = slot[i]!;
     if (at === NONE || operations[i]!.outcome !== 'ok') continue;
     const written = own[at]!;
     if (written !== NONE && saw[i] !== NONE && of(i)) {
-      judged++;
+      checked++;
       want(wanting, written, saw[i]!, i);
     }
     // With a known order the last write in it counts, else the last write of the session.
     if (writes[i] === 1 && (written === NONE || order.rank[i]! >= order.rank[written]!)) own[at] = i;
   }
-  return judged;
+  return checked;
 }
 
 /** A read sees what its session has seen before. */
@@ -71,34 +71,34 @@ function wantEarlierReads(wanting: Wanting): number {
   const { history, of } = wanting;
   const { slot, saw } = history;
   const last = new Int32Array(history.slots).fill(NONE);
-  let judged = 0;
+  let checked = 0;
   for (let i = 0; i < slot.length; i++) {
     if (saw[i] === NONE) continue;
     const before = last[slot[i]!]!;
     if (before !== NONE && of(i)) {
-      judged++;
+      checked++;
       want(wanting, before, saw[i]!, i);
     }
     last[slot[i]!] = saw[i]!;
   }
-  return judged;
+  return checked;
 }
 
 /** The writes of one session, to any keys, take effect in its order. */
 function wantWritesInOrder({ history, graph, of }: Wanting): number {
   const { operations, session, writes, seen } = history;
   const last = new Int32Array(history.sessions).fill(NONE);
-  let judged = 0;
+  let checked = 0;
   for (let i = 0; i < operations.length; i++) {
     if (writes[i] === 0) continue;
     const before = last[session[i]!]!;
     if (before !== NONE && of(i)) {
       graph.add(before, i, 'wanted', i);
-      if (seen[i] === 1) judged++;
+      if (seen[i] === 1) checked++;
     }
     if (operations[i]!.outcome === 'ok') last[session[i]!] = i;
   }
-  return judged;
+  return checked;
 }
 
 /** A write takes effect after all versions that its session had seen, of any keys. */
@@ -107,12 +107,12 @@ function wantReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
   const reads = versionsOf(history);
   const last = new Int32Array(history.sessions).fill(NONE);
   const elements = new Map(odd.map((each) => [each.operation, each.elements]));
-  let judged = 0;
+  let checked = 0;
   for (let i = 0; i < operations.length; i++) {
     const before = last[session[i]!]!;
     if (writes[i] === 1 && before !== NONE && of(i)) {
       graph.add(reads + before, i, 'wanted', i);
-      if (seen[i] === 1) judged++;
+      if (seen[i] === 1) checked++;
     }
     const told = elements.get(i);
     if (operations[i]!.outcome !== 'ok' || (saw[i] === NONE && told === undefined)) continue;
@@ -122,5 +122,5 @@ function wantReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
     if (before !== NONE) graph.add(reads + before, reads + i, 'saw before writing', i);
     last[session[i]!] = i;
   }
-  return judged;
+  return checked;
 }

@@ -61,7 +61,8 @@ export function readReporter(
 }
 
 /** Whether exactly one transaction wrote the value. */
-export const isSure = (write: Write | undefined): write is Write => write !== undefined && !write.ambiguous;
+export const isCertain = (write: Write | undefined): write is Write =>
+  write !== undefined && !write.ambiguous;
 
 export function show(value: Json | undefined): string {
   if (value === undefined) return 'nothing';

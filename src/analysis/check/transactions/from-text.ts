@@ -44,10 +44,12 @@ export function checkTransactionHistory(
   // If the recording starts in the middle, the earlier state is unknown.
   const { initial = beginsInTheMiddle ? undefined : null, initialUnknown = false, ...asked } = options;
   const isKnown = !initialUnknown && initial !== undefined;
-  const judged = checkByLevels(transactions, { ...asked, ...(isKnown && { initial }) });
+  const evaluated = checkByLevels(transactions, { ...asked, ...(isKnown && { initial }) });
   const isWritten = transactions.some(({ steps }) => steps.some(([f]) => f !== 'r'));
-  const isEmpty = !isWritten && judged.verdict !== 'fail';
-  const result = isEmpty ? { ...judged, verdict: 'inconclusive' as const, reason: NOTHING_WRITTEN } : judged;
+  const isEmpty = !isWritten && evaluated.verdict !== 'fail';
+  const result = isEmpty
+    ? { ...evaluated, verdict: 'inconclusive' as const, reason: NOTHING_WRITTEN }
+    : evaluated;
   const first = isKnown
     ? []
     : ['nobody knows what the store held at first: values that were never written may have been there'];

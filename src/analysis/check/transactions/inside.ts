@@ -16,7 +16,7 @@ interface Known {
 /** @param isSure whether no other transaction wrote that value of that key */
 export function findInside(
   transactions: readonly Transaction[],
-  isSure: (key: Json, value: Json) => boolean,
+  isCertain: (key: Json, value: Json) => boolean,
   out: FindingCollector,
 ): void {
   for (const { id, outcome, steps } of transactions) {
@@ -30,7 +30,7 @@ export function findInside(
       }));
     }
     const future = futureRead(steps);
-    if (future === undefined || !isSure(future.step[1], future.value)) continue;
+    if (future === undefined || !isCertain(future.step[1], future.value)) continue;
     const { step, value } = future;
     out.add('future-read', () => ({
       ...{ transactions: [id], key: step[1], seen: step[2], expected: value },

@@ -7,7 +7,7 @@
 import { greatest } from '../../../kernel/collect.js';
 import type { Json } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';
-import { type Analysis, type FindingCollector, isSure } from './findings.js';
+import { type Analysis, type FindingCollector, isCertain } from './findings.js';
 import type { FirstStates } from './first-states.js';
 import { type EdgeCollector, RW, WR, WW } from './graph.js';
 import { findInside } from './inside.js';
@@ -48,7 +48,7 @@ export function analyseListAppend(
     inspectOrder(key, order, out);
     linkKey(key, mayBeDirty ? withoutDoubtfulEnd(order) : order, ofKey, edges, index);
   }
-  const sure = (key: Json, value: Json) => isSure(index.keyOf(key).writes.get(identityOf(value)));
+  const sure = (key: Json, value: Json) => isCertain(index.keyOf(key).writes.get(identityOf(value)));
   findInside(transactions, sure, out);
   // A list contains all its versions, so equal lists are the same version.
   findLostUpdates(transactions, () => true, out);
@@ -65,13 +65,14 @@ function versionOrder(key: KeyWrites, longest: Read | undefined): ReadonlyMap<Id
     for (const value of longest.list) {
       const identity = identityOf(value);
       const write = key.writes.get(identity);
-      if (!order.has(identity)) order.set(identity, { value, write: isSure(write) ? write : undefined });
+      if (!order.has(identity)) order.set(identity, { value, write: isCertain(write) ? write : undefined });
     }
     return order;
   }
   // A single append is the first version, read or not.
   const [write, ...others] = [...key.writes.values()].filter(({ outcome }) => outcome !== 'fail');
-  if (isSure(write) && others.length === 0) order.set(identityOf(write.value), { value: write.value, write });
+  if (isCertain(write) && others.length === 0)
+    order.set(identityOf(write.value), { value: write.value, write });
   return order;
 }
 
@@ -92,7 +93,7 @@ function linkKey(
   edges: EdgeCollector,
   index: WriteIndex,
 ): void {
-  const counts = (write: Write | undefined): write is Write => isSure(write) && write.outcome !== 'fail';
+  const counts = (write: Write | undefined): write is Write => isCertain(write) && write.outcome !== 'fail';
   const versions = [...order.values()];
   const place = new Map([...order.keys()].map((identity, at) => [identity, at]));
   const number = ({ value, write }: Version) => write?.version ?? index.unwritten(key, value);

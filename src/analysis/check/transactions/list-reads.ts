@@ -3,7 +3,7 @@
  * follow failed ones.
  */
 import type { Json } from '../../history/history.js';
-import { type FindingCollector, isSure, readReporter, show } from './findings.js';
+import { type FindingCollector, isCertain, readReporter, show } from './findings.js';
 import { type Identity, identityOf, type KeyWrites, type Write } from './writes.js';
 
 export interface Read {
@@ -40,7 +40,7 @@ export function inspectReads(
     const { transaction, list } = read;
     if (list.length === 0) continue;
     const last = written.writes.get(identityOf(list.at(-1)!));
-    if (isSure(last) && last.intermediate && last.transaction !== transaction) {
+    if (isCertain(last) && last.intermediate && last.transaction !== transaction) {
       const why = `up to ${show(last.value)}, after which the transaction that appended it appended more`;
       readReporter(out, { transaction, key: written.key, seen: list })('G1b', why, last.transaction);
     }
@@ -73,7 +73,7 @@ function soundLength(list: readonly Json[], { writes }: KeyWrites, since: number
     const identity = identityOf(value);
     const write = writes.get(identity);
     if (write === undefined && place >= since) return true;
-    const fails = isSure(write) && write.outcome === 'fail';
+    const fails = isCertain(write) && write.outcome === 'fail';
     return fails || seen.size === seen.add(identity).size;
   });
   return at === -1 ? list.length : at;
@@ -93,7 +93,7 @@ function inspectElements(
   for (const [at, value] of list.entries()) {
     const identity = identityOf(value);
     const write = writes.get(identity);
-    if (isSure(write) && write.outcome === 'fail')
+    if (isCertain(write) && write.outcome === 'fail')
       report('G1a', `with ${show(value)}, whose transaction failed`, write.transaction);
     if (write === undefined && at >= since)
       report('garbage-read', `with ${show(value)}, which nobody ever appended`);

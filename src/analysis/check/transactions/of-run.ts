@@ -2,23 +2,23 @@
 import type { Json, Operation } from '../../history/history.js';
 import type { RunRecord } from '../../run-record.js';
 import {
-  type JudgedClients,
-  type Judgement,
-  judgedNothing,
-  judgement,
+  type CheckedClients,
+  type Evaluation,
+  evaluation,
+  nothingChecked,
   type OperationRef,
-} from '../judgement.js';
+} from '../evaluation.js';
 import { show } from './findings.js';
 
 export interface TransactionEvidence {
-  readonly scenario: { readonly clients: readonly JudgedClients[] };
+  readonly scenario: { readonly clients: readonly CheckedClients[] };
   readonly record: Pick<RunRecord, 'clients'>;
 }
 
 export interface Sent {
   readonly client: string;
   readonly operation: Operation;
-  readonly of: NonNullable<JudgedClients['transactions']>[string];
+  readonly of: NonNullable<CheckedClients['transactions']>[string];
 }
 
 export const MALFORMED = 'a malformed answer';
@@ -32,11 +32,11 @@ export const stepsOf = ({ outcome, input, output }: Operation): Steps =>
 export const refOf = ({ client, operation }: Sent): OperationRef => ({ client, id: operation.id });
 
 /** Calls `judge` with the transactions in order of invocation, if some committed and all answers are well-formed. */
-export function judgeSent(
+export function evaluateSent(
   target: string | undefined,
   { scenario, record }: TransactionEvidence,
-  judge: (sent: readonly Sent[]) => Judgement,
-): Judgement {
+  evaluate: (sent: readonly Sent[]) => Evaluation,
+): Evaluation {
   const sent: Sent[] = [];
   for (const { name: client, operations } of record.clients) {
     const group = scenario.clients.find(({ name }) => name === client);
@@ -49,17 +49,17 @@ export function judgeSent(
   }
   sent.sort((a, b) => a.operation.start - b.operation.start);
   const committed = sent.filter(({ operation }) => operation.outcome === 'ok');
-  if (committed.length === 0) return judgedNothing(`no transaction committed at ${target}`);
+  if (committed.length === 0) return nothingChecked(`no transaction committed at ${target}`);
   const odd = committed.find(({ operation }) => !isWellFormed(operation));
   return odd === undefined
-    ? judge(sent)
+    ? evaluate(sent)
     : malformed(odd, 'all its micro-operations in order, reads with their values');
 }
 
-export function malformed(sent: Sent, expected: string): Judgement {
+export function malformed(sent: Sent, expected: string): Evaluation {
   const { node, input, output } = sent.operation;
   const reason = `${node} answered ${show(input)} with ${show(output)}; expected ${expected}`;
-  return judgement('fail', MALFORMED, 1, { reason, window: [refOf(sent)] });
+  return evaluation('fail', MALFORMED, 1, { reason, window: [refOf(sent)] });
 }
 
 function isWellFormed({ input, output }: Operation): boolean {

@@ -8,7 +8,7 @@
 import { pushTo } from '../../../kernel/collect.js';
 import type { Json } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';
-import { type Analysis, type FindingCollector, isSure, readReporter, show } from './findings.js';
+import { type Analysis, type FindingCollector, isCertain, readReporter, show } from './findings.js';
 import type { FirstStates } from './first-states.js';
 import { type EdgeCollector, RW, WR, WW } from './graph.js';
 import { findInside } from './inside.js';
@@ -36,7 +36,7 @@ export function analyseRwRegister(
   for (const [key, ofKey] of accesses.entries()) {
     link(key, ofKey, pairs[key] ?? [], index.versions.length, edges);
   }
-  const sure = (key: Json, value: Json) => isSure(index.keyOf(key).writes.get(identityOf(value)));
+  const sure = (key: Json, value: Json) => isCertain(index.keyOf(key).writes.get(identityOf(value)));
   findInside(transactions, sure, out);
   findLostUpdates(
     transactions,
@@ -54,14 +54,14 @@ function accessesOf(
   ambiguous: () => void,
 ): ReadonlyMap<number, Access> {
   const found = new Map<number, Access>();
-  const touched = new Set<Identity>();
+  const affected = new Set<Identity>();
   for (const [f, rawKey, value = null] of steps) {
     const key = index.keyOf(rawKey);
     const identity = identityOf(value);
     const write = key.writes.get(identity);
     if (f === 'r' && outcome === 'ok' && write?.ambiguous === true) ambiguous();
-    if (f === 'r' && (outcome !== 'ok' || touched.has(identityOf(rawKey)))) continue;
-    touched.add(identityOf(rawKey));
+    if (f === 'r' && (outcome !== 'ok' || affected.has(identityOf(rawKey)))) continue;
+    affected.add(identityOf(rawKey));
     const access = found.get(key.id) ?? { transaction: id, read: undefined, written: undefined };
     found.set(key.id, access);
     const isFirst = f === 'r' && identity === identityOf(first(rawKey) ?? null);
@@ -90,7 +90,7 @@ function inspectReads(
         'garbage-read',
         `which nobody ever wrote${held === null ? '' : `; at first it held ${show(held)}`}`,
       );
-    if (!isSure(write) || write.transaction === id) continue;
+    if (!isCertain(write) || write.transaction === id) continue;
     if (write.outcome === 'fail') report('G1a', 'whose transaction failed', write.transaction);
     if (write.intermediate)
       report('G1b', 'which the transaction that wrote it replaced itself', write.transaction);

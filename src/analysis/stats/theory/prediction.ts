@@ -44,17 +44,17 @@ export type Steady = Theory | Unstable;
 
 export const isStable = (result: Steady): result is Theory => 'predictions' in result;
 
-const figure =
+const statistic =
   (unit: Prediction['unit'], scale = 1) =>
   (metric: string, value: number, of?: string): Prediction => ({
     ...{ metric, value: value * scale, unit, ...(of !== undefined && { of }) },
   });
 
 /** A mean time, given in seconds. */
-export const time = figure('ms', 1000);
-export const share = figure('ratio');
-export const count = figure('count');
-export const perSecond = figure('1/s');
+export const time = statistic('ms', 1000);
+export const share = statistic('ratio');
+export const count = statistic('count');
+export const perSecond = statistic('1/s');
 
 /** Percentiles of a time, from its quantile function in seconds. */
 export const percentiles = (

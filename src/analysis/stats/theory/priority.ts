@@ -57,14 +57,14 @@ export function priorities({ classes, servers, preemptive }: PriorityQueue): Ste
   };
 }
 
-type Judged = {
+type Evaluated = {
   readonly given: PriorityClass;
   readonly mean: number;
   readonly wait: number;
 };
 
-function together(classes: readonly Judged[], servers: number): readonly Prediction[] {
-  const sum = (f: (each: Judged) => number) => classes.reduce((total, each) => total + f(each), 0);
+function together(classes: readonly Evaluated[], servers: number): readonly Prediction[] {
+  const sum = (f: (each: Evaluated) => number) => classes.reduce((total, each) => total + f(each), 0);
   const rate = sum(({ given }) => given.rate);
   const queue = sum(({ given, wait }) => given.rate * wait);
   const load = sum(({ given, mean }) => given.rate * mean);

@@ -22,8 +22,8 @@ export function quorumDelays(
 ): Theory {
   const { replicas, r, w } = model;
   const result = wars(model);
-  const times = (metric: string, levels: readonly number[], figure: (level: number) => Drawn) =>
-    levels.map((quantile) => timed(metric, quantile, figure(quantile)));
+  const times = (metric: string, levels: readonly number[], statistic: (level: number) => Drawn) =>
+    levels.map((quantile) => timed(metric, quantile, statistic(quantile)));
   const sees = at.map(({ name, after }): Prediction => {
     const { value, interval } = result.consistentAt(after);
     return { ...share(`sees the write after ${name}`, value), ...(interval && { interval }) };

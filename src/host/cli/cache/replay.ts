@@ -5,7 +5,7 @@ import { formatCount } from '../../../analysis/format.js';
 import type { CacheResult } from '../../../analysis/results/curves.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { Census } from '../../curves/census.js';
-import { type Asked, Curves } from '../../curves/curves.js';
+import { type CurveOptions, Curves } from '../../curves/curves.js';
 import { needsOf } from '../../curves/point.js';
 import { EXIT, UsageError } from '../exit.js';
 import { progressLine, timeText } from '../progress.js';
@@ -83,7 +83,7 @@ function* passes(
   let curves: Curves | undefined;
   const ended = (stopped: Replayed['stopped']) => ({ pass, curves: curves!, stopped });
   for (const batch of pass) {
-    curves ??= new Curves(askedOf(options, pass, workingSet), batch);
+    curves ??= new Curves(requestsOf(options, pass, workingSet), batch);
     future?.fill(batch);
     curves.add(batch);
     if (yield ['replaying', pass.share, pass.requests])
@@ -107,7 +107,7 @@ function* survey(
   const pass = new Pass(source, options);
   const census = new Census();
   for (const batch of pass) {
-    if (census.requests === 0) askedOf(options, pass, 0); // reports mistakes before the long wait
+    if (census.requests === 0) requestsOf(options, pass, 0); // reports mistakes before the long wait
     census.add(batch);
     future?.add(batch, options.operations === true);
     if (yield ['counting keys', pass.share, pass.requests]) return undefined;
@@ -118,7 +118,7 @@ function* survey(
 }
 
 /** Throws {@link UsageError} if the options need a column that the trace lacks. */
-function askedOf(options: CacheOptions, { trace, sized }: Pass, workingSet: number): Asked {
+function requestsOf(options: CacheOptions, { trace, sized }: Pass, workingSet: number): CurveOptions {
   const { policies, sizes, seed, sample = 1, warmUp = 0, operations = false } = options;
   const { ttl, jitter, admitAfter, admitShare, admitSize, maxmemorySamples: samples } = options;
   const bytes = sizes.unit === 'bytes' || (sizes.unit === 'share' && sized);

@@ -12,8 +12,8 @@ import type { ObjectName } from '../../../analysis/history/object-names.js';
 import type { ReadHistory } from '../../../analysis/history/read-history.js';
 import type { HistorySummary } from '../../../analysis/results/check-result.js';
 import { UsageError } from '../exit.js';
-import { type Answer, accepted, answerText, failureText, wrapped } from './answer.js';
 import { guaranteeOf } from './guarantee.js';
+import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
 
 export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nullReads' | 'keyed'> {
   readonly bound?: string;
@@ -31,14 +31,14 @@ export function checkOperationsOf(
   { model, name: guarantee }: { readonly model: ObjectName; readonly name?: string },
   { bound, budget, failed, nullReads, keyed }: OperationFlags,
   first: First,
-): Answer {
+): CheckOutput {
   if (first.initialUnknown && !GUARANTEE_OBJECTS.some((each) => each === model))
     throw new UsageError(
       `--initial unknown goes with --model ${GUARANTEE_OBJECTS.join(', ')}, not with ${model}`,
     );
   const wanted = guarantee === undefined ? undefined : guaranteeOf(model, guarantee, bound);
-  if (wanted?.kind === 'staleness' && wanted.bound.unit === 'time' && history.doubtfulTimes !== undefined)
-    throw new UsageError(`${file}: ${history.doubtfulTimes}`);
+  if (wanted?.kind === 'staleness' && wanted.bound.unit === 'time' && history.timesWarning !== undefined)
+    throw new UsageError(`${file}: ${history.timesWarning}`);
   const how = {
     ...{ model, ...first },
     ...(nullReads && { nullReads }),
@@ -55,25 +55,25 @@ export function checkOperationsOf(
       ? checkHistory(history, { ...how, ...search })
       : checkHistoryGuarantee(history, wanted, how),
   );
-  const { judged, failure } = result;
+  const { checked, failure } = result;
   const { idle, observed } = 'partitions' in result ? {} : result;
-  const isEmpty = judged === 0 && result.verdict === 'pass' && idle === undefined;
+  const isEmpty = checked === 0 && result.verdict === 'pass' && idle === undefined;
   const verdict = isEmpty ? 'inconclusive' : result.verdict;
   const reason = result.reason ?? (isEmpty ? 'no operation could be judged' : undefined);
-  const claim = guarantee ?? (verdict === 'pass' ? 'linearizable' : undefined);
+  const expectation = guarantee ?? (verdict === 'pass' ? 'linearizable' : undefined);
   const { operations, keys, ok, fail, info } = summary;
   return {
     verdict,
     json: {
       ...{ history: file, model, ...(guarantee !== undefined && { guarantee }), verdict },
-      ...{ reason: reason ?? null, judged, summary },
+      ...{ reason: reason ?? null, checked, summary },
       ...('partitions' in result
         ? { partitions: result.partitions, failure: failure ?? null, steps: result.steps }
         : { ...(observed !== undefined && { observed }), failure: failure ?? null }),
     },
     text: answerText({
       verdict,
-      title: `${file} as ${model}${claim === undefined ? '' : `: ${claim}`}`,
+      title: `${file} as ${model}${expectation === undefined ? '' : `: ${expectation}`}`,
       reason,
       shown: [
         ...wrapped(observed ?? ''),
@@ -81,7 +81,7 @@ export function checkOperationsOf(
         ...(failure !== undefined && 'longestPrefixes' in failure ? prefixesText(failure) : []),
       ],
       counts: [
-        `${operations} operations${summary.keyed ? `, ${keys} keys` : ''}: ${ok} ok, ${fail} fail, ${info} info; ${judged} judged`,
+        `${operations} operations${summary.keyed ? `, ${keys} keys` : ''}: ${ok} ok, ${fail} fail, ${info} info; ${checked} judged`,
       ],
       notes: [...summary.notes, ...(idle === undefined ? [] : [idle])],
     }),

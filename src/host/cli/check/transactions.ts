@@ -10,8 +10,8 @@ import type { Anomaly, TransactionModel, TransactionResult } from '../../../anal
 import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import type { Transaction } from '../../../analysis/history/transaction.js';
 import { known } from '../option-values.js';
-import { type Answer, accepted, answerText, wrapped } from './answer.js';
 import type { First } from './operations.js';
+import { accepted, answerText, type CheckOutput, wrapped } from './output.js';
 
 export interface TransactionFlags {
   readonly consistencyModels?: string;
@@ -29,7 +29,7 @@ export function checkTransactionsOf(
   model: TransactionModel,
   flags: TransactionFlags,
   first: First,
-): Answer {
+): CheckOutput {
   const levels = namesIn(flags.consistencyModels, 'isolation level', LEVEL_NAMES)?.map(
     (name) => levelOf(name)!,
   );
@@ -43,10 +43,19 @@ export function checkTransactionsOf(
     ...(flags.budget !== undefined && { steps: flags.budget }),
   });
   const { result, transactions, skippedEvents, notes } = accepted(file, checked);
-  const { verdict, reason, counts, judged, dependencies, components, notSearched, ruledOut } = result;
+  const {
+    verdict,
+    reason,
+    counts,
+    checked: checkedCount,
+    dependencies,
+    components,
+    notSearched,
+    ruledOut,
+  } = result;
   const found = Object.entries(counts).map(([type, count]) => (count === 1 ? type : `${type} (${count})`));
   const asked = result.levels.length === 0 ? '' : `: ${result.levels.join(', ')}`;
-  const summary = { transactions: transactions.length, committed: judged, dependencies, components };
+  const summary = { transactions: transactions.length, committed: checkedCount, dependencies, components };
   return {
     verdict,
     json: {
@@ -65,7 +74,7 @@ export function checkTransactionsOf(
         ...Object.keys(counts).flatMap((type) => examplesText(type, result, transactions)),
       ],
       counts: [
-        `${transactions.length} transactions, ${judged} committed; ${dependencies} dependencies; ${components} parts with cycles`,
+        `${transactions.length} transactions, ${checkedCount} committed; ${dependencies} dependencies; ${components} parts with cycles`,
         ...(notSearched.length === 0
           ? []
           : [`The budget did not suffice to look for: ${notSearched.join(', ')}`]),

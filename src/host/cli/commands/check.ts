@@ -4,14 +4,14 @@ import { type ReadOptions, readHistory } from '../../../analysis/history/read-hi
 import { worst } from '../../../analysis/verdict.js';
 import type { Json } from '../../../kernel/json.js';
 import { readText } from '../../files/read-write.js';
-import type { Answer } from '../check/answer.js';
+import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
+import { type CountingFlags, checkCountingOf } from '../check/counting.js';
 import { checkOperationsOf, type First, type OperationFlags } from '../check/operations.js';
-import { checkNames, notesOnFlags, questionsOf } from '../check/questions.js';
-import { checkTallyOf, type TallyFlags } from '../check/tallies.js';
+import type { CheckOutput } from '../check/output.js';
 import { checkTransactionsOf, type TransactionFlags } from '../check/transactions.js';
 import { exitOf, UsageError } from '../exit.js';
 
-export interface CheckOptions extends ReadOptions, OperationFlags, TransactionFlags, TallyFlags {
+export interface CheckOptions extends ReadOptions, OperationFlags, TransactionFlags, CountingFlags {
   readonly model?: string;
   readonly checker?: readonly string[];
   readonly guarantee?: readonly string[];
@@ -27,11 +27,11 @@ export function check(file: string, options: CheckOptions): number {
   checkNames(options);
   const first = options.initial === undefined ? {} : parseInitial(options.initial);
   const history = readHistory(readText(file, MAX_HISTORY_BYTES), options);
-  const questions = questionsOf(history, options);
+  const questions = checksOf(history, options);
   const notes = notesOnFlags(questions, { ...options });
-  const answers = questions.map((question, at): Answer => {
+  const answers = questions.map((question, at): CheckOutput => {
     const own = { ...history, notes: [...history.notes, ...notes[at]!] };
-    if (question.kind === 'checker') return checkTallyOf(file, own, question.name, options);
+    if (question.kind === 'checker') return checkCountingOf(file, own, question.name, options);
     if (question.kind === 'transactions')
       return checkTransactionsOf(file, own, question.model, options, first);
     return checkOperationsOf(file, own, question, options, first);

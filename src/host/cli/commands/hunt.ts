@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
-import { type HuntAsked, runHunt } from '../../../experiment/hunt/run.js';
+import { type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
 import { huntsForSomething } from '../../../experiment/hunt.js';
 import type { Runner } from '../../../experiment/runs.js';
 import { tryFolder } from '../../files/read-write.js';
@@ -22,7 +22,7 @@ import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
-export interface HuntOptions extends Omit<HuntAsked, 'settings'>, FailureOptions, RunnerOptions {
+export interface HuntOptions extends Omit<HuntRequest, 'settings'>, FailureOptions, RunnerOptions {
   readonly corpus?: string;
   readonly set?: readonly string[];
 }

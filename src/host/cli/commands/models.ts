@@ -6,7 +6,7 @@ import { writeTerminal } from '../../../../reports/pages/terminal.js';
 import type { ModelDescription } from '../../../analysis/results/command-results.js';
 import type { AnyModel, ParamSpec } from '../../../model/index.js';
 import { COUNT_MAX } from '../../../model/params.js';
-import { wordsOf } from '../../../scenario/family.js';
+import { keywordsOf } from '../../../scenario/family.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
 import { describeLibrary, librariesText, libraryText } from '../libraries.js';
@@ -103,7 +103,7 @@ function modelText(model: AnyModel): string {
     listed(
       'Steps',
       Object.values(params).some(({ kind }) => kind === 'steps')
-        ? [...STEPS, ...wordsOf(builtinFamilies).step!].map(({ name: step, about: does, example }) => [
+        ? [...STEPS, ...keywordsOf(builtinFamilies).step!].map(({ name: step, about: does, example }) => [
             step,
             `${does} Example: ${example}`,
           ])

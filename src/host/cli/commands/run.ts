@@ -3,7 +3,7 @@
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
 import { summary } from '../../../../reports/pages/run-page.js';
 import type { ReportData } from '../../../analysis/results/result.js';
-import { runScenario, type ScenarioAsked } from '../../../experiment/run-scenario.js';
+import { runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
 import type { Runner } from '../../../experiment/runs.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
@@ -15,7 +15,7 @@ import { contentsOf, homeOf, keepAndPrint, type OutputOptions, slug } from '../r
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
-export interface RunOptions extends ScenarioAsked, OutputOptions, RunnerOptions {
+export interface RunOptions extends ScenarioRequest, OutputOptions, RunnerOptions {
   readonly set?: readonly string[];
   readonly spans?: boolean;
   readonly open?: boolean;

@@ -6,12 +6,12 @@
  */
 
 import { join } from 'node:path';
-import { judgedLines, sweepLines } from '../../../../reports/pages/csv.js';
+import { informationalLines, sweepLines } from '../../../../reports/pages/csv.js';
 import type { ReportOptions } from '../../../../reports/pages/index.js';
 import { sweepSummary } from '../../../../reports/pages/sweep-page.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SweepPoint, SweepResult } from '../../../analysis/results/sweep.js';
-import { planSweep, type SweepAsked, type SweepPlan } from '../../../experiment/sweep/plan.js';
+import { planSweep, type SweepPlan, type SweepRequest } from '../../../experiment/sweep/plan.js';
 import { runSweep } from '../../../experiment/sweep/run.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
@@ -23,7 +23,7 @@ import { type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
 
-export interface SweepOptions extends Omit<SweepAsked, 'report'>, OutputOptions, RunnerOptions {
+export interface SweepOptions extends Omit<SweepRequest, 'report'>, OutputOptions, RunnerOptions {
   readonly resume?: boolean;
 }
 
@@ -60,8 +60,8 @@ async function contentsOf(
 ): Promise<Contents> {
   const { parameters, points } = result;
   const contents = await withReport(new Map(), options, ({ renderSweep }) => renderSweep(result, options));
-  if (points.some(({ judged }) => judged.length > 0))
-    contents.set('judged.csv', judgedLines(parameters, all));
+  if (points.some(({ informational }) => informational.length > 0))
+    contents.set('informational.csv', informationalLines(parameters, all));
   return contents.set('rows.csv', sweepLines(parameters, all));
 }
 

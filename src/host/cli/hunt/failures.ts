@@ -39,7 +39,7 @@ export async function reportFailures(
     const modelPath = (model: string) => modelPathFrom(folder, file, model);
     contents.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
     const report = `failure-${i + 1}`;
-    for (const [part, content] of await storyOf(minimised, models, scenario, options, runner))
+    for (const [part, content] of await timelineOf(minimised, models, scenario, options, runner))
       contents.set(join(report, part), content);
     const files = {
       scenario,
@@ -69,7 +69,7 @@ function madeSmaller(
 }
 
 /** The explanation in the minimal case's report. */
-function storyOf(
+function timelineOf(
   { scenario }: Minimised,
   models: Models,
   file: string,

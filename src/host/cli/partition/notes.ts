@@ -3,12 +3,12 @@
 import { type Change, type Member, membersAfter } from '../../../../models/kit/partitioners/index.js';
 import { formatCount, formatNumber } from '../../../analysis/format.js';
 import type { Spread } from '../../../analysis/results/command-results.js';
-import type { Question } from './question.js';
+import type { PartitionOptions } from './input.js';
 
 /** Maximum imbalance of a ring that counts as normal. */
 const UNEVEN = 1.5;
 
-export function notesOn(question: Question, { space }: Pick<Spread, 'space'>): readonly string[] {
+export function notesOn(question: PartitionOptions, { space }: Pick<Spread, 'space'>): readonly string[] {
   const { algorithm, layout, changes, replicas = 1 } = question;
   const { members, settings } = layout;
   const notes: string[] = [];

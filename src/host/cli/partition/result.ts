@@ -21,8 +21,8 @@ import {
   shardCount,
 } from '../../../../models/kit/partitioners/index.js';
 import type { ChangeRow, Moved, PartitionResult, Spread } from '../../../analysis/results/command-results.js';
+import type { PartitionOptions } from './input.js';
 import { notesOn } from './notes.js';
-import type { Question } from './question.js';
 
 /** Maximum lengths of lists: owners, nodes, hashes, points of a ring, movements between nodes. */
 const OWNERS_MAX = 1_000_000;
@@ -34,7 +34,7 @@ type Id = string | number;
 /** The points of the ring with their owners, as decimal numbers. */
 type Points = NonNullable<PartitionResult['points']> | null;
 
-export function answer(question: Question): PartitionResult {
+export function answer(question: PartitionOptions): PartitionResult {
   const { algorithm, layout, keys, changes } = question;
   const { members, settings } = layout;
   const before = look(layout, question);
@@ -60,14 +60,14 @@ export function answer(question: Question): PartitionResult {
 }
 
 /** A layout, and the owners of the keys in it. */
-interface Look {
+interface Probe {
   readonly members: readonly Member[];
   readonly owners: Int32Array;
   readonly spread: Spread;
   readonly points: { readonly points?: Points };
 }
 
-function look(layout: Layout, question: Question): Look {
+function look(layout: Layout, question: PartitionOptions): Probe {
   const { keys, replicas, numbered } = question;
   const partitioner = partitionerOf(layout);
   const { members, settings } = layout;
@@ -139,7 +139,7 @@ function hashesOf(keys: Keys, settings: Settings): readonly string[] | null {
   });
 }
 
-function movedBetween(before: Look, after: Look, { numbered }: Question): Moved {
+function movedBetween(before: Probe, after: Probe, { numbered }: PartitionOptions): Moved {
   const { flows, ...movement } = movementOf(before, after);
   const id = (text: string) => idOf(numbered, text);
   return {
@@ -150,7 +150,7 @@ function movedBetween(before: Look, after: Look, { numbered }: Question): Moved 
   };
 }
 
-function changeRow(change: Change, { numbered }: Question): ChangeRow {
+function changeRow(change: Change, { numbered }: PartitionOptions): ChangeRow {
   const { kind } = change;
   if (kind !== 'add')
     return {

@@ -114,9 +114,9 @@ export function checkSettings(
 
 /** Throws if looking up that many keys would take too long. */
 export function checkEffort(algorithm: Algorithm, nodes: number, { probes }: Settings, keys: number): void {
-  const { name, reads, asksAll = false } = algorithm;
-  if (!asksAll && !reads.includes('probes')) return;
-  const looks = asksAll ? nodes : probes;
+  const { name, reads, probesAll = false } = algorithm;
+  if (!probesAll && !reads.includes('probes')) return;
+  const looks = probesAll ? nodes : probes;
   if (looks * keys > ASKED_MAX)
     throw new UsageError(
       `--keys: ${name} makes ${looks} probes for each key; take at most ${Math.floor(ASKED_MAX / looks)} keys, not ${keys}`,

@@ -81,17 +81,17 @@ function nodeTable(nodes: readonly NodeRow[]): readonly Block[] {
 }
 
 function balanceTable(before: Spread, after: Spread | undefined): Table {
-  const figures = {
+  const metrics = {
     'max / mean': 'maxOverMean',
     'min / mean': 'minOverMean',
     'standard error': 'standardError',
     '99 % from': 'low99',
     '99 % to': 'high99',
   } as const;
-  type Label = keyof typeof figures;
+  type Label = keyof typeof metrics;
   const of = (balance: Spread['space'] | undefined) => (label: Label) =>
-    balance ? formatNumber(balance[figures[label]], 4) : undefined;
-  return listed('Balance', Object.keys(figures) as Label[], (label) => label, {
+    balance ? formatNumber(balance[metrics[label]], 4) : undefined;
+  return listed('Balance', Object.keys(metrics) as Label[], (label) => label, {
     keys: of(before.balance),
     space: of(before.space),
     'keys after': of(after?.balance),

@@ -44,7 +44,7 @@ export function readMeanTime(text: string): Read<number> {
 
 function readDistribution(text: string): Read<Distribution> {
   const readFile = (path: string) => readText(path, MAX_DATA_BYTES);
-  return andThen(parseDistribution(text, { of: 'time', readFile, words: {} }), (read) =>
+  return andThen(parseDistribution(text, { of: 'time', readFile, keywords: {} }), (read) =>
     mean(read) > 0 ? ok(inSeconds(read)) : fail(WHOLE, 'times that are more than zero on average', text),
   );
 }

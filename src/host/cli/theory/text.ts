@@ -31,8 +31,8 @@ export function theoryText(theory: Theory): string {
   const hasPercentiles = others.some(({ quantile }) => quantile !== undefined);
   const blocks: readonly Block[] = [
     ...(hasPercentiles
-      ? [...parts].flatMap(([part, own]) => figures(parts.size === 1 ? '' : part, own, percentile))
-      : figures('', others, ({ of }) => of ?? (parts.size === 1 ? '' : 'in all'))),
+      ? [...parts].flatMap(([part, own]) => statistics(parts.size === 1 ? '' : part, own, percentile))
+      : statistics('', others, ({ of }) => of ?? (parts.size === 1 ? '' : 'in all'))),
     table(
       ['', right('estimate'), '95 % interval'],
       alone.map(({ metric, quantile, value, unit, interval }) => [
@@ -50,7 +50,7 @@ const percentile = ({ quantile }: Prediction): string =>
   quantile === undefined ? 'mean' : formatQuantile(quantile);
 
 /** A table of metrics by percentiles or parts; columns that do not fit go into further tables. */
-function figures(
+function statistics(
   title: string,
   predictions: readonly Prediction[],
   columnOf: (prediction: Prediction) => string,

@@ -19,9 +19,9 @@ import { parseScenario } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { Reply, Request } from '../messages.js';
-import { figuresOf } from './figures.js';
+import { metricsOf } from './metrics.js';
 
-type Asked = Request & { readonly version: string };
+type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
 const GLIMPSE_EVENTS = 5000;
@@ -36,7 +36,7 @@ const EVENTS_MAX = 5_000_000;
 /** `undefined` after a run without a reply, so that the caller can stop. */
 type Replies = Generator<Reply | undefined, void, void>;
 
-export function* replies(request: Asked): Replies {
+export function* replies(request: PendingRequest): Replies {
   const parsed = parse(request, []);
   yield { kind: 'read', problems: parsed.ok ? [] : parsed.problems.map(withFileHint) };
   if (!parsed.ok) return;
@@ -52,7 +52,7 @@ export function* replies(request: Asked): Replies {
   if (request.task === 'runs') return yield* runs(request, scenario, longest);
   const experiment = experimentOf(request, start, [start.seed], []);
   experiment.add(runOne(start, MODELS, start.seed));
-  yield figuresOf('glimpse', start, experiment.conclude(false, false).report);
+  yield metricsOf('glimpse', start, experiment.conclude(false, false).report);
 }
 
 /** The scenario up to the time of its first events, without expectations. */
@@ -69,7 +69,12 @@ function startOf(scenario: Scenario): Scenario {
  * @param longest the duration up to which runs may be made longer, ns
  * @param settings given if the runs of the file are done
  */
-function* runs(request: Asked, asked: Scenario, longest: number, settings?: readonly Setting[]): Replies {
+function* runs(
+  request: PendingRequest,
+  asked: Scenario,
+  longest: number,
+  settings?: readonly Setting[],
+): Replies {
   const seeds = seedsOf(asked.seed, Math.max(asked.runs, RUNS_MAX));
   const least = settings ? PILOTS : asked.runs;
   const scenario = withWarmUp(asked, MODELS, seeds.slice(0, least));
@@ -81,7 +86,7 @@ function* runs(request: Asked, asked: Scenario, longest: number, settings?: read
     const isDue = done === least || Number.isInteger(Math.log2(done));
     if (!isDue || (settings && done < least)) continue;
     const { report } = experiment.conclude(false, done >= least);
-    yield figuresOf(
+    yield metricsOf(
       settings || done > least ? 'refined' : done < least ? 'partial' : 'complete',
       scenario,
       report,
@@ -101,7 +106,7 @@ function* runs(request: Asked, asked: Scenario, longest: number, settings?: read
 }
 
 function experimentOf(
-  { file, version }: Asked,
+  { file, version }: PendingRequest,
   scenario: Scenario,
   seeds: readonly string[],
   settings: readonly Setting[],
@@ -116,7 +121,7 @@ function experimentOf(
   });
 }
 
-function parse({ file, text, data, varied }: Asked, settings: readonly Setting[]) {
+function parse({ file, text, data, varied }: PendingRequest, settings: readonly Setting[]) {
   const files = new Map(data);
   return parseScenario(text, {
     file,

@@ -1,11 +1,11 @@
 /** The right column: verdict, main figures, and the sections of the report. */
-import { seconds } from '../../../../reports/charts/words.js';
+import { seconds } from '../../../../reports/charts/text.js';
 import { writeBlocks } from '../../../../reports/pages/html.js';
 import type { Block } from '../../../../reports/pages/page.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
 import { byId, html, refill } from '../dom.js';
-import type { Figures } from '../messages.js';
+import type { Metrics } from '../messages.js';
 import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
 
@@ -22,7 +22,7 @@ export function createAnswers() {
     refill(byId('tiles'), tiles(rows, kept));
   };
   return {
-    show({ stage, report: { result, detail }, blocks, charts }: Figures): void {
+    show({ stage, report: { result, detail }, blocks, charts }: Metrics): void {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s);
       rows = result.rows;

@@ -12,7 +12,7 @@ export function createCharts(): (charts: readonly Picture[]) => void {
   let waiting: Picture[] = [];
   let isBusy = false;
   let isInView = false;
-  const figureOf = ({ name, title }: Picture) =>
+  const metricOf = ({ name, title }: Picture) =>
     parent.querySelector(`#chart-${name}`) ?? html('figure', { id: `chart-${name}` }, `${title}…`);
 
   async function drawNext(): Promise<void> {
@@ -21,9 +21,9 @@ export function createCharts(): (charts: readonly Picture[]) => void {
     isBusy = true;
     worker ??= new Worker(workerAddress(await new Response(inflated(byId('painter').textContent)).text()));
     worker.onmessage = ({ data }: MessageEvent<Painted>) => {
-      const figure = figureOf(chart);
-      refill(figure, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
-      figure.classList.toggle(
+      const metric = metricOf(chart);
+      refill(metric, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
+      metric.classList.toggle(
         'outdated',
         waiting.some(({ name }) => name === chart.name),
       );
@@ -40,8 +40,8 @@ export function createCharts(): (charts: readonly Picture[]) => void {
 
   return (charts) => {
     waiting = [...charts];
-    refill(parent, charts.map(figureOf));
-    for (const figure of parent.children) figure.classList.add('outdated');
+    refill(parent, charts.map(metricOf));
+    for (const metric of parent.children) metric.classList.add('outdated');
     drawNext();
   };
 }

@@ -7,7 +7,7 @@ import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
 import { Transaction } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
-import { capital } from '../../../../reports/charts/words.js';
+import { capital } from '../../../../reports/charts/text.js';
 import type { Problem } from '../../../language/problem.js';
 import { button, byId, refill } from '../dom.js';
 import { complete, explain } from './hints.js';

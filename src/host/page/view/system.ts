@@ -1,7 +1,7 @@
 /** The middle column: graph, time, faults and steps. */
-import { seconds } from '../../../../reports/charts/words.js';
+import { seconds } from '../../../../reports/charts/text.js';
 import { byId } from '../dom.js';
-import type { Figures } from '../messages.js';
+import type { Metrics } from '../messages.js';
 import { offerFaults } from './faults.js';
 import { highlight, showGraph } from './graph.js';
 import { createStepper } from './stepper.js';
@@ -16,7 +16,7 @@ export function createSystem(add: (fault: string) => void) {
   });
   offerFaults(timeline.now, add);
   return {
-    show({ stage, report, layout }: Figures): void {
+    show({ stage, report, layout }: Metrics): void {
       const { seed, duration_s } = report.detail;
       const caveat = report.result.steadiness.kind === 'too short' ? 'too short to trust' : 'no intervals';
       byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}: ${caveat}`;

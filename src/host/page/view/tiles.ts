@@ -1,6 +1,6 @@
 /** The main figures of a result in large type, with their intervals and those that were kept to compare. */
 
-import { measuredCell } from '../../../../reports/pages/figure-cells.js';
+import { measuredCell } from '../../../../reports/pages/metric-cells.js';
 import { formatQuantile } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
 import { html } from '../dom.js';

@@ -1,7 +1,7 @@
 /** What can be stepped through: a run's story, its messages around a failure, and single operations. */
-import { ms } from '../../../../reports/charts/system/words.js';
-import { operationText, processName, seconds } from '../../../../reports/charts/words.js';
-import { tellStory } from '../../../../reports/pages/story.js';
+import { ms } from '../../../../reports/charts/system/text.js';
+import { operationText, processName, seconds } from '../../../../reports/charts/text.js';
+import { formatTimeline } from '../../../../reports/pages/timeline.js';
 import { edgeName } from '../../../analysis/format.js';
 import type { MessageRow, ReportData } from '../../../analysis/results/result.js';
 import type { OperationTrace } from '../../../analysis/results/system.js';
@@ -23,7 +23,7 @@ export interface Step {
 }
 
 export const walksOf = (report: ReportData): readonly Walk[] =>
-  [story(report), messages(report), ...(report.result.system?.traces ?? []).map(operation)]
+  [timeline(report), messages(report), ...(report.result.system?.traces ?? []).map(operation)]
     .filter(({ steps }) => steps.length > 0)
     .map(({ title, steps }) => ({ title, steps: steps.toSorted((a, b) => a.time_s - b.time_s) }));
 
@@ -38,17 +38,17 @@ const step = (time_s: number, text: string, at: readonly string[], failing = fal
   failing,
 });
 
-function story(report: ReportData): Walk {
+function timeline(report: ReportData): Walk {
   const { result, detail } = report;
   const placesAt = (time_s: number) => [
-    ...(result.system?.story ?? []).filter((event) => event.time_s === time_s).map(({ at }) => at),
+    ...(result.system?.timeline ?? []).filter((event) => event.time_s === time_s).map(({ at }) => at),
     ...detail.faults
       .filter(({ from_s, to_s }) => from_s === time_s || to_s === time_s)
       .flatMap(({ nodes }) => nodes.map(groupOf)),
   ];
   return {
     title: `The ${detail.failure ? 'failing ' : ''}run, event by event`,
-    steps: tellStory(report).lines.map(({ time_s, text, tone }) =>
+    steps: formatTimeline(report).lines.map(({ time_s, text, tone }) =>
       step(time_s, text, placesAt(time_s), tone === 'failing'),
     ),
   };

@@ -1,5 +1,5 @@
 /** `transfer` and `audit`: Jepsen's bank test. Accounts start at 0 and have credit, so stores need no initial data. */
-import { type By, by, distinctKeys, read, some, type TransactionWord } from './word.js';
+import { type By, by, distinctKeys, read, some, type TransactionKeyword } from './keyword.js';
 
 export interface Transfer {
   readonly kind: 'transfer';
@@ -12,7 +12,7 @@ export interface Audit {
   readonly kind: 'audit';
 }
 
-export const transfer: TransactionWord<Transfer> = {
+export const transfer: TransactionKeyword<Transfer> = {
   name: 'transfer',
   about:
     'Moves an amount from 1 to most between two accounts. Accounts start at 0; the answer is no if one would owe more than its credit. by: read-write computes the balances in the application, for-update locks what it reads, add lets the store compute.',
@@ -39,7 +39,7 @@ export const transfer: TransactionWord<Transfer> = {
   },
 };
 
-export const audit: TransactionWord<Audit> = {
+export const audit: TransactionKeyword<Audit> = {
   name: 'audit',
   about: 'Reads all accounts, so that their total can be checked.',
   example: 'audit',

@@ -1,6 +1,6 @@
 /** Transactions that add one to a counter. With n rows, those of key k are the keys k × n to k × n + n - 1. */
 import type { MicroOp } from '../../../model/transaction.js';
-import { type By, by, read, some, type TransactionWord, tooLong } from './word.js';
+import { type By, by, read, some, type TransactionKeyword, tooLong } from './keyword.js';
 
 export interface Increment {
   readonly kind: 'increment';
@@ -18,7 +18,7 @@ export interface Reserve extends Omit<Increment, 'kind'> {
   readonly stock: number;
 }
 
-export const increment: TransactionWord<Increment> = {
+export const increment: TransactionKeyword<Increment> = {
   name: 'increment',
   about: 'Adds one to a random row of a counter. by: as for transfer.',
   example: 'increment(8)',
@@ -30,7 +30,7 @@ export const increment: TransactionWord<Increment> = {
   },
 };
 
-export const incrementAll: TransactionWord<IncrementAll> = {
+export const incrementAll: TransactionKeyword<IncrementAll> = {
   name: 'increment-all',
   about:
     'Adds one to each of the adjacent rows of a key. With as many rows as shards, it writes to every shard.',
@@ -44,7 +44,7 @@ export const incrementAll: TransactionWord<IncrementAll> = {
   },
 };
 
-export const reserve: TransactionWord<Reserve> = {
+export const reserve: TransactionKeyword<Reserve> = {
   name: 'reserve',
   about:
     'Takes one unit of an item, or is answered no if its stock is sold. Sums the sales in all rows of the item and adds to one, so several rows allow write skew. by: as for transfer.',

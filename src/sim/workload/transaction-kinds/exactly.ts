@@ -3,7 +3,7 @@ import { all, andThen, type Call, wholeOf } from '../../../language/arguments.js
 import { type Expression, fail, ok, show } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';
 import type { Access } from '../../../model/transaction.js';
-import type { Data, TransactionWord } from './word.js';
+import type { Data, TransactionKeyword } from './keyword.js';
 
 const DATA = {
   r: undefined,
@@ -23,7 +23,7 @@ export interface Exactly {
 
 const dataOf = ({ ops }: Exactly): readonly Data[] => [...new Set(ops.flatMap(([f]) => DATA[f] ?? []))];
 
-export const exactly: TransactionWord<Exactly> = {
+export const exactly: TransactionKeyword<Exactly> = {
   name: 'exactly',
   about:
     'These operations: r, r-for-update, w, append, or add, which adds one. A number is that key; a name is a key that is drawn once per transaction.',

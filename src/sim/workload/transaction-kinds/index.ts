@@ -1,5 +1,5 @@
 /** The kinds of transactions that clients send. */
-import { smallerCounts } from '../../../kernel/figures.js';
+import { smallerCounts } from '../../../kernel/samples.js';
 import { andThen } from '../../../language/arguments.js';
 import { fail, ok, parseExpression } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';
@@ -14,9 +14,9 @@ import {
   reserve,
 } from './counters.js';
 import { type Exactly, exactly, printExactly, readExactly } from './exactly.js';
+import type { TransactionKeyword } from './keyword.js';
 import { listAppend, type Random, type ReadOnly, readOnly, registers } from './random.js';
 import { type ReadModifyWrite, readModifyWrite } from './read-modify-write.js';
-import type { TransactionWord } from './word.js';
 
 export type TransactionKind =
   | Random
@@ -32,7 +32,7 @@ export type TransactionKind =
 /** By the name of the operation. */
 export type TransactionKinds = Readonly<Record<string, TransactionKind>>;
 
-export const TRANSACTIONS: readonly TransactionWord<TransactionKind>[] = [
+export const TRANSACTIONS: readonly TransactionKeyword<TransactionKind>[] = [
   listAppend,
   registers,
   readOnly,
@@ -45,11 +45,12 @@ export const TRANSACTIONS: readonly TransactionWord<TransactionKind>[] = [
   exactly,
 ];
 
-export const transactionWord = ({ kind }: TransactionKind) => TRANSACTIONS.find(({ name }) => name === kind)!;
+export const transactionKeyword = ({ kind }: TransactionKind) =>
+  TRANSACTIONS.find(({ name }) => name === kind)!;
 
-export const dataOf = (kind: TransactionKind) => transactionWord(kind).data(kind);
+export const dataOf = (kind: TransactionKind) => transactionKeyword(kind).data(kind);
 
-const misfitOf = (kind: TransactionKind) => transactionWord(kind).misfit?.(kind);
+const misfitOf = (kind: TransactionKind) => transactionKeyword(kind).misfit?.(kind);
 
 export function parseTransaction(text: string): Read<TransactionKind> {
   const read: Read<TransactionKind> = /^\s*exactly\b/.test(text)

@@ -1,6 +1,6 @@
 /** Transactions of random reads and writes: the workloads of Elle (Kingsbury and Alvaro, VLDB 2020). */
 import type { Access } from '../../../model/transaction.js';
-import { forUpdate, read, some, type TransactionWord, tooLong } from './word.js';
+import { forUpdate, read, some, type TransactionKeyword, tooLong } from './keyword.js';
 
 export interface Random {
   readonly kind: 'list-append' | 'registers';
@@ -14,7 +14,7 @@ export interface ReadOnly {
   readonly length: number;
 }
 
-const random = (name: Random['kind'], write: 'append' | 'w', about: string): TransactionWord<Random> => ({
+const random = (name: Random['kind'], write: 'append' | 'w', about: string): TransactionKeyword<Random> => ({
   name,
   about,
   example: `${name}(6, reads=80%)`,
@@ -39,7 +39,7 @@ export const listAppend = random(
 
 export const registers = random('registers', 'w', 'Reads and blind writes of registers, on random keys.');
 
-export const readOnly: TransactionWord<ReadOnly> = {
+export const readOnly: TransactionKeyword<ReadOnly> = {
   name: 'read-only',
   about: 'Reads of random keys.',
   example: 'read-only(10)',

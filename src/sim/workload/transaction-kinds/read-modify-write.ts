@@ -1,6 +1,6 @@
 /** `read-modify-write`: the shape of lost updates and of write skew (Berenson et al., SIGMOD 1995: P4, A5B). */
 import type { Access } from '../../../model/transaction.js';
-import { distinctKeys, forUpdate, read, some, type TransactionWord, tooLong } from './word.js';
+import { distinctKeys, forUpdate, read, some, type TransactionKeyword, tooLong } from './keyword.js';
 
 export interface ReadModifyWrite {
   readonly kind: 'read-modify-write';
@@ -9,7 +9,7 @@ export interface ReadModifyWrite {
   readonly forUpdate: boolean;
 }
 
-export const readModifyWrite: TransactionWord<ReadModifyWrite> = {
+export const readModifyWrite: TransactionKeyword<ReadModifyWrite> = {
   name: 'read-modify-write',
   about: 'Reads different registers, then writes some of them.',
   example: 'read-modify-write(3, 2, forUpdate=true)',

@@ -57,7 +57,7 @@ export class Orbit {
     return { until, refused: comesBack.refused };
   }
 
-  outOfPatience(job: Job): boolean {
+  hasTimedOut(job: Job): boolean {
     return this.plans.get(job)!.until <= this.port.kernel.now;
   }
 

@@ -4,7 +4,7 @@ import type { Overload } from '../../../model/model.js';
 import { Codel } from './codel.js';
 import { byPriority, byWork, Entries, reversed } from './entry.js';
 import type { Done, Entry, Job } from './job.js';
-import type { Line } from './line.js';
+import type { Line } from './queue.js';
 
 export class ControlledLine implements Line {
   /** The `work` of these entries is the instant at which the job joined the queue. */

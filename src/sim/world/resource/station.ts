@@ -16,12 +16,12 @@ import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
 import { Counters, type StationAudit } from './counters.js';
 import { AWAY, type Done, type Job, type JobOwner, Jobs, NONE, SERVING, WAITING } from './job.js';
-import { createLine, type Line } from './line.js';
 import type { Jobbing, NodeResource } from './node-resource.js';
 import { Orbit } from './orbit.js';
 import { ControlledLine } from './overload.js';
 import { PlainServers } from './plain.js';
 import type { StationPort } from './port.js';
+import { createLine, type Line } from './queue.js';
 import type { Servers } from './servers.js';
 import { SharedServers } from './shared.js';
 import type { StationWatch } from './watch.js';
@@ -234,7 +234,7 @@ export class Station implements NodeResource, JobOwner {
       return;
     }
     job.event = NONE;
-    if (this.orbit.outOfPatience(job)) {
+    if (this.orbit.hasTimedOut(job)) {
       const { gaveUp } = job;
       this.leaveOrbit(job, 'reneged');
       if (gaveUp !== undefined) this.port.done(this.node, gaveUp);

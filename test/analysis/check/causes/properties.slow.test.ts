@@ -4,7 +4,7 @@ import { checkCausal } from '../../../../src/analysis/check/causal.js';
 import { checkSequential } from '../../../../src/analysis/check/sequential.js';
 import type { Operation } from '../../../../src/analysis/history/history.js';
 import { effort } from '../../../support/effort.js';
-import { atomicHistory, type Random, randomFrom, withOneAnswerChanged } from '../atomic.js';
+import { atomicHistory, type Random, randomFrom, withOneResponseChanged } from '../atomic.js';
 import { atomicList } from '../atomic-objects.js';
 import { randomHistory } from '../sessions/random.js';
 import { isCausal, isSequential } from './oracle.js';
@@ -84,7 +84,7 @@ describe('linearizable histories', () => {
     for (let seed = 0; seed < 150; seed++) {
       const random = randomFrom(seed);
       const operations = atomicHistory(shape, random, atomicList);
-      const changed = withOneAnswerChanged(operations, random, atomicList());
+      const changed = withOneResponseChanged(operations, random, atomicList());
       for (const guarantee of ['sequential', 'causal'] as const) {
         const check = (history: readonly Operation[]) =>
           verdicts[guarantee](history, { object: 'list-append' }).verdict;

@@ -19,8 +19,8 @@ function isLegal({ operations, initial }: WildHistory): boolean {
   return first !== ILLEGAL && isLinearizable(operations, model, first);
 }
 
-function agrees(history: WildHistory, judged: readonly Operation[] = history.operations): boolean {
-  const decision = decideQueue(judged, history.initial, UNORDERED, String);
+function agrees(history: WildHistory, informational: readonly Operation[] = history.operations): boolean {
+  const decision = decideQueue(informational, history.initial, UNORDERED, String);
   return decision === undefined || (decision.kind === 'legal') === isLegal(history);
 }
 

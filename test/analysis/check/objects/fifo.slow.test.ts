@@ -8,7 +8,7 @@ import { queue, unorderedQueue } from '../../../../src/analysis/check/objects/qu
 import { ILLEGAL, type Specification } from '../../../../src/analysis/check/objects/specification.js';
 import { createValueCodes } from '../../../../src/analysis/check/objects/value.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
-import { atomicHistory, randomFrom, withOneAnswerChanged } from '../atomic.js';
+import { atomicHistory, randomFrom, withOneResponseChanged } from '../atomic.js';
 import { atomicSequence } from '../atomic-objects.js';
 import { isLinearizable, knownAt } from '../oracle.js';
 import type { WildHistory } from '../wild-queue.js';
@@ -27,8 +27,8 @@ function isLegal({ operations, initial }: WildHistory): boolean {
   return isLinearizable(operations, model, model.initial(initial) as string);
 }
 
-function agrees(history: WildHistory, judge: typeof decide): boolean {
-  const decision = judge(history);
+function agrees(history: WildHistory, evaluate: typeof decide): boolean {
+  const decision = evaluate(history);
   return decision === undefined || (decision.kind === 'legal') === isLegal(history);
 }
 
@@ -88,7 +88,7 @@ describe('the decision', () => {
       const shape = { clients: 2 + random(4), operations: 15, infoPercent: random(3) * 10 };
       const object = atomicSequence('queue', true);
       let history: readonly Operation[] = atomicHistory(shape, random, object);
-      if (seed % 2 === 0) history = withOneAnswerChanged(history, random, object());
+      if (seed % 2 === 0) history = withOneResponseChanged(history, random, object());
       const { verdict } = checkLinearizable(history, searched);
       expect(checkLinearizable(history, queue())).toMatchObject({ verdict, steps: 0 });
       seen[verdict]++;
@@ -188,9 +188,9 @@ describe('many clients', () => {
   const busy = atomicHistory(many, randomFrom(3), atomicSequence('queue', true));
 
   it('are judged without a search', () => {
-    expect(checkLinearizable(busy, queue())).toMatchObject({ verdict: 'pass', judged: 20_000, steps: 0 });
+    expect(checkLinearizable(busy, queue())).toMatchObject({ verdict: 'pass', checked: 20_000, steps: 0 });
     const keyed = atomicHistory({ ...many, keys: 10 }, randomFrom(4), atomicSequence('queue', true));
-    expect(checkLinearizable(keyed, queue())).toMatchObject({ verdict: 'pass', judged: 20_000, steps: 0 });
+    expect(checkLinearizable(keyed, queue())).toMatchObject({ verdict: 'pass', checked: 20_000, steps: 0 });
   });
 
   it('one wrong answer near the end is found, and the order before it told', () => {

@@ -3,7 +3,7 @@ import { checkLinearizable } from '../../../../src/analysis/check/linearizabilit
 import { casRegister } from '../../../../src/analysis/check/objects/register.js';
 import { SEARCH_DEFAULTS } from '../../../../src/analysis/check/search/search.js';
 import type { Operation } from '../../../../src/analysis/history/history.js';
-import { atomicHistory, randomFrom, withOneAnswerChanged } from '../atomic.js';
+import { atomicHistory, randomFrom, withOneResponseChanged } from '../atomic.js';
 import { atomicRegister } from '../atomic-objects.js';
 
 /** Long enough for an attempt to forget where it began. */
@@ -12,11 +12,11 @@ function history(seed: number, changes: number): readonly Operation[] {
   const object = atomicRegister(seed % 2 === 0);
   const shape = { clients: 12, operations: 1500, infoPercent: seed % 3 === 0 ? 1 : 0 };
   let operations: readonly Operation[] = atomicHistory(shape, random, object);
-  for (let i = 0; i < changes; i++) operations = withOneAnswerChanged(operations, random, object());
+  for (let i = 0; i < changes; i++) operations = withOneResponseChanged(operations, random, object());
   return operations;
 }
 
-function judge(operations: readonly Operation[], attemptFrom: number) {
+function evaluate(operations: readonly Operation[], attemptFrom: number) {
   const search = { ...SEARCH_DEFAULTS, attemptFrom };
   const { verdict, failure, steps } = checkLinearizable(operations, casRegister(), { search });
   return { said: { verdict, failure }, steps };
@@ -26,7 +26,7 @@ describe('attempts to find an order quickly', () => {
   it('save steps where the history is right', () => {
     for (let seed = 0; seed < 6; seed++) {
       const operations = history(seed, 0);
-      const [quick, plain] = [judge(operations, 4), judge(operations, Infinity)];
+      const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
       expect(quick.said).toEqual({ verdict: 'pass', failure: undefined });
       expect(plain.said).toEqual(quick.said);
       expect(quick.steps).toBeLessThan(plain.steps);
@@ -37,7 +37,7 @@ describe('attempts to find an order quickly', () => {
     let wrong = 0;
     for (let seed = 0; seed < 12; seed++) {
       const operations = history(seed, 8);
-      const [quick, plain] = [judge(operations, 4), judge(operations, Infinity)];
+      const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
       expect(quick.said).toEqual(plain.said);
       if (plain.said.verdict !== 'fail') continue;
       wrong++;

@@ -12,7 +12,7 @@ import {
   atomicHistory,
   type Random,
   randomFrom,
-  withOneAnswerChanged,
+  withOneResponseChanged,
 } from '../atomic.js';
 import { atomicList } from '../atomic-objects.js';
 import { oracle } from './oracle.js';
@@ -132,7 +132,7 @@ describe.each([
     const broken = new Map<GuaranteeName, number>(GUARANTEE_NAMES.map((guarantee) => [guarantee, 0]));
     for (let seed = 0; seed < 200; seed++) {
       const random = randomFrom(seed);
-      const operations = withOneAnswerChanged(atomicHistory(shape, random, create), random, create());
+      const operations = withOneResponseChanged(atomicHistory(shape, random, create), random, create());
       for (const guarantee of GUARANTEE_NAMES)
         if (invalid(operations, guarantee, object)) broken.set(guarantee, broken.get(guarantee)! + 1);
     }

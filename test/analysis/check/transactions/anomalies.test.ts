@@ -14,22 +14,22 @@ import {
   withWeaker,
 } from '../../../../src/analysis/check/transactions/levels.js';
 import { checkTransactions } from '../../../../src/analysis/check/transactions.js';
-import type { Asked } from './short-hand.js';
+import type { SearchInput } from './short-hand.js';
 import { found, lists, registers, transactionsOf } from './short-hand.js';
 
 interface Pair {
   readonly shows: readonly string[];
   readonly nearly: readonly string[];
-  readonly asked?: Asked;
+  readonly asked?: SearchInput;
   readonly model?: 'register';
   /** The weakest level ruled out. */
   readonly not: readonly string[];
   readonly also?: readonly string[];
 }
 
-const SERIALIZABLE: Asked = { levels: ['serializable'] };
-const PROCESS: Asked = { levels: ['strong-session-serializable'] };
-const REALTIME: Asked = { levels: ['strong-serializable'] };
+const SERIALIZABLE: SearchInput = { levels: ['serializable'] };
+const PROCESS: SearchInput = { levels: ['strong-session-serializable'] };
+const REALTIME: SearchInput = { levels: ['strong-serializable'] };
 
 const ANOMALIES: Readonly<Record<string, Pair>> = {
   // Adya 1999, G0: two transactions whose writes are in different orders.
@@ -164,13 +164,13 @@ describe('each anomaly, and a history that nearly shows it', () => {
   for (const [type, { shows, nearly, asked = SERIALIZABLE, model, not, also = [] }] of Object.entries(
     ANOMALIES,
   )) {
-    const judge = model === 'register' ? registers : lists;
+    const evaluate = model === 'register' ? registers : lists;
     test(type, () => {
-      const bad = judge(shows, asked);
+      const bad = evaluate(shows, asked);
       expect(found(bad)).toEqual([type, ...also].sort());
       expect(bad.verdict).toBe('fail');
       expect([...bad.ruledOut].sort()).toEqual([...not].sort());
-      const good = judge(nearly, asked);
+      const good = evaluate(nearly, asked);
       expect(found(good)).not.toContain(type);
     });
   }
@@ -212,13 +212,13 @@ describe('registers', () => {
   });
   test('whoever knows the true order of commits may say so', () => {
     const history = transactionsOf(['x: y=2', 'x=3 y=4'], false);
-    const judge = (ranks: readonly number[]) =>
+    const evaluate = (ranks: readonly number[]) =>
       checkTransactions(
         history.map((one, at) => ({ ...one, rank: ranks[at] as number })),
         { model: 'rw-register', levels: ['serializable'] },
       );
-    expect(found(judge([1, 2]))).toEqual([]);
-    expect(found(judge([2, 1]))).toEqual(['G-single-item']);
+    expect(found(evaluate([1, 2]))).toEqual([]);
+    expect(found(evaluate([2, 1]))).toEqual(['G-single-item']);
   });
   test('a value that was written twice tells nothing', () => {
     const result = registers(['x=1 y:1', 'y=1 x:1', 'x=1'], { levels: ['serializable'] });

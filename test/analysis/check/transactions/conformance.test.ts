@@ -59,7 +59,7 @@ const read = (): Cases =>
 
 const level = (name: string): IsolationLevel => levelOf(name) ?? expect.fail(`no level ${name}`);
 
-function judge(
+function evaluate(
   events: readonly HistoryEvent[],
   model: TransactionModel,
   { request = {}, options = {} }: Check,
@@ -83,7 +83,7 @@ function judge(
 }
 
 function expectLabels(events: readonly HistoryEvent[], model: TransactionModel, check: Check): void {
-  const result = judge(events, model, check);
+  const result = evaluate(events, model, check);
   const valid = { pass: true, fail: false, inconclusive: 'unknown' }[result.verdict];
   expect({ valid, types: result.types, not: valid === true ? [] : [...result.ruledOut].sort() }).toEqual({
     valid: check.valid,
@@ -121,7 +121,7 @@ describe.skipIf(!existsSync(ELLE))('labelled histories of Elle (skipped where th
   it.each(cases.filter(({ id }) => id.startsWith('g1')))('$id', ({ history, checks }) => {
     const { events } = readJsonlHistory(history.map((event) => JSON.stringify(event)).join('\n'));
     const check = checks[0] as Check;
-    const { anomalies } = judge(events, 'list-append', check);
+    const { anomalies } = evaluate(events, 'list-append', check);
     const flags = anomalies
       .filter(({ type }) => type === check.request?.anomalies?.[0])
       .map(({ transactions }) => ({ op_index: transactions[0], writer_index: transactions[1] }));

@@ -12,7 +12,7 @@ import { describeProblem } from '../../../../src/analysis/history/problem.js';
 import { readHistory } from '../../../../src/analysis/history/read-history.js';
 import { effort } from '../../../support/effort.js';
 
-const judge = (text: string, model: TransactionModel = 'list-append') =>
+const evaluate = (text: string, model: TransactionModel = 'list-append') =>
   checkTransactionHistory(readHistory(text), { model, levels: ['serializable'] });
 
 const EDN = `
@@ -23,7 +23,7 @@ const EDN = `
 {:process 1, :type :ok, :f :txn, :value [[:append :y 1] [:r :x nil]]}`;
 
 const complaints = (text: string, model: TransactionModel = 'list-append') => {
-  const checked = judge(text, model);
+  const checked = evaluate(text, model);
   return checked.kind === 'rejected' ? checked.problems.map(describeProblem).join('\n') : 'checked';
 };
 
@@ -31,7 +31,7 @@ describe('text', () => {
   test('write skew in EDN, as Elle would tell it', () => {
     const history = readHistory(EDN);
     expect(isOfTransactions(history)).toBe(true);
-    const checked = judge(EDN);
+    const checked = evaluate(EDN);
     if (checked.kind !== 'checked') throw new Error('rejected');
     expect(checked.skippedEvents).toBe(1);
     const elle = elleJson(checked.result, checked.transactions);
@@ -68,7 +68,7 @@ describe('text', () => {
         ],
       },
     ];
-    const checked = judge(lines.map((line) => JSON.stringify(line)).join('\n'), 'rw-register');
+    const checked = evaluate(lines.map((line) => JSON.stringify(line)).join('\n'), 'rw-register');
     expect(checked.kind === 'checked' && checked.result.types).toEqual(['G2-item']);
   });
 
@@ -83,7 +83,7 @@ describe('text', () => {
 {:process 0, :type :invoke, :value [[:r :x nil]]}
 {:process 0, :type :ok, :value [[:r :x [1]]]}
 {:process 0, :type :ok, :value [[:append :x 1]]}`;
-    const checked = judge(text);
+    const checked = evaluate(text);
     expect(checked.kind === 'checked' && checked.notes).toHaveLength(1);
     expect(checked.kind === 'checked' && checked.transactions.map(({ end }) => end)).toEqual([3, 2]);
   });

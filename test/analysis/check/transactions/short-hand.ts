@@ -40,12 +40,12 @@ function stepOf(word: string, lists: boolean): MicroOp {
   return ['r', key, lists ? values : (values?.[0] ?? null)];
 }
 
-export type Asked = Omit<TransactionOptions, 'model'>;
+export type SearchInput = Omit<TransactionOptions, 'model'>;
 
-export const lists = (texts: readonly string[], asked: Asked = {}): TransactionResult =>
+export const lists = (texts: readonly string[], asked: SearchInput = {}): TransactionResult =>
   checkTransactions(transactionsOf(texts, true), { model: 'list-append', ...asked });
 
-export const registers = (texts: readonly string[], asked: Asked = {}): TransactionResult =>
+export const registers = (texts: readonly string[], asked: SearchInput = {}): TransactionResult =>
   checkTransactions(transactionsOf(texts, false), { model: 'rw-register', ...asked });
 
 /** All types that were found, asked for or not. */

@@ -13,7 +13,7 @@ interface Outcomes {
   readonly types: Readonly<Record<string, number>>;
 }
 
-function judge(
+function evaluate(
   store: Store,
   lists: boolean,
   level: IsolationLevel,
@@ -48,7 +48,7 @@ describe('a store is never accused at its own level', () => {
   ] as const) {
     for (const lists of [true, false]) {
       test(`${name}, ${lists ? 'lists' : 'registers'}`, () => {
-        const { verdicts, types } = judge(store, lists, level, lists ? [] : assume);
+        const { verdicts, types } = evaluate(store, lists, level, lists ? [] : assume);
         expect([...verdicts].sort()).toEqual(['pass']);
         if (store === SERIAL) expect(types).toEqual({});
       });
@@ -58,7 +58,7 @@ describe('a store is never accused at its own level', () => {
 
 describe('what is weaker is found out', () => {
   const foundIn = (store: Store, lists = true, level: IsolationLevel = 'strong-serializable') =>
-    judge(store, lists, level).types;
+    evaluate(store, lists, level).types;
   const OFTEN = RUNS / 5;
 
   test('snapshot isolation shows write skew', () => {
@@ -96,12 +96,12 @@ describe('planted bugs are named', () => {
     ['appends change places', { ...SERIAL, bug: 'loses order' }, 'incompatible-order', 50],
   ] as const satisfies readonly (readonly [string, Store, string, number])[]) {
     test(`${name}: ${type}`, () => {
-      expect(judge(store, true, 'strong-serializable').types[type] ?? 0).toBeGreaterThan(least);
+      expect(evaluate(store, true, 'strong-serializable').types[type] ?? 0).toBeGreaterThan(least);
     });
   }
   test('registers: real time contradicts reads that lag', () => {
     const lagging: Store = { ...SNAPSHOT, lag: 5 };
-    const { types } = judge(lagging, false, 'strong-serializable', ['linearizable-keys']);
+    const { types } = evaluate(lagging, false, 'strong-serializable', ['linearizable-keys']);
     expect(types['cyclic-versions']).toBeGreaterThan(50);
   });
 });

@@ -18,7 +18,7 @@ import {
 import { createStreams } from '../../../../src/kernel/random.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
 import { average, type Step } from './chain.js';
-import { expectClose, figure, relativeError } from './figures.js';
+import { expectClose, relativeError, statistic } from './metrics.js';
 
 const exponential = (mean: number): Distribution => ({ kind: 'exponential', mean });
 
@@ -45,8 +45,8 @@ describe('priorities', () => {
     };
     const theory = priorities({ classes: [fast, slow], servers: 1, preemptive: false }) as Steady;
     const waiting = (k: 0 | 1) => average([0, 0, 0], step, (state) => state[k]);
-    expectClose(figure(theory, 'queue length', { of: 'fast' }), waiting(0), 1e-8);
-    expectClose(figure(theory, 'queue length', { of: 'slow' }), waiting(1), 1e-8);
+    expectClose(statistic(theory, 'queue length', { of: 'fast' }), waiting(0), 1e-8);
+    expectClose(statistic(theory, 'queue length', { of: 'slow' }), waiting(1), 1e-8);
     // Swapped classes are found out.
     const swapped = priorities({
       classes: [{ ...fast, priority: 3 }, slow],
@@ -54,7 +54,7 @@ describe('priorities', () => {
       preemptive: false,
     }) as Steady;
     expect(
-      relativeError(figure(swapped, 'wait', { of: 'fast' }), figure(theory, 'wait', { of: 'fast' })),
+      relativeError(statistic(swapped, 'wait', { of: 'fast' }), statistic(theory, 'wait', { of: 'fast' })),
     ).toBeGreaterThan(0.05);
   });
 
@@ -66,12 +66,12 @@ describe('priorities', () => {
     ];
     const theory = priorities({ classes: [fast, slow], servers: 1, preemptive: true }) as Steady;
     expectClose(
-      figure(theory, 'in system', { of: 'fast' }),
+      statistic(theory, 'in system', { of: 'fast' }),
       average([0, 0], step, ([a]) => a),
       1e-8,
     );
     expectClose(
-      figure(theory, 'in system', { of: 'slow' }),
+      statistic(theory, 'in system', { of: 'slow' }),
       average([0, 0], step, ([, b]) => b),
       1e-8,
     );
@@ -96,12 +96,12 @@ describe('priorities', () => {
           ];
     const theory = priorities({ classes, servers: 3, preemptive: false }) as Steady;
     expectClose(
-      figure(theory, 'queue length', { of: 'a' }),
+      statistic(theory, 'queue length', { of: 'a' }),
       average([0, 0, 0], finite, ([a]) => a),
       1e-8,
     );
     expectClose(
-      figure(theory, 'queue length', { of: 'b' }),
+      statistic(theory, 'queue length', { of: 'b' }),
       average([0, 0, 0], finite, ([, b]) => b),
       1e-8,
     );
@@ -113,12 +113,12 @@ describe('priorities', () => {
     ];
     const preemptive = priorities({ classes, servers: 3, preemptive: true }) as Steady;
     expectClose(
-      figure(preemptive, 'in system', { of: 'a' }),
+      statistic(preemptive, 'in system', { of: 'a' }),
       average([0, 0], preempts, ([a]) => a),
       1e-8,
     );
     expectClose(
-      figure(preemptive, 'in system', { of: 'b' }),
+      statistic(preemptive, 'in system', { of: 'b' }),
       average([0, 0], preempts, ([, b]) => b),
       1e-8,
     );
@@ -132,18 +132,18 @@ describe('priorities', () => {
       servers: 1,
       preemptive: false,
     });
-    expectClose(figure(one as Steady, 'wait', { of: 'x' }), figure(fifo, 'wait'), 1e-13);
+    expectClose(statistic(one as Steady, 'wait', { of: 'x' }), statistic(fifo, 'wait'), 1e-13);
     const equal = priorities({
       classes: ['x', 'y'].map((name) => ({ name, rate: 0.3, service, priority: 1 })),
       servers: 1,
       preemptive: true,
     });
-    expectClose(figure(equal as Steady, 'wait', { of: 'y' }), figure(fifo, 'wait'), 1e-13);
+    expectClose(statistic(equal as Steady, 'wait', { of: 'y' }), statistic(fifo, 'wait'), 1e-13);
   });
 
   test('conservation: the load-weighted wait does not depend on the order (Kleinrock 1965)', () => {
     const sum = (theory: Steady) =>
-      figure(theory, 'wait', { of: 'fast' }) * 0.1 + figure(theory, 'wait', { of: 'slow' }) * 0.15;
+      statistic(theory, 'wait', { of: 'fast' }) * 0.1 + statistic(theory, 'wait', { of: 'slow' }) * 0.15;
     const one = priorities({ classes: [fast, slow], servers: 1, preemptive: false }) as Steady;
     const other = priorities({
       classes: [fast, { ...slow, priority: 0 }],
@@ -162,8 +162,8 @@ describe('processor sharing and infinitely many servers', () => {
   test('one server: mean of M/M/1 whatever the service; a size waits in proportion', () => {
     for (const service of [exponential(1), { kind: 'constant', value: 1 } as const]) {
       const theory = processorSharing({ arrivals: 0.8, service, servers: 1 }, [{ name: 'small', size: 0.1 }]);
-      expectClose(figure(theory, 'sojourn'), 5, 1e-12);
-      expectClose(figure(theory, 'sojourn', { of: 'small' }), 0.5, 1e-12);
+      expectClose(statistic(theory, 'sojourn'), 5, 1e-12);
+      expectClose(statistic(theory, 'sojourn', { of: 'small' }), 0.5, 1e-12);
     }
   });
 
@@ -184,7 +184,7 @@ describe('processor sharing and infinitely many servers', () => {
       servers: 2,
     });
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       average([0, 0], step, ([a, b]) => a + b),
       1e-8,
     );
@@ -192,15 +192,15 @@ describe('processor sharing and infinitely many servers', () => {
 
   test('M/G/inf: a service is all there is', () => {
     const theory = infiniteServers({ arrivals: 4, service: exponential(2) }, [0.99]);
-    expectClose(figure(theory, 'in system'), 8, 1e-15);
-    expectClose(figure(theory, 'sojourn', { quantile: 0.99 }), 2 * Math.log(100), 1e-13);
+    expectClose(statistic(theory, 'in system'), 8, 1e-15);
+    expectClose(statistic(theory, 'sojourn', { quantile: 0.99 }), 2 * Math.log(100), 1e-13);
   });
 });
 
 describe('shortest remaining service first', () => {
   test('published: M/M/1 at 90 % stays 3.55 services, not 10', () => {
     // M. Harchol-Balter, Performance Modeling and Design of Computer Systems (2013), §33.
-    expect(figure(srpt({ arrivals: 0.9, service: exponential(1) }) as Steady, 'sojourn')).toBeCloseTo(
+    expect(statistic(srpt({ arrivals: 0.9, service: exponential(1) }) as Steady, 'sojourn')).toBeCloseTo(
       3.55,
       2,
     );
@@ -221,7 +221,7 @@ describe('shortest remaining service first', () => {
       residence += (weight * Math.exp(-x)) / (1 - below(x));
     }
     expectClose(
-      figure(srpt({ arrivals: load, service: exponential(1) }) as Steady, 'sojourn'),
+      statistic(srpt({ arrivals: load, service: exponential(1) }) as Steady, 'sojourn'),
       mean + residence,
       1e-10,
     );
@@ -230,8 +230,8 @@ describe('shortest remaining service first', () => {
   test('constant services never overtake', () => {
     const theory = srpt({ arrivals: 0.9, service: { kind: 'constant', value: 1 } }) as Steady;
     expectClose(
-      figure(theory, 'sojourn'),
-      figure(mdc({ arrivals: 0.9, service: 1, servers: 1 }, []), 'sojourn'),
+      statistic(theory, 'sojourn'),
+      statistic(mdc({ arrivals: 0.9, service: 1, servers: 1 }, []), 'sojourn'),
       1e-12,
     );
   });
@@ -264,7 +264,7 @@ describe('shortest remaining service first', () => {
     const mean = means.reduce((a, b) => a + b, 0) / 40;
     const error = Math.sqrt(means.reduce((a, b) => a + (b - mean) ** 2, 0) / 39 / 40);
     const uniform: Distribution = { kind: 'uniform', low: 0, high: 2 };
-    const off = (theory: Steady) => Math.abs(figure(theory, 'sojourn') - mean) / error;
+    const off = (theory: Steady) => Math.abs(statistic(theory, 'sojourn') - mean) / error;
     expect(off(srpt({ arrivals: 0.7, service: uniform }) as Steady)).toBeLessThan(3.29);
     expect(off(srpt({ arrivals: 0.7, service: exponential(1) }) as Steady)).toBeGreaterThan(3.29); // what is wrong fails
     expect(off(mg1({ arrivals: 0.7, service: uniform }, []))).toBeGreaterThan(3.29);
@@ -286,13 +286,13 @@ describe('approximations', () => {
   test('are exact where they should be', () => {
     const station = { arrivals: 8, service: 0.1 };
     expectClose(
-      figure(kingman({ ...station, arrivalScv: 1, serviceScv: 0 }), 'wait'),
-      figure(mdc({ ...station, servers: 1 }, []), 'wait'),
+      statistic(kingman({ ...station, arrivalScv: 1, serviceScv: 0 }), 'wait'),
+      statistic(mdc({ ...station, servers: 1 }, []), 'wait'),
       1e-12,
     );
     const markov = mmc({ arrivals: 18, service: 0.1, servers: 2 }, []);
     const cunneen = allenCunneen({ arrivals: 18, service: 0.1, servers: 2, arrivalScv: 1, serviceScv: 1 });
-    expectClose(figure(cunneen, 'wait'), figure(markov, 'wait'), 1e-13);
+    expectClose(statistic(cunneen, 'wait'), statistic(markov, 'wait'), 1e-13);
   });
 
   test('published: Halfin and Whitt’s delay, and its limit from Erlang C', () => {
@@ -302,8 +302,8 @@ describe('approximations', () => {
     const servers = 1_000_000;
     const station = { arrivals: servers - 1000, service: 1, servers };
     expectClose(
-      figure(halfinWhitt(station, []), 'wait probability'),
-      figure(mmc(station, []), 'wait probability'),
+      statistic(halfinWhitt(station, []), 'wait probability'),
+      statistic(mmc(station, []), 'wait probability'),
       1e-3,
     );
   });
@@ -311,11 +311,12 @@ describe('approximations', () => {
   test('staffing is the fewest servers by Erlang C, and the square-root rule is near', () => {
     for (const arrivals of [3, 50, 980]) {
       const theory = squareRootStaffing({ arrivals, service: 1, waitProbability: 0.2 });
-      const servers = figure(theory, 'servers by Erlang C');
-      const waits = (c: number) => figure(mmc({ arrivals, service: 1, servers: c }, []), 'wait probability');
+      const servers = statistic(theory, 'servers by Erlang C');
+      const waits = (c: number) =>
+        statistic(mmc({ arrivals, service: 1, servers: c }, []), 'wait probability');
       expect(waits(servers)).toBeLessThanOrEqual(0.2);
       expect(waits(servers - 1)).toBeGreaterThan(0.2);
-      expect(Math.abs(figure(theory, 'servers') - servers)).toBeLessThanOrEqual(1);
+      expect(Math.abs(statistic(theory, 'servers') - servers)).toBeLessThanOrEqual(1);
     }
   });
 });

@@ -5,7 +5,7 @@ import { mdcWait } from '../../../../src/analysis/stats/theory/mdc.js';
 import { gim1, laplaceComplement, mdc, mg1, mmc } from '../../../../src/analysis/stats/theory.js';
 import type { Distribution } from '../../../../src/language/distributions/index.js';
 import { average, explore, type Step, steady, survival } from './chain.js';
-import { expectClose, figure, relativeError } from './figures.js';
+import { expectClose, relativeError, statistic } from './metrics.js';
 
 const QUANTILES = [0.5, 0.9, 0.99, 0.999];
 const exponential = (mean: number): Distribution => ({ kind: 'exponential', mean });
@@ -16,19 +16,19 @@ describe('M/G/1', () => {
   test('of constant service is M/D/1, of exponential M/M/1, percentiles too', () => {
     const constant = mg1({ arrivals: 0.9, service: { kind: 'constant', value: 1 } }, QUANTILES);
     const crommelin = mdc({ arrivals: 0.9, service: 1, servers: 1 }, QUANTILES);
-    expectClose(figure(constant, 'wait'), figure(crommelin, 'wait'), 1e-12);
+    expectClose(statistic(constant, 'wait'), statistic(crommelin, 'wait'), 1e-12);
     for (const quantile of QUANTILES)
       expectClose(
-        figure(constant, 'sojourn', { quantile }),
-        figure(crommelin, 'sojourn', { quantile }),
+        statistic(constant, 'sojourn', { quantile }),
+        statistic(crommelin, 'sojourn', { quantile }),
         1e-12,
       );
     const phases = mg1({ arrivals: 0.9, service: exponential(1) }, QUANTILES);
     const markov = mmc({ arrivals: 0.9, service: 1, servers: 1 }, QUANTILES);
     for (const metric of ['wait', 'sojourn']) {
-      expectClose(figure(phases, metric), figure(markov, metric), 1e-12);
+      expectClose(statistic(phases, metric), statistic(markov, metric), 1e-12);
       for (const quantile of QUANTILES)
-        expectClose(figure(phases, metric, { quantile }), figure(markov, metric, { quantile }), 1e-11);
+        expectClose(statistic(phases, metric, { quantile }), statistic(markov, metric, { quantile }), 1e-11);
     }
   });
 
@@ -41,7 +41,7 @@ describe('M/G/1', () => {
     ];
     const theory = mg1({ arrivals, service: { kind: 'erlang', shape: 2, mean: 1 } }, QUANTILES);
     expectClose(
-      figure(theory, 'wait'),
+      statistic(theory, 'wait'),
       average(0, step, (work) => work / 2),
     );
     const chain = explore(0, step);
@@ -49,8 +49,12 @@ describe('M/G/1', () => {
     const finish: Step<number> = (work) => (work > 0 ? [[work - 1, 2]] : []);
     for (const quantile of QUANTILES) {
       const starts = (more: number) => chain.states.map((work, i) => [work + more, found[i]!] as const);
-      expectClose(survival(starts(0), finish, figure(theory, 'wait', { quantile })), 1 - quantile, 1e-8);
-      expectClose(survival(starts(2), finish, figure(theory, 'sojourn', { quantile })), 1 - quantile, 1e-8);
+      expectClose(survival(starts(0), finish, statistic(theory, 'wait', { quantile })), 1 - quantile, 1e-8);
+      expectClose(
+        survival(starts(2), finish, statistic(theory, 'sojourn', { quantile })),
+        1 - quantile,
+        1e-8,
+      );
     }
   });
 
@@ -70,7 +74,7 @@ describe('M/G/1', () => {
     };
     const theory = mg1({ arrivals, service: { kind: 'hyperexponential', branches } }, QUANTILES);
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       average([0, 0], step, ([n]) => n),
     );
     const chain = explore<readonly [number, number]>([0, 0], step);
@@ -79,7 +83,7 @@ describe('M/G/1', () => {
       n === 0 ? [] : next(n - 1, 1 / branches[b]!.mean);
     const starts = chain.states.map((state, i) => [state, found[i]!] as const);
     for (const quantile of QUANTILES)
-      expectClose(survival(starts, finish, figure(theory, 'wait', { quantile })), 1 - quantile, 1e-8);
+      expectClose(survival(starts, finish, statistic(theory, 'wait', { quantile })), 1 - quantile, 1e-8);
   });
 
   test('published: the Pollaczek-Khinchine mean of a lognormal service; a wrong one is found out', () => {
@@ -87,9 +91,9 @@ describe('M/G/1', () => {
     const arrivals = 0.5 / Math.exp(0.5);
     const theory = mg1({ arrivals, service: { kind: 'lognormal', mu: 0, sigma: 1 } }, QUANTILES);
     const truth = (arrivals * Math.exp(2)) / (2 * 0.5);
-    expectClose(figure(theory, 'wait'), truth, 1e-12);
-    expect(relativeError(figure(theory, 'wait'), (0.5 / 0.5) * Math.exp(0.5))).toBeGreaterThan(0.1); // as M/M/1
-    expect(() => figure(theory, 'wait', { quantile: 0.5 })).toThrow(); // none is known
+    expectClose(statistic(theory, 'wait'), truth, 1e-12);
+    expect(relativeError(statistic(theory, 'wait'), (0.5 / 0.5) * Math.exp(0.5))).toBeGreaterThan(0.1); // as M/M/1
+    expect(() => statistic(theory, 'wait', { quantile: 0.5 })).toThrow(); // none is known
   });
 });
 
@@ -108,9 +112,9 @@ describe('M/D/c', () => {
   test('M/D/1: mean by Pollaczek and Khinchine, percentiles by Erlang’s alternating sum', () => {
     for (const load of [0.01, 0.3, 0.5, 0.8, 0.9]) {
       const theory = mdc({ arrivals: load, service: 1, servers: 1 }, QUANTILES);
-      expectClose(figure(theory, 'wait'), load / (2 * (1 - load)), 1e-12);
+      expectClose(statistic(theory, 'wait'), load / (2 * (1 - load)), 1e-12);
       for (const quantile of QUANTILES) {
-        const wait = figure(theory, 'wait', { quantile });
+        const wait = statistic(theory, 'wait', { quantile });
         if (wait > 0 && wait < 8) expectClose(1 - alternating(load, wait), 1 - quantile, 1e-9);
       }
     }
@@ -119,7 +123,7 @@ describe('M/D/c', () => {
   test('heavy traffic keeps its digits', () => {
     for (const load of [0.99, 0.999, 0.9999])
       expectClose(
-        figure(mdc({ arrivals: load, service: 1, servers: 1 }, []), 'wait'),
+        statistic(mdc({ arrivals: load, service: 1, servers: 1 }, []), 'wait'),
         load / (2 * (1 - load)),
         1e-10,
       );
@@ -196,7 +200,7 @@ describe('M/D/c', () => {
       [10, 0.95],
     ] as const) {
       const station = { arrivals: utilisation * servers, service: 1, servers };
-      const ratio = figure(mdc(station, []), 'wait') / figure(mmc(station, []), 'wait');
+      const ratio = statistic(mdc(station, []), 'wait') / statistic(mmc(station, []), 'wait');
       const more =
         ((1 - utilisation) * (servers - 1) * (Math.sqrt(4 + 5 * servers) - 2)) / (16 * utilisation * servers);
       expectClose(ratio, (1 + more) / 2, 0.02);
@@ -212,13 +216,13 @@ describe('M/D/c', () => {
           const station = { arrivals: servers * utilisation, service: 1, servers };
           const theory = mdc(station, [0.5, 0.99]);
           const markov = mmc(station, []);
-          expectClose(figure(theory, 'queue length'), figure(theory, 'wait') * station.arrivals, 1e-12);
-          expect(figure(theory, 'wait')).toBeLessThanOrEqual(figure(markov, 'wait')); // both may be below any double
-          expect(figure(theory, 'wait probability')).toBeLessThanOrEqual(
-            figure(markov, 'wait probability') + 1e-12,
+          expectClose(statistic(theory, 'queue length'), statistic(theory, 'wait') * station.arrivals, 1e-12);
+          expect(statistic(theory, 'wait')).toBeLessThanOrEqual(statistic(markov, 'wait')); // both may be below any double
+          expect(statistic(theory, 'wait probability')).toBeLessThanOrEqual(
+            statistic(markov, 'wait probability') + 1e-12,
           );
-          expect(figure(theory, 'wait', { quantile: 0.5 })).toBeLessThanOrEqual(
-            figure(theory, 'wait', { quantile: 0.99 }),
+          expect(statistic(theory, 'wait', { quantile: 0.5 })).toBeLessThanOrEqual(
+            statistic(theory, 'wait', { quantile: 0.99 }),
           );
         },
       ),
@@ -233,10 +237,10 @@ describe('GI/M/1', () => {
       const theory = gim1({ interarrival: exponential(1 / load), service: 1 }, QUANTILES);
       const markov = mmc({ arrivals: load, service: 1, servers: 1 }, QUANTILES);
       for (const metric of ['wait probability', 'wait', 'sojourn'])
-        expectClose(figure(theory, metric), figure(markov, metric), 1e-9);
+        expectClose(statistic(theory, metric), statistic(markov, metric), 1e-9);
       expectClose(
-        figure(theory, 'wait', { quantile: 0.999 }),
-        figure(markov, 'wait', { quantile: 0.999 }),
+        statistic(theory, 'wait', { quantile: 0.999 }),
+        statistic(markov, 'wait', { quantile: 0.999 }),
         1e-9,
       );
     }
@@ -252,16 +256,16 @@ describe('GI/M/1', () => {
     ];
     const theory = gim1({ interarrival: { kind: 'erlang', shape: 3, mean: 1 / 0.8 }, service: 1 }, []);
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       average([0, 0], step, ([n]) => n),
     );
     const arrives = ([n, phase]: readonly [number, number]) => (phase === phases - 1 && n > 0 ? 1 : 0);
-    expectClose(figure(theory, 'wait probability'), average([0, 0], step, arrives) * phases);
+    expectClose(statistic(theory, 'wait probability'), average([0, 0], step, arrives) * phases);
   });
 
   test('published: D/M/1 at 50 % finds the server busy with 0.2032', () => {
     const theory = gim1({ interarrival: { kind: 'constant', value: 2 }, service: 1 }, []);
-    const sigma = figure(theory, 'wait probability');
+    const sigma = statistic(theory, 'wait probability');
     expect(sigma).toBeCloseTo(0.2032, 4); // Kleinrock vol. 1, problem 6.1: the root of sigma = e^(-2 (1 - sigma))
     expectClose(sigma, Math.exp(-2 * (1 - sigma)), 1e-13);
   });
@@ -269,7 +273,7 @@ describe('GI/M/1', () => {
   test('heavy traffic: the wait approaches Kingman’s', () => {
     const load = 0.9999;
     const theory = gim1({ interarrival: { kind: 'uniform', low: 0, high: 2 / load }, service: 1 }, []);
-    expectClose(figure(theory, 'wait') * (1 - load), (1 / 3 + 1) / 2, 1e-3);
+    expectClose(statistic(theory, 'wait') * (1 - load), (1 / 3 + 1) / 2, 1e-3);
   });
 });
 

@@ -11,12 +11,12 @@ import {
   uslThroughput,
 } from '../../../../src/analysis/stats/theory.js';
 import { createStreams } from '../../../../src/kernel/random.js';
-import { expectClose, figure } from './figures.js';
+import { expectClose, statistic } from './metrics.js';
 
 test('Little’s law gives the third of any two', () => {
-  expectClose(figure(little({ arrivals: 50, sojourn: 0.2 }), 'in system'), 10, 1e-15);
-  expectClose(figure(little({ arrivals: 50, inSystem: 10 }), 'sojourn'), 0.2, 1e-15);
-  expectClose(figure(little({ inSystem: 10, sojourn: 0.2 }), 'throughput'), 50, 1e-15);
+  expectClose(statistic(little({ arrivals: 50, sojourn: 0.2 }), 'in system'), 10, 1e-15);
+  expectClose(statistic(little({ arrivals: 50, inSystem: 10 }), 'sojourn'), 0.2, 1e-15);
+  expectClose(statistic(little({ inSystem: 10, sojourn: 0.2 }), 'throughput'), 50, 1e-15);
 });
 
 describe('Universal Scalability Law', () => {

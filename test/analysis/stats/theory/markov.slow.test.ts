@@ -13,7 +13,7 @@ import {
   retrial,
 } from '../../../../src/analysis/stats/theory.js';
 import { average, explore, type Step, steady, survival } from './chain.js';
-import { expectClose, figure, relativeError } from './figures.js';
+import { expectClose, relativeError, statistic } from './metrics.js';
 
 const QUANTILES = [0.5, 0.9, 0.99];
 
@@ -50,26 +50,26 @@ describe('M/M/c/K', () => {
       const theory = mmck(station, QUANTILES);
       const mean = (f: (n: number) => number) => average(0, step, f);
       const lost = mean((n) => (n === capacity ? 1 : 0));
-      expectClose(figure(theory, 'loss probability'), lost);
+      expectClose(statistic(theory, 'loss probability'), lost);
       expectClose(
-        figure(theory, 'in system'),
+        statistic(theory, 'in system'),
         mean((n) => n),
       );
       expectClose(
-        figure(theory, 'queue length'),
+        statistic(theory, 'queue length'),
         mean((n) => Math.max(0, n - servers)),
       );
-      expectClose(figure(theory, 'utilisation'), mean((n) => Math.min(n, servers)) / servers);
-      expectClose(figure(theory, 'sojourn'), mean((n) => n) / (arrivals * (1 - lost)));
+      expectClose(statistic(theory, 'utilisation'), mean((n) => Math.min(n, servers)) / servers);
+      expectClose(statistic(theory, 'sojourn'), mean((n) => n) / (arrivals * (1 - lost)));
       expectClose(
-        figure(theory, 'all busy'),
+        statistic(theory, 'all busy'),
         mean((n) => (n >= servers ? 1 : 0)),
       );
       const found = steady(explore(0, step)).slice(0, capacity);
       const { wait, sojourn } = tails(found, service, servers);
       for (const quantile of QUANTILES) {
-        expectClose(sojourn(figure(theory, 'sojourn', { quantile })), 1 - quantile);
-        const w = figure(theory, 'wait', { quantile });
+        expectClose(sojourn(statistic(theory, 'sojourn', { quantile })), 1 - quantile);
+        const w = statistic(theory, 'wait', { quantile });
         if (w > 0) expectClose(wait(w), 1 - quantile);
         else expect(wait(1e-12)).toBeLessThanOrEqual(1 - quantile + 1e-12);
       }
@@ -81,18 +81,18 @@ describe('M/M/c/K', () => {
     const open = mmc(station, QUANTILES);
     const roomy = mmck({ ...station, capacity: 400 }, QUANTILES);
     for (const metric of ['wait', 'sojourn', 'queue length'])
-      expectClose(figure(roomy, metric), figure(open, metric));
+      expectClose(statistic(roomy, metric), statistic(open, metric));
     for (const quantile of QUANTILES)
-      expectClose(figure(roomy, 'sojourn', { quantile }), figure(open, 'sojourn', { quantile }));
+      expectClose(statistic(roomy, 'sojourn', { quantile }), statistic(open, 'sojourn', { quantile }));
     const wrong = mmck({ ...station, capacity: 11 }, []); // room for 10 behind one of the two servers
     const right = mmck({ ...station, capacity: 10 }, []);
-    expect(relativeError(figure(wrong, 'wait'), figure(right, 'wait'))).toBeGreaterThan(0.01);
+    expect(relativeError(statistic(wrong, 'wait'), statistic(right, 'wait'))).toBeGreaterThan(0.01);
   });
 
   test('ten thousand servers, far above capacity, do not overflow', () => {
     const theory = mmck({ arrivals: 20_000, service: 1, servers: 10_000, capacity: 12_000 }, [0.5]);
-    expectClose(figure(theory, 'throughput'), 10_000, 1e-6);
-    expectClose(figure(theory, 'loss probability'), 0.5, 1e-6);
+    expectClose(statistic(theory, 'throughput'), 10_000, 1e-6);
+    expectClose(statistic(theory, 'loss probability'), 0.5, 1e-6);
   });
 });
 
@@ -113,13 +113,13 @@ describe('M/M/c//N', () => {
       const theory = finiteSource(source, QUANTILES);
       const mean = (f: (n: number) => number) => average(0, step(customers), f);
       const throughput = mean((n) => (customers - n) / think);
-      expectClose(figure(theory, 'throughput'), throughput);
+      expectClose(statistic(theory, 'throughput'), throughput);
       expectClose(
-        figure(theory, 'in system'),
+        statistic(theory, 'in system'),
         mean((n) => n),
       );
-      expectClose(figure(theory, 'sojourn'), mean((n) => n) / throughput);
-      expectClose(figure(theory, 'wait'), mean((n) => Math.max(0, n - servers)) / throughput);
+      expectClose(statistic(theory, 'sojourn'), mean((n) => n) / throughput);
+      expectClose(statistic(theory, 'wait'), mean((n) => Math.max(0, n - servers)) / throughput);
       // What those who come find, weighted by how often they come from each state.
       const chain = explore(0, step(customers));
       const p = steady(chain);
@@ -129,8 +129,8 @@ describe('M/M/c//N', () => {
       });
       const { wait, sojourn } = tails(found, service, servers);
       for (const quantile of QUANTILES) {
-        expectClose(sojourn(figure(theory, 'sojourn', { quantile })), 1 - quantile);
-        const w = figure(theory, 'wait', { quantile });
+        expectClose(sojourn(statistic(theory, 'sojourn', { quantile })), 1 - quantile);
+        const w = statistic(theory, 'wait', { quantile });
         if (w > 0) expectClose(wait(w), 1 - quantile);
       }
     });
@@ -155,10 +155,10 @@ describe('M/M/c+M', () => {
       const mean = (f: (n: number) => number) => average(0, step, f);
       const enter = arrivals * (1 - (capacity === Infinity ? 0 : mean((n) => (n === capacity ? 1 : 0))));
       const queue = mean((n) => Math.max(0, n - servers));
-      expectClose(figure(theory, 'queue length'), queue);
-      expectClose(figure(theory, 'wait of all'), queue / enter);
-      expectClose(figure(theory, 'abandonment'), queue / patience / enter);
-      expectClose(figure(theory, 'throughput'), mean((n) => Math.min(n, servers)) / service);
+      expectClose(statistic(theory, 'queue length'), queue);
+      expectClose(statistic(theory, 'wait of all'), queue / enter);
+      expectClose(statistic(theory, 'abandonment'), queue / patience / enter);
+      expectClose(statistic(theory, 'throughput'), mean((n) => Math.min(n, servers)) / service);
       // A customer who waits: those before it are served or leave, and so may it.
       const found = steady(explore(0, step)).slice(0, capacity);
       const starts = found.map((p, n) => [Math.max(0, n - servers + 1), p] as const);
@@ -172,11 +172,11 @@ describe('M/M/c+M', () => {
       // Who left goes round for ever, so that survival is not yet being served.
       const unserved: Step<number> = (place) =>
         place === 0 ? [] : place === -1 ? [[-2, 1]] : place === -2 ? [[-1, 1]] : waiting(place);
-      const served = 1 - figure(theory, 'abandonment');
+      const served = 1 - statistic(theory, 'abandonment');
       for (const quantile of QUANTILES) {
-        const w = figure(theory, 'wait of all', { quantile });
+        const w = statistic(theory, 'wait of all', { quantile });
         if (w > 0) expectClose(survival(starts, waiting, w), 1 - quantile);
-        const s = figure(theory, 'wait', { quantile });
+        const s = statistic(theory, 'wait', { quantile });
         if (s > 0) expectClose((survival(starts, unserved, s) - (1 - served)) / served, 1 - quantile, 1e-8);
       }
     });
@@ -188,20 +188,24 @@ describe('M/M/c+M', () => {
       { arrivals: 2.2, service: 1, servers: 2, patience: 1.5, capacity: Infinity },
       grid,
     );
-    const mean = grid.reduce((sum, quantile) => sum + figure(theory, 'wait', { quantile }), 0) / 2000;
-    expectClose(mean, figure(theory, 'wait'), 1e-3);
+    const mean = grid.reduce((sum, quantile) => sum + statistic(theory, 'wait', { quantile }), 0) / 2000;
+    expectClose(mean, statistic(theory, 'wait'), 1e-3);
   });
 
   test('with endless patience it is M/M/c, with none Erlang’s loss', () => {
     const station = { arrivals: 8, service: 1, servers: 10, capacity: Infinity };
     const patient = erlangA({ ...station, patience: 1e9 }, [0.99]);
     const open = mmc(station, [0.99]);
-    expectClose(figure(patient, 'wait'), figure(open, 'wait'), 1e-6);
-    expectClose(figure(patient, 'wait', { quantile: 0.99 }), figure(open, 'wait', { quantile: 0.99 }), 1e-6);
+    expectClose(statistic(patient, 'wait'), statistic(open, 'wait'), 1e-6);
+    expectClose(
+      statistic(patient, 'wait', { quantile: 0.99 }),
+      statistic(open, 'wait', { quantile: 0.99 }),
+      1e-6,
+    );
     const gone = erlangA({ ...station, patience: 1e-9 }, []);
     expectClose(
-      figure(gone, 'abandonment'),
-      figure(mmck({ ...station, capacity: 10 }, []), 'loss probability'),
+      statistic(gone, 'abandonment'),
+      statistic(mmck({ ...station, capacity: 10 }, []), 'loss probability'),
       1e-6,
     );
   });
@@ -212,8 +216,8 @@ describe('M/M/c+M', () => {
       [0.99],
     );
     // Fluid limit: a hundred too many leave, so a thousand wait.
-    expectClose(figure(theory, 'queue length'), 1000, 0.02);
-    expect(figure(theory, 'wait', { quantile: 0.99 })).toBeGreaterThan(figure(theory, 'wait'));
+    expectClose(statistic(theory, 'queue length'), 1000, 0.02);
+    expect(statistic(theory, 'wait', { quantile: 0.99 })).toBeGreaterThan(statistic(theory, 'wait'));
   });
 });
 
@@ -240,11 +244,11 @@ describe('retrials', () => {
         };
         const theory = retrial({ arrivals, service: 1, retry, orbit });
         expectClose(
-          figure(theory, 'queue length'),
+          statistic(theory, 'queue length'),
           average([false, 0], step, ([, n]) => n),
         );
         expectClose(
-          figure(theory, 'utilisation'),
+          statistic(theory, 'utilisation'),
           average([false, 0], step, ([busy]) => (busy ? 1 : 0)),
         );
       });
@@ -270,19 +274,19 @@ describe('batches', () => {
     const theory = batches({ arrivals: 0.2, service: exponential, sizes: equalBatches(3) }, QUANTILES);
     const chain = chainOf(0.2, [0, 0, 0, 1]);
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       average(0, chain, (n) => n),
     );
     // The first of three waits if somebody is there, the others always.
     const busy = average(0, chain, (n) => (n > 0 ? 1 : 0));
-    expectClose(figure(theory, 'wait probability'), (busy + 2) / 3);
+    expectClose(statistic(theory, 'wait probability'), (busy + 2) / 3);
     const explored = explore(0, chain);
     const p = steady(explored);
     const starts = [0, 1, 2].flatMap((mates) =>
       explored.states.map((n, i) => [n + mates, p[i]! / 3] as const),
     );
     for (const quantile of QUANTILES) {
-      const w = figure(theory, 'wait', { quantile });
+      const w = statistic(theory, 'wait', { quantile });
       if (w > 0) expectClose(survival(starts, follow(1, 1, 'served'), w), 1 - quantile);
     }
   });
@@ -291,7 +295,7 @@ describe('batches', () => {
     const theory = batches({ arrivals: 0.3, service: exponential, sizes: geometricBatches(2) }, QUANTILES);
     const sizes = Array.from({ length: 60 }, (_, n) => (n === 0 ? 0 : 0.5 * 0.5 ** (n - 1)));
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       average(0, chainOf(0.3, sizes), (n) => n),
       1e-8,
     );
@@ -300,14 +304,14 @@ describe('batches', () => {
   test('of one are M/M/1; of general service, the mean that Pollaczek and Khinchine give batches as one', () => {
     const one = batches({ arrivals: 0.7, service: exponential, sizes: equalBatches(1) }, QUANTILES);
     const markov = mmc({ arrivals: 0.7, service: 1, servers: 1 }, QUANTILES);
-    expectClose(figure(one, 'wait'), figure(markov, 'wait'), 1e-12);
+    expectClose(statistic(one, 'wait'), statistic(markov, 'wait'), 1e-12);
     for (const quantile of QUANTILES)
-      expectClose(figure(one, 'sojourn', { quantile }), figure(markov, 'sojourn', { quantile }), 1e-11);
+      expectClose(statistic(one, 'sojourn', { quantile }), statistic(markov, 'sojourn', { quantile }), 1e-11);
     // Batches of two services of constant length are customers of twice that; the second waits one service more.
     const constant = { kind: 'constant', value: 1 } as const;
     const two = batches({ arrivals: 0.3, service: constant, sizes: equalBatches(2) }, []);
     const whole = mg1({ arrivals: 0.3, service: { kind: 'constant', value: 2 } }, []);
-    expectClose(figure(two, 'wait'), figure(whole, 'wait') + 0.5, 1e-12);
+    expectClose(statistic(two, 'wait'), statistic(whole, 'wait') + 0.5, 1e-12);
   });
 });
 
@@ -322,19 +326,19 @@ test('properties: Little’s law holds in every one of them', () => {
         const station = { arrivals: load * servers, service: 1, servers };
         const limited = mmck({ ...station, capacity: servers + room }, []);
         expectClose(
-          figure(limited, 'in system'),
-          figure(limited, 'throughput') * figure(limited, 'sojourn'),
+          statistic(limited, 'in system'),
+          statistic(limited, 'throughput') * statistic(limited, 'sojourn'),
           1e-12,
         );
-        expectClose(figure(limited, 'sojourn'), figure(limited, 'wait') + 1, 1e-9);
+        expectClose(statistic(limited, 'sojourn'), statistic(limited, 'wait') + 1, 1e-9);
         const impatient = erlangA({ ...station, patience, capacity: Infinity }, []);
         expectClose(
-          figure(impatient, 'queue length'),
-          figure(impatient, 'wait of all') * station.arrivals,
+          statistic(impatient, 'queue length'),
+          statistic(impatient, 'wait of all') * station.arrivals,
           1e-12,
         );
-        const gone = figure(impatient, 'abandonment') * station.arrivals;
-        expectClose(figure(impatient, 'throughput') + gone, station.arrivals, 1e-9);
+        const gone = statistic(impatient, 'abandonment') * station.arrivals;
+        expectClose(statistic(impatient, 'throughput') + gone, station.arrivals, 1e-9);
       },
     ),
     { numRuns: 200, seed: 2 },

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { erlangB, erlangC, isStable, mmc } from '../../../../src/analysis/stats/theory.js';
 import { average, explore, steady, survival } from './chain.js';
-import { expectClose, figure, relativeError } from './figures.js';
+import { expectClose, relativeError, statistic } from './metrics.js';
 
 /** Long enough that the rest is below 1e-13 at the loads used here. */
 const LONGEST = 400;
@@ -28,22 +28,22 @@ for (const station of STATIONS) {
     const chain = step(arrivals, 1 / service, servers);
     const mean = (f: (n: number) => number) => average(0, chain, f);
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       mean((n) => n),
     );
     expectClose(
-      figure(theory, 'queue length'),
+      statistic(theory, 'queue length'),
       mean((n) => Math.max(0, n - servers)),
     );
     expectClose(
-      figure(theory, 'wait probability'),
+      statistic(theory, 'wait probability'),
       mean((n) => (n >= servers ? 1 : 0)),
     );
     expectClose(
-      figure(theory, 'utilisation'),
+      statistic(theory, 'utilisation'),
       mean((n) => Math.min(n, servers) / servers),
     );
-    expectClose(figure(theory, 'sojourn'), mean((n) => n) / arrivals);
+    expectClose(statistic(theory, 'sojourn'), mean((n) => n) / arrivals);
   });
 
   test(`M/M/${servers} at ${arrivals}/s: percentiles agree with a customer followed through the chain`, () => {
@@ -57,9 +57,9 @@ for (const station of STATIONS) {
         place === end || place < 0 ? [] : place > 0 ? [[place - 1, servers / service]] : [[-1, 1 / service]];
     const theory = mmc(station, [0.9, 0.99]);
     for (const quantile of [0.9, 0.99]) {
-      const sojourn = figure(theory, 'sojourn', { quantile });
+      const sojourn = statistic(theory, 'sojourn', { quantile });
       expectClose(survival(starts, follow(-2), sojourn), 1 - quantile);
-      const wait = figure(theory, 'wait', { quantile });
+      const wait = statistic(theory, 'wait', { quantile });
       if (wait > 0) expectClose(survival(starts, follow(0), wait), 1 - quantile);
     }
   });
@@ -81,26 +81,26 @@ test('published values: Erlang B and C', () => {
   expectClose(erlangB(100, 84.06), 0.01, 0.005);
   // Two servers at 80 %: C = 2 rho^2 / (1 + rho), W = rho^2 / (1 - rho^2) service times.
   const two = mmc({ arrivals: 1.6, service: 1, servers: 2 }, []);
-  expectClose(figure(two, 'wait probability'), 1.28 / 1.8, 1e-14);
-  expectClose(figure(two, 'wait'), 0.64 / 0.36, 1e-14);
+  expectClose(statistic(two, 'wait probability'), 1.28 / 1.8, 1e-14);
+  expectClose(statistic(two, 'wait'), 0.64 / 0.36, 1e-14);
 });
 
 test('one server: the textbook forms, and percentiles of an exponential sojourn', () => {
   const theory = mmc({ arrivals: 9, service: 0.1, servers: 1 }, [0.5, 0.99]);
-  expectClose(figure(theory, 'sojourn'), 1, 1e-13);
-  expectClose(figure(theory, 'sojourn', { quantile: 0.99 }), Math.log(100), 1e-13);
-  expectClose(figure(theory, 'wait', { quantile: 0.99 }), Math.log(90), 1e-13);
-  expectClose(figure(theory, 'queue length'), 8.1, 1e-13);
+  expectClose(statistic(theory, 'sojourn'), 1, 1e-13);
+  expectClose(statistic(theory, 'sojourn', { quantile: 0.99 }), Math.log(100), 1e-13);
+  expectClose(statistic(theory, 'wait', { quantile: 0.99 }), Math.log(90), 1e-13);
+  expectClose(statistic(theory, 'queue length'), 8.1, 1e-13);
 });
 
 test('ten thousand servers at 99.99 % neither overflow nor lose Little’s law', () => {
   const station = { arrivals: 9999, service: 1, servers: 10_000 };
   const theory = mmc(station, [0.5, 0.999]);
-  const wait = figure(theory, 'wait');
+  const wait = statistic(theory, 'wait');
   expect(wait).toBeGreaterThan(0);
-  expectClose(figure(theory, 'queue length'), wait * 9999, 1e-12);
-  expect(figure(theory, 'sojourn', { quantile: 0.999 })).toBeGreaterThan(
-    figure(theory, 'sojourn', { quantile: 0.5 }),
+  expectClose(statistic(theory, 'queue length'), wait * 9999, 1e-12);
+  expect(statistic(theory, 'sojourn', { quantile: 0.999 })).toBeGreaterThan(
+    statistic(theory, 'sojourn', { quantile: 0.5 }),
   );
 });
 
@@ -120,11 +120,11 @@ test('properties: more servers wait less, percentiles ascend and their tail is w
         const station = { arrivals: (utilisation * servers) / service, service, servers };
         const theory = mmc(station, [0.5, 0.9, 0.999]);
         const more = mmc({ ...station, servers: servers + 1 }, []);
-        expect(figure(more, 'wait')).toBeLessThan(figure(theory, 'wait'));
-        expectClose(figure(theory, 'in system'), figure(theory, 'sojourn') * station.arrivals, 1e-12);
+        expect(statistic(more, 'wait')).toBeLessThan(statistic(theory, 'wait'));
+        expectClose(statistic(theory, 'in system'), statistic(theory, 'sojourn') * station.arrivals, 1e-12);
         for (const metric of ['wait', 'sojourn']) {
           const [low, middle, high] = [0.5, 0.9, 0.999].map((quantile) =>
-            figure(theory, metric, { quantile }),
+            statistic(theory, metric, { quantile }),
           );
           expect(low! <= middle! && middle! <= high!).toBe(true);
         }

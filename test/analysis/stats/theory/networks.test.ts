@@ -11,16 +11,16 @@ import {
   tailAtScale,
 } from '../../../../src/analysis/stats/theory.js';
 import { average, type Step } from './chain.js';
-import { expectClose, figure, relativeError } from './figures.js';
+import { expectClose, relativeError, statistic } from './metrics.js';
 
 describe('Jackson networks', () => {
   test('one station is M/M/c; with feedback it only has more to do', () => {
     const station = { name: 'a', arrivals: 1.6, service: 1, servers: 2 };
     const markov = mmc(station, []);
-    expectClose(figure(jackson([station], []), 'sojourn'), figure(markov, 'sojourn'), 1e-13);
+    expectClose(statistic(jackson([station], []), 'sojourn'), statistic(markov, 'sojourn'), 1e-13);
     const again = jackson([{ ...station, arrivals: 0.8 }], [{ from: 'a', to: 'a', probability: 0.5 }]);
-    expectClose(figure(again, 'wait', { of: 'a' }), figure(markov, 'wait'), 1e-13);
-    expectClose(figure(again, 'sojourn'), 2 * figure(markov, 'sojourn'), 1e-13);
+    expectClose(statistic(again, 'wait', { of: 'a' }), statistic(markov, 'wait'), 1e-13);
+    expectClose(statistic(again, 'sojourn'), 2 * statistic(markov, 'sojourn'), 1e-13);
   });
 
   test('two stations with routes both ways: their chain', () => {
@@ -43,16 +43,16 @@ describe('Jackson networks', () => {
       ],
     );
     expectClose(
-      figure(theory, 'in system', { of: 'a' }),
+      statistic(theory, 'in system', { of: 'a' }),
       average([0, 0], step, ([a]) => a),
       1e-7,
     );
     expectClose(
-      figure(theory, 'in system', { of: 'b' }),
+      statistic(theory, 'in system', { of: 'b' }),
       average([0, 0], step, ([, b]) => b),
       1e-7,
     );
-    expectClose(figure(theory, 'in system'), figure(theory, 'sojourn') * 0.3, 1e-12);
+    expectClose(statistic(theory, 'in system'), statistic(theory, 'sojourn') * 0.3, 1e-12);
   });
 
   test('a station that is too slow is named, and so is a circle without an end', () => {
@@ -88,24 +88,24 @@ describe('closed networks', () => {
     const theory = mva({ stations, customers, think: 2 });
     const mean = (f: (state: readonly [number, number, number]) => number) => average([0, 0, 0], step, f);
     expectClose(
-      figure(theory, 'in system', { of: 'cpu' }),
+      statistic(theory, 'in system', { of: 'cpu' }),
       mean(([cpu]) => cpu),
     );
     expectClose(
-      figure(theory, 'in system', { of: 'disk' }),
+      statistic(theory, 'in system', { of: 'disk' }),
       mean(([, disk]) => disk),
     );
     expectClose(
-      figure(theory, 'queue length', { of: 'cpu' }),
+      statistic(theory, 'queue length', { of: 'cpu' }),
       mean(([cpu]) => Math.max(0, cpu - 2)),
     );
     expectClose(
-      figure(theory, 'queue length', { of: 'link' }),
+      statistic(theory, 'queue length', { of: 'link' }),
       mean(([, , link]) => Math.max(0, link - 3)),
     );
-    expectClose(figure(theory, 'throughput'), mean(([, , link]) => Math.min(link, 3)) / 1.5);
+    expectClose(statistic(theory, 'throughput'), mean(([, , link]) => Math.min(link, 3)) / 1.5);
     expectClose(
-      figure(theory, 'utilisation', { of: 'disk' }),
+      statistic(theory, 'utilisation', { of: 'disk' }),
       mean(([, disk]) => Math.min(disk, 1)),
     );
   });
@@ -132,12 +132,12 @@ describe('closed networks', () => {
         fc.double({ min: 0, max: 500, noNaN: true }),
         (demands, customers, think) => {
           const theory = mva({ stations: network(demands), customers, think });
-          expectClose(figure(theory, 'throughput'), textbook(demands, customers, think), 1e-10);
+          expectClose(statistic(theory, 'throughput'), textbook(demands, customers, think), 1e-10);
           const inStations = demands.reduce(
-            (sum, _, i) => sum + figure(theory, 'in system', { of: `${i}` }),
+            (sum, _, i) => sum + statistic(theory, 'in system', { of: `${i}` }),
             0,
           );
-          const thinking = figure(theory, 'throughput') * think;
+          const thinking = statistic(theory, 'throughput') * think;
           expectClose(inStations + thinking, customers, 1e-10);
         },
       ),
@@ -149,15 +149,15 @@ describe('closed networks', () => {
   test('published: Lazowska et al., Quantitative System Performance (1984), §6.4', () => {
     // CPU 0.605 s, disks 2.1 s and 1.35 s, think time 15 s, three users: X = 0.152, R = 4.7 s.
     const theory = mva({ stations: network([0.605, 2.1, 1.35]), customers: 3, think: 15 });
-    expectClose(figure(theory, 'throughput'), textbook([0.605, 2.1, 1.35], 3, 15), 1e-12);
-    expect(figure(theory, 'throughput')).toBeCloseTo(0.152, 3);
+    expectClose(statistic(theory, 'throughput'), textbook([0.605, 2.1, 1.35], 3, 15), 1e-12);
+    expect(statistic(theory, 'throughput')).toBeCloseTo(0.152, 3);
   });
 });
 
 describe('load balancing', () => {
   test('the power of one choice is M/M/1, of two the steady state of its differential equations', () => {
     const one = powerOfChoices({ arrivals: 0.9, service: 1, choices: 1 }, []);
-    expectClose(figure(one, 'sojourn'), 10, 1e-12);
+    expectClose(statistic(one, 'sojourn'), 10, 1e-12);
     const load = 0.9;
     for (const d of [2, 3]) {
       // s(k)' = load (s(k-1)^d - s(k)^d) - (s(k) - s(k+1)), integrated until nothing moves.
@@ -167,16 +167,16 @@ describe('load balancing', () => {
           s[k] = s[k]! + 0.05 * (load * (s[k - 1]! ** d - s[k]! ** d) - (s[k]! - s[k + 1]!));
       const theory = powerOfChoices({ arrivals: load, service: 1, choices: d }, [0.01, 0.5, 0.99]);
       const system = s.slice(1).reduce((a, b) => a + b, 0);
-      expectClose(figure(theory, 'in system'), system, 1e-9);
-      expectClose(figure(theory, 'wait probability'), s[1]! ** d, 1e-9);
+      expectClose(statistic(theory, 'in system'), system, 1e-9);
+      expectClose(statistic(theory, 'wait probability'), s[1]! ** d, 1e-9);
     }
   });
 
   test('its percentiles belong to its mean', () => {
     const grid = Array.from({ length: 1000 }, (_, i) => (i + 0.5) / 1000);
     const theory = powerOfChoices({ arrivals: 0.9, service: 1, choices: 2 }, grid);
-    const mean = grid.reduce((sum, quantile) => sum + figure(theory, 'sojourn', { quantile }), 0) / 1000;
-    expectClose(mean, figure(theory, 'sojourn'), 1e-3);
+    const mean = grid.reduce((sum, quantile) => sum + statistic(theory, 'sojourn', { quantile }), 0) / 1000;
+    expectClose(mean, statistic(theory, 'sojourn'), 1e-3);
   });
 
   test('redundancy: two copies over three servers, the chain of all orders', () => {
@@ -198,7 +198,7 @@ describe('load balancing', () => {
     };
     const theory = redundancy({ arrivals: 0.15, service: 1, servers: 3, copies: 2 });
     expectClose(
-      figure(theory, 'in system'),
+      statistic(theory, 'in system'),
       average([], step, (jobs) => jobs.length),
       1e-6,
     );
@@ -206,9 +206,9 @@ describe('load balancing', () => {
 
   test('redundancy: one copy is M/M/1 each, copies to all are one server as fast as all', () => {
     const one = redundancy({ arrivals: 6, service: 1, servers: 10, copies: 1 });
-    expectClose(figure(one, 'sojourn'), 1 / 0.4, 1e-12);
+    expectClose(statistic(one, 'sojourn'), 1 / 0.4, 1e-12);
     const all = redundancy({ arrivals: 6, service: 1, servers: 10, copies: 10 });
-    expectClose(figure(all, 'sojourn'), 1 / 4, 1e-12);
+    expectClose(statistic(all, 'sojourn'), 1 / 4, 1e-12);
   });
 });
 
@@ -225,7 +225,7 @@ describe('fan-out', () => {
 
   test('fork-join of two is exact', () => {
     expectClose(
-      figure(forkJoin({ arrivals: 0.4, service: 1, branches: 2 }), 'sojourn'),
+      statistic(forkJoin({ arrivals: 0.4, service: 1, branches: 2 }), 'sojourn'),
       joined(2, 30, 0.4),
       1e-8,
     );
@@ -234,20 +234,24 @@ describe('fan-out', () => {
   test('fork-join of three is near, of one M/M/1', () => {
     const three = forkJoin({ arrivals: 0.2, service: 1, branches: 3 });
     expect(three).toMatchObject({ exact: false });
-    expectClose(figure(three, 'sojourn'), joined(3, 9, 0.2), 0.02);
-    expectClose(figure(forkJoin({ arrivals: 0.4, service: 1, branches: 1 }), 'sojourn'), 1 / 0.6, 1e-13);
+    expectClose(statistic(three, 'sojourn'), joined(3, 9, 0.2), 0.02);
+    expectClose(statistic(forkJoin({ arrivals: 0.4, service: 1, branches: 1 }), 'sojourn'), 1 / 0.6, 1e-13);
   });
 
   test('the slowest of n: its percentiles, and published: 63 % of requests over 100 leaves are slow', () => {
     const theory = tailAtScale({ leaves: 100, service: { kind: 'exponential', mean: 1 } }, [0.5, 0.99]);
-    expectClose(figure(theory, "slower than one leaf's p99", { of: 'all leaves' }), 1 - 0.99 ** 100, 1e-13);
+    expectClose(
+      statistic(theory, "slower than one leaf's p99", { of: 'all leaves' }),
+      1 - 0.99 ** 100,
+      1e-13,
+    );
     for (const quantile of [0.5, 0.99]) {
-      const t = figure(theory, 'sojourn', { quantile, of: 'all leaves' });
+      const t = statistic(theory, 'sojourn', { quantile, of: 'all leaves' });
       expectClose((1 - Math.exp(-t)) ** 100, quantile, 1e-11);
     }
     let harmonic = 0;
     for (let i = 1; i <= 100; i++) harmonic += 1 / i;
-    expectClose(figure(theory, 'sojourn', { of: 'all leaves' }), harmonic, 1e-13);
+    expectClose(statistic(theory, 'sojourn', { of: 'all leaves' }), harmonic, 1e-13);
   });
 
   test('the mean of the slowest, by the midpoint rule over its percentiles', () => {
@@ -259,7 +263,7 @@ describe('fan-out', () => {
     ] as const) {
       const mean = grid.reduce((sum, v) => sum + at(v ** (1 / 5)), 0) / n;
       expectClose(
-        figure(tailAtScale({ leaves: 5, service }, []), 'sojourn', { of: 'all leaves' }),
+        statistic(tailAtScale({ leaves: 5, service }, []), 'sojourn', { of: 'all leaves' }),
         mean,
         1e-4,
       );

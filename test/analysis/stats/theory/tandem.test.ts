@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { mmc, quantilesThrough } from '../../../../src/analysis/stats/theory.js';
 import { quantile } from '../../../../src/language/distributions/index.js';
-import { expectClose, figure } from './figures.js';
+import { expectClose, statistic } from './metrics.js';
 
 const QUANTILES = [0.1, 0.5, 0.9, 0.99, 0.999];
 const one = (arrivals: number, service: number, servers = 1) => ({ arrivals, service, servers });
@@ -13,7 +13,7 @@ describe('percentiles of the time through', () => {
       const station = one(0.8 * servers, 1, servers);
       const through = quantilesThrough([{ weight: 1, stops: [station] }])!;
       const theory = mmc(station, QUANTILES);
-      for (const q of QUANTILES) expectClose(through(q), figure(theory, 'sojourn', { quantile: q }), 1e-9);
+      for (const q of QUANTILES) expectClose(through(q), statistic(theory, 'sojourn', { quantile: q }), 1e-9);
     }
   });
 

@@ -57,7 +57,7 @@ export function play(tiers: string, responses: string, requests: string): [strin
 /** Whether two lines of results have the same counts and statuses, and times that differ by at most 0.1 s. */
 export function agree(one: string, other: string): boolean {
   const [ours, theirs] = [one, other].map((line) => line.split('; ').map(expanded));
-  const isNear = (a: number[], b: number[]) => a.every((figure, i) => Math.abs(figure - b[i]!) < 0.15);
+  const isNear = (a: number[], b: number[]) => a.every((metric, i) => Math.abs(metric - b[i]!) < 0.15);
   return (
     ours!.length === theirs!.length &&
     ours!.every(

@@ -138,8 +138,8 @@ test.each([
   ['two-tiers', { tiers: 'nginx' }, 'max(edge.age) > 115s'],
   ['origin-503', { proxy: 'nginx' }, 'availability(users) < 75%'],
   ['origin-503', { proxy: 'Varnish that abandons a 5xx' }, 'availability(users) > 99%'],
-])('%s with %o: %s', (file, variant, claim) => {
-  expect(pointOf(`cdn/${file}.yaml`, variant, { runs: 1, expect: [claim] }).verdict).toBe('pass');
+])('%s with %o: %s', (file, variant, expectation) => {
+  expect(pointOf(`cdn/${file}.yaml`, variant, { runs: 1, expect: [expectation] }).verdict).toBe('pass');
 });
 
 test('the examples of the guide hold', () => {

@@ -28,8 +28,8 @@ test.each([
   ['killed-workers', 'nodes.jobs.params.ack', 'auto', 'at-least-once(jobs)'],
   ['killed-workers', 'nodes.jobs.params.like', 'bullmq', 'lag(jobs) < 30s'],
   ['daily-import', 'nodes.jobs.params.prefetch', '200', 'max(jobs.done) < 5s'],
-])('%s with %s=%s breaks %s', (name, path, value, claim) => {
-  expect(pointOf(`messaging/${name}.yaml`, { [path]: value }, { runs: 1, expect: [claim] }).verdict).toBe(
-    'fail',
-  );
+])('%s with %s=%s breaks %s', (name, path, value, expectation) => {
+  expect(
+    pointOf(`messaging/${name}.yaml`, { [path]: value }, { runs: 1, expect: [expectation] }).verdict,
+  ).toBe('fail');
 });

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runCase } from '../../../../src/experiment/hunt/case.js';
-import { drawScenario } from '../../../../src/experiment/hunt/draw.js';
+import { generateScenario } from '../../../../src/experiment/hunt/generate.js';
 import { simulate } from '../../../../src/experiment/simulate.js';
 import { effort } from '../../../support/effort.js';
 import { load, models, type Settings } from '../../../support/small-scenario.js';
@@ -17,7 +17,7 @@ function wrong(name: string, settings: Settings, seeds: number) {
   const file = parsed.scenario;
   const cases = { variants: [file], hunting: { ...parsed.hunt, network: false } };
   return Array.from({ length: seeds }, (_, i) => `${i + 1}`).filter((seed) => {
-    const drawn = drawScenario(cases, models, seed);
+    const drawn = generateScenario(cases, models, seed);
     const clients = drawn.clients.map((group) => ({ ...group, until: file.duration }));
     const { record } = simulate({ ...drawn, clients, duration: 20 * S }, models, drawn);
     const [flows, { faults }] = [flowsOf(record), record];

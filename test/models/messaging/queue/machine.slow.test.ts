@@ -38,7 +38,7 @@ const join = (consumer: number, epoch: number): Command => ({
 
 function drawCommand(pick: Pick, now: number, sent: readonly Deliver[]): Command {
   const consumer = pick(0, 1, 2);
-  const letter = {
+  const message = {
     id: now,
     f: 'publish',
     key: pick(1, 2, 3),
@@ -51,7 +51,7 @@ function drawCommand(pick: Pick, now: number, sent: readonly Deliver[]): Command
   };
   const receipt = pick(...sent.slice(-6));
   return pick<Command>(
-    { kind: 'publish', letter },
+    { kind: 'publish', message },
     receipt
       ? { kind: 'settle', receipt, verdict: pick('ack', 'requeue', 'reject', 'ignore') }
       : join(consumer, now),

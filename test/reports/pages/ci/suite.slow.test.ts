@@ -50,10 +50,10 @@ describe('a hunt', () => {
       title: 'invariant(db): leader-completeness',
       replay: 'foretell replay out/raft-hunt/hunt-seed-1/minimal.yaml',
     });
-    expect(problem!.story[1]).toMatch(
+    expect(problem!.timeline[1]).toMatch(
       /^At 0\.32 s db\/3 had role leader and term 2\. .*No fault was active then/,
     );
-    expect(problem!.story.slice(2)).toEqual([
+    expect(problem!.timeline.slice(2)).toEqual([
       '12 of 1,000 runs, first with seed 17 (17, 93, 94, 230, 231, 402, 403, 588, 712, 713, 801, 977)',
       '4 faults and 212 operations became 1 fault and 9 operations, in 183 runs:',
       '- crash leader(db) at 200ms for 120ms',
@@ -70,11 +70,11 @@ describe('a hunt', () => {
   });
 
   test('a claim that had nothing to judge, a hunt without a run: an error', () => {
-    const claims = [
-      { claim: 'linearizable(app)', judged: 0 },
-      { claim: 'linearizable(app) 2', judged: 1 },
+    const expectations = [
+      { expectation: 'linearizable(app)', checked: 0 },
+      { expectation: 'linearizable(app) 2', checked: 1 },
     ];
-    expect(failed(suiteOfHunt(cleanHunt({ claims, verdict: 'inconclusive' })))).toEqual([
+    expect(failed(suiteOfHunt(cleanHunt({ expectations, verdict: 'inconclusive' })))).toEqual([
       'linearizable(app)',
     ]);
     expect(failed(suiteOfHunt(staleHunt()))).toEqual([

@@ -36,13 +36,13 @@ function jobsOf({ gap, service, priority, class: of }: Class, seed: string): rea
 }
 
 /** The mean over runs of a figure of each, and half the width of its interval. */
-function estimate(discipline: Discipline, classes: readonly Class[], figure: (of: StationMetrics) => number) {
+function estimate(discipline: Discipline, classes: readonly Class[], metric: (of: StationMetrics) => number) {
   const values = Array.from({ length: RUNS }, (_, i) => {
     const lists = classes.map((each) => jobsOf(each, `law ${i}`));
     const until = Math.min(...lists.map((list) => list.at(-1)!.at));
     const jobs = lists.flat().toSorted((a, b) => a.at - b.at);
     const spec = { servers: 1, queueLimit: Number.POSITIVE_INFINITY, discipline };
-    return figure(drive(spec, jobs, { until, warmUp: Math.floor(until / 10) }).metrics);
+    return metric(drive(spec, jobs, { until, warmUp: Math.floor(until / 10) }).metrics);
   });
   const mean = values.reduce((a, b) => a + b, 0) / RUNS;
   const variance = values.reduce((sum, x) => sum + (x - mean) * (x - mean), 0) / (RUNS - 1);

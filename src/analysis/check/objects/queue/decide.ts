@@ -6,10 +6,10 @@
  */
 import type { Json, Operation } from '../../../history/history.js';
 import type { Decision, Illegal, LegalEnd } from '../specification.js';
+import { explainTooOften, explainViolation } from './explain.js';
 import { orderValues, type Placed } from './order.js';
 import { type Item, type Pairing, pairValues } from './pairing.js';
 import { overtaken, type Pattern, tooOften } from './patterns.js';
-import { tellTooOften, tellViolation } from './tell.js';
 
 /**
  * Judges operations, which must be sorted by invocation; `undefined` if a search is necessary.
@@ -32,7 +32,7 @@ export function decideQueue<S>(
     if (violation === undefined) continue;
     return {
       kind: 'illegal',
-      tell: (history, stuckAt) => tellViolation(violation, pairing, history, stuckAt),
+      explain: (history, stuckAt) => explainViolation(violation, pairing, history, stuckAt),
     };
   }
   return { kind: 'legal', order: (last) => endOfOrder(pairing, isFifo, stateOf, last) };
@@ -46,7 +46,11 @@ export function refute(pairing: Pairing): Illegal<never> | undefined {
   const violation = tooOften(pairing);
   if (violation === undefined) return undefined;
   const { dequeue } = violation;
-  return { kind: 'illegal', latest: dequeue, tell: (history) => tellTooOften(dequeue, pairing, history) };
+  return {
+    kind: 'illegal',
+    latest: dequeue,
+    explain: (history) => explainTooOften(dequeue, pairing, history),
+  };
 }
 
 function endOfOrder<S>(

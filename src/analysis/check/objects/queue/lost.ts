@@ -6,7 +6,7 @@ import type { Contradiction } from '../specification.js';
 import { jsonKey, showJson } from '../value.js';
 
 /** Explains the loss with the given `dequeue` if possible; `undefined` if nothing was lost. */
-export function tellLost(history: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
+export function explainLost(history: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
   const taken = new Map<string | number, Operation>();
   for (const one of history)
     if (one.f === 'dequeue' && one.outcome === 'ok' && one.output !== null)

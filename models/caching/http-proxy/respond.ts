@@ -1,0 +1,35 @@
+/** Answers a read, and measures it. */
+
+import { SECOND } from '../../../src/model/index.js';
+import { cacheHits } from '../api.js';
+import { ignores } from './freshness.js';
+import type { Response } from './response.js';
+import { relayedOf } from './response.js';
+import type { Copy, Ctx, Read, State } from './types.js';
+
+export function answer(read: Read, response: Response, isStale: boolean, ctx: Ctx): void {
+  const { request, waited, fetched, arrivedAt } = read;
+  ctx.measure('hit', !waited);
+  ctx.measure('fetch', fetched);
+  if (waited) ctx.measure('wait', ctx.monotonicClock() - arrivedAt);
+  ctx.measure('stale', isStale);
+  if (response.ok) ctx.measure('age', Math.max(0, ctx.wallClock() - response.http.date));
+  ctx.answer(request, relayedOf(response));
+}
+
+/** Sets the header `age` (RFC 9111 §5.1), which real programs round down. A proxy that ignores it passes it on. */
+export function respondWithCopy(state: State, read: Read, copy: Copy, ctx: Ctx): void {
+  const response = copy.response!;
+  const now = ctx.monotonicClock();
+  const exact = (now - copy.bornAt) / SECOND;
+  const age = ctx.params.like === 'none' ? exact : Math.floor(exact);
+  const http = { ...response.http, headers: { ...response.http.headers, age } };
+  if (response.ok)
+    ctx.emit(cacheHits, {
+      request: read.request,
+      value: response.value,
+      age: now - copy.storedAt,
+      took: copy.took,
+    });
+  answer(read, ignores(state, 'age', ctx) ? response : { ...response, http }, now >= copy.freshUntil, ctx);
+}

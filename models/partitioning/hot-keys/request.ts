@@ -1,0 +1,68 @@
+/** Requests to shards: reads, writes, and the newest of several answers. */
+import { type CallResult, type Process, type RequestSpec, SECOND } from '../../../src/model/index.js';
+import type { Cell } from '../shard.js';
+import type { Ctx, Place, State } from './state.js';
+
+/** Policy for calls to shards, unless the scenario sets one. */
+const POLICY = { timeout: 5 * SECOND };
+
+type Failure = Extract<CallResult, { readonly ok: false }>;
+/** The cell (`undefined` if there is none), or an error. */
+export type Found = { readonly cell: Cell | undefined } | Failure;
+
+export function* ask(
+  state: State,
+  places: readonly Place[],
+  ctx: Ctx,
+): Process<{ readonly newest: Found; readonly each: readonly Found[] }> {
+  for (const place of places) count(state, place);
+  const results = yield* ctx.callAll(
+    places.map(({ to, key }) => ({ to, request: { f: 'read', key }, policy: POLICY })),
+  );
+  const each = results.map(found);
+  return { newest: newest(each), each };
+}
+
+const found = (result: CallResult): Found =>
+  result.ok ? { cell: (result.value as unknown as Cell | null) ?? undefined } : result;
+
+/** The newest cell, or the first error. */
+function newest(each: readonly Found[]): Found {
+  let best: Cell | undefined;
+  for (const one of each) {
+    if ('error' in one) return one;
+    if (versionOf(one) > (best?.[0] ?? 0)) best = one.cell;
+  }
+  return { cell: best };
+}
+
+/** The version found; 0 if there is no cell. */
+export const versionOf = (found: Found): number => ('error' in found ? 0 : (found.cell?.[0] ?? 0));
+
+/** A process that returns an error, or `undefined`. */
+export type Stored = Process<Failure | undefined>;
+
+export function* store(state: State, places: readonly Place[], cell: Cell, ctx: Ctx): Stored {
+  for (const place of places) count(state, place);
+  const results = yield* ctx.callAll(
+    places.map((place) => ({ to: place.to, request: writeOf(place, cell), policy: POLICY })),
+  );
+  return results.find((result) => !result.ok);
+}
+
+/** Writes a cell without waiting for the answer. */
+export function copyTo(state: State, place: Place, cell: Cell, ctx: Ctx): void {
+  count(state, place);
+  ctx.tell(place.to, writeOf(place, cell));
+}
+
+const writeOf = ({ key }: Place, [version, value]: Cell): RequestSpec => ({
+  f: 'write',
+  key,
+  value: [version, value],
+});
+
+/** Counts a request to that shard. */
+function count({ sent }: State, { to }: Place): void {
+  sent.set(to, sent.get(to)! + 1);
+}

@@ -1,0 +1,175 @@
+/** Texts of comparisons: names of figures, signs, the main finding. */
+import { formatMissing } from '../../src/analysis/format.js';
+import type { MetricResult } from '../../src/analysis/results/result.js';
+import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
+import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
+import { joinedRange, namesGroup, quantileName, quantity, short } from './text.js';
+import { latencyOf, raised } from './unanswered.js';
+
+const PAIRS_MAX = 400;
+
+/** A figure of both designs; a lower bound if it is a percentile that was not answered. */
+export type Known = ComparedRow & {
+  readonly a: number;
+  readonly b: number;
+  /** The bounds that either design has on the main figure. */
+  readonly bounds: readonly number[];
+};
+
+/** The row of the expectation that the comparison is about comes first. */
+export function drawable(result: ComparisonResult): Known[] {
+  const first = boundedRow(result);
+  const rows = first === undefined ? result.rows : [first, ...result.rows.filter((row) => row !== first)];
+  return rows.flatMap((row): Known[] => {
+    const sides = (['a', 'b'] as const).flatMap((side) => latencyOf(sideOf(row, side)) ?? []);
+    const [a, b] = raised(sides);
+    return a === undefined || b === undefined
+      ? []
+      : [{ ...row, a: a.latency_ms, b: b.latency_ms, bounds: row === first ? boundsOn(row, result) : [] }];
+  });
+}
+
+function boundsOn(row: ComparedRow, { a, b }: ComparisonResult): number[] {
+  const metrics = [a, b].flatMap(({ expectations = [] }) =>
+    expectations.flatMap(({ metric }) => metric ?? []),
+  );
+  return [...new Set(metrics.filter((metric) => isRowOf(metric, row)).map(({ bound }) => bound))];
+}
+
+/** One side as a row of its own result. */
+export function sideOf(row: ComparedRow, side: 'a' | 'b') {
+  const { [`${side}_missing` as const]: missing, [`${side}_at_least_ms` as const]: at_least_ms } = row;
+  const answered = row[`${side}_answered`];
+  return {
+    ...{ value: row[side], unit: row.unit },
+    ...(missing !== undefined && { missing }),
+    ...(at_least_ms !== undefined && { at_least_ms }),
+    ...(answered !== undefined && { answered }),
+  };
+}
+
+/** `31.2 ms`, `not answered`. */
+export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
+  formatMissing(sideOf(row, side)) ?? quantity(row[side], row.unit);
+
+/** Whether it is a percentile that was not answered on at least one side. */
+export const isUnanswered = (row: ComparedRow): boolean =>
+  row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
+
+const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): ComparedRow | undefined =>
+  metric && rows.find((row) => isRowOf(metric, row));
+
+const isShown = (row: ComparedRow | undefined): boolean =>
+  row?.verdict === 'lower' || row?.verdict === 'higher';
+
+/** The row of the bound that fails or differs, among those whose metric both designs have. */
+function boundedRow(result: ComparisonResult): ComparedRow | undefined {
+  const isOfBoth = (row: ComparedRow | undefined) =>
+    row !== undefined && (row.a ?? row.a_missing) !== undefined && (row.b ?? row.b_missing) !== undefined;
+  const sides = [result.a, result.b].map(({ expectations = [] }) =>
+    expectations.filter(({ metric }) => isOfBoth(rowOf(result, metric))),
+  );
+  return rowOf(result, boundedSubjectOf(sides, (metric) => isShown(rowOf(result, metric)))?.metric);
+}
+
+/** The main figure: that of a bound; without bounds preferably a p99, and one for which pairs are kept. */
+export function mainRow(result: ComparisonResult): ComparedRow | undefined {
+  const bounded = boundedRow(result);
+  if (bounded !== undefined) return bounded;
+  const { rows } = result;
+  const paired = rows.filter((row) => row.pairs.length > 0 || isUnanswered(row));
+  const told = paired.length > 0 ? paired : rows;
+  return told.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? told[0];
+}
+
+export function mainPairs(result: ComparisonResult): ComparedRow['pairs'] {
+  return (mainRow(result)?.pairs ?? []).slice(0, PAIRS_MAX);
+}
+
+/** `p99 latency of users`, `throughput of users`. */
+export function comparedName({ metric, of, operation, quantile }: ComparedRow): string {
+  if (namesGroup({ metric, of })) return metric;
+  const what = operation === 'all' ? metric : `${metric} (${operation})`;
+  return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
+}
+
+/** Bounds of one design whose metric the other does not record, and bounds that were applied to it although it has none. */
+export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
+  (['a', 'b'] as const).flatMap((side) => {
+    const letter = side.toUpperCase();
+    const { expectations: own = [], borrowed = [] } = result[side];
+    const lacking = (result[side === 'a' ? 'b' : 'a'].expectations ?? []).filter((each) => {
+      const row = rowOf(result, each.metric);
+      return row && !counterpart(each, own) && (row[side] ?? row[`${side}_missing`]) === undefined;
+    });
+    return [
+      ...borrowed.map(
+        (text) => `${letter} does not expect ${text}, so that does not count towards its verdict`,
+      ),
+      ...lacking.map(({ text }) => `Not evaluated for ${letter}, which does not record the metric: ${text}`),
+    ];
+  });
+
+const FINDINGS = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' } as const;
+
+/** The expectation that fails, if any, and the difference in the main figure. */
+export function comparisonFinding(result: ComparisonResult): string {
+  const sides = [result.a.expectations ?? [], result.b.expectations ?? []];
+  const subject = subjectOf(sides);
+  const [a, b] = sides.map((own) => subject && counterpart(subject, own));
+  const row = mainRow(result);
+  if (subject === undefined || (a?.verdict !== 'fail' && b?.verdict !== 'fail'))
+    return metricFinding(result, row);
+  const inA = a && `${a.text} ${FINDINGS[a.verdict]} in A`;
+  const inB = b && `${b.text === a?.text ? '' : `${b.text} `}${FINDINGS[b.verdict]} in B`;
+  const verdicts = [inA, inB].filter((text) => text !== undefined).join(' and ');
+  return row !== undefined && row === rowOf(result, subject.metric)
+    ? `${verdicts}. ${metricFinding(result, row)}`
+    : verdicts;
+}
+
+/** `B, one queue, has a lower p99 latency of users: …`. */
+function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): string {
+  if (row === undefined) return 'There is nothing to compare';
+  const what = comparedName(row);
+  if (isUnanswered(row)) return unansweredFinding(result, row, what);
+  if ([row.a_missing, row.b_missing].some((why) => why !== undefined && why !== 'too few'))
+    return `The ${what}: ${sideText(row, 'a')} in A, ${sideText(row, 'b')} in B`;
+  if (row.a === null || row.b === null || row.difference === null)
+    return `Too few operations to compare the ${what}`;
+  const [a, b] = [quantity(row.a, row.unit), quantity(row.b, row.unit)];
+  if (row.ciLow === null || row.ciHigh === null)
+    return `The ${what} is ${a} in A and ${b} in B, with too few runs to say whether they differ`;
+  const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
+  const difference = `${signed(row.difference, row.unit)} (95 % interval ${interval})`;
+  if (row.verdict === 'lower' || row.verdict === 'higher')
+    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${b} against ${a}, a difference of ${difference}`;
+  return `No difference shown in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
+}
+
+/** The finding for a percentile that was not answered on one or both sides, with the shares of answered operations. */
+function unansweredFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+  const answered = result.rows.find(
+    ({ metric, of, operation }) => metric === 'availability' && of === row.of && operation === row.operation,
+  );
+  const text = (side: 'a' | 'b') => {
+    const share = answered?.[side] ?? null;
+    return share === null
+      ? sideText(row, side)
+      : `${sideText(row, side)} (${quantity(share, 'ratio')} answered)`;
+  };
+  if (row.verdict === 'lower' || row.verdict === 'higher')
+    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${text('b')} against ${text('a')}`;
+  const few = row.verdict === 'too few' ? ', with too few runs to say whether they differ' : '';
+  return `The ${what}: ${text('a')} in A, ${text('b')} in B${few}`;
+}
+
+/** A number with its sign and unit: `+3.1 ms`, `−12 %`; 0 without a sign. */
+export function signed(value: number, unit: string): string {
+  const text = quantity(Math.abs(value), unit);
+  return value === 0 ? text : `${value < 0 ? '−' : '+'}${text}`;
+}
+
+/** `−86.5 to −72.8 ms`. */
+export const signedRange = (low: number, high: number, unit: string): string =>
+  joinedRange(signed(low, unit), signed(high, unit));

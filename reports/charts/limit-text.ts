@@ -1,0 +1,91 @@
+/** Texts about a limit: the load that holds, what gives first, what follows an overload. */
+import { formatDuration, formatRatio } from '../../src/analysis/format.js';
+import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
+import { confidenceText, lastSteps, nextCheaperText, sizingFinding, sloText } from './sizing.js';
+import { counted, listed, number } from './text.js';
+
+/** `700/s`, `40 clients`. */
+export const loadText = ({ load }: LimitResult, value: number): string =>
+  load?.unit === 'count' ? counted(Math.round(value), 'client') : `${number(value)}/s`;
+
+/** `30 s`, `12.5 min`. */
+export const timeText = (seconds: number): string => formatDuration(seconds * 1e9).replace(/\.0+ /, ' ');
+
+const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'load';
+
+/** `The design holds 700/s with p99(users) < 900ms, 99.9 % sure`. */
+export function limitFinding(result: LimitResult): string {
+  if (!isOfLoad(result)) return sizingFinding(result);
+  const { nextCheaper } = result;
+  // An interrupted search has no answer, but may have found loads that hold.
+  const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'pass') ?? null;
+  const slo = sloText(result);
+  if (answer === null) {
+    const loads = lastSteps(result).map((step) => loadText(result, step.number));
+    return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}`;
+  }
+  const held = `${nextCheaper === null ? 'at least ' : ''}${loadText(result, answer.number)}`;
+  return `The design holds ${held} with ${slo}, ${confidenceText(answer.confidenceReached)}`;
+}
+
+/** The sentences that follow the finding. */
+export const detailTexts = (result: LimitResult): readonly string[] =>
+  [beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
+
+/** The nearest load that fails, and why. */
+function beyondText(result: LimitResult): string | undefined {
+  if (!isOfLoad(result)) return nextCheaperText(result);
+  const { answer, nextCheaper, steps } = result;
+  const failing = lastSteps(result).find(
+    (step) => step.verdict === 'fail' && step.number > (answer?.number ?? 0),
+  );
+  if (failing === undefined)
+    return answer === null
+      ? `No load fails either; more or longer runs may decide. At ${steps[0]!.text}: ${steps[0]!.observed}`
+      : 'No load tried fails. To search further, set a higher load and a shorter duration';
+  const gap = nextCheaper?.verdict === 'inconclusive' ? '. Loads in between need more or longer runs' : '';
+  return `${loadText(result, failing.number)} fails: ${failing.observed}${gap}`;
+}
+
+export const resourceName = ({ group, resource }: Resource): string => `${group} ${resource}`;
+
+/** A resource that is less busy at the limit is not called its cause. */
+const BUSY_MIN = 0.5;
+
+function bottleneckText({
+  answer,
+  nextCheaper,
+  resources: [first, ...rest],
+}: LimitResult): string | undefined {
+  if (answer === null) return undefined;
+  if (first === undefined) return 'No resource with a limited capacity is in use';
+  const busy = (of: Resource) => `${resourceName(of)} (${formatRatio(of.utilisation)} busy)`;
+  const next = rest.find(({ waitsForFirst }) => !waitsForFirst);
+  const waiting = rest.filter(({ waitsForFirst }) => waitsForFirst);
+  const then = [
+    waiting.length > 0 && `Waiting for it: ${listed(waiting.map(busy))}`,
+    next !== undefined && `${next.utilisation > first.utilisation ? 'About as busy' : 'Next'}: ${busy(next)}`,
+    rest.length === 0 && 'No other resource in use is limited',
+  ]
+    .filter((text) => text !== false)
+    .join('. ');
+  const isFull = first.utilisation >= BUSY_MIN && nextCheaper !== null;
+  return `${isFull ? 'First to give' : 'No resource is full there. The busiest'}: ${busy(first)}. ${then}`;
+}
+
+/** `recovers within 20 s`. */
+export const afterText = ({ after, within_s }: Overload): string =>
+  after === 'recovers'
+    ? `recovers within ${timeText(within_s)}`
+    : after === 'collapses'
+      ? after
+      : 'recovery unknown';
+
+function needsText(result: LimitResult): string | undefined {
+  if (result.needs === undefined) return undefined;
+  const { name, load, group, count, most } = result.needs;
+  const what = `${loadText(result, load)} (${name ?? 'the load in the file'})`;
+  return count === null
+    ? `${what} is not held by up to ${most} nodes of ${group} either`
+    : `${what} needs ${counted(count, 'node')} of ${group}`;
+}

@@ -1,0 +1,151 @@
+/** Formats numbers, seeds and operations for charts and pages. */
+
+import { formatDuration, formatNumber, formatRatio, trimZeros } from '../../src/analysis/format.js';
+import { isSteps } from '../../src/analysis/history/transaction.js';
+import type { OperationRow } from '../../src/analysis/results/result.js';
+import type { Provenance } from '../../src/analysis/results/sweep.js';
+import type { Json } from '../../src/kernel/json.js';
+
+/** `20 runs`; `p99.9`; `4.2 %`. */
+export {
+  formatCount as counted,
+  formatQuantile as quantileName,
+  formatShare as percent,
+} from '../../src/analysis/format.js';
+export { listed } from '../../src/kernel/text.js';
+
+/** Three significant digits with thousands separators: `0.0123`, `41.2`, `1,230`. */
+export function number(value: number): string {
+  if (!Number.isFinite(value)) return String(value);
+  const size = Math.abs(value);
+  if (size >= 1e15 || (size > 0 && size < 1e-6)) return value.toExponential(2);
+  return trimZeros(formatNumber(value));
+}
+
+/** From here on, milliseconds are converted to larger units. */
+const LONG_MS = 60_000;
+
+/** A value with its unit: `41.2 ms`, `15.8 h`, `99.4 %`, `197 per s`. Ratios become percent with two decimals. */
+export function quantity(value: number | null, unit: string): string {
+  if (value === null) return '–';
+  if (unit === 'ratio') return trimZeros(formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4));
+  if (unit === 'ms' && Math.abs(value) >= LONG_MS) return formatDuration(value * 1e6);
+  if (unit === '1/s') return `${number(value)} per s`;
+  return unit === 'count' ? number(value) : `${number(value)} ${unit}`;
+}
+
+/** The title of an axis on which ratios are drawn in percent: `lag(worker) (ms)`. */
+export const withUnit = (name: string, unit: string): string =>
+  unit === 'count' ? name : `${name} (${unit === 'ratio' ? '%' : unit === '1/s' ? 'per s' : unit})`;
+
+/** Whether the name of a row's metric contains its group, as `lag(worker)` does. */
+export const namesGroup = ({ metric, of }: { readonly metric: string; readonly of: string }): boolean =>
+  metric.includes(`(${of}`);
+
+/** `49 to 53.1 ms`. */
+export const range = (low: number, high: number, unit: string): string =>
+  joinedRange(quantity(low, unit), quantity(high, unit));
+
+/** A range of two formatted values; a common unit is written once. */
+export function joinedRange(low: string, high: string): string {
+  const unit = high.includes(' ') ? high.slice(high.indexOf(' ')) : '';
+  return `${unit !== '' && low.endsWith(unit) ? low.slice(0, -unit.length) : low} to ${high}`;
+}
+
+/** Seconds with only the necessary digits, at most `digits`: `10 s`, `10.35 s`, `10.4131 s`. */
+export function seconds(value: number, digits = 3): string {
+  return `${Number(value.toFixed(digits))} s`;
+}
+
+/** `seed 7`, `seeds 1–20 (20 runs)`, `seeds a, b, c, … (9 runs)`. */
+export function seedsText(seeds: readonly string[]): string {
+  if (seeds.length === 0) return 'no runs';
+  if (seeds.length === 1) return `seed ${short(seeds[0]!, 40)}`;
+  const first = Number(seeds[0]);
+  const inOrder = Number.isInteger(first) && seeds.every((seed, i) => seed === String(first + i));
+  const shown = seeds.slice(0, 3).map((seed) => short(seed, 24));
+  const list = inOrder ? `${first}–${seeds.at(-1)}` : `${shown.join(', ')}${seeds.length > 3 ? ', …' : ''}`;
+  return `seeds ${list} (${seeds.length} runs)`;
+}
+
+/** The scenario, seeds and version, shown on every chart. */
+export function source({ scenario, seeds, version }: Source): string {
+  return `${scenario} · ${typeof seeds === 'string' ? seeds : seedsText(seeds)} · foretell ${version}`;
+}
+
+/** Seeds as a list, or as text if there are too many. */
+export type Source = Pick<Provenance, 'scenario' | 'version'> & {
+  readonly seeds: readonly string[] | string;
+};
+
+/** Cuts the text to `length` characters. */
+export function short(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
+}
+
+/**
+ * Shortens names to `length` characters in the middle, because they differ at the ends; leaves those unchanged that
+ * would become equal.
+ */
+export function shortNames(names: readonly string[], length: number): string[] {
+  const tail = Math.floor((length - 1) / 2);
+  const cut = names.map((name) =>
+    name.length <= length ? name : `${name.slice(0, length - 1 - tail)}…${name.slice(-tail)}`,
+  );
+  return cut.map((name, i) => (cut.indexOf(name) === cut.lastIndexOf(name) ? name : names[i]!));
+}
+
+/** Wraps lines to `width` characters; breaks longer words. */
+export function wrap(text: string, width: number): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(/\s+/).filter((part) => part !== '')) {
+    let rest = word;
+    if (line !== '' && line.length + 1 + rest.length > width) {
+      lines.push(line);
+      line = '';
+    }
+    for (; rest.length > width; rest = rest.slice(width)) lines.push(rest.slice(0, width));
+    line = line === '' ? rest : `${line} ${rest}`;
+  }
+  return line === '' ? lines : [...lines, line];
+}
+
+/** A value for readers: strings without quotes, everything else as JSON. */
+export function value(json: Json): string {
+  return short(typeof json === 'string' ? json : JSON.stringify(json), 40);
+}
+
+/** `write 3 := 471`, `read 3 → 471`, `cas 3 [1,2] → fail`. */
+export function operationText(row: OperationRow): string {
+  const steps = row.output ?? row.input;
+  if (row.key === null && isSteps(steps)) {
+    const text = short(steps.map(([f, ...rest]) => `${f}(${rest.map(value).join(', ')})`).join(' '), 80);
+    return row.outcome === 'ok' ? text : `${text} → ${row.no === true ? 'no' : row.outcome}`;
+  }
+  const key = row.key === null ? '' : ` ${value(row.key)}`;
+  const input = row.input === null ? '' : ` ${row.key === null ? '' : ':= '}${value(row.input)}`;
+  const same = JSON.stringify(row.output) === JSON.stringify(row.input);
+  const answered =
+    row.output !== null && !same ? ` → ${value(row.output)}` : row.input === null ? ' → nil' : '';
+  const end = row.outcome === 'ok' ? answered : ` → ${row.no === true ? 'no' : row.outcome}`;
+  return `${row.operation}${key}${input}${end}`;
+}
+
+/** The client process of an operation: `app#7`, whereas `app/7` is a node. */
+export function processName(row: { readonly client: string; readonly process: number }): string {
+  return `${row.client}#${row.process}`;
+}
+
+export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
+
+/** At most `max` items in their order; those that satisfy `first` have priority. */
+export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): readonly T[] {
+  if (all.length <= max) return all;
+  const known = new Set(all);
+  const chosen = new Set([...new Set([...first.filter((each) => known.has(each)), ...all])].slice(0, max));
+  return all.filter((each) => chosen.has(each));
+}
+
+export const MAXIMUM_REPORTED =
+  'The metric is a maximum, and describes these runs only. Its interval is that of the mean over the runs, extended to the worst run.';

@@ -1,0 +1,146 @@
+/** Texts about a hunt, shared by terminal, pages and CI. */
+
+import { conditionName, formatCount, formatDuration } from '../../src/analysis/format.js';
+import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
+import { listed } from '../charts/text.js';
+
+/** `1,000 seeds, 213,452 operations, no failure`. */
+export function totalsText(result: HuntResult): string {
+  const { failures, inconclusive, operations, regressions } = result;
+  const [first] = failures;
+  const past = regressions.filter(({ verdict }) => verdict === 'fail').length;
+  const failed =
+    failures.length > 1
+      ? `${failures.length} different failures`
+      : first === undefined
+        ? 'no failure'
+        : `1 failure in ${formatCount(first.seeds.length, 'seed')}`;
+  return [
+    seedsText(result),
+    formatCount(operations, 'operation'),
+    first === undefined && past > 0 ? 'no new failure' : failed,
+    ...(past > 0 ? [`${formatCount(past, 'past failure')} back`] : []),
+    ...(inconclusive.length > 0 ? [`${formatCount(inconclusive.length, 'run')} not judged`] : []),
+  ].join(', ');
+}
+
+/** `1,000 seeds`; `812 of 1,000 seeds`; `part 2 of 4: 250 seeds`. */
+export function seedsText(result: Pick<HuntResult, 'seeds' | 'shard'>): string {
+  const { seeds, shard } = result;
+  const part = shard === null ? '' : `part ${shard.index} of ${shard.of}: `;
+  const share = shareOf(result) ?? seeds.done;
+  const all = formatCount(share, 'seed');
+  return `${part}${seeds.done === share ? all : `${formatCount(seeds.done)} of ${all}`}`;
+}
+
+/** Number of seeds of this part; `undefined` if only the time was limited. */
+function shareOf({ seeds, shard }: Pick<HuntResult, 'seeds' | 'shard'>): number | undefined {
+  if (seeds.asked === null) return undefined;
+  const { index, of } = shard ?? { index: 1, of: 1 };
+  return Math.max(0, Math.ceil((seeds.asked - (index - 1)) / of));
+}
+
+/** `12 of 1,000 runs, first with seed 17`. */
+export function howOften({ seeds }: FailureGroup, { done }: HuntResult['seeds']): string {
+  const [first = ''] = seeds;
+  const of = `${formatCount(seeds.length)} of ${formatCount(done, 'run')}`;
+  return seeds.length === 1 ? `${of}, with seed ${first}` : `${of}, first with seed ${first}`;
+}
+
+/** `4 faults and 212 operations became 1 fault and 9 operations, in 183 runs`. */
+export function shrunkText({ before, after, tried, finished }: Minimal): string {
+  const how =
+    tried === 0
+      ? 'as found, not shrunk'
+      : `${sizeText(before)} became ${sizeText(after)}, in ${formatCount(tried, 'run')}`;
+  return finished || tried === 0 ? how : `${how}; the time limit ended the shrinking`;
+}
+
+const sizeText = ({ faults, operations }: CaseSize): string =>
+  `${faults === 0 ? 'no fault' : formatCount(faults, 'fault')} and ${formatCount(operations, 'operation')}`;
+
+export const neverReached = ({ conditions }: Pick<HuntResult, 'conditions'>): readonly string[] =>
+  conditions.filter(({ seeds }) => seeds === 0).map(conditionName);
+
+/** Reasons why the result may mean less than it seems. Missed required conditions are part of the verdict instead. */
+export function warningsOf(result: HuntResult): readonly string[] {
+  const required = new Set(result.required.map(({ condition }) => condition));
+  const missed = neverReached(result).filter((condition) => !required.has(condition));
+  const idle = result.faults.filter(({ drawn, hit }) => drawn > 0 && hit === 0);
+  const { done } = result.seeds;
+  const share = shareOf(result) ?? done;
+  // A hunt that stops at its first failure says nothing about conditions it did not reach.
+  const ended = done < share && result.verdict === 'fail';
+  if (ended) return [];
+  const short = done < share;
+  return [
+    ...(short ? [`only ${formatCount(done)} of ${formatCount(share, 'seed')} were run`] : []),
+    ...missed.map((condition) => `never reached: ${condition}`),
+    ...(idle.length === 0 ? [] : [`faults that never hit a node: ${listed(idle.map(nameOfIdle))}`]),
+  ];
+}
+
+/** Maximum number of the models' own times in the text. */
+const TIMES_MAX = 3;
+
+/**
+ * Compares the faults' durations with the models' own times: `1,104 of these lasted as long as locks.lease = 10 s.`;
+ * `None of these lasted as long as db.catchUpTimeout = 5 s, 212 as long as db.electionTimeout = 298 ms.`
+ */
+export function lengthsText({
+  faults,
+  ownTimes,
+}: Pick<HuntResult, 'faults' | 'ownTimes'>): string | undefined {
+  const [longest] = ownTimes;
+  if (longest === undefined || faults.every(({ longest_s }) => longest_s === 0)) return undefined;
+  const parts = ownTimes.slice(0, TIMES_MAX).map(({ name, length_s, outlasted }, i) => {
+    const many = outlasted > 0 ? formatCount(outlasted) : i === 0 ? 'None' : 'none';
+    return `${many}${i === 0 ? ' of these lasted' : ''} as long as ${name} = ${lengthText(length_s)}`;
+  });
+  const hint = longest.outlasted === 0 ? '. A longer duration would allow for that' : '';
+  return `${parts.join(', ')}${hint}.`;
+}
+
+/** `60 of 69 runs`. */
+export const hitText = ({ drawn, hit }: HuntResult['faults'][number]): string =>
+  `${formatCount(hit)} of ${formatCount(drawn, 'run')}`;
+
+/** A duration such as `14 s`; a dash for faults without one. */
+export const lengthText = (seconds: number): string =>
+  seconds === 0 ? '–' : formatDuration(Math.round(seconds * 1e9));
+
+/** Why no node was hit, if known. */
+const nameOfIdle = ({ kind }: HuntResult['faults'][number]): string =>
+  IDLE.has(kind) ? `${kind} (${IDLE.get(kind)})` : kind;
+
+const IDLE: ReadonlyMap<string, string> = new Map([
+  ['disk', 'only ctx.disk can fail; ctx.persist cannot'],
+  ['slow', 'no node had work that takes time'],
+]);
+
+/** `12 past failures run first, all valid`. */
+export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>): string | undefined {
+  if (regressions.length === 0) return undefined;
+  const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;
+  const all = formatCount(regressions.length, 'past failure');
+  return `${all} run first, ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
+}
+
+/** Runs without a verdict, by cause. */
+export function unchecked({
+  inconclusive,
+}: Pick<HuntResult, 'inconclusive'>): readonly { readonly why: string; readonly seeds: readonly string[] }[] {
+  const causes = new Map<string, string[]>();
+  for (const { seed, why } of inconclusive) {
+    const seeds = causes.get(why);
+    if (seeds === undefined) causes.set(why, [seed]);
+    else seeds.push(seed);
+  }
+  return [...causes].map(([why, seeds]) => ({ why, seeds }));
+}
+
+const SEEDS_MAX = 20;
+
+/** A list of seeds: `17, 93, 94`; at most twenty. */
+export const seedList = (seeds: readonly string[]): string =>
+  `${seeds.slice(0, SEEDS_MAX).join(', ')}${seeds.length > SEEDS_MAX ? ', …' : ''}`;

@@ -1,0 +1,135 @@
+/**
+ * Tables of judged claims in a sweep: an overview of where each design violates a claim, and one table for each
+ * condition, with costs. On a terminal, findings are abbreviated.
+ */
+
+import type { InformationalResult } from '../../src/analysis/results/result.js';
+import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import {
+  type ExpectationGrid,
+  expectationGrid,
+  findingAt,
+  type Block as GridBlock,
+} from '../charts/expectation-grid.js';
+import { measuredCell } from './metric-cells.js';
+import { type Block, type Cell, findingCell, left, note, only, right, table } from './page.js';
+import { costsOf, type PointMetric } from './sweep-metrics.js';
+
+const NOT_ASKED = { finding: 'not asked', seeds: [] } as const;
+const SIGNS = { holds: '✓', violated: '✗', unknown: '?', 'not asked': '–' };
+
+const key = ({ expectations }: ExpectationGrid): string =>
+  `${expectations.map(({ initials, text }) => `${initials}: ${text}`).join('; ')}. ✓: no run broke it; ✗3: violated, as in the run with seed 3; ?: unknown; –: nothing to judge.`;
+
+export function informationalTables(result: SweepResult): Block[] {
+  const grid = expectationGrid(result);
+  if (grid === undefined) return [];
+  const costs = costsOf(result);
+  const each = grid.blocks.map((block): Block => {
+    const summary = `${grid.condition}: ${block.title}`;
+    return { kind: 'details', summary, blocks: [blockTable(grid, block, costs)] };
+  });
+  const text = `Violated: at least one run shows it, and the seed names one. Holds: no run of ${result.seeds.length} broke it, which is no proof. Not asked: there was nothing to judge.`;
+  // How to reproduce a violation, and its reason.
+  const replay = result.points.flatMap(({ informational }) =>
+    informational.flatMap((one) => one.replay ?? []),
+  )[0];
+  return [
+    { kind: 'heading', text: 'Judged', id: 'judged' },
+    note(key(grid), 'terminal'),
+    ...(each.length > 1
+      ? [...only('pages', [overview(grid, costs)]), ...each]
+      : [blockTable(grid, grid.blocks[0]!, costs)]),
+    note(text, 'pages'),
+    ...(replay === undefined ? [] : [{ kind: 'code', about: 'See a violation', text: replay } as const]),
+  ];
+}
+
+/** One line per design; cells name the conditions in which a claim does not hold. */
+function overview(grid: ExpectationGrid, costs: readonly PointMetric[]): Block {
+  const { blocks, expectations, design } = grid;
+  const first = blocks[0]!;
+  const rows = first.lines.map(({ name }) => {
+    const points = blocks.map(({ title, lines }) => ({
+      title,
+      point: lines.find((line) => line.name === name)?.point,
+    }));
+    const found = expectations.map((expectation) =>
+      worstCell(
+        points.map(({ title, point }) => ({
+          title,
+          found: (point && findingAt(point, expectation)) ?? NOT_ASKED,
+        })),
+      ),
+    );
+    return [name, ...found, ...costs.map((metric) => costCell(metric, points))];
+  });
+  const columns = [
+    design,
+    ...expectations.map((expectation) => expectation.name),
+    ...costs.map(({ title }) => right(isTime(title) ? `${title}, ${first.title}` : `least ${title}`)),
+  ];
+  return table(columns, rows);
+}
+
+interface Found {
+  readonly title: string;
+  readonly found: Pick<InformationalResult, 'finding' | 'seeds'>;
+}
+
+/** The worst finding for a claim over several conditions, and the conditions that have it. */
+function worstCell(all: readonly Found[]): Cell {
+  const violated = all.filter(({ found }) => found.finding === 'violated');
+  const others = violated.length > 0 ? violated : all.filter(({ found }) => found.finding !== 'holds');
+  const [first] = others;
+  if (first === undefined) return findingCell({ finding: 'holds', seeds: [] });
+  const everywhere = others.length === all.length;
+  const where = everywhere ? 'always' : others.map(({ title }) => title).join(', ');
+  const { seeds } = first.found;
+  if (violated.length > 0)
+    return { ...findingCell(first.found), small: `(${where}; seed ${seeds[0] ?? '?'})` };
+  return { ...findingCell(first.found), ...(!everywhere && { small: `(${where})` }) };
+}
+
+const isTime = (title: string): boolean => title !== 'answered';
+
+/** For a time, the value in the first condition; for a share, the worst of all and its condition. */
+function costCell(
+  { title, rowOf }: PointMetric,
+  points: readonly { readonly title: string; readonly point: SweepPoint | undefined }[],
+): Cell {
+  const titled = points.map((each) => ({ title: each.title, row: each.point && rowOf(each.point) }));
+  if (isTime(title)) return bare(titled[0]?.row);
+  const [least] = titled
+    .filter(({ row }) => row?.value != null)
+    .sort((a, b) => a.row!.value! - b.row!.value!);
+  const { text } = bare(least?.row);
+  return { text, ...(least !== undefined && least.row!.value !== 1 && { small: `(${least.title})` }) };
+}
+
+/** Without the interval, which the detailed tables have. */
+function bare(row: ReturnType<PointMetric['rowOf']>): Cell {
+  return measuredCell(row && { ...row, ciLow: null, ciHigh: null });
+}
+
+function blockTable(
+  { expectations, design }: ExpectationGrid,
+  { lines }: GridBlock,
+  costs: readonly PointMetric[],
+): Block {
+  const columns = [
+    design,
+    ...expectations.map(({ name, initials }) => left(name, 10, { brief: initials })),
+    ...costs.map(({ title, weight }) => right(title, weight)),
+  ];
+  const rows = lines.map(({ name, point }) => [
+    name,
+    ...expectations.map((expectation) => {
+      const found = findingAt(point, expectation) ?? NOT_ASKED;
+      const seed = found.finding === 'violated' ? (found.seeds[0] ?? '') : '';
+      return { ...findingCell(found), brief: `${SIGNS[found.finding]}${seed}` };
+    }),
+    ...costs.map(({ rowOf }) => measuredCell(rowOf(point))),
+  ]);
+  return table(columns, rows);
+}

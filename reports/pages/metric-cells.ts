@@ -1,0 +1,64 @@
+/** Formats a figure for a table cell: with its unit and interval, or the reason why it is missing. */
+
+import { formatDuration, formatMissing, formatNumber, formatRatio } from '../../src/analysis/format.js';
+import { ofAnswered } from '../../src/analysis/metrics/measure.js';
+import type { Row } from '../../src/analysis/results/result.js';
+import { joinedRange } from '../charts/text.js';
+import { type Block, type Cell, capped, note, type Table } from './page.js';
+
+const NS_PER_MS = 1e6;
+const ABSENT_CELL: Cell = { text: '–' };
+
+/** `31.2 ms`, `97.3 %`, `198`: rates and counts have no unit, because the column's title has it. */
+export function metricText(value: number, unit: string): string {
+  if (unit === 'ms') return formatDuration(value * NS_PER_MS);
+  return unit === 'ratio' ? formatRatio(value) : formatNumber(value);
+}
+
+/** An interval such as `766 ms to 1.21 s` or `90.7 to 97.4 ms`; a common unit is written once. */
+export function intervalOf({
+  unit,
+  ciLow,
+  ciHigh,
+}: Pick<Row, 'unit' | 'ciLow' | 'ciHigh'>): Pick<Cell, 'interval'> {
+  if (ciLow === null || ciHigh === null) return {};
+  return { interval: joinedRange(metricText(ciLow, unit), metricText(ciHigh, unit)) };
+}
+
+export type Measured = Pick<Row, 'value' | 'unit'> &
+  Partial<Pick<Row, 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'>>;
+
+export function measuredCell(row: Measured | undefined): Cell {
+  if (row === undefined) return ABSENT_CELL;
+  const { value, unit, answered, ciLow = null, ciHigh = null } = row;
+  const missing = formatMissing(row);
+  if (missing !== undefined) return { text: missing, brief: formatMissing(row, 'little room')! };
+  if (value === null) return ABSENT_CELL;
+  const text = metricText(value, unit);
+  const shown = ofAnswered(text, answered);
+  return {
+    text: shown,
+    ...(shown !== text && { brief: `${text}*` }),
+    ...intervalOf({ unit, ciLow, ciHigh }),
+  };
+}
+
+/** Explanations of abbreviations, added below tables that contain them. */
+const KEY: readonly (readonly [RegExp, string])[] = [
+  [/!$/, '!: not as expected at this point'],
+  [/\*!?$/, '*: of the answered operations alone; others were not answered'],
+  [/^> .*s!?$/, '>: timed out, so slower than that'],
+  [/^no answer$/, 'no answer: refused, so slower than any number'],
+  [/^~$/, '~: no difference shown; more runs might show one'],
+  [
+    /^no mean$/,
+    'no mean: a few very long times dominate it, so that it grows with the length of the run; use percentiles',
+  ],
+];
+
+/** A table of figures, on terminals with explanations of its abbreviations. */
+export function withKey(table: Table, max?: number): Block[] {
+  const texts = table.rows.flatMap((row) => row.map(({ text, brief = text }) => brief));
+  const key = KEY.flatMap(([form, meaning]) => (texts.some((text) => form.test(text)) ? [meaning] : []));
+  return [...capped(table, max), ...(key.length === 0 ? [] : [note(`${key.join('; ')}.`, 'terminal')])];
+}

@@ -1,0 +1,162 @@
+/** The figures of a sweep's points in tables: load, utilisation, latency and theory. */
+
+import { formatDuration } from '../../src/analysis/format.js';
+import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
+import type { Row } from '../../src/analysis/results/result.js';
+import { isRowOf } from '../../src/analysis/results/subject.js';
+import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { sweptBound } from '../charts/expectation.js';
+import { levelName, mainLevel, rowAt, subjectName, subjectsOf } from '../charts/sweep-times.js';
+
+export interface PointMetric {
+  readonly title: string;
+  /** Priority in narrow tables; higher ones are kept. */
+  readonly weight: number;
+  readonly rowOf: (
+    point: SweepPoint,
+  ) => Pick<Row, 'value' | 'unit' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'> | undefined;
+}
+
+export interface PointMetrics {
+  /** Subject of the latencies: `latency of users`. */
+  readonly what: string | undefined;
+  readonly statistics: readonly PointMetric[];
+  /** The main figure of the sweep. */
+  readonly main: PointMetric | undefined;
+  /** Whether that is the metric of a bound, and not one of the latencies. */
+  readonly isBounded?: true;
+}
+
+/** Why points have no latencies, and what to do about it. */
+export function steadinessNotes(points: readonly SweepPoint[]): readonly string[] {
+  const kinds = new Set(points.map(({ steadiness }) => steadiness?.kind));
+  const longest = Math.max(0, ...points.map(({ steadiness }) => steadiness?.needs_s ?? 0));
+  return [
+    ...(kinds.has('growing')
+      ? ['growing: the load exceeds the capacity, so times grow with the length of the run']
+      : []),
+    ...(kinds.has('too short')
+      ? [
+          `too short: for times at every point, runs must last up to ${formatDuration(longest * 1e9)}: --set duration=${longest}s`,
+        ]
+      : []),
+  ];
+}
+
+/** Maximum number of operations with a column of their own. */
+const OPERATIONS_MAX = 3;
+const LEVELS = [0.5, 0.9, 0.99, 0.999];
+
+/** Figures that some point has, in display order. */
+export function pointMetrics(result: SweepResult): PointMetrics {
+  const standard = standardMetrics(result);
+  const { metric } = sweptBound(result) ?? {};
+  if (metric === undefined) return standard;
+  const rowOf = ({ rows }: SweepPoint) => rows.find((row) => isRowOf(metric, row));
+  const isShown = standard.statistics.some((metric) =>
+    result.points.every((point) => metric.rowOf(point) === rowOf(point)),
+  );
+  if (isShown) return standard;
+  const main = { title: metric.name, weight: 11, rowOf };
+  return { ...standard, statistics: [main, ...standard.statistics], main, isBounded: true };
+}
+
+function standardMetrics(result: SweepResult): PointMetrics {
+  const { points } = result;
+  const [subject] = subjectsOf(result);
+  const client = subject?.metric === 'latency' ? subject.of : clientOf(points);
+  const answered = metricOf('answered', 5, { metric: 'availability', of: client });
+  const hasRow = ({ rowOf }: PointMetric) =>
+    points.map(rowOf).some((row) => row !== undefined && (row.value !== null || row.missing !== undefined));
+  const allAnswered = points.every((point) => (answered.rowOf(point)?.value ?? 1) === 1);
+  const loads = [
+    metricOf('per s', 6, { metric: 'throughput', of: client }),
+    ...(allAnswered ? [] : [answered]),
+    metricOf('aborted', 7.5, { metric: 'aborted', of: client }),
+    { title: 'busy', weight: 7, rowOf: busiest },
+    { title: 'at peak', weight: 6.5, rowOf: atPeak },
+  ].filter(hasRow);
+  if (subject === undefined) return { what: undefined, statistics: loads, main: loads[0] };
+  const main = mainLevel(points, subject);
+  const title = levelName(main);
+  const times = [...(main === null ? [null] : []), ...LEVELS].map((level) => ({
+    title: levelName(level),
+    weight: level === main ? 10 : level === 0.5 ? 8 : 4,
+    rowOf: (point: SweepPoint) => rowAt(point, subject, level),
+  }));
+  const theory: PointMetric = {
+    title: `theory ${title}`,
+    weight: 9,
+    rowOf: (point) => {
+      const { theory: value, unit = '' } = rowAt(point, subject, main) ?? {};
+      return value === undefined ? undefined : { value, unit, ciLow: null, ciHigh: null };
+    },
+  };
+  const metrics = [...loads, ...[...times, theory].filter(hasRow)];
+  return {
+    what: subjectName(subject),
+    statistics: metrics,
+    main: metrics.find((metric) => metric.title === title),
+  };
+}
+
+/** Costs of a design for its clients: p99 of each operation, and availability. */
+export function costsOf({ points }: SweepResult): readonly PointMetric[] {
+  const client = clientOf(points);
+  if (client === undefined) return [];
+  const latencies = points
+    .flatMap(({ rows }) => rows)
+    .filter(({ metric, of }) => metric === 'latency' && of === client);
+  const operations = [...new Set(latencies.map(({ operation }) => operation))];
+  const named = operations.filter((operation) => operation !== 'all').slice(0, OPERATIONS_MAX);
+  return [
+    ...(named.length > 0 ? named : operations).map((operation) =>
+      metricOf(operation === 'all' ? 'p99' : `p99 ${operation}`, 3, {
+        ...{ metric: 'latency', of: client, operation, quantile: 0.99 },
+      }),
+    ),
+    metricOf('answered', 4, { metric: 'availability', of: client }),
+  ];
+}
+
+interface Which {
+  readonly metric: string;
+  readonly of: string | undefined;
+  readonly operation?: string;
+  readonly quantile?: number;
+}
+
+/** A figure from one kind of row, for all operations together unless one is given. */
+const metricOf = (title: string, weight: number, which: Which): PointMetric => ({
+  title,
+  weight,
+  rowOf: ({ rows }) =>
+    rows.find(
+      ({ metric, of, operation, quantile }) =>
+        metric === which.metric &&
+        of === which.of &&
+        operation === (which.operation ?? 'all') &&
+        quantile === which.quantile,
+    ),
+});
+
+/** The first client group; stations have no availability. */
+const clientOf = (points: readonly SweepPoint[]): string | undefined =>
+  points.flatMap(({ rows }) => rows).find(({ metric }) => metric === 'availability')?.of;
+
+/** Names of the stations that are the busiest at some point: `shards`, `front or shards`. */
+export function busiestStations(points: readonly SweepPoint[]): string {
+  return [...new Set(points.flatMap((point) => busiest(point)?.of ?? []))].join(' or ');
+}
+
+/** Utilisation of the same station in its busiest time window, if that is much higher. */
+const atPeak = (point: SweepPoint): Row | undefined => {
+  const of = busiest(point)?.of;
+  return point.rows.find((row) => row.metric === AT_PEAK && row.of === of);
+};
+
+/** Utilisation of the busiest station. */
+const busiest = ({ rows }: SweepPoint): Row | undefined =>
+  rows
+    .filter(({ metric, operation }) => metric === 'utilisation' && operation === 'all')
+    .sort((a, b) => (b.value ?? 0) - (a.value ?? 0))[0];

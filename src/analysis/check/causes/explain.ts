@@ -1,0 +1,169 @@
+/** Explains a contradiction in the causal order: the answer, what it should have been, and why. */
+import { pushTo } from '../../../kernel/collect.js';
+import type { Explanation } from '../evaluation.js';
+import { isList } from '../objects/value.js';
+import { capital, inOneSentence, told, type Vocabulary, vocabularyFor } from '../sessions/explain.js';
+import { NONE, type SessionHistory } from '../sessions/history.js';
+import type { Finding } from './finding.js';
+import type { Lanes, Link } from './lanes.js';
+
+export interface Causes {
+  readonly history: SessionHistory;
+  readonly object: string;
+  readonly lanes: Lanes;
+  /** Links from each write to the operations that saw it, and those that follow from the consistency model. */
+  readonly links: readonly Link[];
+}
+
+export function explainFinding(causes: Causes, finding: Finding): Explanation {
+  const { history } = causes;
+  const vocabulary = vocabularyFor(causes);
+  const { sentence, chains } = wordsOn(finding, causes, vocabulary);
+  const steps = chains.flatMap((chain) => stepsOf(chain, causes, vocabulary));
+  const involved =
+    'nodes' in finding
+      ? chains.flat()
+      : [finding.read, ...versionsIn(finding, history), ...chains.flat()].filter((i) => i !== NONE);
+  return told({ history }, `${capital(sentence)}${inOneSentence(steps)}`, involved);
+}
+
+/** Explains a value that was never written, or whose write failed. */
+function explainUnheardOf(
+  read: number,
+  { operations, key, failedWrite }: SessionHistory,
+  vocabulary: Vocabulary,
+): string {
+  const write = failedWriteSeen(read, { operations, key, failedWrite });
+  if (write === NONE) return `${vocabulary.answered(read)} shows what nobody wrote.`;
+  const undone = operations[write]!.end > operations[read]!.end;
+  const what = undone ? 'a dirty read' : 'the write that was reported as failed did happen';
+  return `${vocabulary.answered(read)} shows ${vocabulary.value(write)}, but ${vocabulary.answered(write).replace(/,$/, '')}: ${what}.`;
+}
+
+/** The failed write whose value a read returned; {@link NONE} if there is none. */
+function failedWriteSeen(
+  read: number,
+  { operations, key, failedWrite }: Pick<SessionHistory, 'operations' | 'key' | 'failedWrite'>,
+): number {
+  const { f, input, output } = operations[read]!;
+  const shown = f === 'cas' && isList(input) ? input.slice(0, 1) : isList(output) ? output : [output];
+  const writes = shown.map((value) => failedWrite(key[read]!, value));
+  return writes.find((write) => write !== NONE) ?? NONE;
+}
+
+function versionsIn(
+  finding: Exclude<Finding, { kind: 'circle' }>,
+  history: SessionHistory,
+): readonly number[] {
+  switch (finding.kind) {
+    case 'unheard of':
+      return [failedWriteSeen(finding.read, history)];
+    case 'overwritten':
+      return [finding.version, finding.by];
+    case 'lacking':
+    case 'twice':
+      return [finding.version];
+    case 'order':
+      return [finding.first, finding.then];
+    case 'apart':
+      return [finding.other];
+  }
+}
+
+function wordsOn(
+  finding: Finding,
+  causes: Causes,
+  vocabulary: Vocabulary,
+): { readonly sentence: string; readonly chains: readonly (readonly number[])[] } {
+  switch (finding.kind) {
+    case 'circle': {
+      const { nodes } = finding;
+      return {
+        sentence: 'what was seen goes round in a circle, so that no effect has its cause before it.',
+        chains: [[...nodes, nodes[0]!]],
+      };
+    }
+    case 'unheard of':
+      return { sentence: explainUnheardOf(finding.read, causes.history, vocabulary), chains: [] };
+    case 'overwritten': {
+      const { read, version, by } = finding;
+      const from = version < causes.history.operations.length ? pathTo(by, version, causes) : [by];
+      return {
+        sentence: `${vocabulary.answered(read)} shows ${vocabulary.value(version)}, although ${vocabulary.value(by)}, which came after that, is in its past.`,
+        chains: [from, pathTo(read, by, causes)],
+      };
+    }
+    case 'lacking': {
+      const { read, version } = finding;
+      return {
+        sentence: `${vocabulary.answered(read)} lacks ${vocabulary.value(version)}, which is in its past.`,
+        chains: [pathTo(read, version, causes)],
+      };
+    }
+    case 'order': {
+      const { read, first, then } = finding;
+      return {
+        sentence: `${vocabulary.answered(read)} shows ${vocabulary.value(first)} before ${vocabulary.value(then)}, although that is in the past of ${vocabulary.value(first)}.`,
+        chains: [pathTo(first, then, causes)],
+      };
+    }
+    case 'apart':
+      return {
+        sentence: `${vocabulary.answered(finding.read)} and ${vocabulary.answered(finding.other).replace(/,$/, '')} do not begin in the same way, as all do of one list that grows.`,
+        chains: [],
+      };
+    case 'twice':
+      return {
+        sentence: `${vocabulary.answered(finding.read)} shows ${vocabulary.value(finding.version)} twice.`,
+        chains: [],
+      };
+  }
+}
+
+/** The shortest chain of operations from a cause to its effect. */
+function pathTo(effect: number, cause: number, { lanes, links }: Causes): readonly number[] {
+  const { lane, place } = lanes;
+  const incoming = new Map<number, number[]>();
+  for (const { from, to } of [...lanes.branches, ...links]) {
+    pushTo(incoming, to, from);
+  }
+  const next = new Map<number, number>([[effect, NONE]]);
+  const queue = [effect];
+  for (let at = 0; at < queue.length && !next.has(cause); at++) {
+    const node = queue[at]!;
+    const previous = place[node] === 0 ? [] : [lanes.lanes[lane[node]!]![place[node]! - 1]!];
+    for (const from of [...(incoming.get(node) ?? []), ...previous]) {
+      if (next.has(from)) continue;
+      next.set(from, node);
+      queue.push(from);
+    }
+  }
+  const path: number[] = [];
+  for (let node = cause; node !== NONE; node = next.get(node) ?? NONE) path.push(node);
+  return path;
+}
+
+/** Combines consecutive operations of one session into one step. */
+function stepsOf(chain: readonly number[], { history, links }: Causes, vocabulary: Vocabulary): string[] {
+  const { operations, session } = history;
+  const nodes = chain.filter((node) => node < operations.length);
+  const within = new Set(nodes);
+  const forced = new Set(
+    links
+      .filter((link) => link.forced === true && within.has(link.from) && within.has(link.to))
+      .map(({ from, to }) => `${from} ${to}`),
+  );
+  const isOwn = (a: number, b: number) =>
+    session[a] === session[b] && a < b && operations[a]!.outcome === 'ok';
+  const steps: string[] = [];
+  for (let i = 1; i < nodes.length; i++) {
+    const from = nodes[i - 1]!;
+    while (isOwn(from, nodes[i]!) && i + 1 < nodes.length && isOwn(nodes[i]!, nodes[i + 1]!)) i++;
+    const to = nodes[i]!;
+    if (isOwn(from, to)) steps.push(`${vocabulary.name(from)} came before ${vocabulary.name(to)}`);
+    else if (forced.has(`${from} ${to}`) || history.writes[from] === 0)
+      steps.push(`${vocabulary.name(from)} must be before ${vocabulary.name(to)}`);
+    else steps.push(`${vocabulary.name(to)} saw ${vocabulary.value(from)}`);
+  }
+  return steps;
+}

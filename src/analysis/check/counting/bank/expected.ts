@@ -1,0 +1,55 @@
+/** The accounts of a bank and their total: as given, or the defaults of Jepsen's bank test, or as most reads show. */
+import type { Json, Operation } from '../../../history/history.js';
+import { isList } from '../../objects/value.js';
+import type { CountingOptions } from '../checker.js';
+
+/** The defaults of `jepsen.tests.bank`. */
+const JEPSENS = { accounts: ['0', '1', '2', '3', '4', '5', '6', '7'], total: 100 };
+
+export interface Expected {
+  readonly accounts: ReadonlySet<string>;
+  readonly total: number;
+  /** Whether the total was inferred from the reads. */
+  readonly guessed: boolean;
+}
+
+/** The balances in a read by account. A list contains them in the order of the accounts. */
+export const balancesOf = ({ output }: Operation): readonly (readonly [account: string, balance: Json])[] =>
+  isList(output) ? output.map((balance, i) => [`${i}`, balance]) : Object.entries(output ?? {});
+
+export const totalOf = (read: Operation): number =>
+  balancesOf(read).reduce((sum, [, balance]) => sum + ((balance ?? 0) as number), 0);
+
+export function expectedOf(
+  reads: readonly Operation[],
+  { accounts, totalAmount }: CountingOptions,
+): Expected {
+  const shown = mostOften(
+    reads.map((read) =>
+      JSON.stringify(
+        balancesOf(read)
+          .map(([account]) => account)
+          .sort(),
+      ),
+    ),
+  );
+  const usual = shown === undefined ? [] : (JSON.parse(shown) as readonly string[]);
+  const isJepsens = usual.every((account) => JEPSENS.accounts.includes(account));
+  const totals = reads.map(totalOf);
+  const isUsual = isJepsens && (usual.length === JEPSENS.accounts.length || totals.includes(JEPSENS.total));
+  const total = totalAmount ?? (isUsual ? JEPSENS.total : (mostOften(totals) ?? JEPSENS.total));
+  return {
+    accounts: new Set(accounts ?? (isJepsens ? JEPSENS.accounts : usual)),
+    total,
+    guessed: totalAmount === undefined && !isUsual && totals.every((each) => each === total),
+  };
+}
+
+/** The first of the most frequent values. */
+function mostOften<T>(values: readonly T[]): T | undefined {
+  const counts = new Map<T, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  let most: T | undefined;
+  for (const [value, count] of counts) if (most === undefined || count > counts.get(most)!) most = value;
+  return most;
+}

@@ -1,0 +1,69 @@
+/** Explains the reads of a bank with one kind of problem: the first of them, and their number. */
+import { byStart } from '../../../../kernel/collect.js';
+import { formatCount } from '../../../format.js';
+import type { Operation } from '../../../history/history.js';
+import type { Explanation } from '../../evaluation.js';
+import { isList, showJson, showList } from '../../objects/value.js';
+import type { CountingMap } from '../checker.js';
+import { type Expected, totalOf } from './expected.js';
+
+export interface BankError {
+  readonly type: 'unexpected-key' | 'nil-balance' | 'wrong-total' | 'negative-value';
+  readonly op: Operation;
+  /** Severity; larger is worse. */
+  readonly badness: number;
+  /** The entry in Jepsen's result. */
+  readonly what: CountingMap;
+}
+
+export function explainError(
+  errors: readonly BankError[],
+  expected: Expected,
+  operations: readonly Operation[],
+): Explanation {
+  const [first] = errors as readonly [BankError];
+  const { op } = first;
+  const half =
+    first.type === 'wrong-total' ? halfSeen(op, totalOf(op) - expected.total, operations) : undefined;
+  const why =
+    half === undefined ? '' : `, as if only one half of a transfer had been seen: ${transferText(half)}`;
+  const others = errors.length - 1;
+  const more =
+    others === 0
+      ? ''
+      : `. ${formatCount(others, 'more read')} ${others === 1 ? 'is' : 'are'} wrong in this way`;
+  return {
+    explanation: `process ${op.process} read ${wrong(first, expected)} (event ${op.end})${why}${more}`,
+    window: half === undefined ? [op] : [half, op].sort(byStart),
+  };
+}
+
+function wrong({ type, op, what }: BankError, { total }: Expected): string {
+  switch (type) {
+    case 'unexpected-key':
+      return `accounts that do not exist: ${showList(isList(what.unexpected) ? what.unexpected : [])}`;
+    case 'nil-balance':
+      return `no balance of ${Object.keys(what.nils ?? {}).join(', ')}`;
+    case 'wrong-total': {
+      const sum = totalOf(op);
+      const off = sum < total ? `${total - sum} too little` : `${sum - total} too much`;
+      return `a total of ${sum}, and all accounts together hold ${total}: ${off}`;
+    }
+    case 'negative-value':
+      return `balances below zero: ${showList(isList(what.negative) ? what.negative : [])}`;
+  }
+}
+
+/** A transfer of that amount that overlaps the read, or was never answered. */
+function halfSeen(read: Operation, off: number, operations: readonly Operation[]): Operation | undefined {
+  return operations.findLast(
+    ({ f, input, start, end }) =>
+      f === 'transfer' && start < read.end && end > read.start && amountOf(input) === Math.abs(off),
+  );
+}
+
+const amountOf = (input: Operation['input']): unknown =>
+  typeof input === 'object' && input !== null && !isList(input) ? input.amount : undefined;
+
+const transferText = ({ input, process, start }: Operation): string =>
+  `${showJson(input)} of process ${process} (event ${start})`;

@@ -1,0 +1,114 @@
+/**
+ * `causal-reverse` and its origin `comments`: a read that sees a write must see all writes that were acknowledged
+ * before it began. Values are written once each, and a read returns all of them. Strictly serializable histories have
+ * no violations. As in Jepsen.
+ *
+ * The writes acknowledged before a write began are a prefix of the list of acknowledgements, so for each read only its
+ * latest write matters. Linear time, except for the list of missing values, which is limited.
+ */
+import { byStart } from '../../../kernel/collect.js';
+import type { Json, Operation } from '../../history/history.js';
+import { jsonKey, listOf, showJson } from '../objects/value.js';
+import {
+  type CountingChecker,
+  type CountingResult,
+  eventOf,
+  inOrder,
+  reportOnce,
+  sorted,
+} from './checker.js';
+import { createNumbering } from './numbering.js';
+import { malformedRead } from './set.js';
+
+/** Maximum number of missing values listed over all reads; further ones are only counted. */
+const LISTED_MAX = 100_000;
+
+interface Wrong {
+  readonly read: Operation;
+  /** The latest write that it saw, and the number of values acknowledged before that began. */
+  readonly latest: Operation;
+  readonly before: number;
+  readonly missing: readonly Json[];
+}
+
+export const causalReverse: CountingChecker = {
+  malformed: malformedRead,
+  check(operations): CountingResult {
+    const { values, writes, acknowledged, before, rank } = orderOf(operations);
+    const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
+    const seenBy: number[] = [];
+    const wrong: Wrong[] = [];
+    let count = 0;
+    let left = LISTED_MAX;
+    for (const [at, read] of reads.entries()) {
+      const seen: number[] = [];
+      let latest = -1;
+      for (const value of listOf(read.output)) {
+        const number = values.find(value);
+        if (number === -1 || seenBy[number] === at) continue;
+        seenBy[number] = at;
+        seen.push(number);
+        if (latest === -1 || before[number]! > before[latest]!) latest = number;
+      }
+      const wanted = before[latest] ?? 0;
+      if (seen.filter((number) => (rank[number] ?? Infinity) < wanted).length === wanted) continue;
+      count++;
+      if (left <= 0) continue;
+      left -= wanted;
+      const missing = acknowledged.slice(0, wanted).filter((number) => seenBy[number] !== at);
+      const latestWrite = writes[latest]!;
+      const told = missing.map((number) => values.values[number]!);
+      wrong.push({ read, latest: latestWrite, before: wanted, missing: told });
+    }
+    return {
+      verdict: count === 0 ? 'pass' : 'fail',
+      checked: reads.length,
+      map: { errors: wrong.map(errorOf), 'error-count': count },
+      failures: reportOnce(
+        wrong,
+        ({ missing: [first = null] }) => jsonKey(first),
+        (one) => explainWrong(one, operations),
+      ),
+    };
+  },
+};
+
+/** For each value by number: its last write, the number of values acknowledged before it, and its own rank. */
+function orderOf(operations: readonly Operation[]) {
+  const values = createNumbering();
+  const writes: Operation[] = [];
+  const before: number[] = [];
+  const rank: (number | undefined)[] = [];
+  const acknowledged: number[] = [];
+  inOrder(operations, {
+    started(operation) {
+      if (operation.f !== 'write') return;
+      const number = values.of(operation.input);
+      writes[number] = operation;
+      before[number] = acknowledged.length;
+    },
+    ended({ f, outcome, input }) {
+      if (f !== 'write' || outcome !== 'ok') return;
+      const number = values.of(input);
+      rank[number] ??= acknowledged.push(number) - 1;
+    },
+  });
+  return { values, writes, before, rank, acknowledged };
+}
+
+function errorOf({ read, before, missing }: Wrong) {
+  const { value: _value, ...event } = eventOf(read);
+  return { ...event, missing: sorted(missing), 'expected-count': before };
+}
+
+function explainWrong({ read, latest, missing }: Wrong, operations: readonly Operation[]) {
+  const [first = null] = missing;
+  const key = jsonKey(first);
+  const earlier = operations
+    .filter(({ f, outcome, input }) => f === 'write' && outcome === 'ok' && jsonKey(input) === key)
+    .reduce((a, b) => (b.end < a.end ? b : a));
+  const [later, lacking] = [showJson(latest.input), showJson(first)];
+  const more = missing.length > 1 ? `, nor ${missing.length - 1} more` : '';
+  const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before ${later} began to be written (event ${latest.start})`;
+  return { explanation, window: [earlier, latest, read].sort(byStart) };
+}

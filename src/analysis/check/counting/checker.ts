@@ -1,0 +1,114 @@
+/**
+ * The interface of counting checkers.
+ *
+ * Results have two forms: Jepsen's map, and explanations with operations.
+ */
+import type { Json, Operation } from '../../history/history.js';
+import type { Verdict } from '../../verdict.js';
+import type { Explanation } from '../evaluation.js';
+import { compareJson } from '../objects/value.js';
+import type { RecordedFault } from '../recorded-faults.js';
+
+/** Jepsen's map without `valid?`, which follows from the verdict. */
+export type CountingMap = { readonly [name: string]: Json };
+
+export interface CountingResult {
+  readonly verdict: Verdict;
+  /** Why the verdict is `unknown`. */
+  readonly reason?: string;
+  /** Number of operations judged. */
+  readonly checked: number;
+  readonly map: CountingMap;
+  /** At most {@link FAILURES_MAX}; the map counts all. */
+  readonly failures: readonly Explanation[];
+}
+
+export interface CountingOptions {
+  /** For `set-full`: elements that a later read lacks are wrong, even if they reappear. */
+  readonly linearizable?: boolean;
+  /** For `bank`: all accounts, their total, and whether balances may be negative. */
+  readonly accounts?: readonly string[];
+  readonly totalAmount?: number;
+  readonly negativeBalances?: boolean;
+  /** Faults recorded in the history, to explain losses. */
+  readonly faults?: readonly RecordedFault[];
+  /** A further field of an operation's events, such as `redelivered`. */
+  readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
+  /** For `lag`: the longest time that a message may wait, in ns. */
+  readonly lagMax?: number;
+  /** For `long-fork`: number of keys per read; default that of the first read. */
+  readonly groupSize?: number;
+}
+
+export interface CountingChecker {
+  /** Operations that make judging impossible, with reasons. */
+  readonly refuses?: { readonly [f: string]: string };
+  /** Advice for a history that has none of its operations. */
+  readonly hint?: string;
+  /** Whether it takes the operations of all keys at once. */
+  readonly knowsKeys?: true;
+  /** What the values of an operation should be, if they are invalid. */
+  malformed?(operation: Operation): string | undefined;
+  /** Judges one object. Operations are sorted by invocation, and include failed ones. */
+  check(operations: readonly Operation[], options: CountingOptions): CountingResult;
+}
+
+export const FAILURES_MAX = 10;
+
+/** Takes failures of each kind in turn, so that all kinds are shown. */
+export function someOf(...kinds: readonly (readonly Explanation[])[]): readonly Explanation[] {
+  const some: Explanation[] = [];
+  for (let at = 0; at < FAILURES_MAX && kinds.some((kind) => at < kind.length); at++)
+    for (const kind of kinds) {
+      const failure = kind[at];
+      if (failure !== undefined && some.length < FAILURES_MAX) some.push(failure);
+    }
+  return some;
+}
+
+/** Explains the first items of a list. */
+export const explainSome = <T>(
+  list: readonly T[],
+  explain: (item: T) => Explanation,
+): readonly Explanation[] => list.slice(0, FAILURES_MAX).map(explain);
+
+/** Combines equal explanations into the first case, with the number of others. */
+export function reportOnce<T>(
+  list: readonly T[],
+  complaint: (item: T) => string | number,
+  explain: (item: T) => Explanation,
+): readonly Explanation[] {
+  const counts = new Map<string | number, { readonly first: T; count: number }>();
+  for (const item of list) {
+    const known = counts.get(complaint(item));
+    if (known === undefined) counts.set(complaint(item), { first: item, count: 1 });
+    else known.count++;
+  }
+  return explainSome([...counts.values()], ({ first, count }) => {
+    const { explanation, window } = explain(first);
+    const more = count === 1 ? '' : `. The same shows in ${count - 1} more ${count === 2 ? 'case' : 'cases'}`;
+    return { explanation: `${explanation}${more}`, window };
+  });
+}
+
+/** The operation's completion in Jepsen's format, or its invocation if there is no completion. */
+export function eventOf({ f, process, input, output, outcome, start, end }: Operation): CountingMap {
+  const index = Number.isFinite(end) ? end : start;
+  return { index, type: outcome, process, f, value: outcome === 'ok' && output !== null ? output : input };
+}
+
+/** Calls the functions for all invocations and completions in real-time order. */
+export function inOrder(
+  operations: readonly Operation[],
+  { started, ended }: { started(operation: Operation): void; ended(operation: Operation): void },
+): void {
+  const byEnd = operations.filter(({ end }) => Number.isFinite(end)).sort((a, b) => a.end - b.end);
+  let next = 0;
+  for (const operation of operations) {
+    for (; next < byEnd.length && byEnd[next]!.end < operation.start; next++) ended(byEnd[next]!);
+    started(operation);
+  }
+  for (; next < byEnd.length; next++) ended(byEnd[next]!);
+}
+
+export const sorted = (values: Iterable<Json>): Json[] => [...values].sort(compareJson);

@@ -1,0 +1,111 @@
+/**
+ * `counter`: each read must lie between the sum of all additions acknowledged before it began and that of all that
+ * began before it ended. As in Jepsen, whose counters only grow. Subtractions count in reverse: they lower the lower
+ * bound if they began before the read ended, and the upper bound if they were acknowledged before it began. Linear
+ * time.
+ */
+import { byStart } from '../../../kernel/collect.js';
+import type { Operation } from '../../history/history.js';
+import type { Explanation } from '../evaluation.js';
+import { amountOf } from '../objects/counter.js';
+import { type CountingChecker, type CountingResult, inOrder, reportOnce } from './checker.js';
+
+interface Sums {
+  up: number;
+  /** Sum of the subtractions, at most 0. */
+  down: number;
+}
+
+function add(sums: Sums, amount: number): void {
+  if (amount > 0) sums.up += amount;
+  else sums.down += amount;
+}
+
+interface Read {
+  readonly operation: Operation;
+  readonly lower: number;
+  readonly upper: number;
+}
+
+export const counter: CountingChecker = {
+  malformed: malformedAmount,
+  check(operations): CountingResult {
+    const tried: Sums = { up: 0, down: 0 };
+    const done: Sums = { up: 0, down: 0 };
+    /** Acknowledged changes when each read began. */
+    const doneBefore = new Map<Operation, Sums>();
+    const reads: Read[] = [];
+    inOrder(operations, {
+      started(operation) {
+        if (operation.outcome === 'fail') return;
+        if (operation.f === 'read') doneBefore.set(operation, { ...done });
+        else add(tried, amountOf(operation));
+      },
+      ended(operation) {
+        if (operation.outcome === 'fail') return;
+        if (operation.f !== 'read') {
+          add(done, amountOf(operation));
+          return;
+        }
+        const before = doneBefore.get(operation)!;
+        doneBefore.delete(operation);
+        reads.push({ operation, lower: before.up + tried.down, upper: before.down + tried.up });
+      },
+    });
+    const errors = reads.filter(
+      ({ operation, lower: low, upper: high }) => answerOf(operation) < low || answerOf(operation) > high,
+    );
+    return {
+      verdict: errors.length === 0 ? 'pass' : 'fail',
+      checked: reads.length,
+      map: { reads: reads.map(tripleOf), errors: errors.map(tripleOf) },
+      failures: reportOnce(
+        errors,
+        (read) => (answerOf(read.operation) < read.lower ? 'too low' : 'too high'),
+        (read) => explainError(read, operations, lastRight(read, reads, errors)),
+      ),
+    };
+  },
+};
+
+const answerOf = ({ output }: Operation): number => output as number;
+
+const tripleOf = ({ operation, lower, upper }: Read) => [lower, answerOf(operation), upper];
+
+export function malformedAmount(operation: Operation): string | undefined {
+  const { f, outcome, output } = operation;
+  if (f !== 'read') return Number.isSafeInteger(amountOf(operation)) ? undefined : 'a whole number to add';
+  return outcome !== 'ok' || Number.isSafeInteger(output) ? undefined : 'a whole number as its answer';
+}
+
+/** The last read that ended before this one began, and was right. */
+function lastRight(
+  { operation }: Read,
+  reads: readonly Read[],
+  errors: readonly Read[],
+): Operation | undefined {
+  const wrong = new Set(errors);
+  return reads.findLast((read) => read.operation.end < operation.start && !wrong.has(read))?.operation;
+}
+
+/** The read, the last one before that was right, and the changes that this one may have seen and that one may not. */
+function explainError(
+  { operation, lower, upper }: Read,
+  operations: readonly Operation[],
+  right: Operation | undefined,
+): Explanation {
+  const { process, end, start } = operation;
+  const since = right?.start ?? start;
+  const meanwhile = operations.filter(
+    (one) => one.f !== 'read' && one.outcome !== 'fail' && one.start < end && one.end > since,
+  );
+  const bound =
+    answerOf(operation) < lower
+      ? `what had been acknowledged when it began (event ${start}) leaves ${lower} at least`
+      : `what had been tried until then comes to ${upper} at most`;
+  const explanation = `process ${process} read ${answerOf(operation)} (event ${end}), but ${bound}`;
+  return {
+    explanation,
+    window: [...(right === undefined ? [] : [right]), operation, ...meanwhile].sort(byStart),
+  };
+}

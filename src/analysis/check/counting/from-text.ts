@@ -1,0 +1,92 @@
+/**
+ * Applies a counting checker to a recorded history, for `foretell check --checker`. Rejects a text with invalid events,
+ * or without operations that the checker supports.
+ */
+
+import { COUNTING_FUNCTIONS, type CountingCheckerName } from '../../history/counting-names.js';
+import type { HistoryText } from '../../history/event-fields.js';
+import type { Operation } from '../../history/history.js';
+import { pairOperations } from '../../history/pair.js';
+import { type Pair, pairEvents } from '../../history/pair-events.js';
+import { type HistoryProblem, PROBLEMS_MAX } from '../../history/problem.js';
+import type { CountingSummary } from '../../results/check-result.js';
+import { isKeyed } from '../check-history/keyed.js';
+import { malformed, oneOfEach } from '../check-history/misfits.js';
+import type { Rejected } from '../check-history.js';
+import { type CountingOptions, type CountingResult, checkCounting, countingCheckerOf } from '../counting.js';
+import { recordedFaults } from '../recorded-faults.js';
+
+export interface CountingHistoryOptions extends CountingOptions {
+  /** Whether values are `[key, value]`, so that each key is judged separately. `auto`: detected. */
+  readonly keyed?: boolean | 'auto';
+}
+
+export type CheckedCountingHistory =
+  | Rejected
+  | {
+      readonly kind: 'checked';
+      readonly result: CountingResult;
+      readonly summary: CountingSummary;
+      /** Notes on doubtful events and how they were interpreted. */
+      readonly notes: readonly string[];
+    };
+
+export function checkCountingHistory(
+  history: HistoryText,
+  name: CountingCheckerName,
+  options: CountingHistoryOptions = {},
+): CheckedCountingHistory {
+  const keyed = isKeyed(name, history, options.keyed ?? 'auto');
+  const { operations, problems, counts, notes } = pairOperations(history.events, {
+    keyed,
+    failed: 'observed',
+  });
+  const all = [...history.problems, ...oneOfEach([...problems, ...misfits(name, operations)])];
+  if (all.length > 0) return { kind: 'rejected', problems: all.slice(0, PROBLEMS_MAX) };
+  const functions = COUNTING_FUNCTIONS[name];
+  const known = operations.filter(({ f }) => functions.includes(f)).length;
+  const summary = {
+    ...counts,
+    operations: operations.length,
+    keyed,
+    others: operations.length - known,
+  };
+  return {
+    kind: 'checked',
+    result: checkCounting(operations, name, {
+      ...options,
+      faults: recordedFaults(history.events),
+      fieldOf: fieldsIn(history),
+    }),
+    summary,
+    notes: [...history.notes, ...notes],
+  };
+}
+
+/** Pairs the events again on first use, because few checkers need further fields. */
+function fieldsIn({ events }: HistoryText): NonNullable<CountingOptions['fieldOf']> {
+  let pairs: readonly Pair[] | undefined;
+  return ({ id }, name) => {
+    pairs ??= pairEvents(events).pairs;
+    const { invocation, completion } = pairs[id]!;
+    return completion?.extra?.[name] ?? invocation?.extra?.[name];
+  };
+}
+
+function misfits(name: CountingCheckerName, operations: readonly Operation[]): HistoryProblem[] {
+  const checker = countingCheckerOf(name);
+  const known = operations.filter(({ f }) => COUNTING_FUNCTIONS[name].includes(f));
+  const [stranger] = operations;
+  if (known.length === 0 && stranger !== undefined) return [noneKnown(name, stranger)];
+  return malformed(known, (each) => checker.malformed?.(each), 'checker');
+}
+
+function noneKnown(name: CountingCheckerName, { f, start }: Operation): HistoryProblem {
+  const expected = `operations of ${name}: ${COUNTING_FUNCTIONS[name].join(', ')}`;
+  return {
+    index: start,
+    expected,
+    received: f,
+    hint: countingCheckerOf(name).hint ?? 'is the history for another checker?',
+  };
+}

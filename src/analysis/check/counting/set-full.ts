@@ -1,0 +1,120 @@
+/**
+ * `set-full`: the outcome of every attempted addition, according to the reads. As in Jepsen.
+ *
+ * An element is *known* when its `add` was acknowledged or a read first contained it, whichever is earlier. It is
+ * - *stable* if the last read with it began after the last one without it;
+ * - *lost* if the last read without it began after it was known, and after the last one with it;
+ * - *never read* otherwise: a read that overlaps the `add` may have come before it.
+ *
+ * Stable elements that a read lacked which began after they were known are *stale*, which `linearizable` forbids.
+ * Latencies are whole milliseconds, as in Jepsen. Sets with removals cannot be judged. A read with a duplicate element
+ * is wrong.
+ */
+import type { Json, Operation } from '../../history/history.js';
+import { compareJson, nameOfJson } from '../objects/value.js';
+import {
+  type CountingChecker,
+  type CountingMap,
+  type CountingResult,
+  eventOf,
+  explainSome,
+  someOf,
+} from './checker.js';
+import { malformedRead, REMOVED } from './set.js';
+import { type Element, lookUp } from './set-full/elements.js';
+import { explainDuplicate, explainLost, explainStale } from './set-full/explain.js';
+import { explainTogether } from './together.js';
+
+interface Outcome {
+  readonly element: Element;
+  readonly outcome: 'stable' | 'lost' | 'never-read';
+  readonly isStale: boolean;
+  /** Milliseconds from when it was known until it was stable, or lost. */
+  readonly latencyMs: number;
+}
+
+const QUANTILES = [0, 0.5, 0.95, 0.99, 1];
+const WORST_SHOWN = 8;
+
+export const setFull: CountingChecker = {
+  malformed: malformedRead,
+  refuses: { remove: REMOVED },
+  check(operations, options): CountingResult {
+    const { linearizable = false } = options;
+    const { elements, duplicated } = lookUp(operations);
+    const outcomes = elements.map(outcomeOf).sort((a, b) => compareJson(a.element.value, b.element.value));
+    const stable = outcomes.filter(({ outcome }) => outcome === 'stable');
+    const lost = outcomes.filter(({ outcome }) => outcome === 'lost');
+    const neverRead = outcomes.filter(({ outcome }) => outcome === 'never-read');
+    const stale = stable.filter(({ isStale }) => isStale);
+    const isWrong = lost.length > 0 || duplicated.length > 0 || (linearizable && stale.length > 0);
+    const byLatency = [...stale].sort((a, b) => b.latencyMs - a.latencyMs);
+    return {
+      verdict: isWrong ? 'fail' : stable.length === 0 ? 'inconclusive' : 'pass',
+      ...(stable.length === 0 && { reason: 'no read showed an element for good' }),
+      checked: stable.length + lost.length,
+      map: {
+        'attempt-count': elements.length,
+        'stable-count': stable.length,
+        'lost-count': lost.length,
+        lost: valuesOf(lost),
+        'never-read-count': neverRead.length,
+        'never-read': valuesOf(neverRead),
+        'stale-count': stale.length,
+        stale: valuesOf(stale),
+        'worst-stale': byLatency.slice(0, WORST_SHOWN).map(worstOf),
+        ...latencies('stable-latencies', stable),
+        ...latencies('lost-latencies', lost),
+        'duplicated-count': duplicated.length,
+        duplicated: Object.fromEntries(duplicated.map(({ value, count }) => [nameOfJson(value), count])),
+      },
+      failures: someOf(
+        explainTogether(
+          lost.map(({ element }) => element),
+          { fate: 'were lost', promised: ({ known }) => known!, explain: explainLost },
+          options,
+        ),
+        explainSome(duplicated, explainDuplicate),
+        linearizable ? explainSome(byLatency, ({ element }) => explainStale(element)) : [],
+      ),
+    };
+  },
+};
+
+function outcomeOf(element: Element): Outcome {
+  const { known, lastWith, lastWithout } = element;
+  const has = lastWith?.start ?? -1;
+  const lacks = lastWithout?.start ?? -1;
+  const isLate = known !== undefined && lacks > known.end;
+  const outcome = has > lacks ? 'stable' : isLate && lacks > has ? 'lost' : 'never-read';
+  // Just after the start of the last read with the opposite result; 0 if there is none.
+  const since = outcome === 'stable' ? lastWithout : outcome === 'lost' ? lastWith : undefined;
+  const at = since === undefined ? 0 : since.invokedAt + 1;
+  const latencyMs = Math.floor(Math.max(0, at - (known?.completedAt ?? 0)) / 1e6);
+  return { element, outcome, isStale: outcome === 'stable' && isLate, latencyMs };
+}
+
+const valuesOf = (outcomes: readonly Outcome[]): Json[] => outcomes.map(({ element }) => element.value);
+
+function latencies(name: string, outcomes: readonly Outcome[]): CountingMap {
+  if (outcomes.length === 0) return {};
+  const inOrder = outcomes.map(({ latencyMs }) => latencyMs).sort((a, b) => a - b);
+  const at = (q: number) => inOrder[Math.min(inOrder.length - 1, Math.floor(inOrder.length * q))]!;
+  return { [name]: Object.fromEntries(QUANTILES.map((q) => [`${q}`, at(q)])) };
+}
+
+function worstOf({ element: { value, known, lastWithout }, outcome, latencyMs }: Outcome): CountingMap {
+  const shown = (operation: Operation | undefined) => {
+    if (operation === undefined) return null;
+    const { value: read, ...event } = eventOf(operation);
+    // A read may be as long as the set.
+    return operation.f === 'read' ? event : { ...event, value: read as Json };
+  };
+  return {
+    element: value,
+    outcome,
+    'stable-latency': latencyMs,
+    known: shown(known),
+    'last-absent': shown(lastWithout),
+  };
+}

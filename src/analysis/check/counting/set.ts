@@ -1,0 +1,89 @@
+/**
+ * `set`: the last read must contain every acknowledged element, and nothing that was never added. Only the last read
+ * counts. As in Jepsen.
+ */
+import { greatest } from '../../../kernel/collect.js';
+import type { Json, Operation } from '../../history/history.js';
+import type { Explanation } from '../evaluation.js';
+import { isMalformedRead } from '../objects/list-append.js';
+import { jsonKey, listOf, showJson } from '../objects/value.js';
+import { type CountingChecker, type CountingResult, explainSome, someOf, sorted } from './checker.js';
+import { explainTogether } from './together.js';
+
+export const REMOVED = 'what was removed is not lost';
+
+export const set: CountingChecker = {
+  malformed: malformedRead,
+  refuses: { remove: REMOVED },
+  check(operations, options): CountingResult {
+    const adds = operations.filter(({ f }) => f === 'add');
+    const acknowledged = adds.filter(({ outcome }) => outcome === 'ok');
+    const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
+    const last = greatest(reads, ({ end }) => end);
+    if (last === undefined || last.output === null) {
+      const error = 'Set was never read';
+      return {
+        verdict: 'inconclusive',
+        reason: 'the set was never read',
+        checked: 0,
+        map: { error },
+        failures: [],
+      };
+    }
+    const addOf = new Map(acknowledged.map((add) => [jsonKey(add.input), add]));
+    const tried = byKey(adds.map(({ input }) => input));
+    const added = byKey(acknowledged.map(({ input }) => input));
+    const read = byKey(listOf(last.output));
+    const where = (values: ReadonlyMap<string | number, Json>, holds: (key: string | number) => boolean) =>
+      sorted([...values].flatMap(([key, value]) => (holds(key) ? [value] : [])));
+    const ok = where(read, (key) => tried.has(key));
+    const unexpected = where(read, (key) => !tried.has(key));
+    const lost = where(added, (key) => !read.has(key));
+    const recovered = where(read, (key) => tried.has(key) && !added.has(key));
+    return {
+      verdict: lost.length === 0 && unexpected.length === 0 ? 'pass' : 'fail',
+      checked: acknowledged.length + 1,
+      map: {
+        'attempt-count': tried.size,
+        'acknowledged-count': added.size,
+        'ok-count': ok.length,
+        'lost-count': lost.length,
+        'recovered-count': recovered.length,
+        'unexpected-count': unexpected.length,
+        ok,
+        lost,
+        unexpected,
+        recovered,
+      },
+      failures: someOf(
+        explainTogether(
+          lost,
+          {
+            fate: `are not in the last read`,
+            promised: (element) => addOf.get(jsonKey(element))!,
+            explain: (element) => explainLost(element, acknowledged, last),
+          },
+          options,
+        ),
+        explainSome(unexpected, (element) => ({
+          explanation: `the last read (process ${last.process}, event ${last.end}) has ${showJson(element)}, which nobody ever tried to add`,
+          window: [last],
+        })),
+      ),
+    };
+  },
+};
+
+const byKey = (values: readonly Json[]): ReadonlyMap<string | number, Json> =>
+  new Map(values.map((value) => [jsonKey(value), value]));
+
+export function malformedRead(operation: Operation): string | undefined {
+  return isMalformedRead(operation) ? 'a list of all elements as its answer' : undefined;
+}
+
+function explainLost(element: Json, acknowledged: readonly Operation[], last: Operation): Explanation {
+  const key = jsonKey(element);
+  const add = acknowledged.find(({ input }) => jsonKey(input) === key)!;
+  const explanation = `process ${add.process} was told that ${showJson(element)} is added (event ${add.end}), but the last read (process ${last.process}, event ${last.end}) lacks it`;
+  return { explanation, window: [add, last] };
+}

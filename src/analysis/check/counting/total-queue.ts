@@ -1,0 +1,88 @@
+/**
+ * `total-queue`: every acknowledged `enqueue` has a `dequeue`, and only enqueued elements are dequeued. Only for queues
+ * that were emptied at the end, by dequeues or a `drain`. As in Jepsen.
+ */
+import type { Json, Operation } from '../../history/history.js';
+import type { Explanation } from '../evaluation.js';
+import { jsonKey, showJson } from '../objects/value.js';
+import { bagOf, common, entriesOf, minus, sizeOf, strangers, valuesOf } from './bag.js';
+import { type CountingChecker, type CountingResult, eventOf, explainSome, someOf } from './checker.js';
+import { malformedDrain, takenBy } from './queue.js';
+import { explainTogether } from './together.js';
+
+export const totalQueue: CountingChecker = {
+  malformed: malformedDrain,
+  check(operations, options): CountingResult {
+    const checked = operations.filter(({ outcome }) => outcome === 'ok').length;
+    // The elements of a `drain` without an answer are unknown, so all might seem lost.
+    const crashed = operations.find(({ f, outcome }) => f === 'drain' && outcome === 'info');
+    if (crashed !== undefined) {
+      const reason = `a drain was never answered (event ${crashed.start}): nobody knows what it took out`;
+      return { verdict: 'inconclusive', reason, checked, map: { error: eventOf(crashed) }, failures: [] };
+    }
+    const puts = operations.filter(({ f }) => f === 'enqueue');
+    const acknowledged = new Map(
+      puts.filter(({ outcome }) => outcome === 'ok').map((put) => [jsonKey(put.input), put]),
+    );
+    const attempts = bagOf(puts.map(({ input }) => input));
+    const enqueues = bagOf(puts.filter(({ outcome }) => outcome === 'ok').map(({ input }) => input));
+    const dequeues = bagOf(operations.flatMap(takenBy));
+    const ok = common(dequeues, attempts);
+    const unexpected = strangers(dequeues, attempts);
+    const duplicated = minus(minus(dequeues, attempts), unexpected);
+    const lost = minus(enqueues, dequeues);
+    const recovered = minus(ok, enqueues);
+    return {
+      verdict: lost.size === 0 && unexpected.size === 0 ? 'pass' : 'fail',
+      checked,
+      map: {
+        'attempt-count': sizeOf(attempts),
+        'acknowledged-count': sizeOf(enqueues),
+        'ok-count': sizeOf(ok),
+        'unexpected-count': sizeOf(unexpected),
+        'duplicated-count': sizeOf(duplicated),
+        'lost-count': sizeOf(lost),
+        'recovered-count': sizeOf(recovered),
+        lost: valuesOf(lost),
+        unexpected: valuesOf(unexpected),
+        duplicated: valuesOf(duplicated),
+        recovered: valuesOf(recovered),
+      },
+      failures: someOf(
+        explainTogether(
+          entriesOf(lost),
+          {
+            fate: 'were confirmed and never seen again',
+            promised: ({ value }) => acknowledged.get(jsonKey(value))!,
+            explain: ({ value, count }) => explainLost(value, count, operations),
+          },
+          options,
+        ),
+        explainSome(entriesOf(unexpected), ({ value }) => explainUnexpected(value, operations)),
+      ),
+    };
+  },
+};
+
+function explainLost(value: Json, count: number, operations: readonly Operation[]): Explanation {
+  const key = jsonKey(value);
+  const window = operations.filter(
+    (one) =>
+      (one.f === 'enqueue' && one.outcome === 'ok' && jsonKey(one.input) === key) ||
+      takenBy(one).some((taken) => jsonKey(taken) === key),
+  );
+  const put = window.find(({ f }) => f === 'enqueue')!;
+  const never =
+    count === window.length
+      ? 'never came out'
+      : `came out ${count} ${count === 1 ? 'time' : 'times'} too rarely`;
+  const explanation = `${showJson(value)} was enqueued by process ${put.process} and acknowledged (event ${put.end}), but ${never}`;
+  return { explanation, window };
+}
+
+function explainUnexpected(value: Json, operations: readonly Operation[]): Explanation {
+  const key = jsonKey(value);
+  const by = operations.find((one) => takenBy(one).some((taken) => jsonKey(taken) === key))!;
+  const explanation = `process ${by.process} took ${showJson(value)} out (event ${by.end}), which nobody ever tried to enqueue`;
+  return { explanation, window: [by] };
+}

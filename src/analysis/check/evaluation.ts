@@ -1,0 +1,93 @@
+/**
+ * Judgements: the result of checking an expectation, in one run or over many.
+ *
+ * Plain data that can be sent between threads. An expectation without anything to judge is `invalid`, because a test
+ * that checks nothing must not pass.
+ */
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { Operation } from '../history/history.js';
+import type { Verdict } from '../verdict.js';
+
+export interface Evaluation {
+  readonly verdict: Verdict;
+  /** The observed result: `31.2 ms`, `97.3 % (4,820 of 4,954)`. */
+  readonly observed: string;
+  /** Number of operations or checks that were judged. */
+  readonly checked: number;
+  /** The figure in its own unit (ns, ratio, per second), if there is one. */
+  readonly value: number | undefined;
+  /** Why it is not `valid`. */
+  readonly reason: string | undefined;
+  /** Time of the violation, if it is a single instant. */
+  readonly at: Instant | undefined;
+  /** The smallest set of operations that shows the violation. */
+  readonly window: readonly OperationRef[];
+  /** What happened to the messages that show the violation, in order of time. */
+  readonly steps?: readonly { readonly at: Instant; readonly text: string }[];
+  /** Rules that were never tested. */
+  readonly untested: readonly string[];
+  /**
+   * Set if it is unknown only because the run offered nothing to judge, or was too short for it; both are acceptable
+   * with random faults.
+   */
+  readonly idle?: 'nothing to judge' | 'too short';
+}
+
+/** Data of a client group that checkers need. */
+export interface CheckedClients {
+  readonly name: string;
+  /** The node group that they call; groups with the same target share its objects. */
+  readonly target: string;
+  /** Type of object behind each key: `cas-register`, `list-append`, … */
+  readonly object: string;
+  /** Timeout of one attempt, and whether there are retries. */
+  readonly timeout: Duration;
+  readonly attempts: number;
+  /** The operations that are transactions, by name. */
+  readonly transactions?: Readonly<Record<string, { readonly kind: string; readonly stock?: number }>>;
+}
+
+/** Identifies an operation of a run: ids start at 0 in each client group. */
+export interface OperationRef {
+  readonly client: string;
+  readonly id: number;
+}
+
+/** Result of a linearizability checker; `window` contains ids of the operations passed to it. */
+export interface LinearizabilityOutcome {
+  readonly verdict: Verdict;
+  readonly checked: number;
+  readonly explanation: string;
+  readonly window: readonly number[];
+}
+
+/** Checks a history, sorted by invocation, for objects of that type (`cas-register`, `list-append`, …). */
+export type LinearizabilityCheck = (
+  operations: readonly Operation[],
+  object: string,
+) => LinearizabilityOutcome;
+
+/** Explains why a history violates a claim. */
+export interface Explanation {
+  /** One paragraph. */
+  readonly explanation: string;
+  /** The fewest operations that show it, sorted by invocation. */
+  readonly window: readonly Operation[];
+}
+
+/** Creates a judgement with defaults for the optional parts. */
+export function evaluation(
+  verdict: Verdict,
+  observed: string,
+  checked: number,
+  parts: Partial<Pick<Evaluation, 'value' | 'reason' | 'at' | 'window' | 'steps' | 'untested' | 'idle'>> = {},
+): Evaluation {
+  const none = { value: undefined, reason: undefined, at: undefined, window: [], untested: [] };
+  return { verdict, observed, checked, ...none, ...parts };
+}
+
+/** The judgement of an expectation without anything to judge. */
+export function nothingChecked(why: string): Evaluation {
+  const reason = `judged nothing: ${why}`;
+  return evaluation('fail', reason, 0, { reason });
+}

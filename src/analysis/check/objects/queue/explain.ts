@@ -1,0 +1,180 @@
+/**
+ * Explains the violations of a queue, with the operations that show them.
+ *
+ * Describes the moment at which the violation first shows: operations that completed later count as incomplete.
+ */
+import { byStart } from '../../../../kernel/collect.js';
+import { invariant } from '../../../../kernel/invariant.js';
+import type { Json, Operation } from '../../../history/history.js';
+import type { Contradiction, Word } from '../specification.js';
+import { jsonKey, showJson } from '../value.js';
+import { explainLost } from './lost.js';
+import { type Item, isPutting, isTaking, type Pairing } from './pairing.js';
+import type { Violation } from './patterns.js';
+
+/** Maximum number of values shown that could have been taken instead. */
+const RIVALS_SHOWN = 16;
+const HELD_SHOWN = 4;
+
+export function explainViolation(
+  violation: Violation,
+  pairing: Pairing,
+  history: readonly Operation[],
+  stuckAt: Operation,
+): Contradiction {
+  const told = partOf(violation, pairing, history);
+  const { window, because } = told;
+  const lost = violation.kind === 'overtaken' ? explainLost(history, stuckAt) : undefined;
+  if (lost !== undefined) {
+    // The first wrong completion may be wrong for another reason.
+    const isShown = lost.window.some(({ id }) => id === stuckAt.id);
+    return isShown ? lost : { ...lost, window: [...lost.window, ...window] };
+  }
+  if (window.some(({ id }) => id === stuckAt.id)) return told;
+  // The answer of the operation itself is not part of the reason.
+  const late = [' Until it answered, ', { nameOf: stuckAt }, ' might have taken it.'];
+  return { window: [...window, stuckAt], because: [...because, ...late] };
+}
+
+function partOf(violation: Violation, pairing: Pairing, history: readonly Operation[]): Contradiction {
+  switch (violation.kind) {
+    case 'too often':
+      return explainTooOften(violation.dequeue, pairing, history);
+    case 'overtaken':
+      return overtaken(violation.first, violation.second, pairing, history);
+    case 'never empty':
+      return neverEmpty(violation.dequeue, violation.held, pairing);
+  }
+}
+
+/** Explains a value that was dequeued more often than it had been enqueued. */
+export function explainTooOften(
+  last: Operation,
+  { initial }: Pairing,
+  history: readonly Operation[],
+): Contradiction {
+  const key = jsonKey(last.output);
+  const value = showJson(last.output);
+  const puts = history.filter((one) => isPutting(one) && jsonKey(one.input) === key);
+  const takes = history
+    .filter((one) => isTaking(one) && jsonKey(one.output) === key && one.end <= last.end)
+    .sort((a, b) => a.end - b.end);
+  const window = [...puts, ...takes].sort(byStart);
+  const times =
+    initial.filter((each) => jsonKey(each) === key).length +
+    puts.filter(({ start }) => start < last.end).length;
+  const [first] = takes;
+  if (times === 0 || first === undefined) {
+    const [late] = puts;
+    if (late === undefined) return { window, because: [`Nobody ever put ${value} in.`] };
+    const only: Word[] = [{ nameOf: late }, ' was invoked only ', { invocationOf: late }, '.'];
+    return { window, because: [`Nobody had put ${value} in by then: `, ...only] };
+  }
+  const because: Word[] = [
+    `${value} was put in ${times === 1 ? 'once' : `${times} times at most`}, and came out ${takes.length} times: first by `,
+    { nameOf: first },
+    ' ',
+    { completionOf: first },
+    ', last by ',
+    { nameOf: last },
+    ' ',
+    { completionOf: last },
+    '.',
+  ];
+  return { window, because, whole: true };
+}
+
+function overtaken(
+  first: Item,
+  second: Item,
+  pairing: Pairing,
+  history: readonly Operation[],
+): Contradiction {
+  const { dequeue } = second;
+  invariant(dequeue !== undefined, 'what overtakes must have been taken');
+  const gone: Word[] = [' It was still there when ', { nameOf: dequeue }, ' completed '];
+  const left = whyLeft(first, pairing, history);
+  return {
+    window: [...operationsOf(first), ...operationsOf(second), ...left.window],
+    because: [
+      ...inFront(first, second),
+      ...gone,
+      { completionOf: dequeue },
+      ', having taken the other: ',
+      ...left.because,
+    ],
+  };
+}
+
+function inFront(first: Item, second: Item): Word[] {
+  const both = `${showJson(first.value)} was in front of ${showJson(second.value)}`;
+  if (first.enqueue === undefined) return [`${both}, being there from the start.`];
+  invariant(second.enqueue !== undefined, 'what was there from the start is behind nothing that came later');
+  return [
+    `${both}, for `,
+    { nameOf: first.enqueue },
+    ' completed ',
+    { completionOf: first.enqueue },
+    ', before ',
+    { nameOf: second.enqueue },
+    ' was invoked ',
+    { invocationOf: second.enqueue },
+    '.',
+  ];
+}
+
+/** Explains why a value cannot have been dequeued in time. */
+function whyLeft(item: Item, pairing: Pairing, history: readonly Operation[]): Contradiction {
+  const { rank, rivals, takers } = rivalsOf(item, pairing);
+  if (rank > 0) return { window: [...rivals.flatMap(operationsOf), ...takers], because: [crowd(rank), '.'] };
+  if (rank === -1 && item.dequeue !== undefined) {
+    const asked: Word[] = [' took it, and was invoked only ', { invocationOf: item.dequeue }, '.'];
+    return { window: [], because: [{ nameOf: item.dequeue }, ...asked] };
+  }
+  const later = history.find((one) => isDequeueOf(one, item.value));
+  const none = 'no unfinished dequeue can have taken it by then';
+  if (later === undefined)
+    return { window: [], because: [`${none}, and none is known to have taken it later.`] };
+  const asked: Word[] = [' was invoked only ', { invocationOf: later }, '.'];
+  return { window: [later], because: [`${none}, and `, { nameOf: later }, ', which took it,', ...asked] };
+}
+
+function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing): Contradiction {
+  const window = [dequeue, ...held.flatMap(operationsOf)];
+  const because: Word[] = ['The queue was not empty at any moment of it: '];
+  for (const [index, item] of held.slice(0, HELD_SHOWN).entries()) {
+    const { rank, rivals, takers } = rivalsOf(item, pairing);
+    window.push(...rivals.flatMap(operationsOf), ...takers);
+    if (index > 0) because.push('; ');
+    because.push(`${showJson(item.value)} was in it`);
+    if (item.enqueue === undefined) because.push(' from the start');
+    else because.push(' since ', { nameOf: item.enqueue }, ' completed ', { completionOf: item.enqueue });
+    if (item.dequeue === undefined)
+      because.push(rank === 0 ? ', and no unfinished dequeue can have taken it by then' : '');
+    else because.push(' until ', { nameOf: item.dequeue }, ' was invoked ', { invocationOf: item.dequeue });
+    if (rank > 0) because.push(`, or another in its place, for ${crowd(rank)}`);
+  }
+  const more = held.length - HELD_SHOWN;
+  because.push(more > 0 ? `; and ${more} more values, each taking over from the one before.` : '.');
+  return { window, because };
+}
+
+/**
+ * The values without a known dequeue that were certainly in the queue before this one, and the incomplete dequeues that
+ * are assumed to have taken them. -1 if this value has a known dequeue.
+ */
+function rivalsOf(item: Item, { untold, unfinished }: Pairing) {
+  const rank = untold.indexOf(item);
+  const shown = Math.max(0, Math.min(rank, RIVALS_SHOWN));
+  return { rank, rivals: untold.slice(0, shown), takers: unfinished.slice(0, shown) };
+}
+
+const crowd = (rank: number) =>
+  `of it and ${rank === 1 ? 'one value' : `${rank} values`} that went in no later, the ${rank === 1 ? 'only dequeue that was' : `${rank} dequeues that were`} unfinished then can have taken only ${rank}`;
+
+function operationsOf({ enqueue, dequeue }: Item): Operation[] {
+  return [enqueue, dequeue].filter((operation) => operation !== undefined);
+}
+
+const isDequeueOf = ({ f, outcome, output }: Operation, value: Json) =>
+  f === 'dequeue' && outcome === 'ok' && value !== null && jsonKey(output) === jsonKey(value);

@@ -1,0 +1,77 @@
+/** Describes the most stale read of a violation, with the node that answered it and its fault. */
+import type { Instant } from '../../../kernel/time.js';
+import { formatCount, formatDuration, formatInstant } from '../../format.js';
+import { GUARANTEE_OBJECTS } from '../../history/guarantee-names.js';
+import type { Operation } from '../../history/history.js';
+import type { FaultRecord } from '../../run-record.js';
+import { overAt } from '../healing.js';
+import type { KnownOrder } from '../sessions/order.js';
+import { measureStaleness, type StaleRead } from '../staleness.js';
+
+export interface Circumstances {
+  readonly object: string;
+  readonly faults: readonly FaultRecord[];
+  readonly order: KnownOrder | undefined;
+  /** Further sentences about the read, each after a space. */
+  readonly causesOf?: (read: StaleRead) => string;
+  /** Whether the read and its staleness have been described, so that only the causes are missing. */
+  readonly isReported?: boolean;
+}
+
+/** `The read was stale by 340 ms (2 versions), answered by db/3, cut off since 12.1 s.`; empty if no read was stale. */
+export function explainStalest(
+  suspects: readonly Operation[],
+  operations: readonly Operation[],
+  { object, faults, order, causesOf = () => '', isReported }: Circumstances,
+): string {
+  if (!GUARANTEE_OBJECTS.some((known) => known === object)) return '';
+  const shown = new Set(suspects);
+  const { stale } = measureStaleness(operations, {
+    ...{ object, of: (operation) => shown.has(operation) },
+    ...(order !== undefined && { order }),
+  });
+  const [first] = stale;
+  if (first === undefined) return '';
+  const worst = stale.reduce((a, b) => (b.time > a.time ? b : a), first);
+  const { read } = worst;
+  const by = read.node === undefined ? '' : `, answered by ${read.node}`;
+  const what = read.output === null ? 'nothing' : JSON.stringify(read.output);
+  const fault = faultOn(read.node, faults, worst);
+  if (isReported)
+    return `${fault && `The answer came from ${read.node ?? 'a node'}${fault}.`}${causesOf(worst)}`.trim();
+  return (
+    `The read of ${what.length > 40 ? `${what.slice(0, 39)}…` : what} at ${formatInstant(read.invokedAt)} was stale by ` +
+    `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.${causesOf(worst)}`
+  );
+}
+
+/** The last fault on the node while it fell behind; else the last fault on any node. */
+function faultOn(
+  node: string | undefined,
+  faults: readonly FaultRecord[],
+  { read, missed }: StaleRead,
+): string {
+  const during = faults.filter(
+    (fault) => fault.from <= (read.completedAt ?? read.invokedAt) && overAt(fault) >= missed.invokedAt,
+  );
+  const own = during.findLast(({ nodes }) => node !== undefined && nodes.includes(node));
+  if (own !== undefined) return `, ${befell(own, read.invokedAt)}`;
+  const other = during.at(-1);
+  return other === undefined ? '' : `, while ${other.text} was active (since ${formatInstant(other.from)})`;
+}
+
+const WORDS: ReadonlyMap<string, string> = new Map([
+  ['partition', 'cut off'],
+  ['hold', 'held back'],
+  ['pause', 'paused'],
+  ['crash', 'down'],
+  ['slow', 'slowed down'],
+  ['delay', 'late with everything'],
+]);
+
+function befell({ kind, text, from, to }: FaultRecord, at: Instant): string {
+  const word = WORDS.get(kind) ?? `under ${text}`;
+  const until =
+    to < at ? `from ${formatInstant(from)} to ${formatInstant(to)}` : `since ${formatInstant(from)}`;
+  return `${word} ${until}`;
+}

@@ -1,0 +1,64 @@
+/** Names of the counting checkers, as in Jepsen; `check/tallies/` defines them. */
+
+/** `check/delivery/` defines these. */
+const DELIVERY_NAMES = [
+  'at-least-once',
+  'at-most-once',
+  'no-duplicates',
+  'duplicates-flagged',
+  'in-order',
+] as const;
+
+export type DeliveryName = (typeof DELIVERY_NAMES)[number];
+
+/** A table with a value for each delivery checker. */
+export const byDeliveryName = <T>(entryOf: (name: DeliveryName) => T) =>
+  Object.fromEntries(DELIVERY_NAMES.map((name) => [name, entryOf(name)])) as Record<DeliveryName, T>;
+
+export const COUNTING_CHECKER_NAMES = [
+  'queue',
+  'total-queue',
+  'set',
+  'set-full',
+  'counter',
+  'pn-counter',
+  'unique-ids',
+  'long-fork',
+  'causal-reverse',
+  'comments',
+  'bank',
+  ...DELIVERY_NAMES,
+  'lag',
+] as const;
+
+export type CountingCheckerName = (typeof COUNTING_CHECKER_NAMES)[number];
+
+const OF_BROKERS = ['enqueue', 'dequeue', 'drain', 'dead-letter', 'drop', 'remaining'];
+
+/** The operations that each checker judges. */
+export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: readonly string[] } = {
+  queue: ['enqueue', 'dequeue', 'drain'],
+  'total-queue': ['enqueue', 'dequeue', 'drain'],
+  set: ['add', 'read'],
+  'set-full': ['add', 'read'],
+  counter: ['add', 'inc', 'dec', 'read'],
+  'pn-counter': ['add', 'inc', 'dec', 'read'],
+  'unique-ids': ['generate'],
+  'long-fork': ['read', 'write', 'txn'],
+  'causal-reverse': ['write', 'read'],
+  comments: ['write', 'read'],
+  bank: ['transfer', 'read'],
+  ...byDeliveryName(() => OF_BROKERS),
+  lag: OF_BROKERS,
+};
+
+/** Checkers that a scenario can use; the others need histories of whole transactions or lists. */
+export const EXPECTED_COUNTING_CHECKERS = [
+  'set-full',
+  'counter',
+  'pn-counter',
+  'total-queue',
+  'unique-ids',
+] as const;
+
+export type ExpectedCountingChecker = (typeof EXPECTED_COUNTING_CHECKERS)[number];

@@ -1,0 +1,263 @@
+/**
+ * The list of all figures of a scenario, and their values for one run and for all runs together.
+ *
+ * The list depends only on the scenario, so a run's figures can be computed when it ends and its metrics dropped.
+ */
+import {
+  type Measurable,
+  type Measure,
+  measure,
+  measureStats,
+  momentsOf,
+  type What,
+} from '../../analysis/metrics/measure.js';
+import { type Metrics, type OperationStats, statsOf, timeOf } from '../../analysis/metrics/metrics.js';
+import type { StationMetrics } from '../../analysis/metrics/station.js';
+import type { NoValue, Unanswered } from '../../analysis/results/result.js';
+import { CONFIDENCE, type Interval } from '../../analysis/stats/interval.js';
+import { shareInterval } from '../../analysis/stats/share-interval.js';
+import { skewedInterval } from '../../analysis/stats/skewness.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import type { SteadinessWatch } from '../steadiness.js';
+import { intervalOfOneRun } from './one-run.js';
+import { isSteady, type Shares } from './shares.js';
+import type { Tails } from './tails.js';
+import { untrusted } from './trust.js';
+
+export interface Metric {
+  readonly what: What;
+  /** Name of the metric in rows. */
+  readonly metric: string;
+  /** Subject in rows: `what.of`, with the resource if the group has several. */
+  readonly of: string;
+  readonly unit: 'ms' | '1/s' | 'ratio' | 'count';
+  /** Divisor that converts a measured value to the unit. */
+  readonly scale: number;
+  /** Maximum possible value. */
+  readonly ceiling: number;
+  /** Whether it appears in the rows of the results, or only as a point of a chart. */
+  readonly row: boolean;
+}
+
+/** A figure over all runs, with its confidence interval. */
+export interface Estimate {
+  readonly statistic: Metric;
+  readonly value: number | null;
+  readonly ciLow: number | null;
+  readonly ciHigh: number | null;
+  /** Why there is no value, although there were operations. */
+  readonly missing: Missing | undefined;
+}
+
+/**
+ * Reasons: the runs are not sufficient, the value does not exist, or the percentile falls on an operation without an
+ * answer.
+ */
+export type Missing =
+  | { readonly why: Exclude<NoValue, Unanswered> }
+  | Extract<Measure, { kind: 'unanswered' }>;
+
+/** Quantiles in the rows of results. */
+export const ROW_QUANTILES: readonly number[] = [0.5, 0.9, 0.99, 0.999];
+/** Ten points per decade of 1 - q, down to one in 100,000: evenly spaced on the logarithmic axis of tail charts. */
+export const CURVE_QUANTILES: readonly number[] = [10, 100, 1000, 10_000, 100_000].flatMap((n) =>
+  [9, 8, 7, 6, 5, 4, 3, 2, 1].map((beyond) => (n - beyond) / n),
+);
+const NS_PER_MS = 1e6;
+
+/** A resource of a node group. */
+type Station = Pick<StationMetrics, 'group' | 'resource' | 'servers'>;
+
+/**
+ * All figures of a scenario: by client group, first for all operations and then for each; by station, first for all
+ * customers and then for each class named like an operation.
+ */
+export function metricsOf(
+  scenario: Pick<Scenario, 'clients'>,
+  stations: readonly Station[],
+): readonly Metric[] {
+  const clients = scenario.clients.flatMap(({ name, operations, transactions }) =>
+    partsOf({ operations }).flatMap((operation) => metricsOfOne(name, operation, transactions !== undefined)),
+  );
+  const names = [...new Set(scenario.clients.flatMap(({ operations }) => operations.map(({ f }) => f)))];
+  const classes = names.length > 1 ? names : [];
+  const curves = scenario.clients.length === 0;
+  return [...clients, ...stations.flatMap((station) => metricsOfStation(station, stations, classes, curves))];
+}
+
+/** The parts of a client group that are reported: all operations (`undefined`), then each name if there are several. */
+export const partsOf = ({ operations }: Pick<ClientGroup, 'operations'>): readonly (string | undefined)[] =>
+  operations.length === 1 ? [undefined] : [undefined, ...operations.map(({ f }) => f)];
+
+/** Value of a figure; `undefined` if there was nothing to measure. */
+export type Reading = number | Missing | undefined;
+
+/** Values of all figures, from the metrics of one run or of merged runs. */
+export function readMetrics(statistics: readonly Metric[], metrics: Metrics): readonly Reading[] {
+  const tallies = new Map<string, OperationStats>();
+  const ofClients = (what: What) => {
+    const { of, operation, during } = what;
+    const key = JSON.stringify([of, operation ?? null, during]);
+    const stats = tallies.get(key) ?? statsOf(metrics, of, operation, during);
+    tallies.set(key, stats);
+    return measureStats(stats, timeOf(metrics, during, of), what, momentsOf(metrics, what));
+  };
+  return statistics.map(({ what, scale }) => {
+    const measured = what.station === undefined ? ofClients(what) : measure(metrics, what);
+    if (measured.kind === 'measured') return measured.value / scale;
+    if (measured.kind === 'unanswered') return measured;
+    return measured.kind === 'nothing' ? undefined : { why: measured.kind };
+  });
+}
+
+/**
+ * Estimates over all runs: the value from merged metrics, and its interval from the differences between runs. No
+ * interval unless every run has a value, because the others would be a biased sample.
+ */
+export function estimate(
+  metrics: readonly Metric[],
+  runs: readonly { readonly statistics: readonly Reading[] }[],
+  all: Together,
+): readonly Estimate[] {
+  return readMetrics(metrics, all.merged).map((value, i): Estimate => {
+    const metric = metrics[i]!;
+    const why = typeof value === 'number' ? untrusted(metric.what, all.steadiness) : undefined;
+    const missing = typeof value === 'object' ? value : why && { why };
+    if (typeof value !== 'number' || missing !== undefined)
+      return { statistic: metric, value: null, ciLow: null, ciHigh: null, missing };
+    const known = runs.flatMap((run) => numberIn(run.statistics[i]));
+    const per = { runs: runs.length, values: known.map((each) => each * metric.scale) };
+    const interval = intervalOf(metric.what, value * metric.scale, per, all);
+    // An interval that includes unanswered operations has no upper end.
+    if (interval === undefined || interval.high === Infinity)
+      return { statistic: metric, value, ciLow: null, ciHigh: null, missing };
+    const ciLow = Math.max(0, Math.min(value, interval.low / metric.scale));
+    const ciHigh = Math.min(metric.ceiling, Math.max(value, interval.high / metric.scale));
+    return { statistic: metric, value, ciLow, ciHigh, missing };
+  });
+}
+
+/** Data of all runs together. */
+export interface Together {
+  readonly merged: Metrics;
+  readonly tails: Tails;
+  readonly shares: Shares;
+  readonly steadiness: SteadinessWatch;
+}
+
+/** Values of a figure by run, in the metric's unit; fewer than runs if some have none. */
+export interface PerRun {
+  readonly runs: number;
+  readonly values: readonly number[];
+}
+
+/**
+ * The confidence interval of a figure. For a share: see `share-interval.ts`.
+ * For a quantile: from how many values of each run lie beyond it. Otherwise: from
+ * the runs' own values and their skewness, unless some run has none, because the others would be a biased sample. For a
+ * single run: from its parts. Maxima have no interval, because their spread says nothing about the overall maximum.
+ */
+export function intervalOf(
+  what: What,
+  value: number,
+  { runs, values }: PerRun,
+  { merged, tails, shares, steadiness }: Together,
+): Interval | undefined {
+  const { metric } = what;
+  // If the variance does not exist, the spread of the runs says little about the error of the mean.
+  if (metric.kind === 'max' || momentsOf(merged, what) <= 2) return undefined;
+  // In a run whose load changes by design, its parts differ for that reason.
+  if (runs === 1 && steadiness.steadiness.kind === 'changing') return undefined;
+  const sample = shares.sample(what, isSteady(steadiness));
+  if (sample !== undefined) return shareInterval(sample);
+  const { independent } = steadiness.worth(what.of, what.station?.resource, what.operation);
+  if (runs === 1) return intervalOfOneRun(what, value, { merged, tails, independent });
+  if (metric.kind === 'quantile') return tails.interval(what, metric.quantile, independent !== undefined);
+  if (values.length < runs) return undefined;
+  const off = values.map((each) => each - value);
+  return skewedInterval(value, off, CONFIDENCE);
+}
+
+const numberIn = (reading: Reading): readonly number[] => (typeof reading === 'number' ? [reading] : []);
+
+function metricsOfOne(client: string, operation: string | undefined, mayAbort: boolean): Metric[] {
+  const statistic = (metric: Measurable, row = true): Metric => ({
+    what: { metric, of: client, operation, during: 'always', station: undefined },
+    of: client,
+    row,
+    ...NAMED[metric.kind],
+  });
+  const quantiles = CURVE_QUANTILES.map((quantile) =>
+    statistic({ kind: 'quantile', quantile }, ROW_QUANTILES.includes(quantile)),
+  );
+  const others = ['mean', 'max', 'throughput', 'availability', 'errors'] as const;
+  const aborts = mayAbort ? (['aborted', 'deadlocks'] as const) : [];
+  return [...quantiles, ...[...others, ...aborts].map((kind) => statistic({ kind }))];
+}
+
+/** For all customers, then by class: waiting and sojourn times. */
+function metricsOfStation(
+  { group, resource, servers }: Station,
+  all: readonly Station[],
+  classes: readonly string[],
+  curves: boolean,
+): Metric[] {
+  const common = { of: nameOfStation({ group, resource }, all), row: true };
+  const statistic = (
+    metric: Measurable,
+    operation: string | undefined,
+    part: 'wait' | 'sojourn',
+  ): Metric => ({
+    what: { metric, of: group, operation, during: 'always', station: { resource, statistic: part } },
+    ...common,
+    ...NAMED[metric.kind],
+    ...((metric.kind === 'mean' || metric.kind === 'quantile') && { metric: part }),
+  });
+  const times = (operation: string | undefined) =>
+    (['wait', 'sojourn'] as const).flatMap((part) => [
+      statistic({ kind: 'mean' }, operation, part),
+      ...ROW_QUANTILES.map((q) => statistic(quantile(q), operation, part)),
+    ]);
+  const quantile = (q: number) => ({ kind: 'quantile', quantile: q }) as const;
+  const curve = CURVE_QUANTILES.filter((q) => curves && !ROW_QUANTILES.includes(q)).map((q) => ({
+    ...statistic(quantile(q), undefined, 'sojourn'),
+    row: false,
+  }));
+  const whole = (['utilisation', 'delayed', 'queue', 'in system', 'throughput', 'dropped'] as const)
+    .filter((kind) => kind !== 'utilisation' || servers !== Infinity)
+    .map((kind) => statistic({ kind }, undefined, 'sojourn'));
+  return [...whole, ...[undefined, ...classes].flatMap(times), ...curve];
+}
+
+/** Name in rows: the group for its first resource, which is the station; with the resource's name for any other. */
+export function nameOfStation(
+  { group, resource }: Pick<Station, 'group' | 'resource'>,
+  all: readonly Pick<Station, 'group' | 'resource'>[],
+): string {
+  const first = all.find((each) => each.group === group);
+  return first?.resource === resource ? group : `${group} ${resource}`;
+}
+
+type Named = Pick<Metric, 'metric' | 'unit' | 'scale' | 'ceiling'>;
+const time = (metric: string): Named => ({ metric, unit: 'ms', scale: NS_PER_MS, ceiling: Infinity });
+const share = (metric: string): Named => ({ metric, unit: 'ratio', scale: 1, ceiling: 1 });
+const count = (metric: string): Named => ({ metric, unit: 'count', scale: 1, ceiling: Infinity });
+
+/** Name of each metric in rows, and its unit. */
+const NAMED: Readonly<Record<Measurable['kind'], Named>> = {
+  quantile: time('latency'),
+  mean: time('latency mean'),
+  max: time('latency max'),
+  throughput: { ...count('throughput'), unit: '1/s' },
+  availability: share('availability'),
+  errors: share('errors'),
+  degraded: share('degraded'),
+  aborted: share('aborted'),
+  deadlocks: share('deadlocks'),
+  utilisation: share('utilisation'),
+  delayed: share('wait probability'),
+  dropped: share('dropped'),
+  queue: count('queue length'),
+  'in system': count('in system'),
+};

@@ -1,0 +1,43 @@
+/** Which groups call which in a system of services, as stated in the file. */
+import { cached } from '../../kernel/cached.js';
+import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
+import { groupsCalled } from '../../sim/steps/parts.js';
+
+/** Node groups that a group calls, each once: in steps, through a parameter, or as a fallback. */
+export const groupsCalledBy = ({ params, calls }: NodeGroup): readonly string[] => [
+  ...new Set([
+    ...Object.values(params).flatMap(groupsNamed),
+    ...Object.values(calls).flatMap(({ fallback }) => (fallback?.kind === 'ask' ? [fallback.group] : [])),
+  ]),
+];
+
+/** Node groups in a parameter. */
+export function groupsNamed(setting: ParamSetting): readonly string[] {
+  if (typeof setting !== 'object') return [];
+  if ('nodes' in setting) return setting.nodes;
+  if ('routes' in setting) return setting.routes.map(({ group }) => group);
+  return 'steps' in setting ? setting.steps.flatMap(({ steps }) => groupsCalled(steps)) : [];
+}
+
+/**
+ * Whether the file states how node groups call each other, by steps or policies. False for a store with its clients.
+ */
+export const isSystem = ({ nodes }: Pick<Scenario, 'nodes'>): boolean =>
+  nodes.some(
+    ({ params, calls }) =>
+      Object.keys(calls).length > 0 ||
+      Object.values(params).some(
+        (setting) => typeof setting === 'object' && 'steps' in setting && groupsNamed(setting).length > 0,
+      ),
+  );
+
+/** A node group, and all groups that its requests may be forwarded to. */
+export const reachedFrom = cached((nodes: readonly NodeGroup[], target: string): ReadonlySet<string> => {
+  const reached = new Set([target]);
+  for (const name of reached) {
+    const { params = {}, calls = {} } = nodes.find((group) => group.name === name) ?? {};
+    const named = Object.values(params).flatMap(groupsNamed);
+    for (const next of [...named, ...Object.keys(calls)]) reached.add(next);
+  }
+  return reached;
+});

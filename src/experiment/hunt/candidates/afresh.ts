@@ -1,0 +1,44 @@
+/**
+ * Retries from the original scenario: one fault less, with the others at other times or longer.
+ *
+ * Earlier simplifications may have removed something that a smaller plan needs. Fewer faults are simpler, even if other
+ * parts return; those are then simplified again.
+ */
+
+import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import { endingAt } from './parts.js';
+import { inOrder, type Plan } from './plans.js';
+import { withText } from './refer.js';
+import type { ShrinkCandidate } from './step.js';
+
+/** Maximum number of faults in a plan for this. */
+const FAULTS_MAX = 4;
+const STARTS: readonly Instant[] = [200, 300, 400, 600, 1000].map((ms) => ms * MILLISECOND);
+/** Factors for the duration of faults. */
+const STRETCHES = [1, 5];
+/** Time that a failure may take to show after the last fault. */
+const AFTERMATH: Duration = 1000 * MILLISECOND;
+
+export function* afresh({ faults }: Scenario, first: Scenario | undefined): Iterable<ShrinkCandidate> {
+  if (first === undefined || faults.length < 2 || faults.length > FAULTS_MAX) return;
+  const plan = inOrder(faults);
+  for (const gone of plan)
+    for (const stretch of STRETCHES)
+      for (const start of STARTS) {
+        const fewer = moved(without(plan, gone), start, stretch, first.duration);
+        const end = Math.max(...fewer.map(({ at, duration = 0 }) => at + duration)) + AFTERMATH;
+        const scenario = endingAt({ ...first, faults: fewer }, Math.min(first.duration, end));
+        if (scenario !== undefined) yield { scenario, what: `without ${gone.text}, otherwise as at first` };
+      }
+}
+
+const without = (plan: Plan, gone: Fault): Plan => plan.filter((fault) => fault !== gone);
+
+function moved(plan: Plan, start: Instant, stretch: number, longest: Instant): Plan {
+  const by: Duration = start - plan[0]!.at;
+  return plan.map(({ at, duration, action }) =>
+    withText({ at: at + by, duration: duration && Math.min(duration * stretch, longest), action }),
+  );
+}

@@ -1,0 +1,148 @@
+/**
+ * Simplifies the workload: fewer operations, types, keys and clients; no retries; a constant rate. The measure selects
+ * those proposals that are simpler.
+ */
+
+import { formatCount, formatDuration, trimZeros } from '../../../analysis/format.js';
+import {
+  roundedDown,
+  rounderAbove,
+  rounderBelow,
+  smallerCounts,
+  smallerNumbers,
+} from '../../../kernel/samples.js';
+import { type Duration, MILLISECOND } from '../../../kernel/time.js';
+import { type Arrivals, printArrivals } from '../../../language/arrivals/index.js';
+import type { Keys } from '../../../language/keys/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { policyOf } from '../../../sim/calls/defaults.js';
+import { plainClients } from '../../../sim/calls/longest.js';
+import { shrinkPolicies } from '../../../sim/calls/policy.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import { printTransaction, shorterTransactions } from '../../../sim/workload/transaction-kinds/index.js';
+import { isAboutLoad, withClients, withoutGroups } from './parts.js';
+import { numbersNamed } from './refer.js';
+import type { ShrinkCandidate } from './step.js';
+
+/** Limits to try if there is none yet. */
+const LIMITS = [1, 10, 100, 1000, 10_000];
+
+/** Minimum time during which clients are active. */
+const SHORTEST: Duration = 10 * MILLISECOND;
+
+export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> {
+  for (const { name } of scenario.clients) {
+    const rest = withoutGroups(scenario, name);
+    if (rest !== undefined) yield { scenario: rest, what: `without ${name}` };
+  }
+  for (const group of scenario.clients) {
+    const { name, maxOperations: limit } = group;
+    const steady = { ...group, maxOperations: Infinity, from: 0, until: scenario.duration };
+    yield { scenario: withClients(scenario, steady), what: `${name} asks all the time` };
+    for (const maxOperations of limit === Infinity ? LIMITS : smallerCounts(limit))
+      yield {
+        scenario: withClients(scenario, { ...group, maxOperations }),
+        what: `${name}: ${formatCount(maxOperations, 'operation')}${limit === Infinity ? '' : `, not ${formatCount(limit)}`}`,
+      };
+  }
+}
+
+/** Clients start later, because operations long before the failure may not matter. */
+export function* laterClients(scenario: Scenario): Iterable<ShrinkCandidate> {
+  for (const group of scenario.clients) {
+    const { name, from, until } = group;
+    for (const length of smallerNumbers(until - from, SHORTEST)) {
+      if (length > (until - from) / 2) break;
+      const later = roundedDown(until - length, 2);
+      if (later > from)
+        yield {
+          scenario: withClients(scenario, { ...group, from: later }),
+          what: `${name} from ${trimZeros(formatDuration(later))} on`,
+        };
+    }
+  }
+}
+
+export function* fewerClients(scenario: Scenario): Iterable<ShrinkCandidate> {
+  for (const group of scenario.clients) {
+    const named = numbersNamed(scenario, group.name).at(-1) ?? 1;
+    for (const [candidate, what] of shrinkClients(group, named))
+      if (!isAboutLoad(scenario) || !isMore(candidate.arrivals, group.arrivals))
+        yield { scenario: withClients(scenario, candidate), what: `${group.name}: ${what}` };
+  }
+}
+
+/** @param named highest number of a client that a selector names */
+function* shrinkClients(group: ClientGroup, named: number): Iterable<readonly [ClientGroup, string]> {
+  const { operations, keys, count } = group;
+  if (operations.length > 1) {
+    for (const { f } of operations) yield [{ ...group, operations: [{ f, weight: 1 }] }, `${f} alone`];
+    for (const { f } of operations) yield [{ ...group, operations: mixWithout(operations, f) }, `no ${f}`];
+    yield [{ ...group, operations: evenly(operations) }, 'as many of each operation'];
+  }
+  yield* shrinkTransactions(group);
+  for (const fewer of shrinkKeys(keys)) yield [{ ...group, keys: fewer }, formatCount(fewer.count, 'key')];
+  for (const fewer of smallerCounts(count))
+    if (fewer >= named) yield [{ ...group, count: fewer }, `${formatCount(fewer, 'client')}, not ${count}`];
+  yield [{ ...group, ...plainClients(group) }, 'nothing is retried, and who answered last is asked'];
+  for (const [key, value] of Object.entries(plainClients(group)))
+    yield [{ ...group, [key]: value }, `${key} as it is by default`];
+  for (const { keyword: word, policy } of shrinkPolicies(policyOf(group)))
+    yield [{ ...group, ...policy }, `a simpler ${word}`];
+  for (const arrivals of shrinkArrivals(group.arrivals))
+    yield [{ ...group, arrivals }, printArrivals(arrivals)];
+}
+
+function* shrinkTransactions(group: ClientGroup): Iterable<readonly [ClientGroup, string]> {
+  const { transactions = {}, operations, restarts } = group;
+  const used = Object.entries(transactions).filter(([name]) => operations.some(({ f }) => f === name));
+  if (used.length > 0) yield [{ ...group, transactions: Object.fromEntries(used) }, 'no unused transactions'];
+  if (restarts) yield [{ ...group, restarts: 0 }, 'no restarts'];
+  for (const [name, kind] of used)
+    for (const shorter of shorterTransactions(kind))
+      yield [{ ...group, transactions: { ...transactions, [name]: shorter } }, printTransaction(shorter)];
+}
+
+/** Single arrivals instead of batches, and rounder rates. */
+function* shrinkArrivals(arrivals: Arrivals): Iterable<Arrivals> {
+  if (arrivals.kind === 'batches') yield arrivals.of;
+  if (arrivals.kind !== 'poisson' && arrivals.kind !== 'constant') return;
+  // In thousandths, because the search works on whole numbers.
+  const rate = Math.round(arrivals.rate * 1000);
+  for (const rounder of [...rounderBelow(rate), ...rounderAbove(rate)])
+    yield { ...arrivals, rate: rounder / 1000 };
+}
+
+/** Whether the load is higher, which is no simplification. */
+const isMore = (a: Arrivals, b: Arrivals): boolean => 'rate' in a && 'rate' in b && a.rate > b.rate;
+
+/** Complexity of an arrival process. */
+export function weightOfArrivals(arrivals: Arrivals): number {
+  if (arrivals.kind === 'batches') return 100 + weightOfArrivals(arrivals.of);
+  return [...shrinkArrivals(arrivals)].length;
+}
+
+/** Equal shares in whole percent; the first operation gets the remainder. */
+function evenly(operations: ClientGroup['operations']): ClientGroup['operations'] {
+  const each = Math.floor(100 / operations.length);
+  const first = 100 - each * (operations.length - 1);
+  return operations.map(({ f }, i) => ({ f, weight: (i === 0 ? first : each) / 100 }));
+}
+
+/** Whether the operations have different shares. */
+export const isUneven = ({ operations }: ClientGroup): boolean =>
+  evenly(operations).some(({ weight }, i) => weight !== operations[i]!.weight);
+
+/** Distributes its share over the others, in whole percent. */
+function mixWithout(operations: ClientGroup['operations'], gone: string): ClientGroup['operations'] {
+  const rest = operations.filter(({ f }) => f !== gone);
+  const total = rest.reduce((sum, { weight }) => sum + weight, 0);
+  const percents = rest.map(({ weight }) => (total > 0 ? Math.floor((weight / total) * 100) : 0));
+  const left = 100 - percents.reduce((sum, percent) => sum + percent, 0);
+  return rest.map(({ f }, i) => ({ f, weight: (percents[i]! + (i === 0 ? left : 0)) / 100 }));
+}
+
+function* shrinkKeys({ count }: Keys): Iterable<Keys> {
+  for (const fewer of smallerCounts(count)) yield { kind: 'uniform', count: fewer };
+  yield { kind: 'uniform', count };
+}

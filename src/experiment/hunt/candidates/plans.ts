@@ -1,0 +1,110 @@
+/**
+ * Simplifies fault plans, in passes: fewer, simpler and shorter faults at rounder times; finally pairs.
+ *
+ * As in delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), many faults
+ * are removed at once before single ones; early ones first, because causes are often close to the failure. The measure
+ * selects those proposals that are simpler.
+ */
+
+import { digitsOf, roundedDown, roundedUp, smallerNumbers } from '../../../kernel/samples.js';
+import { type Duration, END_OF_TIME, MILLISECOND } from '../../../kernel/time.js';
+import { keywordOf } from '../../../language/keyword.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import { FAULTS, shrinkActions } from '../../../sim/faults/index.js';
+import type { Scope } from '../../../sim/faults/shrink/selectors.js';
+import { withAction, withText } from './refer.js';
+
+export type Plan = readonly Fault[];
+
+export interface ShrunkPlan {
+  readonly plan: Plan;
+  /** Description of the simplification. */
+  readonly what: string;
+}
+
+export type PlanPass = (plan: Plan, scope: Scope) => Iterable<ShrunkPlan>;
+
+/** Minimum duration of a fault. */
+const SHORTEST: Duration = MILLISECOND;
+/** Maximum number of faults in a plan to try pairs. */
+const PAIRED_MAX = 8;
+
+/** Removes all faults, halves, quarters, …, single ones. */
+export function* fewer(plan: Plan): Iterable<ShrunkPlan> {
+  for (let size = plan.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
+    for (let from = 0; from < plan.length; from += size)
+      yield without(plan, (i) => i >= from && i < from + size);
+}
+
+/** Removes two faults together, because one may undo the other; or replaces two by one that lasts as long as both. */
+export function* pairs(plan: Plan): Iterable<ShrunkPlan> {
+  if (plan.length > PAIRED_MAX) return;
+  for (let i = 0; i < plan.length; i++)
+    for (let j = i + 1; j < plan.length; j++) yield without(plan, (at) => at === i || at === j);
+  for (let i = 0; i < plan.length; i++)
+    for (let j = i + 1; j < plan.length; j++)
+      for (const [kept, gone] of [
+        [i, j],
+        [j, i],
+      ] as const) {
+        const whole = spanning(plan[kept]!, plan[gone]!);
+        if (whole === undefined) continue;
+        const rest = plan.with(kept, whole).filter((_, at) => at !== gone);
+        yield { plan: inOrder(rest), what: `${whole.text} in place of two faults` };
+      }
+}
+
+/** The first fault, from the earlier begin to the later end; a crash ends with the restart. */
+function spanning(fault: Fault, other: Fault): Fault | undefined {
+  if (hasNoLength(fault)) return undefined;
+  if (other.action.kind === 'restart' && other.at >= fault.at)
+    return withText({ ...fault, duration: Math.max(SHORTEST, other.at - fault.at) });
+  const at = Math.min(fault.at, other.at);
+  const end = Math.max(fault.at + (fault.duration ?? Infinity), other.at + (other.duration ?? 0));
+  return withText({ at, duration: end < END_OF_TIME ? end - at : undefined, action: fault.action });
+}
+
+export function* shrink(plan: Plan, scope: Scope): Iterable<ShrunkPlan> {
+  for (const [i, fault] of plan.entries())
+    for (const action of shrinkActions(fault.action, scope))
+      yield changed(plan, i, withAction(fault, action));
+}
+
+export function* shorter(plan: Plan): Iterable<ShrunkPlan> {
+  for (const [i, fault] of plan.entries()) {
+    if (hasNoLength(fault)) continue;
+    const lengths: readonly (Duration | undefined)[] = [
+      ...smallerNumbers(fault.duration ?? ENDLESS, SHORTEST),
+      undefined,
+    ];
+    for (const duration of lengths)
+      if (duration !== fault.duration) yield changed(plan, i, withText({ ...fault, duration }));
+  }
+}
+
+const hasNoLength = ({ action }: Fault): boolean => keywordOf(FAULTS, action)[0].instant ?? false;
+
+/** The first finite duration to try for a fault without an end. */
+const ENDLESS: Duration = 20_000 * MILLISECOND;
+
+export function* rounder(plan: Plan, { duration }: Scope): Iterable<ShrunkPlan> {
+  const end = duration ?? Math.max(0, ...plan.map(({ at }) => at)) + 1;
+  for (const [i, fault] of plan.entries())
+    for (let digits = 1; digits < digitsOf(fault.at); digits++)
+      for (const at of [roundedDown(fault.at, digits), roundedUp(fault.at, digits)])
+        if (at < end) yield changed(plan, i, withText({ ...fault, at }));
+}
+
+function without(plan: Plan, goes: (index: number) => boolean): ShrunkPlan {
+  const gone = plan.filter((_, i) => goes(i));
+  const what = gone.length === 1 ? gone[0]!.text : `${gone.length} of ${plan.length} faults`;
+  return { plan: plan.filter((_, i) => !goes(i)), what: `without ${what}` };
+}
+
+const changed = (plan: Plan, i: number, fault: Fault): ShrunkPlan => ({
+  plan: inOrder(plan.with(i, fault)),
+  what: `${fault.text}, not ${plan[i]!.text}`,
+});
+
+/** Sorted by time; simultaneous faults keep their order. */
+export const inOrder = (plan: Plan): Plan => plan.toSorted((a, b) => a.at - b.at);

@@ -1,0 +1,140 @@
+/**
+ * Simplifies systems of services: clients call a service further down, callers bypass a service that only forwards, and
+ * each service has fewer steps and simpler policies. The measure selects those proposals that are simpler.
+ */
+
+import type { AnyModel } from '../../../model/model.js';
+import type { Policy } from '../../../model/policy.js';
+import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
+import { shrinkPolicies } from '../../../sim/calls/policy.js';
+import { type OperationSteps, OTHER } from '../../../sim/steps/index.js';
+import { groupsCalledBy } from '../called-groups.js';
+import { isAboutLoad, isSound, withClients, withNodes, withoutGroups } from './parts.js';
+import { aimedAt, rerouted } from './refer.js';
+import type { ShrinkCandidate } from './step.js';
+import { shrinkOperations } from './steps.js';
+
+type Models = ReadonlyMap<string, AnyModel>;
+
+export function* fewerServices(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
+  for (const candidate of [...askedAlone(scenario), ...bypassing(scenario)])
+    if (isSound(candidate.scenario, models)) yield candidate;
+}
+
+/** Clients call a service further down directly; services that it does not need are removed. Smallest systems first. */
+function askedAlone(scenario: Scenario): readonly ShrinkCandidate[] {
+  const { nodes, clients } = scenario;
+  const fronts = new Set(clients.map(({ target }) => target));
+  const systems = nodes
+    .filter(({ name }) => !fronts.has(name))
+    .map((front) => ({ front, left: reachedFrom(nodes, front.name) }));
+  return systems
+    .toSorted((a, b) => a.left.size - b.left.size)
+    .flatMap(({ front, left }) => {
+      const gone = nodes.map(({ name }) => name).filter((name) => !left.has(name));
+      const aimed = aimedAt(scenario, new Set(gone), front);
+      return manners(nodes, front.name).flatMap((manner) => {
+        const asked = clientsAsk(aimed, fronts, front, manner);
+        const rest = asked && withoutGroups(asked, ...gone);
+        return rest === undefined ? [] : [{ scenario: rest, what: `clients ask ${front.name}` }];
+      });
+    });
+}
+
+/** The policies with which a service is called: by clients now, and by each other service. */
+const manners = (nodes: readonly NodeGroup[], callee: string): readonly Partial<Policy>[] => [
+  ...nodes.flatMap(({ calls }) => calls[callee] ?? []),
+  {},
+];
+
+function reachedFrom(nodes: readonly NodeGroup[], front: string): ReadonlySet<string> {
+  const reached = new Set([front]);
+  // The loop also visits items added to the set during it.
+  for (const name of reached)
+    for (const next of groupsCalledBy(nodes.find((group) => group.name === name)!)) reached.add(next);
+  return reached;
+}
+
+/**
+ * Clients of the given groups call that service instead. If load matters and it does not support their operations, they
+ * send others; otherwise there is no such scenario.
+ */
+function clientsAsk(
+  scenario: Scenario,
+  before: ReadonlySet<string>,
+  { name, params }: NodeGroup,
+  manner: Partial<Policy> = {},
+): Scenario | undefined {
+  const known = Object.values(params).flatMap((each) =>
+    typeof each === 'object' && 'steps' in each ? each.steps.map(({ operation }) => operation) : [],
+  );
+  const [first] = known.includes(OTHER) ? [] : known;
+  let asked = scenario;
+  for (const client of scenario.clients.filter(({ target }) => before.has(target))) {
+    const fits = first === undefined || client.operations.every(({ f }) => known.includes(f));
+    if (!fits && !isAboutLoad(scenario)) return undefined;
+    const operations = fits ? client.operations : [{ f: first, weight: 1 }];
+    asked = withClients(asked, { ...client, ...manner, target: name, operations });
+  }
+  return asked;
+}
+
+/** Callers of a service call one of its callees instead. */
+const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
+  scenario.nodes.flatMap((middle) =>
+    groupsCalledBy(middle)
+      .filter((behind) => behind !== middle.name)
+      .flatMap((behind) => {
+        const { name } = middle;
+        const next = scenario.nodes.find((group) => group.name === behind)!;
+        const nodes = scenario.nodes.map((group) =>
+          group === middle ? group : rerouted(group, (callee) => (callee === name ? behind : callee)),
+        );
+        const gone = new Set([name]);
+        const asked = clientsAsk(aimedAt({ ...scenario, nodes }, gone, next), gone, next);
+        const rest = asked && withoutGroups(asked, name);
+        return rest === undefined ? [] : [{ scenario: rest, what: `${behind} is asked in place of ${name}` }];
+      }),
+  );
+
+/** Services with fewer steps or simpler policies. */
+export function* shrinkServices(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
+  for (const group of scenario.nodes)
+    for (const [candidate, what] of [...doingLess(group), ...askingPlainly(group)]) {
+      const asked = clientsAsk(withNodes(scenario, candidate, models), new Set([group.name]), candidate);
+      if (asked !== undefined) yield { scenario: asked, what: `${group.name}: ${what}` };
+    }
+}
+
+function* doingLess(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
+  for (const [key, setting] of Object.entries(group.params)) {
+    if (typeof setting !== 'object' || !('steps' in setting)) continue;
+    const { steps: all } = setting;
+    const doing = (steps: readonly OperationSteps[]): NodeGroup => {
+      const changed: ParamSetting = { steps };
+      return { ...group, params: { ...group.params, [key]: changed } };
+    };
+    for (const [i, each] of all.entries()) {
+      if (all.length > 1) yield [doing(all.toSpliced(i, 1)), `no ${each.operation}`];
+      for (const steps of shrinkOperations(each.steps))
+        yield [doing(all.with(i, { ...each, steps })), `simpler steps for ${each.operation}`];
+    }
+  }
+}
+
+function* askingPlainly(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
+  for (const [callee, policy] of Object.entries(group.calls)) {
+    const asking = (other: Partial<Policy>): NodeGroup => ({
+      ...group,
+      calls: { ...group.calls, [callee]: other },
+    });
+    const { [callee]: _, ...others } = group.calls;
+    yield [{ ...group, calls: others }, `asks ${callee} without a policy`];
+    for (const gone of Object.keys(policy) as (keyof Policy)[]) {
+      const { [gone]: __, ...rest } = policy;
+      yield [asking(rest), `asks ${callee} without ${gone}`];
+    }
+    for (const { keyword: word, policy: candidate } of shrinkPolicies(policy))
+      yield [asking(candidate), `asks ${callee} with a simpler ${word}`];
+  }
+}

@@ -1,0 +1,20 @@
+/** Types for one simplification of a scenario. */
+import type { Instant } from '../../../kernel/time.js';
+import type { AnyModel } from '../../../model/model.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+
+export interface ShrinkCandidate {
+  readonly scenario: Scenario;
+  /** Description of the simplification: `without crash random(db) at 2s for 1s`. */
+  readonly what: string;
+}
+
+/** Additional information for simplifications. */
+export interface Knowledge {
+  /** To look up default parameters. */
+  readonly models?: ReadonlyMap<string, AnyModel> | undefined;
+  /** When the failure had occurred; later events do not matter. */
+  readonly failedAt?: Instant | undefined;
+  /** The original scenario. */
+  readonly first?: Scenario | undefined;
+}

@@ -1,0 +1,59 @@
+/**
+ * Simplifies steps: removes them, replaces them by nested ones, and makes times constant. The measure selects those
+ * proposals that are simpler.
+ */
+
+import { sumOf } from '../../../kernel/collect.js';
+import { digitsOf, rounderBelow } from '../../../kernel/samples.js';
+import { END_OF_TIME } from '../../../kernel/time.js';
+import { type Distribution, mean } from '../../../language/distributions/index.js';
+import { weightOfDraw } from '../../../sim/faults/shrink/constants.js';
+import { readsNothing } from '../../../sim/steps/check.js';
+import type { Step } from '../../../sim/steps/index.js';
+import { insideOf } from '../../../sim/steps/keywords.js';
+import { allSteps, changed, isHollow, timesOf, withoutStep } from '../../../sim/steps/parts.js';
+
+/** Simpler steps for an operation, the largest simplification first. */
+export function* shrinkOperations(steps: readonly Step[]): Iterable<readonly Step[]> {
+  for (const simpler of shrinkSteps(steps)) if ([...readsNothing(simpler)].length === 0) yield simpler;
+}
+
+function* shrinkSteps(steps: readonly Step[]): Iterable<readonly Step[]> {
+  if (steps.length > 1) yield [];
+  for (const i of steps.keys()) yield withoutStep(steps, i);
+  for (const [i, step] of steps.entries()) {
+    for (const inside of insideOf(step).ways) yield steps.toSpliced(i, 1, ...inside);
+    for (const candidate of shrinkInside(step)) yield steps.with(i, candidate);
+  }
+}
+
+function* shrinkInside(step: Step): Iterable<Step> {
+  for (const part of insideOf(step).ways)
+    for (const simpler of shrinkSteps(part)) {
+      const next = changed(step, { steps: (each) => (each === part ? simpler : each) });
+      if (!isHollow(next)) yield next;
+    }
+  for (const part of timesOf(step))
+    for (const candidate of shrinkTimes(part))
+      yield changed(step, { time: (each) => (each === part ? candidate : each) });
+}
+
+/** The mean, to keep the load, or a rounder smaller value. */
+function* shrinkTimes(time: Distribution): Iterable<Distribution> {
+  const value = Math.round(mean(time));
+  if (value > END_OF_TIME) return;
+  for (const metric of [...rounderBelow(value), value]) yield { kind: 'constant', value: metric };
+}
+
+/** Complexity: number of steps including nested ones, number of random times, number of digits of the others. */
+export function weightOfSteps(
+  steps: readonly Step[],
+): readonly [count: number, random: number, digits: number] {
+  const all = [...allSteps(steps)];
+  const times = all.flatMap(timesOf);
+  return [
+    all.length,
+    sumOf(times, weightOfDraw),
+    sumOf(times, (time) => (time.kind === 'constant' ? digitsOf(time.value) : 0)),
+  ];
+}

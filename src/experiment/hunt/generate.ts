@@ -1,0 +1,123 @@
+/**
+ * Draws the scenario of a seed: the file's, with random faults, network, workload and values.
+ *
+ * Swarm testing (Groce et al., ISSTA 2012): each seed first draws which kinds of faults occur at all, so that some runs
+ * have many of one kind and none of another. All scenarios are valid, and respect the assumptions of their models.
+ */
+
+import { cached } from '../../kernel/cached.js';
+import { type Choose, chance, chooseBy, oneOf } from '../../kernel/choose.js';
+import { createStreams } from '../../kernel/random.js';
+import { durationNotation } from '../../language/quantity-format.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import type { Hunting, Scenario } from '../../scenario/scenario.js';
+import type { Models } from '../simulate.js';
+import { timesWithin } from './generate/cluster.js';
+import { clusterOf, generateFaults } from './generate/faults.js';
+import { longerRun } from './generate/longer.js';
+import { generateNetwork } from './generate/network.js';
+import { generateVariant, type Readable } from './generate/values.js';
+import { generateWorkload } from './generate/workload.js';
+import { type ProbeResults, probeResultsOf } from './probe.js';
+
+/** What a hunt draws its scenarios from. Plain data. */
+export interface Cases {
+  /** The scenarios that result from `hunting.vary`, in any order; only the file's if it varies nothing. */
+  readonly variants: readonly Scenario[];
+  readonly hunting: Hunting;
+  /** Observed behaviour of the models; without it, all supported faults are drawn. */
+  readonly probeResults?: ProbeResults;
+  /** The file itself, needed if values are drawn from ranges. */
+  readonly readable?: Readable;
+}
+
+/** Observes the models' behaviour in trial runs, and adds it to the cases. */
+export const createCases = (
+  variants: readonly Scenario[],
+  hunting: Hunting,
+  models: Models,
+  readable?: Readable,
+): Cases => ({
+  variants,
+  hunting,
+  probeResults: probeResultsOf(variants, models),
+  ...(readable && { readable }),
+});
+
+/** Share of seeds that use the observed behaviour; under faults, models may behave differently. */
+const BY_PROBE_RESULTS = 0.9;
+
+/** The scenario of a seed. Each part has its own random stream, so that they do not affect each other. */
+export function generateScenario(cases: Cases, models: Models, seed: string): Scenario {
+  const { variants, hunting, probeResults, readable } = cases;
+  const streams = createStreams(seed);
+  const choose = (purpose: string): Choose => chooseBy(streams.named(`hunt/${purpose}`));
+  const drawn = readable && generateVariant(choose, hunting.vary, readable, models);
+  const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
+  // A property test may have other expectations than the file.
+  const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : listed;
+  const { base, observed, assumed } = groundOf(variant, models, hunting, probeResults);
+  const cluster = observed !== undefined && chance(choose('habits'), BY_PROBE_RESULTS) ? observed : assumed;
+  return {
+    ...base,
+    seed,
+    network: hunting.network
+      ? {
+          ...generateNetwork(choose('network'), base.network, cluster),
+          ...variedIn(base.network, 'network', hunting),
+        }
+      : base.network,
+    clients: hunting.workload
+      ? base.clients.map((client) => ({
+          ...generateWorkload(choose(`workload/${client.name}`), client, cluster),
+          ...variedIn(client, `clients.${client.name}`, hunting),
+        }))
+      : base.clients,
+    faults: base.faults.concat(generateFaults(choose('faults'), cluster, hunting.faults)),
+  };
+}
+
+/** What all seeds of a variant share: its length, its expectations, and its cluster with and without observed behaviour. */
+const groundOf = cached(
+  (variant: Scenario, models: Models, hunting: Hunting, probeResults: ProbeResults | undefined) => {
+    const [longest] = timesWithin(variant, models);
+    const longer = probeResults && longest !== undefined && mayBeLonger(variant, hunting);
+    const base = longer ? longerRun(variant, longest, probeResults) : variant;
+    return {
+      // A hunt looks only for violations.
+      base: { ...base, expect: [...base.expect, ...promisesOf(base, hunting)], judge: [] },
+      observed: probeResults && clusterOf(base, models, hunting, probeResults.groups),
+      assumed: clusterOf(base, models, hunting),
+    };
+  },
+);
+
+/** Whether the run may be longer, with slower clients: not if their rate matters or is drawn itself. */
+const mayBeLonger = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>
+  workload &&
+  progress === undefined &&
+  !expect.some(({ kind }) => kind === 'recovers') &&
+  !vary.some(({ path }) => /^duration$|^clients\.[^.]*\.(arrivals|from|until)/.test(path));
+
+/** Values that the file varies; they are not drawn a second time. */
+function variedIn<T extends object>(section: T, path: string, { vary }: Hunting): Partial<T> {
+  const names = vary
+    .filter((each) => each.path.startsWith(`${path}.`))
+    .map((each) => each.path.slice(path.length + 1).split(/[.[]/)[0]!);
+  // A drawn limit of operations would belong to another rate.
+  if (names.includes('arrivals')) names.push('maxOperations');
+  return Object.fromEntries(Object.entries(section).filter(([key]) => names.includes(key))) as Partial<T>;
+}
+
+/** Expectations added to every drawn scenario: after the faults, clients get answers again. */
+function promisesOf({ clients }: Scenario, { progress }: Hunting): readonly Expectation[] {
+  if (progress === undefined) return [];
+  return clients
+    .filter(({ history }) => history)
+    .map(({ name }) => ({
+      kind: 'progress',
+      text: `progress(${name}) within ${durationNotation(progress)}`,
+      client: name,
+      within: progress,
+    }));
+}

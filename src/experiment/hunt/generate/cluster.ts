@@ -1,0 +1,148 @@
+/** Collects what drawing faults needs to know of a scenario: which nodes can be hit, and what their models tolerate. */
+
+import type { Duration, Instant } from '../../../kernel/time.js';
+import { type Distribution, quantile } from '../../../language/distributions/index.js';
+import type { Assumptions, FaultKind } from '../../../model/model.js';
+import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import type { Target } from '../../../sim/faults/generate/cluster.js';
+import { overBy } from '../../../sim/faults/generate/times.js';
+import type { HuntedCluster } from '../../../sim/faults/index.js';
+import { faultsWith } from '../../../sim/faults/index.js';
+import type { Models } from '../../simulate.js';
+import { isSystem } from '../called-groups.js';
+import { ownTimes } from '../own-times.js';
+import type { ProbedBehaviour } from '../probe.js';
+
+/** The models' own times that a fault can outlast, longest first. */
+export const timesWithin = (scenario: Scenario, models: Models): readonly Duration[] =>
+  ownTimes(scenario, models)
+    .map(({ length }) => length)
+    .filter((length) => length <= scenario.duration * OUTLASTED);
+
+/** Longer times than this share of the run cannot be outlasted with enough time left to see the effect. */
+const OUTLASTED = 0.5;
+
+/** Mishaps that do not occur unless a model says that it tolerates them. */
+const NEVER_BY_DEFAULT: readonly FaultKind[] = ['message-altered', 'record-lost'];
+
+export function clusterOf(
+  scenario: Scenario,
+  models: Models,
+  hunting: Hunting,
+  probeResults?: readonly ProbedBehaviour[],
+): HuntedCluster {
+  const { duration, nodes, clients, network } = scenario;
+  const assumed = nodes.map(({ model, params }) => models.get(model)!.assumes?.(params) ?? {});
+  // Most designs assume connections that do not duplicate messages, so this is left as the file says.
+  const foreign: readonly FaultKind[] = duplicates(scenario) ? [] : ['message-duplicated'];
+  const nevers = assumed.map(({ never = NEVER_BY_DEFAULT }) => new Set([...never, ...foreign]));
+  const system = isSystem(scenario);
+  const groups = nodes.flatMap((group, i): readonly Target[] => {
+    const { name, count, model } = group;
+    if (!hunting.targets.includes(name)) return [];
+    const { selectors = {}, admin = [], resources } = models.get(model)!;
+    const never = nevers[i]!;
+    const driftMax = driftLeft(scenario, group, assumed[i]!);
+    const goneMax = goneMaxOf(scenario, group, assumed[i]!);
+    const lingers = assumed[i]!.goneMax === undefined || !isHeldToGoOn(scenario, name);
+    const { readsWallClock = true, syncsDisk = true } =
+      probeResults?.find((behaviour) => behaviour.group === name) ?? {};
+    const works = syncsDisk || resources !== undefined;
+    const talksTo = nodes.map((other) => other.name).filter((other) => talk(probeResults, name, other));
+    const near = clients.filter(({ target }) => !system || target === name).map((each) => each.name);
+    return [
+      {
+        ...{ name, model, count, roles: Object.keys(selectors), admin, never, driftMax, goneMax, lingers },
+        ...{ readsWallClock, syncsDisk, works, talksTo, clients: near },
+        edges: system ? [...talksTo.filter((other) => other !== name), ...near] : [],
+      },
+    ];
+  });
+  return {
+    duration,
+    times: timesWithin(scenario, models),
+    healedAt: healingAt(scenario, calmOf(scenario, hunting)),
+    groups,
+    clients: clients.length,
+    never: new Set(nevers.flatMap((never) => [...never])),
+    inOrder: [network, ...network.links].every(({ order }) => order === 'fifo'),
+    kinds: faultsWith(hunting.ownFaults).filter(({ name }) => hunting.kinds.includes(name)),
+  };
+}
+
+/** Whether messages were observed between two groups, in either direction. */
+const talk = (probeResults: readonly ProbedBehaviour[] | undefined, a: string, b: string): boolean =>
+  probeResults === undefined ||
+  probeResults.some(
+    ({ group, sendsTo }) => (group === a && sendsTo.includes(b)) || (group === b && sendsTo.includes(a)),
+  );
+
+const duplicates = ({ network, faults }: Scenario): boolean =>
+  [network, ...network.links].some(({ duplicate }) => duplicate > 0) ||
+  faults.some(({ action }) => action.kind === 'degrade' && (action.link.duplicate ?? 0) > 0);
+
+/** Length of the phase without faults, relative to the bound on progress. */
+const CALM = 1.25;
+/** Share of the run that is left for recovery, if it is expected. */
+const RECOVERED = 0.25;
+
+/** Time without faults that the claims need at the end of the run. */
+function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration | undefined {
+  const all = expect.flatMap((each) =>
+    each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
+  );
+  for (const expectation of expect) {
+    const [word, spec] = keywordAndDataOf(expectation) ?? [];
+    const calm = word?.calmAtEnd?.(spec, duration);
+    if (calm !== undefined) all.push(calm);
+  }
+  if (progress !== undefined) all.push(CALM * progress);
+  return all.length === 0 ? undefined : Math.max(...all);
+}
+
+/** End of the phase with faults: after those of the file, and early enough for clients to get answers. */
+function healingAt({ duration, faults }: Scenario, calm: Duration | undefined): Instant | undefined {
+  if (calm === undefined) return undefined;
+  const ends = faults.map((fault) => (fault.duration === undefined ? fault.at : overBy(fault)));
+  return Math.min(duration, Math.max(0, Math.floor(duration - calm), ...ends));
+}
+
+/** Clock drift that the model still tolerates, after subtracting the clocks' own and that of the file's faults. */
+function driftLeft({ faults }: Scenario, { clock }: NodeGroup, { clockDriftMax }: Assumptions): number {
+  if (clockDriftMax === undefined) return Infinity;
+  const ofFaults = faults.map(({ action }) => (action.kind === 'clock' ? Math.abs(action.drift) : 0));
+  return Math.max(
+    0,
+    ofFaults.reduce((left, drift) => left - drift, clockDriftMax - largest(clock.drift)),
+  );
+}
+
+/** The largest value that can be drawn. */
+const largest = (d: Distribution): number => {
+  if (d.kind === 'constant') return d.value;
+  return d.kind === 'uniform' ? d.high : quantile(d)(1 - 1.1102230246251565e-16);
+};
+
+/** Whether the file expects recovery, so that too many failed nodes would violate it. */
+const isHeldToGoOn = ({ clients, expect }: Scenario, group: string): boolean =>
+  expect.some(
+    (each) =>
+      (each.kind === 'converges' && each.group === group) ||
+      (each.kind === 'progress' &&
+        clients.some(({ name, target }) => name === each.client && target === group)),
+  );
+
+/** Default: a minority. None if clients stay with one node, or the file changes the membership. */
+function goneMaxOf(
+  { clients, faults, expect }: Scenario,
+  { name, count }: NodeGroup,
+  assumed: Assumptions,
+): number {
+  const stuck = clients.some(({ target, balance }) => target === name && balance.kind === 'pinned');
+  const changes = faults.some(({ action }) => action.kind === 'ask');
+  // With failed members, progress may take longer.
+  const recovers = expect.some(({ kind }) => kind === 'recovers');
+  const { goneMax = count } = assumed;
+  return stuck || changes || recovers ? 0 : Math.min(goneMax, count - Math.floor(count / 2) - 1);
+}

@@ -1,0 +1,40 @@
+/** A permanent failure: a minority of nodes stays down until the end of the run, and the others must make progress. */
+
+import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
+import { ask } from '../../../sim/faults/ask.js';
+import { crash } from '../../../sim/faults/crash.js';
+import { generateMembers } from '../../../sim/faults/generate/nodes.js';
+import { generateInstant, type Span } from '../../../sim/faults/generate/times.js';
+import type { AnyFault, Fault, FaultAction, HuntedCluster } from '../../../sim/faults/index.js';
+import { partition } from '../../../sim/faults/partition.js';
+import { pause } from '../../../sim/faults/pause.js';
+
+const OFTEN = 0.5;
+
+/** At most one fault that lasts until the end, if the run has a phase without faults. */
+export function generateGone(
+  choose: Choose,
+  cluster: HuntedCluster,
+  kinds: readonly AnyFault[],
+  span: Span,
+): readonly Omit<Fault, 'text'>[] {
+  if (cluster.healedAt === undefined || cluster.healedAt < span.endsBy || !chance(choose, OFTEN)) return [];
+  // If membership changes, the failed nodes might be the only remaining members.
+  const groups = kinds.includes(ask) ? [] : cluster.groups.filter(({ goneMax }) => goneMax > 0);
+  if (groups.length === 0) return [];
+  const group = oneOf(choose, groups);
+  const ways = [crash, partition, pause].filter(
+    (kind: AnyFault) => cluster.kinds.includes(kind) && kind.canDraw(cluster, group),
+  );
+  if (ways.length === 0) return [];
+  const nodes = generateMembers(choose, group, choose.integer(1, group.goneMax));
+  const way = weighted(
+    choose,
+    ways.map((kind) => [kind === crash ? 2 : 1, kind] as const),
+  );
+  const crashed: FaultAction =
+    way === crash ? { kind: 'crash', nodes, disk: undefined } : { kind: 'pause', nodes };
+  const action: FaultAction =
+    way === partition ? { kind: 'partition', shape: { kind: 'isolate', of: nodes } } : crashed;
+  return [{ at: generateInstant(choose, span, []), duration: undefined, action }];
+}

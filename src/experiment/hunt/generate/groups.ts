@@ -1,0 +1,36 @@
+/** Draws the node group that a fault hits, and finds the nodes that another fault can hit too. */
+
+import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
+import { filtered, mapped } from '../../../kernel/collect.js';
+import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
+import { canJump, clock } from '../../../sim/faults/clock.js';
+import type { Target } from '../../../sim/faults/generate/cluster.js';
+import { isRandom } from '../../../sim/faults/generate/nodes.js';
+import { type AnyFault, type FaultAction, selectorsOf } from '../../../sim/faults/index.js';
+
+/**
+ * Half of the draws are uniform over groups, half over nodes. For clock faults, prefers groups that notice jumps,
+ * because drift takes long to have an effect.
+ */
+export function generateGroup(choose: Choose, kind: AnyFault, able: readonly Target[]): Target {
+  const jumping = kind === clock ? filtered(able, canJump) : [];
+  const likely = jumping.length > 0 && chance(choose, 0.8) ? jumping : able;
+  return chance(choose, 0.5)
+    ? oneOf(choose, likely)
+    : weighted(
+        choose,
+        mapped(likely, (group) => [group.count, group] as const),
+      );
+}
+
+export const isJump = (action: FaultAction): boolean => action.kind === 'clock' && action.drift === 0;
+
+/** Some nodes of one group that a fault hits, if another fault can hit them too. */
+export function victimsOf(
+  action: FaultAction,
+): { readonly nodes: Selector; readonly group: string } | undefined {
+  const [nodes] = selectorsOf(action);
+  if (nodes === undefined || nodes.kind === 'group' || isRandom(nodes)) return undefined;
+  const [group, ...more] = groupsOf(nodes);
+  return group === undefined || more.length > 0 ? undefined : { nodes, group };
+}

@@ -1,0 +1,38 @@
+/**
+ * Lengthens runs for protocols with long timeouts, so that a run contains many of them.
+ *
+ * The number of operations stays the same, at a lower rate, so that a longer run costs hardly more. Not used if the
+ * nodes are busy without clients.
+ */
+
+import { type Instant, MILLISECOND } from '../../../kernel/time.js';
+import type { Arrivals, SingleArrivals } from '../../../language/arrivals/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import type { ProbeResults } from '../probe.js';
+
+/** Desired number of the longest times per run. */
+const TIMES_PER_RUN = 24;
+const LONGEST = 10;
+/** Maximum relative cost that the nodes' own events may add. */
+const DEARER = 0.25;
+
+/** @param longest of the models' own times that fit into a run */
+export function longerRun(scenario: Scenario, longest: number, { idleShare }: ProbeResults): Scenario {
+  const { duration, faults, clients } = scenario;
+  const factor = Math.min(LONGEST, (TIMES_PER_RUN * longest) / duration, 1 + DEARER / idleShare);
+  const steady = clients.every(({ arrivals, until }) => until === duration && isSteady(arrivals));
+  if (factor < 1.2 || faults.length > 0 || !steady) return scenario;
+  const end = Math.floor((duration * factor) / MILLISECOND) * MILLISECOND;
+  return { ...scenario, duration: end, clients: clients.map((client) => slower(client, end)) };
+}
+
+const isSteady = (arrivals: Arrivals): arrivals is Extract<SingleArrivals, { readonly rate: number }> =>
+  arrivals.kind === 'poisson' || arrivals.kind === 'constant';
+
+function slower(client: ClientGroup, end: Instant): ClientGroup {
+  const { arrivals, from, until } = client;
+  if (!isSteady(arrivals)) return client;
+  const rate = Math.max(0.1, Math.round((arrivals.rate * (until - from) * 10) / (end - from)) / 10);
+  return { ...client, until: end, arrivals: { ...arrivals, rate } };
+}

@@ -1,0 +1,89 @@
+/**
+ * Draws periodic fault plans: the same kind of fault repeatedly, each about as long as the models' own times, with
+ * pauses of similar length.
+ *
+ * Bugs in leases, sessions and timeouts show only if faults begin and end at certain moments. Many faults in a row find
+ * these moments sooner than single ones.
+ */
+
+import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
+import { filtered, mapped, numbersFrom } from '../../../kernel/collect.js';
+import { ask } from '../../../sim/faults/ask.js';
+import { crash } from '../../../sim/faults/crash.js';
+import { degrade } from '../../../sim/faults/degrade.js';
+import { delay } from '../../../sim/faults/delay.js';
+import { disk } from '../../../sim/faults/disk.js';
+import {
+  generateBeside,
+  generateNear,
+  rounded,
+  type Span,
+  toStep,
+} from '../../../sim/faults/generate/times.js';
+import { type AnyFault, type Fault, generateAction, type HuntedCluster } from '../../../sim/faults/index.js';
+import { slow } from '../../../sim/faults/slow.js';
+import { generateGroup, isJump } from './groups.js';
+
+type Drawn = Omit<Fault, 'text'>;
+
+/** Probability that two kinds of faults alternate. */
+const TWO_KINDS = 0.3;
+
+/** Faults that only degrade nodes and links; few protocols fail because of them. */
+const HAMPERING: ReadonlySet<AnyFault> = new Set([slow, delay, degrade, disk]);
+
+/** Share of these plans that also contain requests of administrators, such as membership changes. */
+const ASKED = 0.8;
+
+/** Share of crashes that end before other nodes detect them, so that lost memory matters more than the absence. */
+const SHORT_CRASH = 0.7;
+
+/** Up to `count` faults, as many as fit. */
+export function generateRhythm(
+  choose: Choose,
+  cluster: HuntedCluster,
+  possible: readonly AnyFault[],
+  span: Span,
+  count: number,
+): readonly Drawn[] {
+  const likely = mapped(possible, (kind) => [HAMPERING.has(kind) ? 1 : 2, kind] as const);
+  const kinds = mapped(numbersFrom(0, chance(choose, TWO_KINDS) ? 2 : 1), () => {
+    const kind = weighted(choose, likely);
+    const able = filtered(cluster.groups, (each) => kind.canDraw(cluster, each));
+    return { kind, group: generateGroup(choose, kind, able) };
+  });
+  const asked = cluster.kinds.includes(ask) ? filtered(cluster.groups, ({ admin }) => admin.length > 0) : [];
+  const asks = asked.length > 0 && chance(choose, ASKED) ? oneOf(choose, asked) : undefined;
+  const time = [chance(choose, 0.7) ? span.times[0]! : oneOf(choose, span.times)];
+  const plan: Drawn[] = [];
+  let at = toStep(choose.share() * time[0]!);
+  for (let tries = 0; tries < count && plan.length < count && at < span.beginsBefore; tries++) {
+    if (asks !== undefined && chance(choose, 0.5)) {
+      const moment = {
+        at: generateBeside(choose, span, at),
+        duration: undefined,
+        nodes: undefined,
+        others: [],
+      };
+      const action = generateAction(choose, ask, cluster, asks, moment);
+      if (action !== undefined) plan.push({ at: moment.at, duration: undefined, action });
+    }
+    const { kind, group } = oneOf(choose, kinds);
+    const beat = generateNear(choose, time);
+    const short = kind === crash && chance(choose, SHORT_CRASH);
+    const lasts = Math.min(rounded(short ? spread(choose, beat / 1000, beat) : beat), span.endsBy - at);
+    const duration = kind.instant ? undefined : lasts;
+    const action = generateAction(choose, kind, cluster, group, {
+      at,
+      duration,
+      nodes: undefined,
+      others: plan,
+      jumps: true,
+    });
+    const jumps = action !== undefined && isJump(action);
+    if (action !== undefined) plan.push({ at, duration: jumps ? undefined : duration, action });
+    const quiet = toStep(generateNear(choose, time) * choose.share());
+    at += toStep(beat) + quiet;
+  }
+  return plan.slice(0, count).sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,87 @@
+/**
+ * Draws the workload: number of clients, arrivals, operations, keys, and client policies.
+ *
+ * The number of operations does not exceed the file's, to limit the cost; keys are few, because only operations on the
+ * same key can contradict each other.
+ */
+
+import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Arrivals, SingleArrivals } from '../../../language/arrivals/index.js';
+import type { Keys } from '../../../language/keys/index.js';
+import { longestOf } from '../../../sim/calls/longest.js';
+import type { Cluster } from '../../../sim/faults/generate/cluster.js';
+import { rounded } from '../../../sim/faults/generate/times.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+
+export function generateWorkload(choose: Choose, client: ClientGroup, cluster: Cluster): ClientGroup {
+  const longest = longestOf(client);
+  const patience = chance(choose, 0.3) ? rounded(longest * spread(choose, 0.2, 1)) : longest;
+  // In a closed loop, more clients would send more operations.
+  const crowd = client.arrivals.kind !== 'closed' && chance(choose, 0.3) ? 5 : 1;
+  const count = choose.integer(1, Math.max(client.count, crowd));
+  const each = rounded(patience * spread(choose, 0.05, 0.6));
+  const balance = oneOf(choose, BALANCES);
+  return {
+    ...client,
+    ...drawRate(choose, client, cluster),
+    count,
+    operations: drawMix(choose, client.operations),
+    keys: drawKeys(choose, client.keys),
+    // Whether clients retry is part of the protocol, so only the delay is drawn.
+    ...(client.attempts === 1 ? { timeout: patience } : { timeout: each, deadline: patience }),
+    // A library's timeouts and balancing are among its habits.
+    ...(client.like !== 'none' && { timeout: client.timeout, deadline: client.deadline }),
+    // Balancing by key, or to a fixed node, is part of the protocol, so it is not changed.
+    balance: isPartOfProtocol(client) ? client.balance : balance,
+  };
+}
+
+const isPartOfProtocol = ({ like, balance: { kind } }: ClientGroup): boolean =>
+  like !== 'none' || kind === 'pinned' || kind === 'by-key';
+
+const BALANCES = [{ kind: 'sticky' }, { kind: 'random' }, { kind: 'round-robin' }] as const;
+
+/** Another rate, sometimes in batches; at most the same number of operations. */
+function drawRate(
+  choose: Choose,
+  { arrivals, from, until, maxOperations }: ClientGroup,
+  { duration, healedAt }: Cluster,
+): Pick<ClientGroup, 'arrivals' | 'maxOperations'> {
+  const pace = spread(choose, 0.4, 1.6);
+  const batch = chance(choose, 0.15) ? choose.integer(2, 5) : 1;
+  if (arrivals.kind === 'closed') {
+    const { think } = arrivals;
+    if (think.kind !== 'constant' || think.value === 0) return { arrivals, maxOperations };
+    const value = rounded(think.value * spread(choose, 1, 3));
+    return { arrivals: { kind: 'closed', think: { kind: 'constant', value } }, maxOperations };
+  }
+  if (arrivals.kind !== 'poisson' && arrivals.kind !== 'constant') return { arrivals, maxOperations };
+  const seconds = (Math.min(until, duration) - from) / SECOND;
+  const most = Math.min(maxOperations, Math.max(1, Math.floor(arrivals.rate * seconds)));
+  // If progress is checked until the end, clients must stay active until then.
+  const fastest = healedAt === undefined ? Infinity : (0.9 * most) / seconds;
+  const rate = Math.min(fastest, arrivals.rate * pace) / batch;
+  const kind = chance(choose, 0.7) ? 'poisson' : 'constant';
+  const of: SingleArrivals = { kind, rate: Math.max(0.1, Math.floor(rate * 10) / 10) };
+  const drawn: Arrivals = batch === 1 ? of : { kind: 'batches', of, size: { kind: 'fixed', count: batch } };
+  return { arrivals: drawn, maxOperations: most };
+}
+
+/** Other weights, in whole percent; sometimes an operation is omitted. */
+function drawMix(choose: Choose, operations: ClientGroup['operations']): ClientGroup['operations'] {
+  if (operations.length < 2 || chance(choose, 0.2)) return operations;
+  const missing =
+    operations.length > 2 && chance(choose, 0.25) ? choose.integer(0, operations.length - 1) : -1;
+  const weights = operations.map((_, i) => (i === missing ? 0 : choose.integer(5, 100)));
+  const sum = weights.reduce((total, weight) => total + weight, 0);
+  const percents = weights.map((weight) => Math.floor((weight * 100) / sum));
+  const most = percents.indexOf(Math.max(...percents));
+  percents[most]! += 100 - percents.reduce((total, percent) => total + percent, 0);
+  return operations.map(({ f }, i) => ({ f, weight: percents[i]! / 100 }));
+}
+
+function drawKeys(choose: Choose, keys: Keys): Keys {
+  if (chance(choose, 0.25)) return keys;
+  return { kind: 'uniform', count: Math.min(keys.count, choose.integer(1, 3)) };
+}

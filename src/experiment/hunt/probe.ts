@@ -1,0 +1,158 @@
+/**
+ * Observes the models of a scenario in a short run before the hunt: which groups exchange messages, read wall clocks or
+ * sync disks.
+ *
+ * Faults without an effect are then not drawn, such as a partition between nodes that never communicate, or a jump of a
+ * clock that no node reads.
+ */
+import type { Context } from '../../model/context.js';
+import type { Message } from '../../model/message.js';
+import type { AnyModel } from '../../model/model.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { type Models, simulate } from '../simulate.js';
+
+/** Observed behaviour of one node group. */
+export interface ProbedBehaviour {
+  readonly group: string;
+  readonly readsWallClock: boolean;
+  readonly syncsDisk: boolean;
+  /** Node groups that it sends messages to, possibly including itself. */
+  readonly sendsTo: readonly string[];
+}
+
+/** Observed behaviour of all groups. Plain data. */
+export interface ProbeResults {
+  readonly groups: readonly ProbedBehaviour[];
+  /** Events per second without clients, relative to those with clients. */
+  readonly idleShare: number;
+}
+
+/** Maximum number of events of the run; enough for most models to show all their behaviour. */
+const EVENTS_MAX = 10_000;
+/** Maximum number of variants to observe. */
+const VARIANTS_MAX = 10;
+
+type Act = 'wall clock' | 'sync' | `to ${string}`;
+// biome-ignore lint/suspicious/noExplicitAny: each model has its own parameters
+type AnyContext = Context<any>;
+
+export function probeResultsOf(variants: readonly Scenario[], models: Models): ProbeResults {
+  const seen = new Map<string, Set<Act>>(variants[0]?.nodes.map(({ name }) => [name, new Set()]) ?? []);
+  const watched = new Map([...models].map(([name, model]) => [name, spiedOn(model, seen)]));
+  let [busy, idle] = [0, 0];
+  for (const variant of variants.slice(0, VARIANTS_MAX)) {
+    busy += eventsPerNs(variant, watched);
+    idle += eventsPerNs({ ...variant, clients: [], faults: [], expect: [] }, models);
+  }
+  return {
+    groups: [...seen].map(([group, acts]) => ({
+      group,
+      readsWallClock: acts.has('wall clock'),
+      syncsDisk: acts.has('sync'),
+      sendsTo: [...seen.keys()].filter((other) => acts.has(`to ${other}`)),
+    })),
+    idleShare: busy === 0 ? 1 : Math.min(1, idle / busy),
+  };
+}
+
+function eventsPerNs(scenario: Scenario, models: Models): number {
+  const maxEvents = Math.min(scenario.maxEvents, EVENTS_MAX);
+  const { events, endedAt } = simulate({ ...scenario, maxEvents }, models, scenario).record;
+  return events / Math.max(1, endedAt);
+}
+
+/** The model with contexts that record which functions it uses. */
+function spiedOn(model: AnyModel, seen: ReadonlyMap<string, Set<Act>>): AnyModel {
+  const spies = new Map<AnyContext, AnyContext>();
+  const spyOn = (ctx: AnyContext): AnyContext => {
+    const known = spies.get(ctx) ?? spy(ctx, seen);
+    spies.set(ctx, known);
+    return known;
+  };
+  type Handler = (state: unknown, message: Message, ctx: AnyContext) => unknown;
+  const on = Object.entries(model.on as Record<string, Handler>).map(([kind, run]) => [
+    kind,
+    (state: unknown, message: Message, ctx: AnyContext) => run.call(model.on, state, message, spyOn(ctx)),
+  ]);
+  const { before, after } = model;
+  return {
+    ...model,
+    ...(before && { before: (state: unknown, ctx: AnyContext) => before(state, spyOn(ctx)) }),
+    ...(after && { after: (state: unknown, ctx: AnyContext) => after(state, spyOn(ctx)) }),
+    init: (saved: unknown, ctx: AnyContext) => model.init(saved, spyOn(ctx)),
+    on: Object.fromEntries(on),
+  } as AnyModel;
+}
+
+const groupOf = (node: string): string => node.slice(0, node.lastIndexOf('/'));
+
+function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
+  const acts = seen.get(groupOf(ctx.name(ctx.self)));
+  const to = (node: number) => acts?.add(`to ${groupOf(ctx.name(node))}`);
+  const toAny = (callee: number | readonly number[]) => {
+    for (const node of [callee].flat() as readonly number[]) to(node);
+  };
+  const { disk } = ctx;
+  const own: Partial<AnyContext> = {
+    wallClock() {
+      acts?.add('wall clock');
+      return ctx.wallClock();
+    },
+    send(node, message) {
+      to(node);
+      ctx.send(node, message);
+    },
+    connect(node) {
+      to(node);
+      ctx.connect(node);
+    },
+    broadcast(message) {
+      to(ctx.self);
+      ctx.broadcast(message);
+    },
+    call(callee, request, policy) {
+      toAny(callee);
+      return ctx.call(callee, request, policy);
+    },
+    callAll(calls) {
+      for (const call of calls) toAny(call.to);
+      return ctx.callAll(calls);
+    },
+    firstOf(need, calls) {
+      for (const call of calls) toAny(call.to);
+      return ctx.firstOf(need, calls);
+    },
+    forward(request, callee, policy) {
+      toAny(callee);
+      ctx.forward(request, callee, policy);
+    },
+    relay(request, callee, policy) {
+      toAny(callee);
+      return ctx.relay(request, callee, policy);
+    },
+    tell(callee, request) {
+      toAny(callee);
+      ctx.tell(callee, request);
+    },
+    disk: {
+      ...plain(disk),
+      sync(done) {
+        acts?.add('sync');
+        disk.sync(done);
+      },
+    },
+  };
+  return Object.assign(plain(ctx), own);
+}
+
+/**
+ * The fields and bound methods of an instance, as a plain object. Objects that inherited from it would each have their
+ * own hidden class, and the model's code would stay slow for the whole hunt.
+ */
+function plain<T extends object>(instance: T): T {
+  const methods = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance)));
+  return Object.fromEntries([
+    ...Object.entries(instance),
+    ...methods.map(([name, { value }]) => [name, value.bind(instance)]),
+  ]);
+}

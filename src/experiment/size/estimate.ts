@@ -1,0 +1,21 @@
+/** The estimate of a figure that a sizing search compares with its bound. */
+import type { SizingStep } from '../../analysis/results/sweep.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import type { SizeVerdict } from './search.js';
+
+/** The current estimate for one bound, in the figure's unit (ns, ratio, per second). */
+export interface BoundEstimate {
+  /** An expectation that has a metric. */
+  readonly bound: Expectation;
+  readonly verdict: SizeVerdict;
+  readonly value: number | null;
+  readonly low: number | null;
+  readonly high: number | null;
+  /** Confidence in the verdict, 0.5..1, corrected for repeated checks and several bounds; `null` if unknown. */
+  readonly confidenceReached: number | null;
+  readonly observed: string;
+  /** If the sample is too small: an estimate of the runs that are needed. */
+  readonly runsNeeded?: number;
+  /** Why there is no value, or what share of operations it covers. */
+  readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'answered'>;
+}

@@ -1,0 +1,308 @@
+/**
+ * Judges one value of a sizing: adds runs until they show with the required confidence that all bounds hold or that one
+ * is violated, or until there are no more runs.
+ *
+ * Bounds are judged on merged metrics; the confidence comes from differences between runs, and for quantiles from the
+ * number of operations beyond the bound. Checks take place after fixed numbers of runs, and share the allowed error
+ * equally (Bonferroni), so that repeated checks do not inflate the confidence. "One is violated" also splits it over
+ * the bounds; "all hold" need not.
+ *
+ * A value whose backlog grows is no size, even if its figures are good so far; where it grows fast, two runs are enough to
+ * tell. A value whose runs end before its queues have settled is not judged by them, but by longer ones
+ * (`size/steady.ts`).
+ */
+
+import { countAbove, countOf } from '../../analysis/metrics/histogram.js';
+import { measure } from '../../analysis/metrics/measure.js';
+import { emptyMetrics, type Metrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import { isIdle } from '../../analysis/run-record.js';
+import { boundVerdict } from '../../analysis/stats/bound.js';
+import type { Interval } from '../../analysis/stats/interval.js';
+import type { Tail } from '../../analysis/stats/pooled-quantile.js';
+import { shareVerdict } from '../../analysis/stats/share-interval.js';
+import type { Duration } from '../../kernel/time.js';
+import { type Bound, evaluateBound } from '../../scenario/expectations/bound.js';
+import { isBounded } from '../../scenario/expectations/bounded.js';
+import { holds } from '../../scenario/expectations/holds.js';
+import type { Measured } from '../../scenario/expectations/measured.js';
+import { metricKeyword } from '../../scenario/expectations/metrics.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { isPermanent } from '../../sim/faults/index.js';
+import { besideOf } from '../aggregate/bounded.js';
+import { createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
+import { createTails, timesOf } from '../aggregate/tails.js';
+import { goodputOf, totalOf } from '../goodput.js';
+import type { RunOutcome } from '../run-one.js';
+import type { StatedQueue } from '../steadiness/station.js';
+import { watchSteadiness } from '../steadiness.js';
+import type { BoundEstimate } from './estimate.js';
+import { type Busiest, busiest } from './load.js';
+import { createOthers } from './others.js';
+import type { SizeVerdict } from './search.js';
+import { durationForShares, runsForQuantile, withAdvice } from './shares.js';
+import { longerRuns, whileGrowing, whileSettling } from './steady.js';
+
+export interface EvaluatorOptions {
+  /** Maximum set of seeds; unique, at least two. */
+  readonly seeds: readonly string[];
+  /** One-sided confidence of each verdict, 0.5..1. */
+  readonly confidence: number;
+  /** Loads of stations, as stated in the scenario; see `steadiness.ts`. */
+  readonly loads?: ReadonlyMap<string, StatedQueue>;
+}
+
+export interface SizeEvaluation extends Busiest {
+  readonly verdict: SizeVerdict;
+  /** Of the expectations that have a metric, in their order. */
+  readonly bounds: readonly BoundEstimate[];
+  /** Their values in these runs, even if a backlog grows and `bounds` has none. */
+  readonly measured: readonly (number | null)[];
+  readonly runs: number;
+  /** Of all these runs together. */
+  readonly metrics: Metrics;
+  /** Why an invariant or an expectation without a metric is violated. */
+  readonly violated: string | undefined;
+  /** Expectations without a metric that had no verdict, each with the reason. */
+  readonly unevaluated: readonly string[];
+  /** A warning about missing runs. */
+  readonly caution: string | undefined;
+  /** Recommended duration, if runs end before queues are in a steady state. */
+  readonly longer: Duration | undefined;
+  /** Recommended duration, if all runs together have too few operations for a bound on a share. */
+  readonly longerForShares?: Duration | undefined;
+}
+
+export interface SizeEvaluator {
+  /** Adds the next run, in the order of seeds. Returns true if the value is decided or no runs are left. */
+  take(outcome: RunOutcome): boolean;
+  checked(): SizeEvaluation;
+}
+
+/** The first check takes place after this many runs, the next ones after twice as many each. */
+const FIRST_LOOK = 5;
+/** Numbers of runs after which to check. */
+export function looksOf(runsMax: number): readonly number[] {
+  const looks: number[] = [];
+  for (let runs = FIRST_LOOK; runs < runsMax; runs *= 2) looks.push(runs);
+  return [...looks, runsMax];
+}
+
+/** All expectations of `scenario` must hold. Those that are not bounds on clients or stations are judged in `others.ts`. */
+export function createSizeEvaluator(
+  scenario: Scenario,
+  { seeds, confidence, loads = new Map() }: EvaluatorOptions,
+): SizeEvaluator {
+  const bounds = scenario.expect.filter((each): each is Bound => each.kind === 'bound');
+  const merged = emptyMetrics(scenario);
+  const values = bounds.map((): (number | undefined)[] => []);
+  const tails = createTails(bounds.filter(({ metric }) => metric.kind === 'quantile'));
+  const beyond = bounds.map((): Tail[] => []);
+  const sections = createSections(scenario);
+  // A system with a permanent fault has a steady state too.
+  const faults = scenario.faults.filter((fault) => !isPermanent(fault));
+  const steadiness = watchSteadiness({ ...scenario, faults }, loads);
+  const checks = looksOf(seeds.length);
+  const bounded = scenario.expect.filter(isBounded);
+  const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
+  const broken: string[] = [];
+  const shares = createShares(bounds.filter((bound) => !isAbsolute(bound)));
+  const maybeShares = [...bounds, ...scenario.expect.filter((each) => each.kind === 'measured')];
+  const shareOf = (bound: Bound | Measured) => {
+    if (bound.kind === 'measured') return others.shareOf(bound, isSteady(steadiness));
+    return isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
+  };
+  const perCheckOf = (most: number) => 1 - (1 - confidence) / looksOf(most).length;
+  const perCheck = perCheckOf(seeds.length);
+  let events = 0;
+  let runs = 0;
+  let last: SizeEvaluation | undefined;
+
+  const metricOf = (bound: Bound, i: number): BoundEstimate => {
+    const pooled = evaluateBound(bound, merged);
+    const own = values[i]!.flatMap((value) => value ?? []);
+    const ofQuantile = bound.metric.kind === 'quantile';
+    const known = own.length === runs || ofQuantile ? own : sections.values(bound);
+    const common = { bound, beside: besideOf(measure(merged, bound)) };
+    const plain = { ...common, value: finite(pooled.value), low: null, high: null, confidenceReached: null };
+    if (pooled.value === undefined) {
+      // A load so light that no operation arrived says nothing about the design.
+      const isEmpty = scenario.clients.length > 0 && totalOf(goodputOf(merged, []), 'offered') === 0;
+      const verdict = pooled.verdict === 'fail' && !isEmpty ? 'fail' : 'inconclusive';
+      const more =
+        bound.metric.kind === 'quantile' && runsForQuantile(bound.metric.quantile, pooled.checked, runs);
+      return { ...plain, verdict, observed: pooled.observed, ...more };
+    }
+    // The value is within the bound, but too many operations were not answered.
+    if (pooled.verdict === 'fail' && holds(bound, pooled.value))
+      return { ...plain, verdict: 'fail', observed: pooled.observed };
+    const share = shareOf(bound);
+    if (known === undefined && share === undefined) {
+      const observed = `${pooled.observed}; too few operations in all runs to say how sure`;
+      return { ...plain, verdict: 'inconclusive', observed };
+    }
+    const estimate = share
+      ? shareVerdict(share, { comparison: bound.comparison, limit: bound.bound }, confidence, perCheck)
+      : confidenceReachedOf(bound, pooled.value, known!, beyond[i]!);
+    const tests = checks.length * (estimate.favours === 'fail' ? bounded.length : 1);
+    const confidenceReached =
+      estimate.confidenceReached === undefined
+        ? null
+        : Math.max(0.5, 1 - tests * (1 - estimate.confidenceReached));
+    // The bound lies in the same histogram bucket as the value.
+    const tooClose = pooled.verdict === 'inconclusive';
+    return {
+      ...common,
+      verdict:
+        !tooClose && confidenceReached !== null && confidenceReached >= confidence
+          ? estimate.favours
+          : 'inconclusive',
+      value: finite(pooled.value),
+      ...limitsOf(bound, estimate.limits),
+      confidenceReached: tooClose ? 0.5 : confidenceReached,
+      observed: pooled.observed,
+    };
+  };
+  const confidenceReachedOf = (
+    bound: Bound,
+    value: number,
+    known: readonly number[],
+    all: readonly Tail[],
+  ) => {
+    const { metric, comparison } = bound;
+    if (metric.kind !== 'quantile')
+      return boundVerdict(known, { comparison, limit: bound.bound }, { confidence, estimate: value });
+    // p99 < x means that less than 1 % of values exceed x; their number in each run shows the variance, including
+    // bursts.
+    const ratios = all.flatMap(({ above, count }) => (count === 0 ? [] : [above / count]));
+    const [above, count] = all.reduce(([a, c], tail) => [a + tail.above, c + tail.count], [0, 0]);
+    return boundVerdict(
+      ratios,
+      { comparison, limit: 1 - metric.quantile },
+      { confidence, estimate: above / count },
+    );
+  };
+  const limitsOf = (bound: Bound, limits: Interval | undefined) => {
+    const { metric } = bound;
+    const of = metric.kind === 'quantile' ? tails.interval(bound, metric.quantile) : limits;
+    const most = metricKeyword(metric).unit === 'ratio' ? 1 : Infinity;
+    return { low: finite(of && Math.max(0, of.low)), high: finite(of && Math.min(most, of.high)) };
+  };
+  const check = (): SizeEvaluation => {
+    const found = steadiness.steadiness;
+    const metrics = [...bounds.map(metricOf), ...others.statistics(isSteady(steadiness))];
+    const seen = bounded.map((each) => metrics.find(({ bound }) => bound === each)!);
+    const violated = others.violated();
+    const growing = found.kind === 'growing';
+    const verdict =
+      growing || violated !== undefined ? 'fail' : together(seen.map((metric) => metric.verdict));
+    const longer = verdict === 'fail' ? undefined : longerRuns(scenario, runs, steadiness);
+    const isShort = verdict === 'inconclusive' && broken.length === 0 && longer === undefined;
+    const samples = maybeShares.map((bound) =>
+      isShort && seen[bounded.indexOf(bound)]!.verdict === 'inconclusive' ? shareOf(bound) : undefined,
+    );
+    const extent = { ...scenario, runs, events, isSteady: isSteady(steadiness) };
+    return {
+      verdict:
+        (broken.length > 0 && violated === undefined) || longer !== undefined ? 'inconclusive' : verdict,
+      bounds: seen.map((metric) => {
+        if (growing) return whileGrowing(metric, found);
+        const at = maybeShares.findIndex(({ text }) => text === metric.bound.text);
+        if (samples[at] !== undefined)
+          return withAdvice({ ...metric, bound: maybeShares[at]! }, samples[at], extent, perCheckOf);
+        return longer === undefined ? metric : whileSettling(metric, longer);
+      }),
+      measured: seen.map(({ value }) => value),
+      runs,
+      metrics: merged,
+      ...busiest(scenario, merged, growing),
+      violated,
+      unevaluated: others.unevaluated(),
+      caution: broken[0],
+      longer,
+      longerForShares: durationForShares(maybeShares, samples, extent),
+    };
+  };
+  const take = (outcome: RunOutcome): boolean => {
+    if (outcome.kind === 'lost') {
+      broken.push(`seed ${outcome.seed} is lost: ${outcome.why}`);
+      return true;
+    }
+    const { summary, seed } = outcome;
+    if (summary.stopped !== undefined) broken.push(`seed ${seed} stopped before the end: ${summary.stopped}`);
+    const idle = scenario.faults.find((fault, i) => isPermanent(fault) && isIdle(summary.faults[i]!));
+    if (idle !== undefined) broken.push(`${idle.text} had no effect with seed ${seed}`);
+    mergeMetrics(merged, summary.metrics);
+    sections.add(summary.metrics);
+    steadiness.add(summary.metrics);
+    others.add(summary);
+    runs += 1;
+    tails.add(summary.metrics);
+    shares.add(summary.metrics);
+    events += summary.events;
+    for (const [i, bound] of bounds.entries()) {
+      const times = timesOf(summary.metrics, bound);
+      beyond[i]!.push({ above: countAbove(times, bound.bound), count: countOf(times) });
+      values[i]!.push(evaluateBound(bound, summary.metrics).value);
+    }
+    if (broken.length === 0 && !checks.includes(runs) && !steadiness.isOverrun) return false;
+    last = check();
+    const decided = broken.length > 0 || last.longer !== undefined || last.verdict !== 'inconclusive';
+    return decided || runs === seeds.length;
+  };
+  return { take, checked: () => last ?? check() };
+}
+
+/** Maximum number of sections, and minimum for an interval. */
+const SECTIONS_MAX = 20;
+const SECTIONS_MIN = 5;
+
+/**
+ * Merges runs in groups of two, four or eight if a single run has too few operations. Sections have the same number of
+ * runs; remaining runs are ignored.
+ */
+function createSections(scenario: Scenario) {
+  let size = 1;
+  let sections: Metrics[] = [];
+  /** Metrics of the incomplete section, and its number of runs. */
+  let open: Metrics[] = [];
+  let runs = 0;
+  const together = (parts: readonly Metrics[]) => {
+    const sum = emptyMetrics(scenario);
+    for (const part of parts) mergeMetrics(sum, part);
+    return sum;
+  };
+  const halve = (parts: readonly Metrics[]) =>
+    Array.from({ length: Math.floor(parts.length / 2) }, (_, i) => together(parts.slice(2 * i, 2 * i + 2)));
+  return {
+    add(metrics: Metrics) {
+      open.push(metrics);
+      runs += 1;
+      if (runs < size) return;
+      sections.push(together(open));
+      [open, runs] = [[], 0];
+      if (sections.length <= SECTIONS_MAX) return;
+      // The number of sections is odd here: the last one becomes the start of the next section.
+      [open, runs] = [sections.slice(-1), size];
+      sections = halve(sections);
+      size *= 2;
+    },
+    /** Values by section; `undefined` if too few sections have one. */
+    values(bound: Bound): readonly number[] | undefined {
+      for (let parts: readonly Metrics[] = sections; parts.length >= SECTIONS_MIN; parts = halve(parts)) {
+        const metrics = parts.flatMap((part) => evaluateBound(bound, part).value ?? []);
+        if (metrics.length === parts.length) return metrics;
+      }
+      return undefined;
+    },
+  };
+}
+
+/** All bounds must hold; one violation decides. */
+function together(verdicts: readonly SizeVerdict[]): SizeVerdict {
+  if (verdicts.includes('fail')) return 'fail';
+  return verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
+}
+
+/** JSON has no `Infinity`: a percentile without an answer is `null`, with the reason in words. */
+const finite = (value: number | undefined): number | null =>
+  value === undefined || value === Infinity ? null : value;

@@ -1,0 +1,94 @@
+/** The latency that clients see of a station, including those that it forwards requests to. */
+import { quantilesThrough } from '../../analysis/stats/theory.js';
+import type { Known } from './known.js';
+import type { TheoryStation } from './stations.js';
+import { visitsOf, waysFrom } from './visits.js';
+
+/** Times in ms, without the network. */
+export interface TheoryResults {
+  /** Share of requests that are refused or leave the queue. */
+  readonly refused: number;
+  /** Mean over answered requests. */
+  readonly mean: number | undefined;
+  /** Quantiles over answered requests, in the order requested. */
+  readonly quantiles: (asked: readonly number[]) => readonly (number | undefined)[];
+  /** Mean number of messages between request and answer; each adds the network's latency. */
+  readonly messages: number;
+  /** Whether that number is the same for all requests, so that it shifts quantiles as much as the mean. */
+  readonly sameWay: boolean;
+}
+
+/** `at`: theory of the stations with these quantiles. */
+export function answersOf(
+  target: TheoryStation,
+  stations: readonly TheoryStation[],
+  known: Known,
+  at: (quantiles: readonly number[]) => Known,
+): TheoryResults | undefined {
+  if (!target.answers || known.get('sojourn', target.name) === undefined) return undefined;
+  return target.next.length === 0 ? ofOne(target.name, known, at) : ofSeveral(target, stations, known);
+}
+
+/** Answers of a single group of stations. */
+export function ofOne(
+  name: string,
+  known: Known,
+  at: (quantiles: readonly number[]) => Known,
+  {
+    refused = known.get('dropped', name) ?? 0,
+    messages = 2,
+  }: Partial<Pick<TheoryResults, 'refused' | 'messages'>> = {},
+): TheoryResults {
+  return {
+    refused,
+    mean: known.get('sojourn', name),
+    quantiles(asked) {
+      const there = at(asked);
+      return asked.map((quantile) => there.get('sojourn', name, quantile));
+    },
+    messages,
+    sameWay: true,
+  };
+}
+
+/** The mean covers all visits. Quantiles are known only if requests cannot overtake each other. */
+function ofSeveral(
+  { name }: TheoryStation,
+  stations: readonly TheoryStation[],
+  known: Known,
+): TheoryResults | undefined {
+  const visits = visitsOf(stations, name);
+  if (visits === undefined) return undefined;
+  const [mean, all] = [...visits].reduce(
+    ([sum, count], [of, times]) => [
+      sum + (times === 0 ? 0 : times * (known.get('sojourn', of) ?? Number.NaN)),
+      count + times,
+    ],
+    [0, 0],
+  );
+  if (Number.isNaN(mean)) return undefined;
+  const ways = waysFrom(stations, name);
+  const stops = ways?.map(({ weight, stations: way }) => ({
+    weight,
+    stops: way.map((station) => ({
+      arrivals: known.get('throughput', station.name)!,
+      service: meanService(station),
+      servers: station.servers,
+    })),
+  }));
+  const open = stops?.every((way) => way.stops.every(({ arrivals }) => arrivals > 0)) === true && known.open;
+  const through = open ? quantilesThrough(stops) : undefined;
+  return {
+    refused: 0,
+    mean,
+    quantiles: (asked) => asked.map((q) => (through === undefined ? undefined : through(q) * 1000)),
+    messages: all + 1,
+    sameWay: ways?.length === 1,
+  };
+}
+
+/** Mean service time; in a network it is exponential and the same for all operations. */
+function meanService({ service }: TheoryStation): number {
+  const each = service('');
+  return each.kind === 'exponential' ? each.mean : Number.NaN;
+}

@@ -1,0 +1,80 @@
+/** `foretell check --checker`: Jepsen's checkers for sets, queues, counters and unique ids. */
+
+import type { CountingMap } from '../../../analysis/check/counting/checker.js';
+import {
+  type CountingHistoryOptions,
+  checkCountingHistory,
+} from '../../../analysis/check/counting/from-text.js';
+import { mapWithVerdict } from '../../../analysis/check/counting.js';
+import type { CountingCheckerName } from '../../../analysis/history/counting-names.js';
+import type { HistoryText } from '../../../analysis/history/event-fields.js';
+import { parseQuantity } from '../../../language/quantity.js';
+import { UsageError } from '../exit.js';
+import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
+
+export interface CountingFlags extends Omit<CountingHistoryOptions, 'accounts' | 'faults'> {
+  readonly accounts?: string;
+  readonly bound?: string;
+}
+
+const FAILURES_SHOWN = 3;
+
+export function checkCountingOf(
+  file: string,
+  history: HistoryText,
+  checker: CountingCheckerName,
+  { accounts, bound, ...flags }: CountingFlags,
+): CheckOutput {
+  const { result, summary, notes } = accepted(
+    file,
+    checkCountingHistory(history, checker, {
+      ...flags,
+      ...(checker === 'lag' && { lagMax: lagOf(bound) }),
+      ...(accounts !== undefined && { accounts: accounts.split(/[,\s]+/).filter((each) => each !== '') }),
+    }),
+  );
+  const { verdict, reason, checked, map, failures } = result;
+  const { operations, ok, fail, info, others, skippedEvents } = summary;
+  const [failure = null, ...otherFailures] = failures;
+  const metrics = Object.entries(map).flatMap(metricText);
+  return {
+    verdict,
+    json: {
+      ...{ history: file, checker, ...mapWithVerdict(result), verdict, reason: reason ?? null, checked },
+      ...{ failure, otherFailures, summary: { ...summary, notes } },
+    },
+    text: answerText({
+      verdict,
+      title: `${file} by ${checker}`,
+      reason: verdict === 'inconclusive' ? reason : undefined,
+      shown: [
+        ...failures.slice(0, FAILURES_SHOWN).flatMap(failureText),
+        ...(failures.length > FAILURES_SHOWN ? ['… and more (--json has them)', ''] : []),
+        ...wrapped(metrics.join(', ')),
+      ],
+      counts: [`${operations} operations: ${ok} ok, ${fail} fail, ${info} info; ${checked} judged`],
+      notes: [
+        ...notes,
+        ...(others > 0 ? [`${others} operations that ${checker} does not know were left out`] : []),
+        ...(skippedEvents > 0
+          ? [`${skippedEvents} events of processes that are no clients were skipped`]
+          : []),
+        ...(checked === 0 && verdict === 'pass' ? ['nothing was there to be judged'] : []),
+      ],
+    }),
+  };
+}
+
+function lagOf(bound = ''): number {
+  const read = parseQuantity('duration', bound);
+  if (read.ok) return read.value;
+  throw new UsageError(`--checker lag needs a duration, as in --bound 5s${bound && `, not ${bound}`}`);
+}
+
+/** Shows counts, and latencies by quantile; lists are only in the JSON output. */
+function metricText([name, value]: [string, CountingMap[string]]): string[] {
+  if (typeof value === 'number') return [`${name} ${value}`];
+  if (!name.endsWith('-latencies')) return [];
+  const quantiles = Object.entries(value as CountingMap).sort(([p], [q]) => Number(p) - Number(q));
+  return [`${name} ${quantiles.map(([q, ms]) => `${ms} ms (${Number(q) * 100} %)`).join(' ')}`];
+}

@@ -1,0 +1,96 @@
+/** Formats an answer of `foretell check`: verdict, reason, operations, counts and notes. 80 columns. */
+
+import { verdictLabel, wrap } from '../../../../reports/pages/terminal-text.js';
+import { showJson } from '../../../analysis/check/objects/value.js';
+import type { Json, Operation } from '../../../analysis/history/history.js';
+import type { HistoryProblem } from '../../../analysis/history/problem.js';
+import type { CheckResult } from '../../../analysis/results/check-result.js';
+import type { Verdict } from '../../../analysis/verdict.js';
+import { UsageError } from '../exit.js';
+
+export interface CheckOutput {
+  readonly verdict: Verdict;
+  readonly text: string;
+  readonly json: CheckResult;
+}
+
+interface CheckText {
+  readonly verdict: Verdict;
+  /** What was judged, and as which kind of object. */
+  readonly title: string;
+  readonly reason: string | undefined;
+  /** Lines. */
+  readonly shown: readonly string[];
+  readonly counts: readonly string[];
+  /** Notes on doubtful, omitted or assumed events. */
+  readonly notes: readonly string[];
+}
+
+export const wrapped = (text: string): readonly string[] => wrap(text, 80);
+
+export const answerText = ({ verdict, title, reason, shown, counts, notes }: CheckText): string =>
+  [
+    `${verdictLabel(verdict)}  ${title}`,
+    '',
+    ...(reason === undefined ? [] : [...wrapped(reason), '']),
+    ...shown,
+    ...counts.flatMap(wrapped),
+    ...notes.flatMap((note) => wrap(note, 78).map((line, i) => `${i === 0 ? '- ' : '  '}${line}`)),
+    '',
+  ].join('\n');
+
+/** The checked history; throws if it was rejected. */
+export function accepted<C extends { readonly kind: 'checked' }>(
+  file: string,
+  checked: C | { readonly kind: 'rejected'; readonly problems: readonly HistoryProblem[] },
+): C {
+  if (checked.kind === 'checked') return checked;
+  const lines = checked.problems.map(({ line, column, index, expected, received, hint }) => {
+    const event = index === undefined ? '' : `: event ${index}`;
+    const place = line === undefined ? event : `:${line}:${column ?? 1}`;
+    return `${file}${place}: expected ${expected}, found ${received}${hint === '' ? '' : `; ${hint}`}`;
+  });
+  throw new UsageError(lines.join('\n'));
+}
+
+const SHOWN_MAX = 20;
+const VALUE_MAX = 200;
+
+/** The reason of the failure, and the operations that show it. */
+export function failureText({
+  explanation,
+  window,
+}: {
+  readonly explanation: string;
+  readonly window: readonly Operation[];
+}): readonly string[] {
+  const more = window.length - SHOWN_MAX;
+  return [
+    ...wrapped(explanation),
+    '',
+    'The operations that show it, in order of invocation',
+    ...window.slice(0, SHOWN_MAX).map(operationText),
+    ...(more > 0 ? [`  … and ${more} more (--json has them all)`] : []),
+    '',
+  ];
+}
+
+function operationText({ id, process: who, f, key, input, output, outcome, start, end }: Operation): string {
+  const value = valueText(input, output);
+  const shown = value.length > VALUE_MAX ? showJson(output ?? input) : value;
+  const on = key === undefined ? '' : ` ${JSON.stringify(key)}`;
+  const until = Number.isFinite(end) ? `${end}` : 'open';
+  if (start < 0) return `  ${who}: ${f}${on} ${shown}`;
+  // Without an invocation, it may have begun at any time since the process's previous event.
+  const since = Number.isInteger(start) ? `${start}` : `after ${Math.floor(start)}`;
+  return `  #${id} process ${who}: ${f}${on} ${shown} ${outcome} (events ${since} to ${until})`;
+}
+
+/** Input and output of an operation; only the output if it contains the input, as in transactions. */
+function valueText(input: Json, output: Json): string {
+  const [asked, told] = [JSON.stringify(input), JSON.stringify(output)];
+  if (output === null) return asked;
+  const isWhole =
+    input === null || asked === told || (typeof input === 'object' && typeof output === 'object');
+  return isWhole ? told : `${asked} → ${told}`;
+}

@@ -1,0 +1,51 @@
+/** Prepares a result for the page: the graph's layout, the report's blocks and the charts' specifications. */
+import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
+import { arranged } from '../../../../reports/charts/system/layout.js';
+import { systemCharts } from '../../../../reports/charts/system.js';
+import type { Source } from '../../../../reports/charts/text.js';
+import { composePage } from '../../../../reports/pages/run-page.js';
+import { variantsOfRun } from '../../../../reports/pages/system-page.js';
+import type { ReportData } from '../../../analysis/results/result.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Metrics, Picture } from '../messages.js';
+
+const NO_CALLS = { nodes: [], edges: [], timeline: [], paths: [] };
+
+export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
+  const { result, detail } = report;
+  const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
+  if (stage === 'glimpse')
+    return { kind: 'figures', stage, report: brief(report), layout, blocks: [], charts: [] };
+  const source: Source = { ...result, seeds: [detail.seed] };
+  const charts = [
+    ...pictures(
+      chooseCharts(report, scenario.report.length > 0 ? scenario.report : undefined, scenario.families),
+      report,
+    ),
+    ...(result.system
+      ? pictures(choose(systemCharts(variantsOfRun(report)), source, undefined), source)
+      : []),
+  ];
+  const { blocks } = composePage(report, { charts: [], missing: [] });
+  return { kind: 'figures', stage, report, layout, blocks, charts };
+}
+
+/** Without the data of charts and steps, because a glimpse is stored in the page. */
+const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData): ReportData => ({
+  ...rest,
+  result,
+  detail: { ...detail, operations: [], series: [], window: undefined },
+  latencyOverTime: [],
+  throughputOverTime: [],
+  stationsOverTime: [],
+  latencyPercentiles: [],
+});
+
+const pictures = <Data>({ drawn }: Choice<Data>, data: Data): readonly Picture[] =>
+  drawn.map(({ name, title, question, howToRead, spec }) => ({
+    name,
+    title,
+    question,
+    howToRead: howToRead(data),
+    spec: spec(data),
+  }));

@@ -1,0 +1,137 @@
+/**
+ * Judges runs by the text of an expectation, pooled as in `foretell run`.
+ *
+ * If there was nothing to judge, or the check was incomplete, an expectation neither holds nor is violated.
+ */
+
+import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
+import { poolExpectation } from '../../experiment/aggregate/pool.js';
+import { createShares } from '../../experiment/aggregate/shares.js';
+import { createTails } from '../../experiment/aggregate/tails.js';
+import { disturbanceOf } from '../../experiment/disturbance.js';
+import { simulate } from '../../experiment/simulate.js';
+import { watchSteadiness } from '../../experiment/steadiness.js';
+import { summarise } from '../../experiment/summary.js';
+import { unrepeatable } from '../../experiment/unrepeatable.js';
+import { UsageError } from '../../kernel/thrown.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { keywordAndDataOf } from '../../scenario/expectations/index.js';
+import { formatProblems } from '../../scenario/format-problems.js';
+import { readExpectation } from '../../scenario/read-expectation.js';
+import type { Run, Runnable } from './run.js';
+
+/** The judgement of an expectation over several runs. */
+export interface EvaluatedExpectation {
+  readonly expectation: Expectation;
+  readonly finding: 'holds' | 'broken' | 'undecided';
+  /** The observed result: `61.2 ms ± 3.1 ms`, `invalid in 2 of 20 runs`. */
+  readonly observed: string;
+  /** Why it does not hold, or could not be judged. */
+  readonly reason: string | undefined;
+  readonly runs: readonly Run[];
+  /** The first run with the same verdict as all runs together. */
+  readonly run: Run;
+  /** The judgement of that run. */
+  readonly evaluation: Evaluation;
+}
+
+/** Parses an expectation and resolves its names. Throws {@link UsageError}. */
+export function expectationOf(text: string, { scenario, models }: Runnable): Expectation {
+  const read = readExpectation(text, scenario, models);
+  if (read.ok) return read.value;
+  const { offset, ...told } = read.problem;
+  const problem = {
+    ...told,
+    file: 'this expectation cannot be read',
+    setting: text,
+    line: 1,
+    column: offset + 1,
+    path: '',
+  };
+  throw new UsageError(formatProblems([problem]).replace(/\n+1 problem\n$/, ''));
+}
+
+export function evaluateRuns(runs: readonly Run[], expectation: Expectation): EvaluatedExpectation {
+  const [first] = runs;
+  if (first === undefined) throw new UsageError('there is no run to judge: the list is empty');
+  const merged = emptyMetrics(first.scenario);
+  const tails = createTails(isQuantile(expectation) ? [expectation] : []);
+  const shares = createShares(expectation.kind === 'bound' ? [expectation] : []);
+  const steadiness = watchSteadiness(first.scenario, new Map());
+  const evaluations = runs.map((run) => {
+    const { scenario, record } = withNeeds(expectation, run);
+    const summary = summarise(
+      { ...scenario, expect: [expectation], judge: [] },
+      record,
+      linearizableObject,
+      disturbanceOf(scenario, record, run.models, {}),
+    );
+    tails.add(summary.metrics);
+    shares.add(summary.metrics);
+    steadiness.add(summary.metrics);
+    mergeMetrics(merged, summary.metrics);
+    return { seed: record.seed, evaluation: summary.evaluations[0]! };
+  });
+  const { result, reason } = poolExpectation(expectation, evaluations, {
+    merged,
+    tails,
+    shares,
+    steadiness,
+    measures: runs.map(({ record }) => record.measures),
+  });
+  const telling = evaluations.findIndex(({ evaluation }) => evaluation.verdict === result.verdict);
+  const at = Math.max(0, telling);
+  const { evaluation } = evaluations[at]!;
+  const evaluated = { expectation, observed: result.observed, runs, run: runs[at]!, evaluation };
+  if (result.verdict === 'fail' && result.checked > 0) return { ...evaluated, finding: 'broken', reason };
+  const stopped = runs.find(({ record }) => record.stopped !== undefined);
+  if (result.verdict !== 'pass' || result.checked === 0)
+    return { ...evaluated, finding: 'undecided', reason };
+  if (stopped === undefined) return { ...evaluated, finding: 'holds', reason: undefined };
+  const { seed, stopped: why } = stopped.record;
+  const incomplete = `the run with seed ${seed} was stopped before its end: ${why}`;
+  return { ...evaluated, finding: 'undecided', reason: incomplete, run: stopped };
+}
+
+/**
+ * Repeats the run with what the expectation needs, such as the order of versions or a channel. Recording that
+ * does not change the run.
+ */
+function withNeeds(expectation: Expectation, run: Run): Run {
+  const { scenario, models, record } = run;
+  const { expect } = scenario;
+  const needsMore = (keywordAndDataOf(expectation)?.[0].needs.length ?? 0) > 0;
+  if (!needsMore || expect.some(({ text }) => text === expectation.text)) return run;
+  const repeated = simulate({ ...scenario, expect: [expectation] }, models, { seed: record.seed });
+  // Recording does not change the run.
+  if (repeated.record.digest !== record.digest) throw unrepeatable(scenario, models, record.seed);
+  return { ...run, record: repeated.record };
+}
+
+type Quantile = Extract<Expectation, { kind: 'bound' }>;
+
+const isQuantile = (expectation: Expectation): expectation is Quantile =>
+  expectation.kind === 'bound' && expectation.metric.kind === 'quantile';
+
+/**
+ * The expectations for a short claim: `read-your-writes` applies to every client group, `converges within 2s` to every
+ * node group whose model reports its contents. Other texts are returned unchanged.
+ */
+export function textsOf(expectation: string, { scenario, models }: Runnable): readonly string[] {
+  const short = /^([a-z]+(?:-[a-z]+)*)(\s.*)?$/.exec(expectation.trim());
+  if (short === null) return [expectation];
+  const [, name = '', rest = ''] = short;
+  const groups = OF_NODES.has(name)
+    ? scenario.nodes.filter(({ model }) => models.get(model)?.[OF_NODES.get(name)!] !== undefined)
+    : scenario.clients;
+  // Without a suitable group, the parser explains what is missing.
+  return groups.length === 0 ? [expectation] : groups.map((group) => `${name}(${group.name})${rest}`);
+}
+
+/** Claims about node groups, and what their models must define. */
+const OF_NODES: ReadonlyMap<string, 'monitor' | 'contents'> = new Map([
+  ['invariant', 'monitor'],
+  ['converges', 'contents'],
+]);

@@ -1,0 +1,63 @@
+/** Words of the language: name, meaning and example. Each list of words defines one kind of expression. */
+import { invariant } from '../kernel/invariant.js';
+import type { Call } from './arguments.js';
+import { type Expression, fail, ok, show } from './expression.js';
+import type { Read } from './problem.js';
+import { didYouMean } from './suggest.js';
+
+export interface Keyword {
+  readonly name: string;
+  /** One or two sentences, for editors and the language reference. */
+  readonly about: string;
+  readonly example: string;
+}
+
+/** Parses a call of one of the words. `what` names the kind in messages: `keys`, `arrivals`. */
+export function readCall<W extends Keyword>(
+  expression: Expression,
+  words: readonly W[],
+  what: string,
+): Read<{ readonly call: Call; readonly keyword: W }> {
+  const name = expression.kind === 'call' ? expression.name : show(expression);
+  const keyword = words.find((each) => each.name === name);
+  if (keyword === undefined) {
+    const expected = `${what} such as ${words.map(({ example }) => example).join(', ')}`;
+    return fail(
+      expression,
+      expected,
+      name,
+      didYouMean(
+        name,
+        words.map((each) => each.name),
+      ),
+    );
+  }
+  return expression.kind === 'call'
+    ? ok({ call: expression, keyword })
+    : fail(expression, `${name} with its arguments`, name, keyword.example);
+}
+
+/** Data of a user-defined word, which contains the word itself. */
+export interface Own<W extends Keyword> {
+  readonly kind: 'own';
+  readonly keyword: W;
+  readonly of: { readonly kind: string };
+}
+
+/** The word that some data belongs to, and the data in the word's own format. */
+export function keywordOf<W extends Keyword>(
+  words: readonly W[],
+  data: { readonly kind: string } | Own<W>,
+): readonly [word: W, of: { readonly kind: string }] {
+  if ('keyword' in data) return [data.keyword, data.of];
+  const { kind } = data;
+  for (let i = 0; i < words.length; i++) if (words[i]!.name === kind) return [words[i]!, data];
+  invariant(false, `${kind} is a word`);
+}
+
+/** Adds the word to the parsed data if it is user-defined. */
+export const withKeyword = <W extends Keyword, D extends { readonly kind: string }>(
+  words: readonly W[],
+  keyword: W,
+  of: D,
+): D | Own<W> => (words.includes(keyword) ? of : { kind: 'own', keyword, of });

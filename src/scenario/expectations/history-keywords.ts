@@ -1,0 +1,121 @@
+/** Claims that are checked on a client group's history: consistency models, session guarantees, and counted objects. */
+import {
+  evaluateConsistency,
+  evaluateCounting,
+  evaluateLinearizable,
+  evaluateSessions,
+} from '../../analysis/check/histories.js';
+import { COUNTING_FUNCTIONS, type ExpectedCountingChecker } from '../../analysis/history/counting-names.js';
+import type { ConsistencyName, GuaranteeName } from '../../analysis/history/guarantee-names.js';
+import { ok } from '../../language/expression.js';
+import { oneOf } from '../../language/suggest.js';
+import type { Group, Groups } from '../../sim/declared-groups.js';
+import { untellingObject, withoutHistory } from './client-keywords.js';
+import {
+  type Evidence,
+  type ExpectationData,
+  type ExpectationKeyword,
+  type Misuse,
+  wholeGroup,
+} from './keyword.js';
+
+type Name = 'linearizable' | GuaranteeName | ConsistencyName | ExpectedCountingChecker;
+
+export interface HistoryExpectation extends ExpectationData {
+  readonly kind: Name;
+  readonly client: string;
+}
+
+type Keyword = ExpectationKeyword<HistoryExpectation>;
+
+const expectation =
+  <N extends Name>(
+    evaluate: (name: N, client: string, evidence: Evidence) => ReturnType<Keyword['evaluate']>,
+    misuse: (name: N, group: Group, groups: Groups) => Misuse | undefined,
+    needs: Keyword['needs'],
+    hint?: string,
+  ) =>
+  (name: N, about: string, alsoNeeds: Keyword['needs'] = []): Keyword => ({
+    name,
+    about,
+    example: `${name}(app)`,
+    groups: 'clients',
+    read: (subject) =>
+      wholeGroup(subject, 'a client group', hint) ??
+      ok({ kind: name, text: subject.text, client: subject.of }),
+    groupOf: ({ client }) => client,
+    misuse: (_, group, groups) => misuse(name, group, groups) ?? withoutHistory(group, groups),
+    evaluate: ({ client }, evidence) => evaluate(name, client, evidence),
+    summary: 'operations',
+    needs: [...needs, ...alsoNeeds],
+  });
+
+export const linearizable = expectation(
+  (_: 'linearizable', client, evidence) => evaluateLinearizable(client, evidence, evidence.linearizable),
+  (_, { name, transactions }) =>
+    transactions && {
+      keyword: name,
+      expected: 'clients without transactions',
+      hint: `write strict-serializable(${name})`,
+    },
+  ['orders'],
+  'one operation alone cannot be linearizable',
+)('linearizable', 'Some order of all operations, each within its start and end, explains every answer.');
+const guarantee = expectation(evaluateSessions, untellingObject, ['orders']);
+const consistency = expectation(
+  evaluateConsistency,
+  (name, group) => (name === 'sequential' ? undefined : untellingObject(name, group)),
+  ['orders'],
+);
+const tally = expectation(evaluateCounting, strangeOperation, []);
+
+/** Requires that all operations on the objects are supported by the checker. */
+function strangeOperation(name: ExpectedCountingChecker, group: Group, groups: Groups): Misuse | undefined {
+  const known = COUNTING_FUNCTIONS[name];
+  for (const { name: other, target, operations = [] } of groups.values()) {
+    const stranger = target === group.target ? operations.find((f) => !known.includes(f)) : undefined;
+    if (stranger !== undefined)
+      return {
+        keyword: group.name,
+        expected: `clients whose target is asked for nothing but ${oneOf(known)} for ${name}`,
+        hint: `${other} does ${stranger}`,
+      };
+  }
+  return undefined;
+}
+
+/** Terry et al., 1994: guarantees for the reads and writes of each session. */
+const SESSION_GUARANTEES = [
+  guarantee('read-your-writes', 'A client sees what it has written.'),
+  guarantee('monotonic-reads', 'A client never sees less than it has seen before.'),
+  guarantee('monotonic-writes', 'The writes of a client take effect in their order.'),
+  guarantee('writes-follow-reads', 'A write takes effect after what its client had seen before it.'),
+];
+
+/** Checkers for sets, queues, counters and unique ids, defined as in Jepsen. */
+const COUNTING_CHECKERS = [
+  tally('set-full', 'Every element whose addition was acknowledged stays in the set. As Jepsen’s checker.'),
+  tally(
+    'counter',
+    'Each read lies between the sum of all acknowledged additions and that of all attempted ones. As Jepsen’s checker.',
+  ),
+  tally('pn-counter', 'After the last change every read is the sum of all acknowledged changes.'),
+  tally(
+    'total-queue',
+    'Every acknowledged element is dequeued, and nothing else is. The queue must be emptied at the end. As Jepsen’s checker.',
+  ),
+  tally('unique-ids', 'No identifier is returned twice. As Jepsen’s checker.'),
+];
+
+const CONSISTENCY = [
+  consistency(
+    'sequential',
+    'Some order of all operations that keeps that of each client explains all answers.',
+  ),
+  consistency('causal', 'No client sees a write without the writes that it depends on.'),
+  consistency('no-lost-updates', 'No acknowledged update is overwritten by a client that had not seen it.', [
+    'contents',
+  ]),
+];
+
+export const HISTORY_EXPECTATIONS = [...SESSION_GUARANTEES, ...COUNTING_CHECKERS, ...CONSISTENCY];

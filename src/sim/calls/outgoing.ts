@@ -1,0 +1,30 @@
+/** The input and the outcome of a call. */
+import type { Instant } from '../../kernel/time.js';
+import type { NodeId, Reply, RequestSpec } from '../../model/message.js';
+import type { Identity, Tokens } from './identity.js';
+
+/** A request with its identity. */
+export interface OutgoingRequest extends Identity {
+  readonly request: RequestSpec;
+  /** The session's tokens. */
+  readonly tokens: Tokens | undefined;
+  readonly priority: number | undefined;
+  /** Id of the attempt on whose behalf it is made; `undefined` for a client's operation. */
+  readonly parent: number | undefined;
+  /** Depth of nested calls. */
+  readonly depth: number;
+  /** The deadline, by the caller's clock; may be `Infinity`. */
+  readonly until: Instant;
+  /** For a request that a proxy passes on: whether it came with an idempotency key. */
+  readonly cameWithKey?: boolean | undefined;
+}
+
+/**
+ * The outcome of an operation: a reply, or a substitute without `from` if there was none. With several attempts, the
+ * least certain outcome counts.
+ */
+export interface Response
+  extends Pick<Reply, 'value' | 'error' | 'code' | 'failure' | 'meta' | 'degraded' | 'tokens'> {
+  readonly status: Exclude<Reply['status'], 'redirect'>;
+  readonly from?: NodeId | undefined;
+}

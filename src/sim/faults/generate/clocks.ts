@@ -1,0 +1,59 @@
+/**
+ * Draws clock drifts that stay within the models' limits together with drifts of other faults at the same time.
+ *
+ * Counts in whole ppm, so that sums are exact and readable.
+ */
+
+import { type Choose, chance, spread } from '../../../kernel/choose.js';
+import type { Duration } from '../../../kernel/time.js';
+import type { Selector } from '../../../language/selectors/selector.js';
+import type { Action, When } from '../action.js';
+import type { OnNodes } from '../hits-nodes.js';
+import type { Moment, Target } from './cluster.js';
+import { mayHit } from './nodes.js';
+import { overBy, type Times } from './times.js';
+
+export interface ClockFault extends OnNodes {
+  readonly kind: 'clock';
+  /** Added to the wall clock at once, in ns. */
+  readonly jump: Duration;
+  /** Change of the rate of both clocks: 0.01 runs 1 % fast. */
+  readonly drift: number;
+}
+
+/** Largest drift where the model states no limit, in ppm. */
+const WILDEST_PPM = 500_000;
+const PPM = 1e-6;
+
+/** Draws a drift that is within the limits of every node it may hit; 0 if there is none. */
+export function generateDrift(
+  choose: Choose,
+  group: Target,
+  when: When & { readonly nodes: Selector },
+  others: Moment['others'],
+): number {
+  if (group.driftMax === Infinity) return signed(choose, Math.round(spread(choose, 100, WILDEST_PPM)));
+  let least = Math.floor(group.driftMax / PPM + 1e-6);
+  for (let index = 1; index <= group.count; index++) {
+    if (mayHit(when.nodes, group.name, index)) least = Math.min(least, leftFor(group, index, when, others));
+  }
+  // Most often the full allowance, because bugs appear there first.
+  return least < 1 ? 0 : signed(choose, chance(choose, 0.7) ? least : Math.round(spread(choose, 1, least)));
+}
+
+const signed = (choose: Choose, ppm: number): number => (chance(choose, 0.5) ? ppm : -ppm) / 1e6;
+
+/** The part of this node's limit that other drifts have not used, in ppm. */
+function leftFor({ name, driftMax }: Target, index: number, when: When, others: Moment['others']): number {
+  let left = Math.floor(driftMax / PPM + 1e-6);
+  for (const other of others) {
+    const { action } = other;
+    if (!isClockFault(action) || !overlap(when, other) || !mayHit(action.nodes, name, index)) continue;
+    left -= Math.abs(Math.round(action.drift / PPM));
+  }
+  return left;
+}
+
+const isClockFault = (action: Action): action is ClockFault => action.kind === 'clock';
+
+const overlap = (a: Times, b: Times): boolean => a.at <= overBy(b) && b.at <= overBy(a);

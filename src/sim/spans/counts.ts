@@ -1,0 +1,108 @@
+/** Counts, outcomes and times of the calls of an edge, or of the visits to a node. */
+
+import { createHistogram, quantileOf, recordBeyond, recordValue } from '../../analysis/metrics/histogram.js';
+import type { SystemMetrics } from '../../analysis/results/system.js';
+import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { walkPath } from './critical-path.js';
+import { addBounded, addCause, type Period, ratio, STUCK, type Window } from './series.js';
+import { hasFailed, type Span } from './span.js';
+
+const ERRORS_MAX = 5;
+
+/** The parts of a span's duration, ns. */
+export interface Times {
+  waiting: number;
+  working: number;
+  calling: number;
+  network: number;
+}
+
+/** Splits the duration of a span that has ended. `uses` gets its work and its calls by name. */
+export function timesOf(whole: Span, uses?: Window): Times {
+  const times = { waiting: 0, working: 0, calling: 0, network: 0 };
+  walkPath(whole, 'own', (span, { hop, at, part }, from, to) => {
+    const time = to - from;
+    if (span !== whole && span.kind === 'call') {
+      times.calling += time;
+      addCause(uses, at, time);
+    } else if (part === 'work') {
+      times.working += time;
+      addCause(uses, hop, time);
+    } else if (part === 'network' || part === 'silence') times.network += time;
+    else times.waiting += time;
+  });
+  return times;
+}
+
+export class SpanCounts {
+  began = 0;
+  /** Total duration, and the working time for callers that had given up; ns. */
+  time = 0;
+  abandoned = 0;
+  readonly times: Times = { waiting: 0, working: 0, calling: 0, network: 0 };
+  private ended = 0;
+  private failed = 0;
+  private degraded = 0;
+  /** The duration of the slowest that was answered. */
+  private longest = 0;
+  private readonly errors = new Map<string, number>();
+  private readonly latency = createHistogram();
+
+  add(span: Span, { waiting, working, calling, network }: Times, abandoned = false): void {
+    const { times } = this;
+    this.ended++;
+    this.time += span.to - span.from;
+    times.waiting += waiting;
+    times.working += working;
+    times.calling += calling;
+    times.network += network;
+    if (abandoned) this.abandoned += working;
+    if (span.outcome === 'degraded') this.degraded++;
+    if (hasFailed(span)) {
+      this.failed++;
+      addBounded(this.errors, span.error!, 1);
+      recordBeyond(this.latency);
+    } else if (span.outcome !== 'cancelled') {
+      recordValue(this.latency, Math.round(span.to - span.from));
+      this.longest = Math.max(this.longest, span.to - span.from);
+    }
+  }
+
+  /**
+   * Whether the end of the run, at `now`, has cut off a span that could still succeed. One that has taken far longer than
+   * any that was answered is stuck, and counts as failed.
+   */
+  isInProgress({ outcome, from, to }: Span, now: Instant, { duration }: Period): boolean {
+    return (
+      outcome === 'unfinished' && to === now && to - from <= Math.max(2 * this.longest, STUCK * duration)
+    );
+  }
+
+  /** `time`: the measured time, ns. */
+  figures(time: number): SystemMetrics {
+    const { ended, times } = this;
+    const mean = (sum: number) => ratio(sum, ended) / MILLISECOND;
+    const errors = [...this.errors].map(([error, count]) => ({ error, count }));
+    return {
+      rate_per_s: ratio(this.began, time / SECOND),
+      failed: ratio(this.failed, ended),
+      degraded: ratio(this.degraded, ended),
+      errors: errors.sort((a, b) => b.count - a.count).slice(0, ERRORS_MAX),
+      p50: this.percentile(0.5),
+      p99: this.percentile(0.99),
+      mean_ms: mean(this.time),
+      waiting_ms: mean(times.waiting),
+      working_ms: mean(times.working),
+      calling_ms: mean(times.calling),
+      network_ms: mean(times.network),
+    };
+  }
+
+  private percentile(q: number): SystemMetrics['p99'] {
+    const value = quantileOf(this.latency, q);
+    if (value === undefined) return { value_ms: null, missing: 'too few' };
+    return value === Infinity
+      ? { value_ms: null, missing: 'not answered' }
+      : { value_ms: value / MILLISECOND };
+  }
+}

@@ -1,0 +1,49 @@
+/** The figures of edges and nodes, from their records. `time` is the measured time in ns. */
+
+import type { EdgeMetrics, NodeMetrics } from '../../analysis/results/system.js';
+import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { SECOND } from '../../kernel/time.js';
+import type { Node } from '../world/node.js';
+import { SpanCounts } from './counts.js';
+import { type Gauge, resourceMetrics } from './gauge.js';
+import type { EdgeRecord, GroupRecord } from './ledger.js';
+import { ratio } from './series.js';
+
+const MEMBERS_MAX = 12;
+
+export function edgeMetrics(edge: EdgeRecord, time: number): EdgeMetrics {
+  const { from, to, calls, counts, pools, breakers } = edge;
+  const open = sumOf(breakers, ({ fullTime }) => fullTime) / SECOND;
+  return {
+    from,
+    to,
+    ...calls.figures(time),
+    oneWay_per_s: ratio(counts.oneWay, time / SECOND),
+    attempts_per_s: ratio(counts.sent, time / SECOND),
+    attemptsFailed: ratio(counts.failed, counts.attempts),
+    retriesPerCall: ratio(counts.retries, Math.max(1, calls.began - counts.repeated)),
+    hedgesPerCall: ratio(counts.hedges, calls.began),
+    breakerOpen_s: breakers.length === 0 ? null : open / breakers.length,
+    ...(pools.length > 0 && { pool: resourceMetrics(pools, time) }),
+  };
+}
+
+export function nodeMetrics(group: GroupRecord, nodes: readonly Node[], time: number): NodeMetrics {
+  const served = (name: string, counts: SpanCounts, gauges: readonly Gauge[]) => ({
+    name,
+    ...counts.figures(time),
+    abandoned: ratio(counts.abandoned, counts.times.working),
+    resources: [...groupedBy(gauges, (gauge) => gauge.name).values()].map((all) =>
+      resourceMetrics(all, time),
+    ),
+  });
+  const idle = new SpanCounts();
+  const tallyOf = (node: Node) => group.members.get(node) ?? idle;
+  const gauges = groupedBy(group.resources, ({ node }) => node);
+  const members = (nodes.length > 1 ? nodes : [])
+    .toSorted((a, b) => tallyOf(b).time - tallyOf(a).time)
+    .slice(0, MEMBERS_MAX)
+    .sort((a, b) => a.id - b.id)
+    .map((node) => served(node.name, tallyOf(node), gauges.get(node.name) ?? []));
+  return { ...served(group.name, group.visits, group.resources), count: nodes.length, members };
+}

@@ -1,0 +1,203 @@
+/** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
+
+import { formatDuration, formatInstant } from '../../analysis/format.js';
+import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
+import { GIVING, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
+import type { TimelineEvent } from '../../analysis/results/system.js';
+import { greatest, sumOf } from '../../kernel/collect.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { EdgeRecord, GroupRecord } from './ledger.js';
+import type { ClientRecord } from './operations.js';
+import { type Period, type Series, WINDOWS } from './series.js';
+import { backlogsOf } from './timeline/backlogs.js';
+import { Detector } from './timeline/detector.js';
+import { type Focus, markIncidental } from './timeline/relevance.js';
+import { clientSymptoms, edgeSymptoms, groupSymptoms, type Symptom } from './timeline/symptoms.js';
+import type { Trigger } from './timeline/triggers.js';
+
+const UNNOTICED = {
+  kind: 'unnoticed',
+  at: '',
+  text: 'Clients saw no clear rise in failures, and no lasting rise of their mean latency by half.',
+} as const;
+
+/** Traffic has ended if no operation ends for this many times the mean gap between operations. */
+const SILENT_GAPS = 10;
+
+interface Records {
+  readonly groups: readonly GroupRecord[];
+  readonly edges: readonly EdgeRecord[];
+  readonly clients: readonly ClientRecord[];
+  readonly meters: readonly ResourceMetrics[];
+  /** The length of the windows of meters. */
+  readonly step: Duration;
+  /** The groups and edges on the critical paths of clients. */
+  readonly awaited: ReadonlySet<string>;
+}
+
+/** In order of time. Of simultaneous events, causes come first: triggers, nodes, the deepest edges, clients. */
+export function timelineOf(
+  records: Records,
+  triggers: readonly Trigger[],
+  period: Period,
+  focus: Focus,
+): readonly TimelineEvent[] {
+  const { groups, edges, clients, awaited } = records;
+  const { warmUp, duration: end } = period;
+  const latencies = clients.flatMap(({ operations }) =>
+    [...operations.values()].map(({ latency }) => latency),
+  );
+  const { horizon, silentFrom } = trafficOf(latencies, end);
+  const detector = new Detector(triggers, warmUp, horizon);
+  const symptoms = groups.flatMap((group) => groupSymptoms(group, detector, queueBefore(group, records)));
+  const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
+  for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
+    // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
+    const repeats = edge.retrying.sum === 0 && isOfClients(edge);
+    const isReported = (symptom: Symptom) =>
+      symptom.kind !== 'failing' || !repeats || failsFirst(edge, symptom, symptoms, triggers);
+    symptoms.push(...edgeSymptoms(edge, detector).filter(isReported));
+  }
+  symptoms.push(...backlogs(records, symptoms, triggers, period));
+  symptoms.push(...clients.flatMap((client) => clientSymptoms(client, detector)));
+  const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
+  const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
+  const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
+  // A state that began in the warm-up is dated to its end, or to an earlier trigger.
+  const start = Math.min(warmUp, triggers[0]?.from ?? Infinity);
+  const marked = markIncidental(symptoms, { ...period, triggers, awaited, start }, focus);
+  const events: Symptom[] = [
+    ...triggers.map((trigger) => ({
+      ...trigger,
+      incidental: !(trigger.isCause ?? isInUse(trigger, records)),
+    })),
+    ...marked,
+    ...unnoticed,
+  ];
+  const felt = triggers.filter((trigger) => trigger.isCause || isInUse(trigger, records));
+  // A busy resource that no client waits for says nothing about the recovery.
+  const lasting = marked.filter(
+    ({ kind, at, incidental }) => !(incidental && kind === 'full' && !awaited.has(at)),
+  );
+  const last = ending(lasting, felt, triggers.length > 1, { end, silentFrom });
+  return [...events, ...last]
+    .sort((a, b) => a.from - b.from)
+    .map(({ kind, at, text, from, to, incidental }) => ({
+      time_s: Math.max(from, start) / SECOND,
+      ...(to < end && { until_s: to / SECOND }),
+      kind,
+      at,
+      text,
+      ...(incidental && { incidental }),
+    }));
+}
+
+/** The last window in which a lasting symptom must show, and the time from which there is no traffic. */
+function trafficOf(latencies: readonly Series[], end: Instant) {
+  const last = Math.max(...latencies.map(({ windows }) => windows.length - 1));
+  const width = latencies[0]?.width ?? end;
+  const until = (last + 1) * width;
+  const gap = until / sumOf(latencies, ({ weight }) => weight);
+  return end - until > SILENT_GAPS * gap
+    ? { horizon: Math.ceil(end / width) - 1, silentFrom: until }
+    : { horizon: last, silentFrom: Infinity };
+}
+
+/** The longest plain queue of the groups that send requests to a group. */
+const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
+  greatest(
+    meters.filter(
+      ({ group, capacity, waiting }) =>
+        capacity === Infinity && waiting > 0 && edges.some(({ from, to }) => from === group && to === name),
+    ),
+    ({ waiting }) => waiting,
+  );
+
+/** The backlogs of meters, except those of pools that are already known to be full. */
+function backlogs(
+  { meters, step, edges }: Records,
+  known: readonly Symptom[],
+  triggers: readonly Trigger[],
+  period: Period,
+): Symptom[] {
+  const isFullPool = ({ group, capacity }: ResourceMetrics) =>
+    capacity < Infinity &&
+    edges.some(
+      ({ from, name }) => from === group && known.some(({ kind, at }) => kind === 'full' && at === name),
+    );
+  return meters
+    .filter((meter) => !isFullPool(meter))
+    .flatMap((meter) =>
+      backlogsOf(meter, step, period, triggers).map(
+        (each): Symptom => ({ ...each, kind: 'backlog', at: meter.group }),
+      ),
+    )
+    .filter(({ to }) => to > period.warmUp);
+}
+
+/** False for a fault that hit only groups which neither get nor send requests. */
+function isInUse({ kind, at }: Trigger, { groups, edges }: Records): boolean {
+  const used = [...groups.map(({ name }) => name), ...edges.map(({ from }) => from)];
+  return kind !== 'fault' || at === '' || used.some((name) => ` ${at}`.includes(` ${name}/`));
+}
+
+/** Whether a fault of the callee makes the edge fail, before anything else has given way. */
+const failsFirst = (
+  { to }: EdgeRecord,
+  { from }: Symptom,
+  others: readonly Symptom[],
+  triggers: readonly Trigger[],
+) =>
+  triggers.some((trigger) => trigger.from <= from && ` ${trigger.at}`.includes(` ${to}/`)) &&
+  !others.some((other) => GIVING.includes(other.kind) && other.from <= from);
+
+/** Whether the symptoms that followed a trigger have ended. */
+function ending(
+  symptoms: readonly Symptom[],
+  triggers: readonly Trigger[],
+  isOneOfSeveral: boolean,
+  { end, silentFrom }: { readonly end: Instant; readonly silentFrom: Instant },
+): Symptom[] {
+  if (triggers.length === 0) return [];
+  const isStanding = ({ kind, to }: Symptom) => kind === 'backlog' && to >= end;
+  const caused = symptoms.filter((symptom) => symptom.from >= triggers[0]!.from || isStanding(symptom));
+  const backlog = backlogOf(caused, end);
+  const last = greatest(
+    caused.filter((symptom) => !backlog.includes(symptom)),
+    ({ to }) => to,
+  );
+  if (last === undefined) return [];
+  const before = triggers.filter(({ from }) => from <= last.to);
+  const causes = before.filter(({ isCause }) => isCause);
+  const trigger = greatest(causes.length > 0 && !last.incidental ? causes : before, ({ to }) => to)!;
+  const which = isOneOfSeveral ? ` that began at ${formatInstant(trigger.from)}` : '';
+  const what = `${trigger.kind === 'fault' ? 'the fault' : 'the higher load'}${which}`;
+  const since = (at: Instant) =>
+    trigger.to >= end || at < trigger.to
+      ? `before ${what} is over`
+      : at - trigger.to < MILLISECOND
+        ? `as ${what} ends`
+        : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
+  if (last.to < end) {
+    const text =
+      backlog.length === 0
+        ? `The system is back to normal by itself, ${since(last.to)}.`
+        : `The clients are back to normal, ${since(last.to)}. Still fully busy then: ${placesOf(backlog)}.`;
+    const idle = last.to >= silentFrom ? ' There is no traffic from then on.' : '';
+    return [{ kind: 'recovered', at: last.at, text: text + idle, from: last.to, to: Infinity }];
+  }
+  const lasting = caused.filter(({ to }) => to >= end);
+  const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind)) ? '' : ', but not the clients';
+  const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}${clients}.`;
+  return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
+}
+
+/** Resources that stay full ten windows after clients and calls have recovered: under LIFO, old requests harm nobody. */
+function backlogOf(caused: readonly Symptom[], end: Instant): readonly Symptom[] {
+  if (!caused.some(({ kind }) => OF_CLIENTS.includes(kind))) return [];
+  const back = Math.max(...caused.filter(({ kind }) => kind !== 'full').map(({ to }) => to));
+  return caused.filter(({ to }) => Math.min(to, end) > back + (10 * end) / WINDOWS);
+}
+
+const placesOf = (symptoms: readonly Symptom[]): string =>
+  [...new Set(symptoms.map(({ at }) => at))].join(', ');

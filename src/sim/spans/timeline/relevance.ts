@@ -1,0 +1,72 @@
+/** Decides which events of a story are incidental: they happened, but do not explain the symptom. */
+import type { TimelineEvent } from '../../../analysis/results/system.js';
+import type { FaultRecord } from '../../../analysis/run-record.js';
+import { type Instant, SECOND } from '../../../kernel/time.js';
+import { type Period, WINDOWS } from '../series.js';
+import type { Symptom } from './symptoms.js';
+import type { Trigger } from './triggers.js';
+
+/** What is known about a run beyond its spans. */
+export interface Focus {
+  /** Whether there are expectations, and all of them hold. */
+  readonly allHold?: boolean;
+  /** Whether an expectation about a node group does not hold, so that work matters which no client waits for. */
+  readonly isAboutNodes?: boolean;
+  readonly tested?: Tested | undefined;
+}
+
+/** The outcome of runs with fewer faults. */
+export interface Tested {
+  /** The faults of the run; those that are not the cause are marked. */
+  readonly faults: readonly FaultRecord[];
+  /** Whether the faults that are not marked are known to be the cause. */
+  readonly isConclusive: boolean;
+  /** The story of the run without the cause; if no fault is the cause, without all faults. */
+  readonly without: readonly TimelineEvent[];
+  /** The outcome in words, if the findings are to state it. */
+  readonly text?: string;
+}
+
+/** Events of two runs are the same if they begin within this many windows. */
+const SAME_WINDOWS = 4;
+
+interface Setting extends Period {
+  readonly triggers: readonly Trigger[];
+  /** The earliest time to which the story dates an event. */
+  readonly start: Instant;
+  /** The groups and edges on the critical paths of clients. */
+  readonly awaited: ReadonlySet<string>;
+}
+
+export function markIncidental(
+  symptoms: readonly Symptom[],
+  setting: Setting,
+  focus: Focus,
+): readonly Symptom[] {
+  const { triggers, awaited, start, warmUp, duration } = setting;
+  const { allHold, isAboutNodes, tested } = focus;
+  const cause = triggers.find(({ isCause }) => isCause);
+  const occursAnyway = ({ kind, at, from }: Symptom) =>
+    tested?.without.some(
+      (other) =>
+        other.kind === kind &&
+        other.at === at &&
+        Math.abs(other.time_s * SECOND - Math.max(from, start)) <= (SAME_WINDOWS * duration) / WINDOWS,
+    );
+  const isUnrelated = (symptom: Symptom) => {
+    if (!tested?.isConclusive) return false;
+    if (cause !== undefined) return symptom.from < cause.from || occursAnyway(symptom);
+    // No fault is the cause, so what only the faults bring about is not the cause either.
+    return (
+      triggers.some(({ kind, from }) => kind === 'fault' && from <= symptom.from) && !occursAnyway(symptom)
+    );
+  };
+  const hasBacklog = symptoms.some(({ kind }) => kind === 'backlog');
+  const isMerelyBusy = ({ kind, at, to }: Symptom) =>
+    kind === 'full' && (allHold || to <= warmUp || !(awaited.has(at) || isAboutNodes || hasBacklog));
+  return symptoms.map((symptom) =>
+    isUnrelated(symptom) || isMerelyBusy(symptom)
+      ? { ...symptom, text: symptom.mildText ?? symptom.text, incidental: true }
+      : symptom,
+  );
+}

@@ -1,0 +1,198 @@
+/** The symptoms of node groups, edges and clients, in words. The first sentence says what; the others say why. */
+
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatRate,
+  formatRatio,
+} from '../../../analysis/format.js';
+import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
+import type { TimelineEvent } from '../../../analysis/results/system.js';
+import { groupedBy } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Gauge } from '../gauge.js';
+import type { EdgeRecord, GroupRecord } from '../ledger.js';
+import type { ClientRecord } from '../operations.js';
+import type { Series } from '../series.js';
+import { nameOf, ratesOf } from './backlogs.js';
+import type { Detector } from './detector.js';
+import { type Episode, summaryOf } from './episodes.js';
+
+export interface Symptom
+  extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'incidental'>,
+    Pick<Episode, 'from' | 'to'> {
+  /** The text for a resource that is busy but does not fail. */
+  readonly mildText?: string;
+}
+
+const percent = (share: number) => formatRatio(share, 2);
+
+const told = (
+  kind: Symptom['kind'],
+  at: string,
+  episodes: readonly Episode[],
+  text: (episode: Episode) => string,
+): Symptom[] =>
+  episodes.map((episode) => ({ kind, at, text: text(episode), from: episode.from, to: episode.to }));
+
+/** `queue`: the queue from which the group gets its requests, if there is one. */
+export function groupSymptoms(
+  group: GroupRecord,
+  detector: Detector,
+  queue: ResourceMetrics | undefined,
+): Symptom[] {
+  const inFront =
+    queue === undefined ? '' : ` In front of ${group.name} is ${nameOf(queue)}. ${ratesOf(queue)}`;
+  const { name, working, resources } = group;
+  return [
+    ...told(
+      'slow',
+      name,
+      detector.slow(working),
+      (episode) => `The work of ${name} takes ${longer(working, episode, detector)}.`,
+    ),
+    ...[...groupedBy(resources, (gauge) => gauge.name).values()].flatMap((gauges) =>
+      filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector) + inFront),
+    ),
+  ];
+}
+
+export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
+  const { name, failing, retrying, pools, breakers } = edge;
+  const open = detector.merged(breakers.flatMap(({ full }) => detector.above(full, 0, 0)));
+  const closed = breakers.length > 0 && open.length === 0 ? ' The breaker never opens.' : '';
+  return [
+    ...filled(name, pools, detector, (episode, nodes) => whyEmpty(edge, episode, nodes, detector)),
+    ...told(
+      'failing',
+      name,
+      detector.frequent(failing),
+      (episode) => share(failing, episode, `the attempts ${name} fail`) + closed,
+    ),
+    ...told(
+      'retries',
+      name,
+      detector.frequent(retrying),
+      (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts ${name} are retries.`,
+    ),
+    ...told('breaker', name, open, (episode) => {
+      const shares = breakers.map(({ full }) => summaryOf(full, episode).mean).filter((mean) => mean > 0);
+      const where = breakers.length > 1 ? ` (${shares.length} of ${breakers.length})` : '';
+      return `The breaker ${name} opens${where}. It is open ${percent(Math.max(...shares))} of the time.`;
+    }),
+  ];
+}
+
+export function clientSymptoms({ client, operations }: ClientRecord, detector: Detector): Symptom[] {
+  return [...operations.values()].flatMap(({ operation, failing, degraded, latency }) => {
+    const who = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
+    return [
+      ...told('unanswered', client, detector.frequent(failing), (episode) =>
+        share(failing, episode, `the ${who} fail`),
+      ),
+      ...told('degraded', client, detector.frequent(degraded), (episode) =>
+        share(degraded, episode, `the ${who} get a fallback`),
+      ),
+      ...told('delayed', client, detector.slow(latency), (episode) => {
+        const { cause, causeShare } = summaryOf(latency, episode);
+        return `The ${who} take ${longer(latency, episode, detector)}; ${percent(causeShare)} of it is ${cause}.`;
+      }),
+    ];
+  });
+}
+
+/** The times when a resource was full on any of its nodes, with the figures of the fullest. */
+function filled(
+  at: string,
+  gauges: readonly Gauge[],
+  detector: Detector,
+  why: (episode: Episode, nodes: number) => string,
+) {
+  const each = gauges.map((gauge) => ({ gauge, episodes: detector.full(gauge) }));
+  const text = (episode: Episode, verb: string) => {
+    const hit = each
+      .filter(({ episodes }) => episodes.some(({ from, to }) => from < episode.to && to > episode.from))
+      .map(({ gauge }) => ({ gauge, ...summaryOf(gauge.full, episode) }))
+      .sort((a, b) => b.mean - a.mean);
+    const { gauge, mean, peak, peakWindow } = hit[0]!;
+    const others = hit.length > 1 ? ` and ${hit.length - 1} more` : '';
+    const where =
+      gauges.length === 1
+        ? ''
+        : hit.length === gauges.length
+          ? ' on every node'
+          : ` on ${gauge.node}${others}`;
+    if (gauge.sizes !== undefined) {
+      const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
+      return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. It is ${size} on average.`;
+    }
+    const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
+    // The reason shows while the queue grows, not while it drains.
+    const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };
+    const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
+    const what =
+      gauge.size === 0
+        ? `Requests queue at ${at}${where}`
+        : `The ${gauge.name} of ${at} ${verb}${where}: ${all} in use`;
+    return `${what} ${percent(mean)} of the time${queue}.${why(growing, hit.length)}`;
+  };
+  return detector.merged(each.flatMap(({ episodes }) => episodes)).map((episode): Symptom => {
+    const { from, to } = episode;
+    return {
+      kind: 'full',
+      at,
+      from,
+      to,
+      text: text(episode, 'run out'),
+      mildText: text(episode, 'are busy'),
+    };
+  });
+}
+
+function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: Episode, detector: Detector) {
+  const { rate } = summaryOf(arriving, episode);
+  const usual = detector.usual(arriving)?.rate ?? rate;
+  const { cause, causeShare, mean } = summaryOf(working, episode);
+  const callee = [...edges.values()].find(({ name }) => name === cause)?.to;
+  const wasted = summaryOf(abandoned, episode).mean;
+  const instead = rate > 1.2 * usual ? ` instead of ${formatRate(usual * SECOND)}` : '';
+  const work = mean > 0 ? ` and take ${formatDuration(mean)} of work each` : '';
+  const use =
+    callee === undefined
+      ? work
+      : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
+  const waste = wasted < 0.1 ? '' : ` ${percent(wasted)} are served for callers that have given up.`;
+  return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${use}.${waste}`;
+}
+
+/** The connections that are needed, by Little's law. `empty`: the number of pools that ran out. */
+function whyEmpty(
+  { holding, retrying, pools }: EdgeRecord,
+  episode: Episode,
+  empty: number,
+  detector: Detector,
+) {
+  const range = detector.whileStruck(holding, episode);
+  const { mean, weight } = summaryOf(holding, range);
+  if (weight === 0) return ' No call returns its connection.';
+  // Callers that wait for a connection make fewer calls, so their rate would always seem to fit the pool.
+  const seen = summaryOf(retrying, range).rate;
+  const rate = Math.max(seen, detector.usual(retrying)?.rate ?? 0);
+  const calls = `${rate > seen ? 'the usual ' : ''}${formatRate(rate * SECOND)}`;
+  const needed =
+    empty < pools.length
+      ? `${formatNumber(rate * mean)} in all pools together`
+      : `${formatNumber((rate * mean) / empty)}${empty > 1 ? ' in each pool' : ''}`;
+  return ` A call holds a connection for ${formatDuration(mean)}, so ${calls} need ${needed} on average.`;
+}
+
+/** `12 % of the attempts a → b fail: timeout.` */
+function share(series: Series, episode: Episode, what: string): string {
+  const { mean, cause, causeShare, firstCause } = summaryOf(series, episode);
+  if (firstCause !== cause) return `${percent(mean)} of ${what}. First: ${firstCause}; most often: ${cause}.`;
+  return `${percent(mean)} of ${what}${causeShare < 0.95 ? ', most often' : ''}: ${cause}.`;
+}
+
+const longer = (series: Series, episode: Episode, detector: Detector): string =>
+  `${formatDuration(summaryOf(series, episode).mean)} on average instead of ${formatDuration(detector.usual(series)!.mean)}`;

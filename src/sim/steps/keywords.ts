@@ -1,0 +1,66 @@
+/** The list of step words, and the sequence of steps that can stand in the place of one. */
+import { invariant } from '../../kernel/invariant.js';
+import { answer } from './answer.js';
+import { byChance } from './by-chance.js';
+import { call } from './call.js';
+import { callEvery } from './call-every.js';
+import { compute } from './compute.js';
+import { crash } from './crash.js';
+import { fails } from './fail.js';
+import { ifFailed, ifMissing, ifNo } from './if.js';
+import { repeat } from './repeat.js';
+import type { Inside, Step, StepKeyword } from './step.js';
+import { first, together } from './together.js';
+import { wait } from './wait.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+export type AnyStep = StepKeyword<any>;
+
+/** In the order of the documentation. A word that begins with another one stands after it. */
+export const STEPS: readonly AnyStep[] = [
+  compute,
+  wait,
+  call,
+  callEvery,
+  ifFailed,
+  ifNo,
+  ifMissing,
+  together,
+  first,
+  byChance,
+  repeat,
+  fails,
+  crash,
+  answer,
+];
+
+/** Several steps in sequence in the place of one: a list in the file. */
+interface InOrder extends Step {
+  readonly kind: 'in order';
+  readonly steps: readonly Step[];
+}
+export const inOrderOf = (steps: readonly Step[]): InOrder => ({ kind: 'in order', steps });
+export const isInOrder = (step: Step): step is InOrder => step.kind === 'in order';
+
+const inOrder: StepKeyword<InOrder> = {
+  name: 'in order',
+  about: 'Executes these steps one after the other.',
+  example: '[ compute 3ms, call payments ]',
+  inside: true,
+  read: () => undefined,
+  contains: ({ steps }) => ({ how: 'in turn', ways: [steps] }),
+  withParts: ({ kind, steps }, other) => ({ kind, steps: other.steps(steps) }),
+  print: ({ steps }, inner) => ({ inside: inner(steps) }),
+  compile: ({ steps }, node) => node.inOrder(steps),
+};
+
+export function keywordOf({ kind, keyword: own }: Step): AnyStep {
+  if (own !== undefined) return own as AnyStep;
+  const word = kind === inOrder.name ? inOrder : STEPS.find(({ name }) => name === kind);
+  invariant(word !== undefined, `${kind} is a step`);
+  return word;
+}
+
+/** The nested steps. */
+export const insideOf = (step: Step): Inside =>
+  keywordOf(step).contains?.(step) ?? { how: 'in turn', ways: [] };

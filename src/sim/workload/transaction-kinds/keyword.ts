@@ -1,0 +1,55 @@
+/** Definition of a kind of transaction: its syntax, what it stores, and how to draw one. */
+import type { Variant } from '../../../language/variants.js';
+import type { Access, MicroOp } from '../../../model/transaction.js';
+
+/** What keys hold. Claims about isolation need lists or registers, whose values are unique. */
+export type Data = 'lists' | 'registers' | 'numbers';
+
+/** The random choices of a client group. */
+export interface Source {
+  /** The largest number of keys of the groups with this target. */
+  readonly keys: number;
+  /** A key, by popularity. */
+  key(): number;
+  /** In [0, 1). */
+  uniform(): number;
+}
+
+export interface TransactionKeyword<K> extends Variant {
+  /** `undefined` if it only reads. */
+  data(kind: K): Data | undefined;
+  /** Why the arguments do not fit together: what was expected. */
+  misfit?(kind: K): string | undefined;
+  /** Values of `w` and `append` are `null`; clients fill in new ones for each attempt. */
+  draw(kind: K, source: Source): readonly MicroOp[];
+}
+
+/** How a number is changed. */
+export type By = 'read-write' | 'for-update' | 'add';
+
+const OPERATIONS_MAX = 10_000;
+/** Draws for another key, before its neighbour is taken. */
+const DRAWS_MAX = 8;
+
+export const some = (byDefault: number) =>
+  ({ is: 'count', positive: true, byDefault: `${byDefault}` }) as const;
+export const by = (byDefault: By) =>
+  ({ is: 'name', options: ['read-write', 'for-update', 'add'], byDefault }) as const;
+export const forUpdate = { is: 'flag', byDefault: 'false' } as const;
+
+export const tooLong = (count: number): string | undefined =>
+  count > OPERATIONS_MAX ? `at most ${OPERATIONS_MAX} keys in a transaction` : undefined;
+
+export const read = (key: number, locks = false): Access => [locks ? 'r-for-update' : 'r', key, null];
+
+/** Different keys; if there are too few, the keys 0 .. count - 1. */
+export function distinctKeys(count: number, source: Source): readonly number[] {
+  const keys: number[] = [];
+  while (keys.length < count) {
+    let key = source.key();
+    for (let i = 1; keys.includes(key); i++)
+      key = i < DRAWS_MAX ? source.key() : (key + 1) % Math.max(count, source.keys);
+    keys.push(key);
+  }
+  return keys;
+}

@@ -1,0 +1,99 @@
+/** Records the measures of nodes and monitors. */
+
+import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
+import { windowCount } from '../../analysis/metrics/windows.js';
+import type { MeasureRecord } from '../../analysis/run-record.js';
+import type { MeasureOptions } from '../../model/context.js';
+import type { MeasureSpec, MeasuresSpec } from '../../model/params.js';
+import { MeasureWarmUp } from './measure-warm-up.js';
+import type { Timing } from './meters.js';
+
+interface Measure extends MeasureRecord {
+  readonly values: number[];
+  bins?: readonly Bin[];
+  unfinished?: number;
+  theory?: number;
+}
+
+export class MeasureRegistry {
+  /** Must be set before measures are declared; without it, none has windows. */
+  timing: Timing | undefined = undefined;
+  /** By group and name; for points of a curve also by the time since the event. */
+  private readonly groups = new Map<string, Map<string, Measure>>();
+  private readonly points = new Map<Measure, Map<number, Measure>>();
+  private readonly bins = new Map<Measure, Map<number, Bin>>();
+  private readonly warmUp = new MeasureWarmUp<Measure>();
+
+  /** Registers measures, to report those that are never recorded. */
+  declare(group: string, measures: MeasuresSpec): void {
+    const measure = (key: string, { kind, doc, overTime }: MeasureSpec): Measure => ({
+      group,
+      key,
+      name: doc,
+      unit: kind,
+      values: [],
+      ...(overTime &&
+        this.timing && {
+          windows: Array.from({ length: windowCount(this.timing) }, () => ({ count: 0, sum: 0 })),
+        }),
+    });
+    this.groups.set(group, new Map(Object.entries(measures).map(([key, spec]) => [key, measure(key, spec)])));
+    for (const [key, each] of this.groups.get(group)!)
+      if (measures[key]!.elapsed) this.warmUp.elapsed.add(each);
+  }
+
+  note(group: string, key: string, value: number | boolean, options?: MeasureOptions): void {
+    const declared = this.groups.get(group)?.get(key);
+    if (declared === undefined)
+      throw new Error(`"${key}" is not among the measures of the model of ${group}`);
+    const metric = value === true ? 1 : value === false ? 0 : value;
+    if (declared.windows !== undefined) {
+      const { clock, step, warmUp, duration } = this.timing!;
+      if (clock.now >= duration) return;
+      const window = declared.windows[Math.floor(clock.now / step)]!;
+      if (metric !== Infinity) {
+        window.count++;
+        window.sum += metric;
+      }
+      if (clock.now < warmUp) return;
+    }
+    if (this.timing && !this.warmUp.admits(declared, metric, this.timing)) return;
+    if (options === undefined) {
+      this.add(declared, metric);
+      return;
+    }
+    const { after, theory } = options;
+    const measure = after === undefined ? declared : this.pointOf(declared, after);
+    this.add(measure, metric);
+    if (theory !== undefined) measure.theory = theory;
+  }
+
+  private add(measure: Measure, value: number): void {
+    if (value === Infinity) measure.unfinished = (measure.unfinished ?? 0) + 1;
+    else if (measure.values.length === EXACT_MAX) addToBins(this.bins.get(measure)!, value);
+    else if (measure.values.push(value) === EXACT_MAX) this.bins.set(measure, new Map());
+  }
+
+  private pointOf(measure: Measure, after: number): Measure {
+    const points = this.points.get(measure) ?? new Map<number, Measure>();
+    this.points.set(measure, points);
+    const point = points.get(after) ?? { ...measure, values: [], unfinished: 0, after };
+    points.set(after, point);
+    return point;
+  }
+
+  /** In the order of the models' declarations. */
+  records(): readonly MeasureRecord[] {
+    for (const [measure, bins] of this.bins) measure.bins = [...bins.values()];
+    const records: MeasureRecord[] = [];
+    for (const measures of this.groups.values()) {
+      for (const measure of measures.values()) {
+        const points = this.points.get(measure);
+        if (points === undefined) records.push(measure);
+        else
+          for (const point of [...points.values()].sort((a, b) => a.after! - b.after!)) records.push(point);
+      }
+    }
+    return records;
+  }
+}

@@ -1,0 +1,165 @@
+/** What is told of a history that is wrong: the cause first, in the object's own words. */
+import { describe, expect, test } from 'vitest';
+import { type CheckHistoryOptions, checkHistory } from '../../../src/analysis/check/check-history.js';
+import { checkCountingHistory } from '../../../src/analysis/check/counting/from-text.js';
+import type { CountingCheckerName } from '../../../src/analysis/history/counting-names.js';
+import type { Json } from '../../../src/analysis/history/history.js';
+import { readHistory } from '../../../src/analysis/history/read-history.js';
+
+type Line = readonly [process: number | string, type: string, f: string, value: Json, node?: string];
+
+const text = (lines: readonly Line[]) =>
+  lines
+    .map(([process, type, f, value, node], i) =>
+      JSON.stringify({ process, type, f, value, node, time: i * 1e9 }),
+    )
+    .join('\n');
+
+function told(model: string, lines: readonly Line[], options: Partial<CheckHistoryOptions> = {}) {
+  const checked = checkHistory(text(lines), { model, ...options });
+  if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
+  return checked.result.failure?.explanation ?? checked.result.verdict;
+}
+
+const done = (process: number, f: string, value: Json, answer: Json = value): Line[] => [
+  [process, 'invoke', f, value],
+  [process, 'ok', f, answer],
+];
+
+describe('a write that failed and was seen', () => {
+  test('before it failed: a dirty read', () => {
+    const lines: Line[] = [
+      ...done(0, 'write', 1),
+      [0, 'invoke', 'write', 2],
+      ...done(1, 'read', null, 2),
+      [0, 'fail', 'write', 2],
+      ...done(1, 'read', null, 1),
+    ];
+    expect(told('register', lines)).toBe(
+      'No order of the operations explains "read 2" of process 1 (event 3) which completed at 4 s. It shows the effect ' +
+        'of "write 2" of process 0 (event 2), which failed at 5 s: a dirty read.',
+    );
+  });
+
+  test.each<[string, string, Line[], RegExp]>([
+    [
+      'a register',
+      'register',
+      done(1, 'read', null, 5),
+      /"write 5" .* had been reported as failed at 1 s\. So it did/,
+    ],
+    ['a set', 'set', done(1, 'read', null, [5]), /"add 5" .* had been reported as failed/],
+    ['a queue', 'queue', done(1, 'dequeue', null, 5), /"enqueue 5" .* had been reported as failed/],
+    ['a bag', 'unordered-queue', done(1, 'dequeue', null, 5), /"enqueue 5" .* had been reported as failed/],
+    ['a stack', 'stack', done(1, 'pop', null, 5), /"push 5" .* had been reported as failed/],
+    ['a counter', 'counter', done(1, 'read', null, 5), /"add 5" .* had been reported as failed/],
+  ])('after it failed: it did happen, in %s', (_, model, answer, expected) => {
+    const f = { register: 'write', stack: 'push', set: 'add', counter: 'add' }[model] ?? 'enqueue';
+    expect(told(model, [[0, 'invoke', f, 5], [0, 'fail', f, 5], ...answer])).toMatch(expected);
+  });
+
+  test('not where another write explains the value', () => {
+    const lines: Line[] = [
+      ...done(0, 'write', 2),
+      ...done(0, 'write', 1),
+      [2, 'invoke', 'write', 2],
+      [2, 'fail', 'write', 2],
+    ];
+    expect(told('register', [...lines, ...done(1, 'read', null, 2)])).not.toMatch(/fail/);
+  });
+});
+
+describe('a lock', () => {
+  test('that two held: who, and for how long', () => {
+    const lines: Line[] = [
+      ...done(1, 'acquire', null),
+      ...done(0, 'acquire', null),
+      ...done(0, 'release', null),
+      ...done(1, 'release', null),
+    ];
+    expect(told('mutex', lines)).toBe('Process 1 and process 0 both held the lock, from 3 s to 4 s.');
+    expect(told('mutex', [...lines.slice(0, 2), ...lines.slice(6), ...lines.slice(2, 6)])).toBe('pass');
+  });
+});
+
+describe('answers with many values', () => {
+  const many = Array.from({ length: 40 }, (_, i) => i);
+  const adds = (f: string) => many.flatMap((value) => done(0, f, value));
+
+  test('a set: what the answer lacks, and what it has too much', () => {
+    const answer = [...many.filter((value) => value !== 17 && value !== 31), 99];
+    expect(told('set', [...adds('add'), ...done(1, 'read', null, answer)])).toMatch(
+      /leaves the set as \{0, 1, 2, …, 37, 38, 39\}\. Compared with that, this answer lacks 17 and 31 and shows 99 beyond that\./,
+    );
+  });
+
+  test('a list: the end that differs', () => {
+    expect(told('list-append', [...adds('append'), ...done(1, 'read', null, many.slice(0, -1))])).toMatch(
+      /"read \[0,1,2,…,36,37,38\]".* as \[0,1,2,…,37,38,39\]\. Compared with that, this answer lacks 39\./,
+    );
+    const swapped = [...many.slice(0, 37), 38, 37, 39];
+    expect(told('list-append', [...adds('append'), ...done(1, 'read', null, swapped)])).toMatch(
+      /this answer has 38 where 37 comes\./,
+    );
+  });
+
+  test('several registers: the one that is wrong', () => {
+    const write = done(0, 'write', { x: 1, y: 2 });
+    expect(told('multi-register', [...write, ...done(1, 'read', null, { x: 1, y: 3 })])).toMatch(
+      /this answer shows y as 3\./,
+    );
+  });
+});
+
+test('two compare-and-sets at once: the other one is the cause', () => {
+  const lines: Line[] = [
+    ...done(0, 'write', 1),
+    [1, 'invoke', 'cas', [1, 2]],
+    [2, 'invoke', 'cas', [1, 3]],
+    [1, 'ok', 'cas', [1, 2]],
+    [2, 'ok', 'cas', [1, 3]],
+  ];
+  const timeline = told('cas-register', lines);
+  expect(timeline).toMatch(
+    /"cas 1 -> 2" of process 1 .* went on at the same time: whichever of the two came first/,
+  );
+  expect(timeline).not.toMatch(/Nothing else/);
+});
+
+describe('many that were lost for one reason', () => {
+  const confirmed = (f: string, value: number, node: string): Line[] => [
+    [0, 'invoke', f, value],
+    [0, 'ok', f, value, node],
+  ];
+  const puts = (f: string): Line[] => [
+    ...confirmed(f, 1, 'n1'),
+    ['nemesis', 'info', 'freeze', 'n3'],
+    ...[2, 3, 4].flatMap((value) => confirmed(f, value, 'n3')),
+    ...confirmed(f, 5, 'n1'),
+  ];
+
+  test.each<[CountingCheckerName, Line[], string]>([
+    ['set-full', [...puts('add'), ...done(1, 'read', null, [1, 5])], '3 elements were lost'],
+    ['set', [...puts('add'), ...done(1, 'read', null, [1, 5])], '3 elements are not in the last read'],
+    [
+      'total-queue',
+      [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)],
+      '3 elements were confirmed and never seen again',
+    ],
+  ])('%s', (name, lines, what) => {
+    const checked = checkCountingHistory(readHistory(text(lines)), name);
+    const stories =
+      checked.kind === 'checked' ? checked.result.failures.map(({ explanation }) => explanation) : [];
+    expect(stories).toHaveLength(1);
+    expect(stories[0]).toContain(
+      `${what}, all acknowledged by n3 between 4 s and 8 s, after "freeze n3" began. The first: `,
+    );
+  });
+
+  test('a queue: how many, before any order', () => {
+    const lines = [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)];
+    expect(told('queue', lines)).toMatch(
+      /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first is of "enqueue 2"/,
+    );
+  });
+});

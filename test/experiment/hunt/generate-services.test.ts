@@ -1,0 +1,105 @@
+/** Hunts on systems of services: faults on any node and any edge, as long as those who ask are patient. */
+import { expect, test } from 'vitest';
+import { distinctTimes } from '../../../src/experiment/hunt/own-times.js';
+import { groupsOf } from '../../../src/language/selectors/selector.js';
+import type { Fault } from '../../../src/sim/faults/index.js';
+import { selectorsOf } from '../../../src/sim/faults/index.js';
+import { casesOf, drawn, models, read } from './systems.js';
+
+const SHOP = `
+duration: 20s
+nodes:
+  shop:
+    model: service
+    count: 2
+    params: { operations: [ call stock, call payments ] }
+    calls: { payments: { timeout: 700ms, attempts: 2, backoff: 'constant(30ms)', breaker: 'failures(5, open=4s)' } }
+  stock: { model: service }
+  payments: { model: service, params: { operations: [ call bank ] }, calls: { bank: { deadline: 600ms } } }
+  bank: { model: service }
+clients:
+  users: { target: shop, arrivals: poisson(50/s), timeout: 3s }
+expect: [ recovers(users) within 2s ]
+`;
+const STORE = `
+duration: 20s
+nodes: { db: { model: consensus/raft, count: 3 } }
+clients: { users: { target: db, arrivals: poisson(50/s), timeout: 3s } }
+expect: [ linearizable(users) ]
+`;
+
+const plan = drawn(casesOf(SHOP), 400).flatMap(({ faults }) => faults);
+
+/** Both ends of a fault between two groups alone: `payments bank`. */
+const edgeOf = ({ action }: Fault): string | undefined => {
+  const sides = selectorsOf(action).map((selector) => [...groupsOf(selector)]);
+  const [left, right] = sides;
+  const narrow = sides.length === 2 && left!.length === 1 && right!.length === 1 && left![0] !== right![0];
+  return narrow ? [left![0], right![0]].toSorted().join(' ') : undefined;
+};
+
+test('every edge is cut, held up and made worse, and no two groups that never ask each other', () => {
+  const edges = (kind: string) =>
+    [
+      ...new Set(plan.filter(({ action }) => action.kind === kind).flatMap((fault) => edgeOf(fault) ?? [])),
+    ].sort();
+  const all = ['bank payments', 'payments shop', 'shop stock', 'shop users'];
+  for (const kind of ['partition', 'hold', 'degrade'])
+    expect(edges(kind).filter((edge) => all.includes(edge))).toEqual(all);
+  // One seed in ten takes everybody to speak to everybody.
+  const strange = plan.flatMap((fault) => edgeOf(fault) ?? []).filter((edge) => !all.includes(edge));
+  expect(strange.length).toBeLessThan(plan.length / 50);
+});
+
+test.each(['crash', 'pause', 'slow', 'delay'])('every service is hit by %s', (kind) => {
+  const hit = plan.filter(({ action }) => action.kind === kind).flatMap(({ action }) => selectorsOf(action));
+  expect([...new Set(hit.flatMap((selector) => [...groupsOf(selector)]))].toSorted()).toEqual([
+    'bank',
+    'payments',
+    'shop',
+    'stock',
+  ]);
+});
+
+test('control: in a store no link is made worse for one of its ends alone', () => {
+  const faults = drawn(casesOf(STORE), 200).flatMap((each) => each.faults);
+  const worse = faults.filter(({ action }) => action.kind === 'degrade');
+  expect(worse.length).toBeGreaterThan(20);
+  expect(worse.filter((fault) => edgeOf(fault) !== undefined)).toEqual([]);
+});
+
+test('how long callers wait, pause and stay away are times of the system', () => {
+  const times = distinctTimes(read(SHOP).scenario, models).map(({ name, length }) => [name, length / 1e6]);
+  expect(times).toEqual([
+    ['shop.payments.breaker', 4000],
+    ['users.timeout', 3000],
+    ['shop.stock.timeout', 1000], // as is usual
+    ['shop.payments.timeout', 700],
+    ['payments.bank.deadline', 600],
+    ['shop.payments.backoff', 30],
+  ]);
+});
+
+test('control: how patient the clients of a store are is not', () => {
+  const names = distinctTimes(read(STORE).scenario, models).map(({ name }) => name);
+  expect(names).toContain('db.electionTimeout');
+  expect(names.filter((name) => !name.startsWith('db.'))).toEqual([]);
+});
+
+test('many faults last about as long as the longest of these times', () => {
+  const within = (from: number, to: number, faults: readonly Fault[]) =>
+    faults.filter(({ duration = 0 }) => duration >= from * 1e9 && duration <= to * 1e9).length /
+    faults.length;
+  const hasty = SHOP.replace('open=4s', 'open=40ms').replace('timeout: 3s', 'timeout: 50ms');
+  const others = drawn(casesOf(hasty), 400).flatMap(({ faults }) => faults);
+  expect(within(1.5, 6, plan)).toBeGreaterThan(1.3 * within(1.5, 6, others));
+});
+
+test('the edge from a load balancer to its servers is known', () => {
+  const { probeResults } = casesOf(`
+duration: 1s
+nodes: { lb: { model: traffic/load-balancer, params: { servers: api } }, api: { model: service } }
+clients: { users: { target: lb, arrivals: poisson(50/s) } }
+`);
+  expect(probeResults?.groups.map(({ sendsTo }) => sendsTo)).toEqual([['api'], []]);
+});

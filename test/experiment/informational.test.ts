@@ -1,0 +1,161 @@
+/** What is judged and not demanded: told of all runs, and without a say in whether they are valid. */
+import { describe, expect, test } from 'vitest';
+import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
+import type { Disturbance } from '../../src/analysis/check/recovery.js';
+import { createAggregate } from '../../src/experiment/aggregate.js';
+import { summarise } from '../../src/experiment/summary.js';
+import { createPointRuns } from '../../src/experiment/sweep/point.js';
+import type { Expectation } from '../../src/scenario/expectations/index.js';
+import { aggregated, bound, content, many, record, scenario, violation } from './runs.js';
+
+const linearizable: Expectation = { kind: 'linearizable', text: 'linearizable(app)', client: 'app' };
+const slow = bound('max(app) < 4ms', { kind: 'max' }, '<', 4e6);
+
+/** Finds the first two operations wrong where one of the run's took 7 ms. */
+const wrongAt7: LinearizabilityCheck = (operations) => {
+  const isWrong = operations.some(({ start, completedAt = 0 }) => completedAt - start === 7e6);
+  return {
+    verdict: isWrong ? 'fail' : 'pass',
+    checked: operations.length,
+    explanation: 'as told',
+    window: isWrong ? [0, 1] : [],
+  };
+};
+
+const evaluating = (...evaluate: Expectation[]) => scenario([], { judge: evaluate });
+const runs = (...took: number[]) =>
+  took.map((ms, i) =>
+    record(
+      String(i + 1),
+      many(20, () => ({ took: ms })),
+    ),
+  );
+const found = (of: ReturnType<typeof scenario>, records: ReturnType<typeof runs>, check = wrongAt7) =>
+  aggregated(of, records, check).result();
+
+describe('over all runs', () => {
+  test('what no run breaks holds', () => {
+    const { verdict, informational } = found(evaluating(linearizable), runs(1, 2, 3));
+    expect(verdict).toBe('pass');
+    expect(informational).toEqual([
+      {
+        text: 'linearizable(app)',
+        finding: 'holds',
+        observed: '60 operations in 3 runs',
+        checked: 60,
+        seeds: [],
+      },
+    ]);
+  });
+
+  test('control: what one run breaks is violated, with its seed, and the experiment stays valid', () => {
+    const { verdict, reasons, informational } = found(evaluating(linearizable), runs(1, 7, 7));
+    expect({ verdict, reasons }).toEqual({ verdict: 'pass', reasons: [] });
+    expect(informational).toMatchObject([
+      { finding: 'violated', observed: 'violated in 2 of 3 runs', seeds: ['2', '3'] },
+    ]);
+    const demanded = found(scenario([linearizable]), runs(1, 7, 7));
+    expect(demanded).toMatchObject({ verdict: 'fail', informational: [] }); // the same, but expected
+  });
+
+  test('what found nothing to judge is not asked, and is no reason to be invalid', () => {
+    const { verdict, informational } = found(
+      evaluating(linearizable, slow),
+      runs().concat([record('1', [])]),
+    );
+    expect(verdict).toBe('pass');
+    expect(informational).toMatchObject([
+      { finding: 'not asked', checked: 0, seeds: [], observed: 'judged nothing: app did no operation' },
+      { finding: 'not asked', checked: 0, seeds: [] },
+    ]);
+  });
+
+  test('runs in which there was nothing to judge are set aside', () => {
+    const some = [...runs(1), record('9', [])];
+    expect(found(evaluating(linearizable), some).informational).toMatchObject([
+      { finding: 'holds', checked: 20 },
+    ]);
+    const other = [record('8', []), ...runs(7)];
+    expect(found(evaluating(linearizable), other).informational).toMatchObject([
+      { finding: 'violated', seeds: ['1'] },
+    ]);
+  });
+
+  test('without a fault there is nothing to recover from, but a run that is too short leaves it unknown', () => {
+    const recovers: Expectation = { kind: 'recovers', text: 'recovers(app)', client: 'app', within: 1e9 };
+    const of = evaluating(recovers);
+    const [run] = runs(1);
+    const foundWith = (disturbance?: Disturbance) => {
+      const all = createAggregate(of, '0');
+      all.add(summarise(of, run!, content, disturbance));
+      return all.result().informational;
+    };
+    expect(foundWith()).toMatchObject([{ finding: 'not asked', checked: 0, seeds: [] }]);
+    const late = { what: 'the last fault', over: of.duration, without: () => run! };
+    expect(foundWith(late)).toMatchObject([{ finding: 'unknown', seeds: ['1'] }]);
+  });
+
+  test('a checker that crashes leaves it unknown', () => {
+    const crash: LinearizabilityCheck = () => {
+      throw new Error('out of room');
+    };
+    const { verdict, informational } = found(evaluating(linearizable), runs(1), crash);
+    expect(verdict).toBe('pass');
+    expect(informational).toMatchObject([{ finding: 'unknown', seeds: ['1'] }]);
+  });
+
+  test('bounds are judged on all runs together', () => {
+    expect(found(evaluating(slow), runs(1, 3), content).informational).toMatchObject([{ finding: 'holds' }]);
+    expect(found(evaluating(slow), runs(1, 9), content).informational).toMatchObject([
+      { finding: 'violated', seeds: ['2'] },
+    ]);
+  });
+
+  test('a rule that is judged does not make a run invalid when it breaks; any other does', () => {
+    const rule: Expectation = { kind: 'invariant', text: 'invariant(db)', group: 'db', rule: undefined };
+    const broken = [
+      record('1', many(5), {
+        violations: [violation()],
+        rules: [{ group: 'db', rule: 'log matching', checked: 3 }],
+      }),
+    ];
+    expect(found(evaluating(rule), broken)).toMatchObject({
+      verdict: 'pass',
+      informational: [{ finding: 'violated', seeds: ['1'] }],
+    });
+    expect(found(evaluating(), broken)).toMatchObject({ verdict: 'fail' });
+  });
+});
+
+test('the run that is shown is one that violates it', () => {
+  expect(aggregated(evaluating(linearizable), runs(1, 2, 7), wrongAt7).runToShow()).toEqual({
+    seed: '3',
+    why: 'the first that violates what was judged',
+  });
+});
+
+test('a point of a sweep names the command that shows a violation', () => {
+  const of = evaluating(linearizable);
+  const replay = (seed: string) => `foretell run x.yaml --seed ${seed} --runs 1`;
+  const point = createPointRuns(of, { version: '0', untilCi: undefined, replay });
+  for (const run of runs(1, 7)) {
+    const { seed } = run;
+    point.take({ kind: 'finished', seed, summary: summarise(of, run, wrongAt7), span: undefined });
+  }
+  expect(point.result([0]).informational).toMatchObject([
+    { finding: 'violated', seeds: ['2'], replay: replay('2') },
+  ]);
+});
+
+test('a point of a sweep names no command where the finding is unknown', () => {
+  const of = evaluating(linearizable);
+  const crash: LinearizabilityCheck = () => {
+    throw new Error('out of room');
+  };
+  const point = createPointRuns(of, { version: '0', untilCi: undefined, replay: () => 'foretell run' });
+  const [run] = runs(1);
+  point.take({ kind: 'finished', seed: '1', summary: summarise(of, run!, crash), span: undefined });
+  const [evaluated] = point.result([0]).informational;
+  expect(evaluated).toMatchObject({ finding: 'unknown', seeds: ['1'] });
+  expect(evaluated).not.toHaveProperty('replay');
+});

@@ -1,0 +1,163 @@
+/**
+ * The judge of one value: sure by the runs, not surer for looking often, and honest about what it cannot tell.
+ *
+ * Runs are made up: each has operations of one latency, drawn from a normal distribution over the runs.
+ */
+import { expect, test } from 'vitest';
+import type { RunOutcome } from '../../../src/experiment/run-one.js';
+import { seedsOf } from '../../../src/experiment/simulate.js';
+import { createSizeEvaluator, looksOf } from '../../../src/experiment/size/evaluate.js';
+import { summarise } from '../../../src/experiment/summary.js';
+import { normalQuantile } from '../../../src/kernel/math.js';
+import { createStreams } from '../../../src/kernel/random.js';
+import { type Brief, MS } from '../../analysis/operations.js';
+import { bound, content, many, record, scenario } from '../runs.js';
+
+const mean = bound('mean(app) < 10ms', { kind: 'mean' }, '<', 10 * MS);
+const p90 = bound('p90(app) < 10ms', { kind: 'quantile', quantile: 0.9 }, '<', 10 * MS);
+
+function evaluate(
+  bounds: readonly (typeof mean)[],
+  runsMax: number,
+  briefs: (run: number) => Brief[],
+  confidence = 0.95,
+) {
+  const of = scenario(bounds);
+  const seeds = seedsOf('1', runsMax);
+  const { take, checked: evaluated } = createSizeEvaluator(of, { seeds, confidence });
+  seeds.some((seed, run) => {
+    const summary = summarise(of, record(seed, briefs(run)), content);
+    return take({ kind: 'finished', seed, summary, span: undefined } satisfies RunOutcome);
+  });
+  return evaluated();
+}
+
+const steady =
+  (took: (run: number) => number, count = 20) =>
+  (run: number) =>
+    many(count, () => ({ took: took(run) }));
+
+test('looks are few and end with the last run', () => {
+  expect(looksOf(100)).toEqual([5, 10, 20, 40, 80, 100]);
+  expect(looksOf(5)).toEqual([5]);
+  expect(looksOf(2)).toEqual([2]);
+});
+
+test('what is clear takes few runs, what is close takes more, what is too close stays undecided', () => {
+  const near = (by: number) => steady((run) => 10 + by + (run % 2 === 0 ? 1 : -1));
+  expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 5 });
+  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 5 });
+  const close = evaluate([mean], 100, near(-0.5));
+  expect(close).toMatchObject({ verdict: 'pass' });
+  expect(close.runs).toBeGreaterThan(10);
+  expect(evaluate([mean], 100, near(-0.01))).toMatchObject({ verdict: 'inconclusive', runs: 100 });
+});
+
+test('figures are those of the merged runs, with limits and how sure', () => {
+  const { bounds } = evaluate(
+    [mean],
+    20,
+    steady((run) => 6 + (run % 2)),
+  );
+  expect(bounds[0]!.value).toBeCloseTo((6 + 2 / 5) * MS, 3); // the five runs 6, 7, 6, 7, 6
+  expect(bounds[0]!.low!).toBeLessThan(bounds[0]!.value!);
+  expect(bounds[0]!.high!).toBeLessThan(10 * MS);
+  expect(bounds[0]!.confidenceReached!).toBeGreaterThan(0.95);
+});
+
+test('several bounds: all must be kept, one that is broken is enough', () => {
+  const runs = (run: number) => many(20, (i) => ({ took: i < 15 ? 5 : 20 + (run % 2) }));
+  expect(evaluate([mean], 50, runs).verdict).toBe('pass');
+  expect(evaluate([p90], 50, runs).verdict).toBe('fail');
+  expect(evaluate([mean, p90], 50, runs)).toMatchObject({
+    verdict: 'fail',
+    bounds: [{ verdict: 'pass' }, { verdict: 'fail' }],
+  });
+});
+
+test('runs too small for a quantile are put together, as far as that goes', () => {
+  const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
+  const some = (took: number) => (run: number) => many(100, () => ({ took: took + (run % 3) * 0.1 }));
+  expect(evaluate([p99], 100, some(5))).toMatchObject({ verdict: 'pass' }); // 100 operations have no p99, 500 have
+  expect(evaluate([p99], 100, some(15))).toMatchObject({ verdict: 'fail' });
+  const few = evaluate([p99], 4, some(5)); // 400 operations in all
+  expect(few.verdict).toBe('inconclusive');
+  expect(few.bounds[0]!.observed).toMatch(/too few operations/);
+});
+
+test('bursts: a quantile is judged by how many lie beyond the bound, so that few runs do not look too sure', () => {
+  // In one run of five, 8 % take 30 ms, in the others none: 1.6 % in all, so p99 is 30 ms and the bound is broken.
+  const p99 = bound('p99(app) < 20ms', { kind: 'quantile', quantile: 0.99 }, '<', 20 * MS);
+  const draw = createStreams('1').named('bursts');
+  let met = 0;
+  for (let i = 0; i < 200; i++) {
+    const { verdict } = evaluate([p99], 10, () => {
+      const burst = draw() < 0.2;
+      return many(100, (k) => ({ took: burst && k < 8 ? 30 : 5 }));
+    });
+    if (verdict === 'pass') met++;
+  }
+  // Wrong in 5 % of cases by what it promises, and where none of ten runs has a burst (0.8^10 = 10.7 %), of which nothing
+  // can tell: 15.7 % of 200 at a level of 0.001.
+  const [chance, tries] = [0.05 + 0.107, 200];
+  expect(met).toBeLessThan(tries * chance + 3.29 * Math.sqrt(tries * chance * (1 - chance)));
+});
+
+test('who is not answered is slower than any bound', () => {
+  const none = evaluate([mean], 20, () => many(20, () => ({ outcome: 'info' })));
+  expect(none.verdict).toBe('fail');
+  const some = (every: number) => (run: number) =>
+    many(200, (i) => (i % every === 0 ? { outcome: 'fail' } : { took: 5 + (run % 2) * 0.1 }));
+  expect(evaluate([mean], 20, some(2))).toMatchObject({
+    verdict: 'fail',
+    bounds: [{ observed: '5.04 ms, of 50.0 % answered' }],
+  });
+  expect(evaluate([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ value: null }] });
+  // The control: one of 200 is within what either allows.
+  expect(evaluate([mean], 20, some(200)).verdict).toBe('pass');
+  expect(evaluate([p90], 20, some(200)).verdict).toBe('pass');
+});
+
+test('a run that is lost or stopped early leaves it undecided, and says so', () => {
+  const of = scenario([mean]);
+  const { take, checked: evaluated } = createSizeEvaluator(of, { seeds: seedsOf('1', 20), confidence: 0.95 });
+  expect(take({ kind: 'lost', seed: '1', why: 'exit code 3, twice' })).toBe(true);
+  expect(evaluated()).toMatchObject({
+    verdict: 'inconclusive',
+    caution: 'seed 1 is lost: exit code 3, twice',
+  });
+});
+
+/**
+ * At the bound itself either verdict is wrong by definition, and each must come at most in 1 of 20 cases: 400
+ * cases at 5 % are at most 34 with 99.9 % (binomial). The control looks as often and splits nothing.
+ */
+test('looking several times errs no more often than was asked', () => {
+  const streams = createStreams('judge');
+  let [meets, fails, naive] = [0, 0, 0];
+  for (let i = 0; i < 400; i++) {
+    const uniform = streams.named(`case ${i}`);
+    const draws = Array.from({ length: 40 }, () => 10 + normalQuantile(uniform()));
+    const { verdict } = evaluate(
+      [mean],
+      40,
+      steady((run) => draws[run]!, 1),
+    );
+    if (verdict === 'pass') meets += 1;
+    if (verdict === 'fail') fails += 1;
+    if (looksOf(40).some((runs) => isBelow(draws.slice(0, runs)))) naive += 1;
+  }
+  expect(meets).toBeLessThanOrEqual(34);
+  expect(fails).toBeLessThanOrEqual(34);
+  expect(meets + fails).toBeGreaterThan(0);
+  expect(naive).toBeGreaterThan(34);
+});
+
+/** One-sided t at 95 %, as if there were one look. */
+function isBelow(values: readonly number[]): boolean {
+  const n = values.length;
+  const average = values.reduce((sum, value) => sum + value, 0) / n;
+  const variance = values.reduce((sum, value) => sum + (value - average) ** 2, 0) / (n - 1);
+  const t = { 5: 2.132, 10: 1.833, 20: 1.729, 40: 1.685 }[n]!;
+  return average + t * Math.sqrt(variance / n) < 10;
+}

@@ -1,0 +1,174 @@
+/** The story names what gave first and whether it came back, and tells nothing where nothing happened. */
+import { expect, test } from 'vitest';
+import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
+import type { System } from '../../../src/analysis/results/system.js';
+import { simulateAndFollow } from '../../../src/experiment/follow.js';
+import { effort } from '../../support/effort.js';
+import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
+import { edgeTo, followed, service, station, users } from './followed.js';
+
+const shipped = (name: string, settings: Settings = {}) =>
+  simulateAndFollow(scenarioOf(`services/${name}.yaml`, settings), models, { seed: '1' }, 'system').system!;
+const kinds = ({ timeline }: System) => timeline.map(({ kind }) => kind);
+
+test('a slow dependency takes the threads of its caller, unless a bulkhead runs out first', () => {
+  expect(firstToFail(shipped('slow-dependency').timeline)!.text).toMatch(
+    /^The threads of site run out.*calling reviews/,
+  );
+  const { timeline } = shipped('slow-dependency', { protection: 'bulkhead' });
+  expect(firstToFail(timeline)).toMatchObject({ kind: 'full', at: 'site → reviews' });
+  expect(timeline.filter(({ text }) => /search|threads/.test(text))).toEqual([]);
+});
+
+test('a pool runs out while all cores are mostly idle', () => {
+  const { timeline, nodes, paths } = shipped('empty-pool');
+  expect(firstToFail(timeline)).toMatchObject({ kind: 'full', at: 'api → db' });
+  expect(paths[1]!.hops[0]!.part).toBe('pool');
+  for (const { resources } of nodes) expect(resources[0]!.utilisation).toBeLessThan(0.2);
+});
+
+test('a deadline that is handed down saves most of the wasted work', () => {
+  const wasted = (deadline: string) => shipped('deadlines', { deadline }).nodes[2]!.abandoned;
+  expect(wasted('handed down')).toBeLessThan(wasted('not handed down') / 2);
+});
+
+test('of eight hops, one makes the mean and another the tail', () => {
+  expect(
+    shipped('eight-hops', { duration: '15s' })
+      .paths.slice(0, 2)
+      .map(({ hops }) => hops[0]!.at),
+  ).toEqual(['pricing', 'stock']);
+});
+
+const SERVER = { a: station({ servers: 2, service: 'exponential(20ms)' }) };
+const LOAD = { arrivals: 'poisson(50/s)', timeout: '300ms' };
+
+test('a retry storm outlasts its fault; without retries the system comes back', () => {
+  const rest = { duration: '20s', faults: [{ at: '5s', for: '3s', slow: 'a', by: 5 }] };
+  const storm = kinds(followed(SERVER, { ...LOAD, attempts: 4 }, rest));
+  expect(storm.filter((kind) => kind !== 'slow' && kind !== 'delayed')).toEqual([
+    'fault',
+    'full',
+    'failing',
+    'retries',
+    'unanswered',
+    'not recovered',
+  ]);
+  expect(kinds(followed(SERVER, LOAD, rest)).at(-1)).toBe('recovered');
+});
+
+test('clients that leave during their own peak do not count as still affected', () => {
+  const clients = {
+    users: users(LOAD),
+    crowd: users({ ...LOAD, arrivals: 'poisson(150/s)', from: '5s', until: '7s' }),
+  };
+  const seen = followed(SERVER, {}, { duration: '20s', clients });
+  expect(seen.timeline).toContainEqual(expect.objectContaining({ kind: 'unanswered', at: 'crowd' }));
+  expect(kinds(seen).at(-1)).toBe('recovered');
+});
+
+test('one overloaded node of four is named, although their mean is low', () => {
+  const { timeline, nodes } = followed(
+    { a: station({ service: '150ms' }, { count: 4 }) },
+    { balance: 'pinned', timeout: '1min' },
+  );
+  expect(nodes[0]!.resources[0]!.utilisation).toBeLessThan(0.3);
+  expect(firstToFail(timeline)!.text).toContain('run out on a/1:');
+});
+
+test('a fault without consequences has no symptoms in nine of ten runs', () => {
+  const nodes = { a: service(['compute 0.1ms', 'call b', 'fail 1%']), b: SERVER.a };
+  const faults = [{ at: '20s', for: '5s', slow: 'a', by: 1.1 }];
+  const runs = Array.from({ length: effort(10, 200) }, (_, seed) =>
+    kinds(followed(nodes, LOAD, { duration: '30s', seed, faults })).join(),
+  );
+  expect(runs.filter((told) => told !== 'fault,unnoticed').slice(runs.length / 10)).toEqual([]);
+});
+
+test('without a time to compare with, nothing is called unnoticed', () => {
+  expect(
+    kinds(followed({ a: service(['wait 1ms']) }, {}, { faults: [{ at: '0s', slow: 'a', by: 9 }] })),
+  ).toEqual(['fault']);
+});
+
+test('the size that a pool needs is not capped by the threads before it', () => {
+  const nodes = {
+    a: service(['call b'], { calls: { b: { limit: 'pool(2)' } } }, { threads: 4 }),
+    b: service(['wait 10ms']),
+  };
+  const faults = [{ at: '3s', for: '4s', slow: 'b', by: 9.8 }];
+  const { timeline } = followed(nodes, { arrivals: 'constant(50/s)' }, { faults });
+  // 50/s × 100 ms
+  expect(Number(/the usual \S+ need (\S+)/.exec(firstToFail(timeline)!.text)![1])).toBeCloseTo(5, 0);
+});
+
+test('of several faults, the recovery names the one that it follows', () => {
+  const faults = ['3s', '7s'].map((at) => ({ at, for: '1s', fail: 'a' }));
+  expect(followed(SERVER, LOAD, { faults }).timeline.at(-1)!.text).toContain('the fault that began at 7');
+});
+
+test.each([
+  ['remedies', { remedy: 'LIFO' }, 30, /^The clients are back.*busy then: api/],
+  ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system is back/],
+])(
+  'users are back in spite of a backlog, or of a scraper that always fails: %s',
+  (name, settings, by, text) => {
+    const scenario = scenarioOf(`overload/${name}.yaml`, settings);
+    const last = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!.timeline.at(-1)!;
+    expect(last).toMatchObject({ kind: 'recovered', text: expect.stringMatching(text) });
+    expect(last.time_s).toBeLessThan(by);
+  },
+);
+
+test.each([
+  ['a', 'users → a'],
+  ['b', 'a → b'],
+])('after a crash of %s, the calls to it give first', (crash, at) => {
+  const { timeline } = followed(
+    { a: service(['call b']), b: service(['wait 1ms']) },
+    {},
+    { faults: [{ at: '4s', for: '2s', crash }] },
+  );
+  expect(firstToFail(timeline)).toMatchObject({ kind: 'failing', at });
+  expect(timeline.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
+});
+
+test('a system is back to normal when its last operation is answered and no more arrive', () => {
+  const calls = { b: { attempts: 'unlimited', backoff: 'constant(200ms)' } };
+  const nodes = { a: service(['call b'], { calls }), b: service(['wait 1ms']) };
+  const last = (client: object, fault: object) =>
+    followed(
+      nodes,
+      { timeout: '30s', ...client },
+      { duration: '20s', faults: [{ at: '4s', fail: 'b', ...fault }] },
+    ).timeline.at(-1)!;
+  const ended = last({ until: '6s' }, { for: '4s' });
+  expect(ended).toMatchObject({ kind: 'recovered', text: expect.stringContaining('no traffic') });
+  expect(ended.time_s).toBeCloseTo(8.2, 0);
+  expect(last({ until: '6s' }, {}).kind).toBe('not recovered');
+});
+
+test('without a tested cause, a fault of an unused group is not named', () => {
+  const nodes = {
+    a: service(['call b'], { calls: { b: { timeout: '1s' } } }),
+    b: service(['wait 1ms']),
+    spare: service(['wait 1ms']),
+  };
+  const faults = [
+    { at: '4s', for: '3s', pause: 'b' },
+    { at: '4500ms', for: '1s', crash: 'spare' },
+  ];
+  expect(followed(nodes, {}, { faults }).findings[0]).toContain('pause b');
+});
+
+test('a call in progress at the end is not a failure, but one that is stuck is', () => {
+  const nodes = {
+    a: { model: 'messaging/queue', params: { consumers: 'b' } },
+    b: service(['call c'], { calls: { c: { timeout: '1min' } } }),
+    c: service(['wait 1s']),
+  };
+  const edge = (faults: object[]) =>
+    edgeTo(followed(nodes, { operations: { job: '100%' }, arrivals: 'constant(2/s)' }, { faults }), 'c');
+  expect(edge([])).toMatchObject({ failed: 0, attemptsFailed: 0, errors: [] });
+  expect(edge([{ at: '5s', pause: 'c' }]).failed).toBeGreaterThan(0);
+});

@@ -1,0 +1,24 @@
+/** Runs the text of a scenario once, and judges its expectations. */
+import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
+import { simulate } from '../../src/experiment/simulate.js';
+import { summarise } from '../../src/experiment/summary.js';
+import { parseScenario } from '../../src/host/builtin.js';
+import { models as builtin, type Settings } from './small-scenario.js';
+
+export const parsed = (text: string, settings: Settings = {}, models = builtin) =>
+  parseScenario(text, {
+    file: 'test.yaml',
+    models,
+    readFile: () => undefined,
+    settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
+  });
+
+export function evaluated(text: string, settings: Settings = {}, models = builtin) {
+  const read = parsed(text, settings, models);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { scenario } = read;
+  const { record } = simulate(scenario, models, { seed: '1', freeze: true });
+  if (record.violations.length > 0) throw new Error(JSON.stringify(record.violations));
+  const { evaluations, metrics } = summarise(scenario, record, linearizableObject);
+  return { scenario, record, metrics, evaluations, verdicts: evaluations.map(({ verdict }) => verdict) };
+}
