@@ -29,7 +29,7 @@ export type HttpHeaders = { readonly [Name in (typeof TIMES)[number]]?: number }
   readonly [Name in (typeof FLAGS)[number]]?: true;
 };
 
-/** The head of a response. It passes through `ctx.forward`, `ctx.relay` and `ctx.answer`. */
+/** The head of a response. It passes through `ctx.forward`, `ctx.relay` and `ctx.respond`. */
 export interface HttpHead {
   readonly status: number;
   readonly headers: HttpHeaders;

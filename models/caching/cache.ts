@@ -92,7 +92,7 @@ export const cache: Model<Server> = {
       yield* ctx.work('threads', ctx.params.service());
       if (request.f === 'invalidate') yield* serveInvalidate(state, request, ctx);
       else if (ctx.params.store.length === 0) yield* serveAside(state, request, ctx);
-      else ctx.answer(request, yield* requestThrough(state, request, request, ctx));
+      else ctx.respond(request, yield* requestThrough(state, request, request, ctx));
     },
   },
 };
@@ -120,6 +120,6 @@ function* passOn(request: Request, holders: readonly NodeId[], ctx: Context<Serv
     const result = yield* ctx.relay(request, holder);
     const goesOn =
       !result.ok && result.broken !== undefined && (result.status === 'failed' || isRead(request, ctx));
-    if (!goesOn || holder === holders.at(-1)) return ctx.answer(request, result);
+    if (!goesOn || holder === holders.at(-1)) return ctx.respond(request, result);
   }
 }

@@ -47,14 +47,14 @@ export const httpOrigin = defineModel({
         return ctx.fail(request, 'HTTP 503: no worker is free');
       if (injected?.close) return ctx.unknown(request, 'connection closed', { kind: 'reset' });
       if (status >= 400 || backend.length === 0)
-        return ctx.answer(
+        return ctx.respond(
           request,
           relayedOf(withStatus({ status, headers: sent, date: ctx.wallClock() }, content)),
         );
       const response = responseOf(yield* ctx.relay(request, backend, NO_TIMEOUT), ctx.wallClock());
-      if (!response.ok && response.status !== 'no') return ctx.answer(request, relayedOf(response));
+      if (!response.ok && response.status !== 'no') return ctx.respond(request, relayedOf(response));
       const http = { ...response.http, ...(response.ok && { status }), headers: sent };
-      ctx.answer(request, relayedOf({ ...response, http }));
+      ctx.respond(request, relayedOf({ ...response, http }));
     },
   },
 });

@@ -25,7 +25,7 @@ export const frontend = defineModel({
         { to: profiles, request: ask, policy: { timeout } },
         { to: recommendations, request: ask, policy: { timeout } },
       ]);
-      if (!profile!.ok) return ctx.answer(request, profile!);
+      if (!profile!.ok) return ctx.respond(request, profile!);
       yield* ctx.sleep(render());
       if (recommended!.ok) ctx.ok(request, 'full');
       else ctx.degraded(request, 'poor');

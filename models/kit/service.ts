@@ -83,7 +83,7 @@ export function* serve(request: Request, ctx: Ctx, caller?: Caller): Process {
   if (thread === undefined) return ctx.fail(request, 'no thread is free');
   const result = yield* operations(request, ctx, caller);
   ctx.release('threads', thread, 'finished');
-  ctx.answer(request, result);
+  ctx.respond(request, result);
 }
 
 function urgencyOf(operation: string, priorities: readonly string[]) {

@@ -50,7 +50,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
         return;
       }
       state.open.delete(n);
-      ctx.answer(open.request, result);
+      ctx.respond(open.request, result);
     },
   },
 };

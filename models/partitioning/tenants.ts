@@ -77,7 +77,7 @@ export const tenants: Model<Tenants> = {
         const to = workers[(first + tried) % workers.length]!;
         const result = yield* ctx.call(to, request, POLICY);
         if (result.ok) {
-          ctx.answer(request, result);
+          ctx.respond(request, result);
           return;
         }
         if (measured) harm.retried += 1;

@@ -97,7 +97,7 @@ export const forkJoin = defineModel({
       const answered = results.filter(({ ok }) => ok).length;
       ctx.release('join', join, answered >= enough ? 'finished' : 'cancelled');
       if (answered >= enough) ctx.ok(request, null);
-      else ctx.answer(request, results.find((result) => !result.ok && result.status !== 'no')!);
+      else ctx.respond(request, results.find((result) => !result.ok && result.status !== 'no')!);
     },
   },
 });

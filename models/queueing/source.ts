@@ -69,7 +69,7 @@ function send(state: State, ctx: Ctx): void {
   const choices = targets.length;
   // Draws only if there is a choice.
   const place = choices === 1 ? 0 : route === 'random' ? Math.floor(ctx.random() * choices) : n % choices;
-  ctx.tell(targets[place]!, { f: operationOf(operations, ctx) });
+  ctx.notify(targets[place]!, { f: operationOf(operations, ctx) });
 }
 
 function operationOf(operations: readonly string[], ctx: Ctx): string {

@@ -120,7 +120,7 @@ export interface Context<T extends ModelTypes> {
   /** Answers a request: it may have taken effect. */
   unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void;
   /** Answers a request with the result of a call, unchanged. */
-  answer(request: Request, result: Relayed): void;
+  respond(request: Request, result: Relayed): void;
   /**
    * Answers a request: it had no effect here; the client should ask `to`, or any other node if `undefined`. `news`
    * updates the client's `router`.
@@ -143,7 +143,7 @@ export interface Context<T extends ModelTypes> {
    */
   fault<Value>(effect: FaultEffect<Value>): Value | undefined;
   /** Sends a request and ignores the answer. */
-  tell(to: Callee, request: RequestSpec): void;
+  notify(to: Callee, request: RequestSpec): void;
 
   /** Arms the timer of `message.kind`; setting it again moves it. Runs on the node's monotonic clock. */
   setTimer(message: MessagesOf<T>, after: Duration): void;
@@ -286,7 +286,7 @@ export type SettingsOf<S extends ParamsSpec> = {
   readonly [K in keyof S]: ParamValue<S[K]> extends number | string | boolean ? ParamValue<S[K]> : unknown;
 };
 
-/** Runs the scenario's steps for a request, and returns the result to answer with: `ctx.answer(request, result)`. */
+/** Runs the scenario's steps for a request, and returns the result to answer with: `ctx.respond(request, result)`. */
 export interface StepsByOperation {
   // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has the resources they name
   (request: Request, ctx: Context<any>, caller?: Caller): Process<CallResult>;

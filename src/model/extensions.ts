@@ -50,7 +50,7 @@ export const defineTrait = <Value>(name: string): Trait<Value> =>
  */
 export const enqueues = defineTrait<true>('enqueues');
 
-/** Data of families that travels with a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.answer` pass it on. */
+/** Data of families that travels with a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
   /** For a request that stands for an earlier one: its `operationSeed`, which then stays the same under every call policy. */
   readonly operationSeed?: number;

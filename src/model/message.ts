@@ -136,7 +136,7 @@ export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 
 /**
  * Result of a call, as a value: calls never throw. `no`: a negative answer that the operation provides for, see
- * `ctx.no`; `failed`: it had no effect and never will; `unknown`: it may have taken effect. `ctx.answer(request,
+ * `ctx.no`; `failed`: it had no effect and never will; `unknown`: it may have taken effect. `ctx.respond(request,
  * result)` passes it on unchanged.
  */
 export type CallResult =
@@ -158,7 +158,7 @@ export type CallResult =
 /** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
 export type Relayed = CallResult & {
   readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
-  /** Details of the server's error, which `ctx.answer` passes on. */
+  /** Details of the server's error, which `ctx.respond` passes on. */
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;
 };

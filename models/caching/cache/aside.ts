@@ -36,7 +36,7 @@ export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
   } else if (isSet(request, ctx) || f === 'delete') {
     state.locks.delete(name);
     const change = isSet(request, ctx) ? { name, value } : { name };
-    ctx.answer(request, yield* invalidate(state, key, change, isSet(request, ctx), ctx));
+    ctx.respond(request, yield* invalidate(state, key, change, isSet(request, ctx), ctx));
   } else ctx.fail(request, `a cache without a store has read, fill, write and invalidate, but no ${f}`);
 }
 
@@ -50,8 +50,8 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
   const name = nameOf(key, version);
   const requestedAt = ctx.monotonicClock();
   const cached = yield* lookUp(state, request, name, request, ctx);
-  if (cached?.ok && cached.value === null) return ctx.answer(request, CACHED_NULL);
-  if (cached !== undefined) return ctx.answer(request, cached);
+  if (cached?.ok && cached.value === null) return ctx.respond(request, CACHED_NULL);
+  if (cached !== undefined) return ctx.respond(request, cached);
   measureRead(ctx, false, true);
   const missedAt = ctx.monotonicClock();
   const leases = yield* takeLeases(state, key, name, ctx);

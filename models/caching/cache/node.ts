@@ -26,7 +26,7 @@ export const requestThrough = (
 /** The operation `invalidate`, for writes that did not pass the cache. */
 export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {
   const { key = null } = request;
-  ctx.answer(request, yield* invalidate(state, key, { name: nameOf(key) }, false, ctx));
+  ctx.respond(request, yield* invalidate(state, key, { name: nameOf(key) }, false, ctx));
 }
 
 type Handlers = {

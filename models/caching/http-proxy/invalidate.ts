@@ -23,7 +23,7 @@ export function* pass(state: State, request: Request, ctx: Ctx): Process {
   const result = yield* ctx.relay(request, origin, { timeout });
   if (invalidate && (result.ok || result.status === 'unknown'))
     forget(state, urlsOf(state, request.key), ctx);
-  ctx.answer(request, result);
+  ctx.respond(request, result);
 }
 
 const urlsOf = ({ cached }: State, key: Json | undefined) => cached.map((f) => urlOf(f, key));

@@ -14,7 +14,7 @@ export function answer(read: Read, response: Response, isStale: boolean, ctx: Ct
   if (waited) ctx.measure('wait', ctx.monotonicClock() - arrivedAt);
   ctx.measure('stale', isStale);
   if (response.ok) ctx.measure('age', Math.max(0, ctx.wallClock() - response.http.date));
-  ctx.answer(request, relayedOf(response));
+  ctx.respond(request, relayedOf(response));
 }
 
 /** Sets the header `age` (RFC 9111 §5.1), which real programs round down. A proxy that ignores it passes it on. */

@@ -27,7 +27,7 @@ export const responseOf = (result: Relayed, date: Instant): Response => ({
   http: httpHead.of(result) ?? { status: statusOf(result), headers: {}, date },
 });
 
-/** The response as `ctx.answer` takes it. */
+/** The response as `ctx.respond` takes it. */
 export const relayedOf = (response: Response): Relayed => ({
   ...response,
   meta: httpHead.set(response.http, response.meta),

@@ -111,7 +111,7 @@ function respondToRead(
   ctx: Ctx,
 ): void {
   if ('error' in found) {
-    ctx.answer(request, found);
+    ctx.respond(request, found);
     return;
   }
   const acknowledged = state.acknowledged.get(key);

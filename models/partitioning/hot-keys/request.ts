@@ -53,7 +53,7 @@ export function* store(state: State, places: readonly Place[], cell: Cell, ctx: 
 /** Writes a cell without waiting for the answer. */
 export function copyTo(state: State, place: Place, cell: Cell, ctx: Ctx): void {
   count(state, place);
-  ctx.tell(place.to, writeOf(place, cell));
+  ctx.notify(place.to, writeOf(place, cell));
 }
 
 const writeOf = ({ key }: Place, [version, value]: Cell): RequestSpec => ({

@@ -33,7 +33,7 @@ export function* proxy(state: State, job: Job, ctx: Ctx): Process {
       if (retry.moves) state.slots?.meter.offered();
       if (retry.pause > 0) yield* ctx.sleep(retry.pause);
     }
-    ctx.answer(request, job.result!);
+    ctx.respond(request, job.result!);
   } finally {
     freeSlot(state, job, ctx);
     if (!isQueued) leave(job, ctx);

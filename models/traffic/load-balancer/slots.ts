@@ -41,7 +41,7 @@ export function addWaiting({ slots }: State, by: number): void {
 
 /** Answers with an error of the balancer, unless an earlier attempt may have taken effect. */
 export function reject({ request, result }: Job, error: string, ctx: Ctx): void {
-  if (result?.ok === false && result.status === 'unknown') ctx.answer(request, result);
+  if (result?.ok === false && result.status === 'unknown') ctx.respond(request, result);
   else ctx.fail(request, error);
 }
 

@@ -130,9 +130,9 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
       toAny(callee);
       return ctx.relay(request, callee, policy);
     },
-    tell(callee, request) {
+    notify(callee, request) {
       toAny(callee);
-      ctx.tell(callee, request);
+      ctx.notify(callee, request);
     },
     disk: {
       ...plain(disk),

@@ -71,7 +71,7 @@ export class Calls implements Engine {
   }
 
   /** Sends a request without waiting for an answer. */
-  tell(edge: Edge, request: RequestSpec, session: number): void {
+  notify(edge: Edge, request: RequestSpec, session: number): void {
     const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
     this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }

@@ -165,9 +165,9 @@ export class Callers {
   }
 
   /** Sends a request without waiting for an answer. */
-  tell(node: Node, to: Callee, request: RequestSpec): void {
+  notify(node: Node, to: Callee, request: RequestSpec): void {
     const session = ownSession(node.id, node.taken.sessions++);
-    this.calls.tell(this.edge(node, to, undefined), request, session);
+    this.calls.notify(this.edge(node, to, undefined), request, session);
   }
 
   /** Sends an answer with the tokens received meanwhile. `where`: details of a redirect or a failure. */

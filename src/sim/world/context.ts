@@ -116,12 +116,12 @@ export class NodeContext implements ContextWithTimers {
   }
 
   abort(request: Request, why: string, code: 'aborted' | 'deadlock' = 'aborted'): void {
-    this.answer(request, { ok: false, status: 'no', error: `aborted: ${why}`, code });
+    this.respond(request, { ok: false, status: 'no', error: `aborted: ${why}`, code });
   }
 
   fail(request: Request, error: string, failure?: Failure): void {
     if (typeof error !== 'string')
-      throw new Error('what may have happened cannot be answered with fail: use ctx.answer or ctx.unknown');
+      throw new Error('what may have happened cannot be answered with fail: use ctx.respond or ctx.unknown');
     this.world.callers.answer(
       this.node,
       request,
@@ -148,7 +148,7 @@ export class NodeContext implements ContextWithTimers {
     );
   }
 
-  answer(request: Request, result: Relayed): void {
+  respond(request: Request, result: Relayed): void {
     const { callers } = this.world;
     const { failure, meta } = result;
     const code = result.ok ? undefined : result.code;
@@ -204,8 +204,8 @@ export class NodeContext implements ContextWithTimers {
     return effect?.value as Value | undefined;
   }
 
-  tell(to: Callee, request: RequestSpec): void {
-    this.world.callers.tell(this.node, to, request);
+  notify(to: Callee, request: RequestSpec): void {
+    this.world.callers.notify(this.node, to, request);
   }
 
   setTimer(message: Message, after: Duration): void {

@@ -102,7 +102,7 @@ describe('races that are too rare to wait for', () => {
         return (yield { kind: 'calls', calls, need: undefined }) as readonly CallResult[];
       },
       ok: (_request: Request, value: Json) => answers.push(value),
-      tell: (to: number, request: RequestSpec) => sent.push({ to, ...request }),
+      notify: (to: number, request: RequestSpec) => sent.push({ to, ...request }),
       send: (to: number) => dropped.push(to),
     } as unknown as Ctx;
     const process = read(state, { session: 0 } as Request, 'k', ctx);

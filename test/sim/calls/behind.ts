@@ -18,7 +18,7 @@ const asking: AnyModel = modelOf(
     *request(_: unknown, request: Request, ctx: Ctx) {
       const { f, key, value } = request;
       const result = yield* ctx.call(ctx.params.next, { f, key, value });
-      ctx.answer(request, result);
+      ctx.respond(request, result);
     },
   },
   { params: passing.params },

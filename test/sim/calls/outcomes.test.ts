@@ -111,7 +111,7 @@ describe('what goes along', () => {
         yield* ctx.call(next, { f: 'reserve', key: Math.floor(ctx.draw(request, 'item') * 1e6) }, policy);
         yield* ctx.call(next, { f: 'pay' }, policy);
         const result = yield* ctx.call(next, { f: 'pay' }, policy);
-        ctx.answer(request, result);
+        ctx.respond(request, result);
       },
     },
     { params: passing.params },

@@ -103,7 +103,7 @@ describe('contention, as in the backoff simulator of AWS', () => {
     {
       *request(_: unknown, request: Request, ctx: Ctx) {
         const read = yield* ctx.call(ctx.params.db, { f: 'read' }, { timeout: Infinity });
-        if (!read.ok) return ctx.answer(request, read);
+        if (!read.ok) return ctx.respond(request, read);
         const wrote = yield* ctx.call(
           ctx.params.db,
           { f: 'write', value: read.value },

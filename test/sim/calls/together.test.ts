@@ -160,7 +160,7 @@ describe('several calls at once', () => {
       {
         *request(_: unknown, request: Request, ctx: Ctx) {
           const result = yield* ctx.share('page', () => ctx.call(ctx.params.next, request));
-          ctx.answer(request, result);
+          ctx.respond(request, result);
         },
       },
       { params: passing.params },
