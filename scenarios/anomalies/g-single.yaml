@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
+# The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: Read skew (G-single)
 question: Can a transaction see one row before a transfer, and the other after it?
 duration: 5s

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
+# The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: Dirty write (G0)
 question: Can two transactions overwrite each other, so that each wins one row?
 duration: 5s

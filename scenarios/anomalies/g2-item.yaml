@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
+# The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: Write skew (G2-item)
 question: Can each of two transactions change the row that the other has read?
 duration: 5s

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
+# The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: Observed transaction vanishes (OTV)
 question: Can a transaction see one write of another, and then miss its second write?
 duration: 5s

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The comments describe the anomaly. `foretell run` tries it at one level, `foretell sweep` at each.
+# The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: The read-only anomaly (Fekete, O’Neil and O’Neil 2004)
 question: Can a transaction that only reads see a state that no serial order has?
 duration: 5s

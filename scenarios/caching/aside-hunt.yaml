@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The service fetches and fills; the cache grants leases. Small and short, for hunts.
+# The service fetches and fills; the cache grants leases. The system is small and runs are short, for hunts.
 name: Cache-aside with leases in front of Raft, hunted
 question: Does any read through the cache miss an acknowledged write?
 duration: 2s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The database can serve about 300 requests per second, and the cache hides a load of 1,500 from it. At 16 s one of two
-# cache nodes restarts empty. The queue of the database grows beyond the timeout of a fetch. From then on every answer
-# comes too late to be cached, so the cache stays cold and the database never recovers.
+# The database can serve about 300 requests per second, and the cache shields it from a load of 1,500. At 16 s one of two
+# cache nodes restarts empty. The wait in the database's queue grows beyond the fetch timeout. From then on every response
+# arrives too late to be cached, so the cache stays cold and the database never recovers.
 #
 # A limit on fetches, or a short queue at the database, rejects some users and lets the cache fill. A warm replica
 # spares the database altogether, for twice the memory. The load rises slowly at first, to warm the cache.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Followers are 50 ms behind their leader, and answer reads. A write invalidates its key; the next read fetches the old
+# Followers are 50 ms behind their leader, and serve reads. A write invalidates its key; the next read fetches the old
 # value from a follower, and the cache keeps it. So a lag of 50 ms becomes a staleness of a whole TTL. Leases do not
 # help, because the fetch began after the invalidation.
 #

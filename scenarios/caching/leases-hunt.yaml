@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Leases with invalidation before the acknowledgement, in a sharded and replicated server. Small and short, for hunts.
+# Leases with invalidation before the acknowledgement, in a sharded and replicated server. The system is small and runs are short, for hunts.
 name: A cache with leases in front of Raft, hunted
 question: Does any read through the cache miss an acknowledged write?
 duration: 2s

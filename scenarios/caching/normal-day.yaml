@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A day, with one second for each hour: a quiet night, a busy noon and a peak of 1,500 requests per second in the evening.
-# The database serves 400, so the cache must answer three in four reads at the peak. With a small one the queue of the
-# database outgrows the timeout of a fetch, late answers are not cached, and users get no answer.
+# The database can serve 400, so the cache must serve three in four reads at the peak. With a small cache, the wait at the
+# database exceeds the fetch timeout, late responses are not cached, and requests fail.
 #
 #     foretell sweep scenarios/caching/normal-day.yaml
 #     foretell size scenarios/caching/normal-day.yaml --vary nodes.cache.params.capacity=100..5000 \

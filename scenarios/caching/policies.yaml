@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A cache gets three kinds of traffic over 500 keys. With steady popularity, policies that count uses beat LRU. When
-# popularity shifts, LFU clings to yesterday's keys and loses. A loop that is larger than the cache gives LRU no hit at
-# all, since each key is evicted just before it comes again; LIRS keeps a part of the loop.
+# popularity shifts, LFU keeps formerly popular keys and does worse. A loop that is larger than the cache gives LRU no hit at
+# all, since each key is evicted just before its next use; LIRS keeps a part of the loop.
 #
 #     foretell sweep scenarios/caching/policies.yaml
 #
 # For hit ratios alone, `foretell cache` takes the same keys or a trace, and is much faster.
 name: Hit ratio by policy, size and traffic
-question: Which eviction policy hits most, for steady popularity, shifting popularity and a loop?
+question: Which eviction policy has the highest hit ratio with steady popularity, shifting popularity and a loop?
 duration: 10s
 warmUp: 3s
 nodes:

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The keys of the users fit into the cache. At 20 s an export reads 4,000 rows through it in one second. LRU stores
-# each of them and evicts what the users need, so they miss for long after the export has ended. ARC, SIEVE and S3-FIFO
+# each of them and evicts the users' keys, so users get misses for long after the export has ended. ARC, SIEVE and S3-FIFO
 # evict the rows that were read only once. So does admission at the second miss, in front of LRU. The hit ratio in
 # the chart includes the export's own misses.
 #
 #     foretell sweep scenarios/caching/scan.yaml
 name: A scan wipes the cache
-question: An export reads a table through the cache. With which policy do the users keep their hits?
+question: An export reads a table through the cache. Which eviction policy preserves the hit ratio of the users?
 duration: 30s
 warmUp: 17s
 runs: 3

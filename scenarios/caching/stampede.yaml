@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One key gets 300 reads per second, expires after 3 s, and takes 100 ms to compute. Until the first fetch is back, each
+# One key gets 300 reads per second, expires after 3 s, and takes 100 ms to compute. Until the first fetch returns, each
 # read starts another. A lock and single flight save the fetches, but reads still wait. XFetch and refresh-ahead fetch
 # while the entry is still valid. Jitter does nothing for a single key: see expire-together.yaml.
 #

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each node of a service has its own cache, and none is told of a write. Small and short, for hunts.
+# Each node of a service has its own cache, and writes do not invalidate any of them. The system is small and runs are short, for hunts.
 name: Versioned keys in front of Raft, hunted
 question: Does any read through the caches miss an acknowledged write?
 duration: 2s

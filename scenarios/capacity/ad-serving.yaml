@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A worked example: an ad must be delivered within 60 ms for 99 % of 1,000 requests per second. Each request passes a
-# front end, a profile store, a ranking service that selects bidders, and an auction. The auction asks ten bidders in
-# parallel and needs nine answers; after 45 ms there is no ad.
+# front end, a profile store, a ranking service that selects bidders, and an auction. The auction calls ten bidders in
+# parallel and needs nine responses; after 45 ms there is no ad.
 #
 #     front end   2 ms on 3 servers   2.9 ms with its queue (M/M/3; Jackson, Operations Research 5, 1957)
 #     profiles    3 ms on 4 servers   4.5 ms (M/M/4)

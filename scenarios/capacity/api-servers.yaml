@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# 500 requests per second with 18 ms of work each keep nine servers busy. How many are needed to answer 99 % of them
+# 500 requests per second with 18 ms of work each keep nine servers busy. How many are needed to serve 99 % of them
 # within 100 ms? According to theory (M/M/c: Erlang 1917; Kleinrock, Queueing Systems, volume 1, 1975, §3.5) the queue
 # grows without bound with 9, and p99 is 112 ms with 10 and 89 ms with 11, at 82 % load.
 #

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each fault says how often it happens. It strikes once in a run, and the report multiplies its loss by its frequency.
-# The weekly slow database costs most, although it fails few requests: answers are late until its backlog has drained.
-# A crashed API server costs next to nothing, because clients try another one.
+# Each fault states how often it happens. It occurs once per run, and the report multiplies its cost by its frequency.
+# The weekly slow database costs most, although few requests fail: responses are late until its backlog has drained.
+# A crashed API server costs almost nothing, because clients retry on another server.
 name: Minutes lost per year
 question: Which fault costs the most minutes per year?
 duration: 4min

@@ -12,7 +12,7 @@
 #
 #     foretell sweep scenarios/capacity/scalability.yaml
 name: Scalability from measurements
-question: From how many users on does throughput fall?
+question: At what number of users does throughput start to fall?
 duration: 60s
 warmUp: 5s
 runs: 5

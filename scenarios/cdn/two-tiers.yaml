@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Pages have max-age=60. Four edges fetch them from a shield, and the shield from the origin. nginx ignores the header
-# Age: an edge that gets a page of 59 s keeps it for another 60 s. Varnish counts the age, but adds 10 s of grace.
+# Age: an edge that receives a 59 s old page keeps it for another 60 s. Varnish counts the age, but adds 10 s of grace.
 #
 #     foretell sweep scenarios/cdn/two-tiers.yaml
 #

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A number takes eight bytes. A Lamport time is one number, a hybrid timestamp two, for any number of nodes. A vector
-# has 16 bytes for each node that has been heard of. With many nodes the mean is smaller, because news takes longer to
-# reach all of them. In return vectors detect concurrent writes, of which there are more with more nodes.
+# has 16 bytes for each node that it includes. With many nodes the mean is smaller, because updates take longer to
+# reach all of them. In return vectors detect concurrent writes, which become more frequent with more nodes.
 #
 #     foretell sweep scenarios/clocks/size.yaml
 name: The size of stamps

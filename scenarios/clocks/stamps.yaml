@@ -8,7 +8,7 @@
 # - Wall clocks are correct while they agree. With 10 ms, several times the latency of a message, nearly half of all
 #   effects have an earlier timestamp than their cause.
 # - Lamport, hybrid and vector clocks never have this problem, whatever the clocks do, and no operation waits. But they
-#   only order causally related events: a third of the pairs of writes in which one was answered before the other began
+#   only order causally related events: a third of the pairs of writes in which one completed before the other began
 #   have Lamport times in the wrong order. Vectors report two thirds of these pairs as concurrent, which is correct.
 # - Hybrid timestamps take a second number and are as close to true time as the clocks, slightly ahead because they
 #   follow the fastest clock. While clocks agree they also give the order in time.

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. Every clock claims to be accurate to 5 ms, and every write waits for 10 ms, but one clock is 30 ms
-# ahead. Its writes are answered 20 ms too early, and a following write at another node gets an earlier timestamp. With
-# uncertainty: 30ms the run is valid, and every write takes 60 ms.
+# EXPECTED: fail. Every clock is assumed to be accurate to 5 ms, and every write waits for 10 ms, but one clock is 30 ms
+# ahead. Its writes are acknowledged 20 ms too early, and a following write at another node gets an earlier timestamp. With
+# uncertainty: 30ms the run passes, and every write takes 60 ms.
 name: TrueTime with a clock beyond its uncertainty
 question: What happens to TrueTime if the error of a clock exceeds its bound?
 duration: 5s

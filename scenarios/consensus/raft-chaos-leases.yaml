@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The same as raft-chaos.yaml, but the leader alone answers reads, under a lease. Clocks drift by less than driftBound
+# The same as raft-chaos.yaml, but the leader alone serves reads, under a lease. Clocks drift by less than driftBound
 # (1%), as leases require; raft-lease-clock-drift.yaml violates that assumption.
 name: Raft with leases under everything at once
 question: Are reads under a lease linearizable under all faults, as long as clocks drift within their bound?

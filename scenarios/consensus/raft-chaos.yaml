@@ -2,7 +2,7 @@
 #
 # Crashes that lose or tear unsynced writes, partitions of all kinds, held messages, pauses, slow disks, drifting
 # clocks, loss, duplication and reordering, together with snapshots every hundred entries, membership changes and
-# leadership transfers. Without any one of the model's rules the run is invalid.
+# leadership transfers. If any one rule of the protocol is removed, the run fails.
 name: Raft under everything at once
 question: Does Raft stay correct when all kinds of faults occur together?
 duration: 23s

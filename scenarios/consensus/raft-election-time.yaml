@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Figure 16 of the Raft paper (§9.3): clusters with different ranges of election timeouts lose their leader repeatedly,
+# Fig. 16 of the Raft paper (§9.3): clusters with different ranges of election timeouts lose their leader repeatedly,
 # without pre-vote. Paper: a median of 287 ms with a range of 5 ms, and a maximum of 513 ms in 1,000 elections with 50
 # ms. The result depends on the time to persist and send a request for votes; 1 ms and 1 to 2 ms give the paper's
-# figures. (The paper's broadcast time of 15 ms consists mostly of disk writes after the vote is decided.) With a
+# results. (The paper's broadcast time of 15 ms consists mostly of disk writes after the vote is decided.) With a
 # smaller range votes are split for seconds, as in the paper.
 name: Time to elect a leader against timeout spread
 question: How large must the range of election timeouts be to replace a crashed leader quickly?

@@ -4,7 +4,7 @@
 name: Disturbance in Raft, hunted
 question: Does a node that is cut off only from its leader cause unnecessary elections?
 duration: 3s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -4,7 +4,7 @@
 name: Logs of Raft, hunted
 question: Do logs converge when leaders have entries that no other node has?
 duration: 3s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

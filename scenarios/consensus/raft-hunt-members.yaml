@@ -4,7 +4,7 @@
 name: Members of Raft, hunted
 question: Is the store available again after concurrent membership changes and leadership transfers?
 duration: 4s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

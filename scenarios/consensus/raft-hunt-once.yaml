@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # These clients do not retry, so they record every failure as reported.
-name: Raft, hunted by clients who ask once
+name: Raft with clients that do not retry, hunted
 question: Are the outcomes that Raft reports correct for clients that do not retry?
 duration: 4s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

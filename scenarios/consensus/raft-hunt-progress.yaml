@@ -5,7 +5,7 @@
 name: Progress of Raft, hunted
 question: Is the store available again soon after a majority is up and connected?
 duration: 5s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -2,9 +2,9 @@
 #
 # Clocks drift almost as far as leases allow, and leaders lose the other nodes, but not their clients.
 name: Reads of Raft, hunted
-question: Do replaced leaders answer reads, under any faults of clocks and links?
+question: Do replaced leaders serve reads, under any faults of clocks and links?
 duration: 2500ms
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -5,7 +5,7 @@
 name: Raft, hunted
 question: Does Raft stay correct under all faults?
 duration: 4s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. The leader's clock runs at half speed, far beyond driftBound (1%). Then the leader is cut off from
 # the other servers, but not from its clients, and relies on its lease while another leader is elected and accepts
-# writes. With a drift of -0.5%, within the bound, the run is valid.
+# writes. With a drift of -0.5%, within the bound, the run passes.
 name: Raft leases with a clock beyond its bound
 question: What happens to reads under a lease when clocks drift further than the lease allows for?
 duration: 20s

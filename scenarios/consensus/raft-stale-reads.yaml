@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. Nothing fails here but the promise: a follower learns of a commit up to a heartbeat
-# later than its leader, and answers with the old value meanwhile. The protocol itself keeps its invariants.
+# EXPECTED: fail. There are no faults, but reads are not linearizable: a follower learns of a commit up to a heartbeat
+# later than its leader, and returns the old value in the meantime. The invariants of the protocol itself hold.
 name: Raft with reads from any server
-question: What do clients see if any Raft server answers reads from what it has?
+question: What do clients see if any Raft server serves reads from its local state?
 duration: 20s
 runs: 5
 nodes:

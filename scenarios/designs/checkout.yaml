@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A shop takes an article from stock, charges for it and writes the order down. If the charge fails, the article is given back.
+# A shop takes an item from stock, charges for it and records the order. If the charge fails, the item is returned to stock.
 name: Checkout with payment
 question: How are customers affected by a payment provider that is slow for a minute, and does the shop recover?
 duration: 5min

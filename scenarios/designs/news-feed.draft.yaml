@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
-# Cannot run yet: work queues are missing.
-name: A news feed, written when somebody posts
+# A draft that does not run yet: it has not been converted to the model messaging/queue.
+name: A news feed with fan-out on write
 question: How late does a post reach its readers, and how does a celebrity affect the others?
 duration: 5min
 nodes:

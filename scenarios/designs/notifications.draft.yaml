@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../foretell.schema.json
-# Cannot run yet: work queues are missing.
+# A draft that does not run yet: it has not been converted to the model messaging/queue.
 name: Notifications over several channels
 question: Does a slow mail provider delay text messages, and are messages sent twice?
 duration: 10min

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../foretell.schema.json
-# Cannot run yet: limiters are missing.
+# A draft that does not run yet: it has not been converted to the model traffic/gateway.
 name: A ticket sale
 question: Ten thousand customers want two thousand seats at ten o'clock. Is a seat sold twice, and does the shop survive the first minute?
 duration: 10min

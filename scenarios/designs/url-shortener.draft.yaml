@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../foretell.schema.json
-# Cannot run yet: caches are missing.
+# A draft that does not run yet: it has not been converted to the model caching/cache.
 name: A URL shortener
 question: How many servers do 5,000 redirects a second need, and does a new link ever lead nowhere?
 duration: 60s

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The simplest queue: one server at 80 % load. Theory (M/M/1) says 1 / (mu - lambda) = 5 ms in the station on
+# The simplest queue: one server at 80 % load. Theory (M/M/1) predicts 1 / (mu - lambda) = 5 ms in the station on
 # average, and ln(100) * 5 ms = 23 ms for the 99th percentile.
 name: One server at 80 % load
 question: How long do requests wait for a server at 80 % load?

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: producers retry, the queue deduplicates, and it deletes each message before it sends it.
+# The system is small and runs are short, for hunts: producers retry, the queue deduplicates, and it deletes each message before it sends it.
 name: At most once, hunted
 question: Does no consumer ever get a message twice?
 duration: 3s

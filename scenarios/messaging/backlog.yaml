@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Four workers manage 50 messages a second, and 40 arrive. An outage of one minute leaves 2,400 messages, and only the
-# spare 10 a second work them off: that takes four minutes. A fifth worker cuts it to less than two.
+# Four workers can process 50 messages per second, and 40 arrive. An outage of one minute leaves 2,400 messages. The spare
+# capacity of 10 per second drains them in four minutes. With a fifth worker it takes less than two.
 #
 #     foretell run scenarios/messaging/backlog.yaml
 #     foretell run scenarios/messaging/backlog.yaml --set nodes.billing.count=5

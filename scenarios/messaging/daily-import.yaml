@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # An import puts 3,000 jobs into the queue at once, and every mail waits behind them. Priorities help only as far as the
-# prefetch allows, because no message passes those that a worker already holds. A queue of its own bounds the import's
+# prefetch allows, because no message can overtake those that a worker already holds. A separate queue bounds the import's
 # share of each worker. jobs.done is the time from the publish of a mail to its acknowledgement.
 #
 #     foretell sweep scenarios/messaging/daily-import.yaml
-name: A daily import starves everybody else
+name: A daily import starves all other jobs
 question: How long do the mails of users wait while the import runs?
 duration: 60s
 nodes:

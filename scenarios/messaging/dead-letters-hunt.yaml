@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: messages expire, overflow, fail too often and are rejected.
+# The system is small and runs are short, for hunts: messages expire, overflow, fail too often and are rejected.
 name: Dead letters, hunted
 question: Is every confirmed message either processed or parked, under all faults?
 duration: 3s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A job charges a card and then renders a receipt; deployments kill workers in between. RabbitMQ sees the connection
-# close and redelivers at once. NATS waits for its 30 s, BullMQ for 30 to 60 s. All of them charge the card again.
-# With ack: auto nothing is done twice, and jobs are lost instead. DELIVERY.md of the models shows the inbox that avoids both.
+# close and redelivers at once. NATS waits 30 s, and BullMQ 30 to 60 s. All of them charge the card again.
+# With ack: auto nothing is done twice, and jobs are lost instead. outbox.yaml shows an inbox, which avoids both.
 #
 #     foretell sweep scenarios/messaging/killed-workers.yaml
 name: Workers killed in the middle of a job

@@ -7,7 +7,7 @@
 #     foretell run scenarios/messaging/million-subscribers.yaml
 #     foretell run scenarios/messaging/million-subscribers.yaml --set nodes.batches.params.deduplicate=0s
 name: A notification to a million subscribers
-question: When does the last of a million subscribers get a notification, and does anybody get it twice?
+question: When does the last of a million subscribers get a notification, and does any subscriber get it twice?
 duration: 40s
 nodes:
   posts: { model: messaging/queue, params: { consumers: splitter } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts. Mirrors have no quorum, so they promise only this: any one node may crash, pause or be cut off.
-# The workers are slower than the publishers, so that every fault meets a backlog. A plain run is therefore
+# The system is small and runs are short, for hunts. Mirrors have no quorum, so they tolerate only one node that crashes, pauses or is cut off.
+# The workers are slower than the publishers, so that every fault occurs during a backlog. A plain run is therefore
 # inconclusive (EXPECTED: inconclusive).
 name: A mirrored queue, hunted
 question: Do mirrors with pause-minority keep every confirmed message through a fault?

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One message kills each worker that touches it. Without a limit it returns to the front for ever, and the workers
-# spend their time restarting. A limit ends that. With a prefetch of 10, messages that wait behind the poison are
-# counted as failed too, and without dead letters they are lost with it.
+# One message crashes every worker that processes it. Without a delivery limit it always returns to the front of the queue,
+# and the workers keep restarting. With a prefetch of 10, the messages behind the poison message also count as failed.
+# Without a dead-letter queue, the limit then discards them too.
 #
 #     foretell sweep scenarios/messaging/poison-message.yaml
 name: One poison message

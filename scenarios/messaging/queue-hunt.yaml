@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: a topic with FIFO groups, on one node.
+# The system is small and runs are short, for hunts: a topic with FIFO groups, on one node.
 name: A queue, hunted
 question: Does every subscriber get every confirmed message, in order and with repetitions flagged, under all faults?
 duration: 3s

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: a topic with FIFO groups, on three nodes with Raft. Repetitions need not be flagged: a
+# The system is small and runs are short, for hunts: a topic with FIFO groups, on three nodes with Raft. Repetitions need not be flagged: a
 # node that was paused sends the first copy after another has sent the second.
 name: A replicated queue, hunted
 question: Does every subscriber get every confirmed message in order, under all faults?

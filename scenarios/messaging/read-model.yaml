@@ -2,7 +2,7 @@
 #
 # Writes go to the database; reads go to a copy that a poller and a queue update about 100 ms later. Users who read
 # right after a write miss it, unless the copy compares their version with its own. Then it can wait, which makes those
-# reads slow, or ask the database, which takes a share of the reads again.
+# reads slow, or read from the database, which then carries part of the read load.
 #
 #     foretell sweep scenarios/messaging/read-model.yaml
 name: A read model that lags

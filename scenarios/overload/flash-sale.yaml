@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# 2,000 buyers come within five seconds to a shop that can serve 100 per second. A waiting room is a leaky bucket: it lets
-# them in evenly and in order. A limit that refuses them keeps the shop up too, but then their retries decide who buys.
-# Retry-After tells all of them the time of the next token, so it takes many attempts.
+# 2,000 buyers arrive within five seconds at a shop that can serve 100 per second. A waiting room is a leaky bucket: it admits
+# them evenly and in order. A rate limit that rejects them also protects the shop, but then retries decide who gets to buy.
+# Retry-After sends all rejected buyers back at the time of the next token, so they need many attempts.
 #
 #     foretell sweep scenarios/overload/flash-sale.yaml
 name: A flash sale with a waiting room
-question: Does everybody get to buy if 2,000 buyers come within five seconds?
+question: Are all 2,000 buyers served if they arrive within five seconds?
 duration: 50s
 nodes:
   door:

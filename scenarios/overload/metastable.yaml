@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The API can serve 200 requests per second and gets 140, but 300 for five seconds. Then every request waits longer than
-# its timeout and is sent three times, so the overload keeps itself alive (Bronson et al., Metastable Failures in
+# its timeout and is sent three times, so the overload sustains itself (Bronson et al., Metastable Failures in
 # Distributed Systems, HotOS 2021). Each of three settings ends it: a short queue, adaptive LIFO, or a retry budget.
 #
 #     foretell sweep scenarios/overload/metastable.yaml

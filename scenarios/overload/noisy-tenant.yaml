@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The API can serve 200 requests per second. For 15 s one tenant sends 400. One limit for all protects the API, but the
+# The API can serve 200 requests per second. For 15 s one tenant sends 400. One shared limit protects the API, but the
 # noisy tenant takes most of it. With a limit for each tenant, the quiet one loses nothing. A long window allows a long burst.
 #
 #     foretell sweep scenarios/overload/noisy-tenant.yaml

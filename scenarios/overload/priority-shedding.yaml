@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Checkout and recommendations share an API that can serve 200 requests per second. Recommendations grow to 400. Serving
-# checkout first does not help, because a full queue refuses it like any other request. Shedding by priority does.
+# checkout first does not help, because a full queue rejects it like any other request. Shedding by priority helps.
 #
 #     foretell sweep scenarios/overload/priority-shedding.yaml
 name: Shedding by priority
-question: Does checkout stay alive while recommendations overload the API?
+question: Does checkout stay available while recommendations overload the API?
 duration: 35s
 nodes:
   api:

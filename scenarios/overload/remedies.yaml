@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The same overload with each remedy alone. The API can serve 200 requests per second. It gets 120, but 400 from 10 s to
-# 25 s, so no remedy can answer more than about 69 % of all. Users wait half a second.
+# 25 s, so no remedy can serve more than about 69 % of all requests. Users time out after half a second.
 #
-# CoDel drops slowly at first, because it expects senders to slow down. Deadlines alone begin most requests just before
-# they expire. Client-side throttling needs a server that refuses; timeouts tell it too late. Once a whole window has
-# no accept, its formula lets about one request per window through, and it takes many windows to recover.
+# CoDel drops slowly at first, because it expects senders to slow down. With deadlines alone, most requests start just before
+# they expire. Client-side throttling needs a server that rejects requests; timeouts come too late. After a whole window without
+# an accepted request, its formula admits about one request per window, so recovery takes many windows.
 #
 #     foretell sweep scenarios/overload/remedies.yaml
 name: One overload, each remedy
-question: An API that can serve 200 requests per second gets 400 from 10 s to 25 s. Which remedy keeps it answering?
+question: An API that can serve 200 requests per second gets 400 from 10 s to 25 s. Which remedy keeps it available?
 duration: 45s
 nodes:
   gateway: { model: traffic/gateway, params: { servers: web, limit: unlimited, burst: 20 } }

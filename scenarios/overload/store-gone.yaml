@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three gateways count in one store, which is silent from 10 s to 20 s. Failing closed refuses everybody. Failing open lets
-# a scraper overload the API, and the outage outlasts that of the store. Counting on each node meanwhile avoids both.
+# Three gateways share one counter store, which is unresponsive from 10 s to 20 s. Failing closed rejects all requests. Failing
+# open lets a scraper overload the API for longer than the store is down. Falling back to local counters avoids both.
 #
 #     foretell sweep scenarios/overload/store-gone.yaml
 name: A limiter whose store is gone

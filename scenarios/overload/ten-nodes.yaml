@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A customer may send 100 requests per second, and sends 300. If each of ten nodes allows 100, all get through. If each
-# allows a tenth, the limit is right only while the requests are spread evenly: over three connections, 30 get through.
+# allows a tenth, the total is right only while the requests are spread evenly: over three connections, 30 get through.
 #
 #     foretell sweep scenarios/overload/ten-nodes.yaml
 name: One limit on ten nodes

@@ -2,7 +2,7 @@
 #
 # Twelve workers in racks of two. If a rack is a cell, 1/6 of the tenants are in it and lose all workers. With shuffle
 # shards of two workers, 1 in C(12, 2) = 66 tenants has exactly these two, and 21 in 66 lose one worker and use the
-# other. Upright strokes: these probabilities.
+# other. Vertical ticks in the chart mark these probabilities.
 #
 #     foretell sweep scenarios/partitioning/cell-failure.yaml
 name: A cell fails

@@ -2,17 +2,17 @@
 #
 # Nine nodes in three zones, with one copy of each slot in each zone.
 #
-# A node fails permanently at 15 s. For one second, until it is considered gone (`goneAfter`), its slots are not served,
+# A node fails permanently at 15 s. For one second, until it is declared dead (`goneAfter`), its slots are not served,
 # and neither are those of which it held a copy, because an operation needs all copies. These are a third of all slots,
 # whose requests wait for up to 1.2 s. Then they continue with two copies. The third copy is restored 0.7 s later, with
 # 3 MiB from all other nodes.
 #
-# At 35 s a zone fails, and with it a copy of every slot, so no request is answered for one second. After another 4 s
+# At 35 s a zone fails, and with it a copy of every slot, so no request succeeds for one second. After another 4 s
 # and 15 MiB all slots have three copies, in two zones. When the third zone returns at 50 s, 17 MiB distribute every
 # slot over three zones within 4 s, without an effect on clients. No acknowledged write is lost.
 #
-# With one copy (`--set nodes.store.params.replicas=1`) the requests for one key in eight are never answered again. A
-# smaller `goneAfter` shortens the outages, but slow nodes are then more often considered gone, each of which costs a
+# With one copy (`--set nodes.store.params.replicas=1`) the requests for one key in eight never succeed again. A
+# smaller `goneAfter` shortens the outages, but slow nodes are then more often declared dead, each of which costs a
 # copy.
 name: A node is lost, and then a zone
 question: How do the failures of a node and of a zone affect clients, and when does every slot have three copies again?

@@ -5,7 +5,7 @@
 # Ideally a sixth of the keys moves (17 %), all to the new node. With `modulo` five in six keys move (83 %), between all
 # nodes: at 40 KiB per second from each node, 1.0 MiB takes seven seconds. With a ring 140 KiB take less than one.
 # Clients look up owners themselves, and call the old owner until it redirects them: 400 times with modulo, 45 times
-# with a ring. All answers are correct, and slots are rarely without an owner for more than 3 ms.
+# with a ring. All responses are correct, and slots are rarely without an owner for more than 3 ms.
 #
 # The algorithm that moves the least does not always have the shortest tail. 256 slots are few for an even distribution:
 # with rendezvous hashing the new node gets a tenth of the slots instead of a sixth, and the members with too many slots
@@ -13,7 +13,7 @@
 name: Resharding under load
 question: How many keys move when a node joins, and how are clients affected, by modulo and by consistent hashing?
 duration: 16s
-# The change begins at 6 s. Figures cover the three seconds before it, and everything after.
+# The change begins at 6 s. Metrics cover the three seconds before it, and everything after.
 warmUp: 3s
 runs: 3
 nodes:

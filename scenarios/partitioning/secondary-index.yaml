@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One in a hundred answers of a shard is slow. A query of a local index waits for all shards, and is slow with
+# One in a hundred responses of a shard is slow. A query of a local index waits for all shards, and is slow with
 # probability 1 - 0.99^n: 1 % for one shard, 9.6 % for 10, 63 % for 100 (dashed). A global index queries a single shard,
 # but each write goes to two.
 #

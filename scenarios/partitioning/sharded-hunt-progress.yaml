@@ -6,7 +6,7 @@
 name: A sharded store recovers, hunted
 question: Does a sharded store become available again after faults?
 duration: 5s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 80000
 nodes:
   db:

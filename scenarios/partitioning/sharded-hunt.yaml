@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: a coordinator, three members and a spare node, with one, two or three copies of each slot.
-# Members change continuously, so that slots are nearly always moving, a few keys at a time. A node without an answer
-# for a third of a second is considered gone, often wrongly; towards the end a node fails permanently.
+# The system is small and runs are short, for hunts: a coordinator, three members and a spare node, with one, two or three copies of each slot.
+# Members change continuously, so that slots are nearly always moving, a few keys at a time. A node that is silent
+# for a third of a second is declared dead, often wrongly; towards the end a node fails permanently.
 name: A sharded store, hunted
 question: Is a sharded store linearizable under all faults while its slots move?
 duration: 4s
-# A broken protocol may send messages endlessly.
+# The limit on events stops a broken protocol that sends messages endlessly.
 maxEvents: 60000
 nodes:
   db:

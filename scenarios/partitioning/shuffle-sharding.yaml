@@ -3,8 +3,8 @@
 # MacCárthaigh, Workload Isolation Using Shuffle-Sharding, Amazon Builders' Library, 2019. One tenant's requests crash
 # every worker that they reach. There are eight workers, and each tenant has two. If all tenants share all workers, all
 # are affected. With four cells of two workers, it is the tenants of one cell: 1/4. With shuffle shards, it is those
-# with the same two workers: 1 in C(8, 2) = 28; 13 in 28 lose one worker and use the other. Upright strokes: these
-# probabilities.
+# with the same two workers: 1 in C(8, 2) = 28; 13 in 28 lose one worker and use the other. Vertical ticks in the chart mark
+# these probabilities.
 #
 #     foretell sweep scenarios/partitioning/shuffle-sharding.yaml
 name: A poisonous tenant

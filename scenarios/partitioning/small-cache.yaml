@@ -2,7 +2,7 @@
 #
 # Fan et al., "Small cache, big effect", SoCC 2011: a cache of O(n log n) entries in front of n members is sufficient
 # for any number of keys. An attacker who does not know the assignment of keys requests some number of keys equally
-# often, so that the cache answers some and the others are distributed at random. Of 100 members one gets all requests
+# often, so that the cache serves some and the others are distributed at random. Of 100 members one gets all requests
 # for a single key. With a cache of 100 entries the busiest member still gets more than twice the mean; with n ln n =
 # 460 entries at most 1.3 times the mean, and twice as many entries help little. To the left of the beginning of a curve
 # the cache contains all requested keys.

@@ -4,7 +4,7 @@
 # 1)), about 1/√V (dashed, including the random error of the keys). With 4 points each it is 47 %, and the largest share
 # is nearly twice the mean; with 100 points 10 %, and 1.2 times the mean; with 1,000 points 4 %, and 1.07 times.
 # Ketama's points come in fours and have the same effect. Bounded loads limit shares to 1.25 times the mean. Below the
-# curves: algorithms without points. They are as even as the keys allow (3 %, upright strokes), except for multi-probe,
+# curves: algorithms without points. They are as even as the keys allow (3 %, vertical ticks), except for multi-probe,
 # where some members get very few keys and the largest share is 1.09 times the mean.
 #
 #     foretell sweep scenarios/partitioning/virtual-nodes.yaml

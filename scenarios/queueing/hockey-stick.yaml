@@ -3,7 +3,7 @@
 # One server, exponential service times of 10 ms on average (M/M/1). Kleinrock, Queueing Systems, volume 1 (1975),
 # §3.2: the time in the system is exponential with mean 10 ms / (1 - load), so its 99th percentile is ln(100) =
 # 4.605 times that: 51 ms at 10 % load, 92 ms at 50 %, 230 ms at 80 %, 461 ms at 90 %, 921 ms at 95 %. The last
-# 5 % of load cost as much as the 90 % before.
+# 5 % of load add as much latency as the first 90 %.
 #
 #     foretell sweep scenarios/queueing/hockey-stick.yaml
 name: The hockey stick
@@ -19,7 +19,7 @@ clients:
   users: { target: server, arrivals: poisson(80/s), operations: { request: 100% }, timeout: 60s, history: false }
 sweep:
   clients.users.arrivals: poisson(10/s..90/s:9), poisson(95/s)
-# At every load: even at 95 % the server keeps up, but p99 is then a second where the work takes 10 ms.
+# These bounds hold at every load. At 95 % the server still keeps up, but p99 is a second for 10 ms of work.
 expect:
   - utilisation(server) < 96%
   - mean(users) < 240ms

@@ -5,12 +5,12 @@
 # 129 ms; with FIFO both would wait 90 ms. The mean over all is 90 ms in both cases.
 #
 # From 70 batch jobs per second on the server is overloaded and batch jobs starve, but users wait at most for the job in
-# service: load * 10 ms / (1 - 0.3) <= 14.3 ms. Those points are invalid, because the backlog grows without end.
+# service: load * 10 ms / (1 - 0.3) <= 14.3 ms. Those points fail, because the backlog grows without end.
 #
 #     foretell sweep scenarios/queueing/priority.yaml
 #     foretell compare scenarios/queueing/priority.yaml --set nodes.server.params.discipline=fifo
 name: Priority and starvation
-question: How much do users gain from priority over batch jobs, and what does it cost these?
+question: How much do users gain from priority over batch jobs, and what does it cost the batch jobs?
 duration: 500s
 warmUp: 20s
 runs: 10
@@ -23,7 +23,7 @@ clients:
   people: { target: server, arrivals: poisson(30/s), operations: { person: 100% }, timeout: 100s, history: false }
 sweep:
   clients.batch.arrivals: poisson(10/s..80/s:8)
-# For any number of batch jobs.
+# These bounds hold for any number of batch jobs.
 expect:
   - mean(server.wait.person) < 16ms
   - p99(people) < 110ms

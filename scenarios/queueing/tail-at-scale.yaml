@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Dean and Barroso, The Tail at Scale, CACM 56(2), 2013: a server answers in 10 ms, but takes more than a second for one
+# Dean and Barroso, The Tail at Scale, CACM 56(2), 2013: a server responds in 10 ms, but takes more than a second for one
 # request in a hundred. A request that needs n servers is slow with probability 1 - 0.99^n: 1 % for one, 9.6 % for 10,
-# 63 % for 100 (the paper's figure), 99.996 % for 1,000.
+# 63 % for 100 (as in the paper), 99.996 % for 1,000.
 #
-# With hedging, a server that has not answered within 20 ms is replaced by another one, for 1 % more work. Then a
+# With hedging, a server that has not responded within 20 ms is replaced by another one, for 1 % more work. Then a
 # request is slow only if both are slow: 1 - 0.9999^n, 1 % for 100 and 18 % for 2,000 (the paper: "almost one in five").
 #
 #     foretell sweep scenarios/queueing/tail-at-scale.yaml

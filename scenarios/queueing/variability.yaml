@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One server, 10 ms of work for each request on average, and three shapes of it: constant (M/D/1), exponential
-# (M/M/1), and nine short ones to one of 55 ms (M/H2/1). Pollaczek (1930) and Khinchine (1932): the mean wait is
+# One server, 10 ms of work per request on average, and three distributions: constant (M/D/1), exponential (M/M/1), and
+# nine short requests for each one of 55 ms (M/H2/1). Pollaczek (1930) and Khinchine (1932): the mean wait is
 # load / (1 - load) * (1 + scv) / 2 * 10 ms, where scv, variance over squared mean, is 0, 1 and 5.5. At 80 % load
-# that is 20, 40 and 130 ms. Load and mean alone say little; variability decides.
+# that is 20, 40 and 130 ms. So the wait depends on variability as well as on load and mean.
 #
 #     foretell sweep scenarios/queueing/variability.yaml
 name: Variable service times
@@ -23,7 +23,7 @@ sweep:
     - exponential(10ms)
     - hyperexponential(90% 5ms, 10% 55ms)
   clients.users.arrivals: poisson(10/s..90/s:9)
-# At every point: between Pollaczek and Khinchine's 0.6 ms (constant, 10 %) and 293 ms (M/H2/1, 90 %).
+# At every point the formula gives a mean wait between 0.6 ms (constant, 10 %) and 293 ms (M/H2/1, 90 %).
 expect:
   - mean(server.wait) > 0.5ms
   - mean(server.wait) < 350ms

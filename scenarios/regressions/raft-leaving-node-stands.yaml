@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # No leader was elected: db/2, which was about to leave, had the longest log, so no other node could win, and it did not
-# become a candidate itself (dissertation, section 4.2.2 and figure 4.6). Found by
+# become a candidate itself (dissertation, section 4.2.2 and Fig. 4.6). Found by
 #     foretell hunt scenarios/consensus/raft-hunt-progress.yaml
 # with seed 1029; 5 faults and 179 operations became 3 faults and 136 operations.
 name: A node that is to leave stands for election

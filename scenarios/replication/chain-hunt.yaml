@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, for hunts: a master and a chain of three. Clocks drift within the bound of the leases.
+# The system is small and runs are short, for hunts: a master and a chain of three. Clocks drift within the bound of the leases.
 name: A chain, hunted
 question: Is a replicated chain linearizable under all faults, with reads from any node?
 duration: 4s

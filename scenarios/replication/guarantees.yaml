@@ -8,8 +8,8 @@
 # partition: two of five nodes are cut off, among them the first leader; later two others. Clients reach both sides.
 # crash: a node loses its connections, and 100 ms later its power; later another one. skew: one clock is 500 ms ahead.
 #
-# Methods that contact a majority before they answer (Raft, synchronous followers, the chain, R + W > N with version
-# vectors) are always linearizable, and reject clients in the minority. Those that answer alone are fast and available,
+# Methods that contact a majority before they respond (Raft, synchronous followers, the chain, R + W > N with version
+# vectors) are always linearizable, and reject clients in the minority. Methods that respond from one node are fast and available,
 # but their clients see each other's writes late or never. Details:
 #
 # - A crash alone costs an asynchronous leader nothing: acknowledged writes have been sent, and messages in transit

@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. Without fencing no node rejects the old leader, and the new one needs no majority. Both acknowledge
 # writes, each with its own followers, and the writes of one side are lost when the partition ends. With `--set
-# nodes.db.params.fencing=true` the side without a majority cannot acknowledge writes, and the run is valid.
+# nodes.db.params.fencing=true` the side without a majority cannot acknowledge writes, and the run passes.
 name: Split brain
 question: What happens if a follower takes over while the old leader still has another follower?
 duration: 15s

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # EXPECTED: fail. A follower learns which writes are acknowledged one heartbeat later, and does not return what it
-# has not applied. leader-read-tokens.yaml is the same with tokens, and is valid.
+# has not applied. leader-read-tokens.yaml is the same with tokens, and passes.
 name: Reads from any follower
-question: Does a session read its own writes if any follower may answer?
+question: Does a session read its own writes if any follower may serve them?
 duration: 15s
 runs: 5
 nodes:

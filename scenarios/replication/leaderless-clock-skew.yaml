@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. One node's clock is 200 ms ahead. Its writes win over all others of the next 200 ms, which are
 # acknowledged and lost, so their sessions do not read their own writes. Overlapping quorums do not help; there are no
-# faults. With versions: version-vector the run is valid for any clocks.
+# faults. With versions: version-vector the run passes with any clocks.
 name: The last write does not win
 question: What happens to writes with last-write-wins if clocks differ?
 duration: 20s

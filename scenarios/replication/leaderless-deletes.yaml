@@ -26,6 +26,6 @@ clients:
 expect:
   - invariant(db)
   - converges(db) within 2.5s
-# After a lack of bandwidth, queued messages arrive long after the fault, which would delay convergence beyond any limit.
+# After a bandwidth fault, queued messages arrive long after the fault, which would delay convergence beyond any limit.
 hunt:
   kinds: [partition, hold, crash, restart, pause, slow, delay, clock, disk]

@@ -2,7 +2,7 @@
 #
 # Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", JACM 1995, with R + W > N: a write
 # reads the versions of a quorum before it stores its own, and a read waits until a quorum has the version that it
-# returns. The store is then linearizable under all faults, and all replicas converge. Small and short, for hunts.
+# returns. The store is then linearizable under all faults, and all replicas converge. The system is small and runs are short, for hunts.
 name: A leaderless store, hunted
 question: Is a leaderless store with overlapping quorums linearizable under all faults?
 duration: 7s
@@ -28,6 +28,6 @@ expect:
   - linearizable(app)
   - invariant(db)
   - converges(db) within 2.5s
-# After a lack of bandwidth, queued messages arrive long after the fault, which would delay convergence beyond any limit.
+# After a bandwidth fault, queued messages arrive long after the fault, which would delay convergence beyond any limit.
 hunt:
   kinds: [partition, hold, crash, restart, pause, slow, delay, clock, disk]

@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. A replica is cut off while keys are deleted. With `grace: 0s` the others keep no tombstones. When
 # the replica is back, read repair copies its old values to the others, and deleted keys reappear. With tombstones that
-# outlive the partition (grace: unlimited, for example) the run is valid.
+# outlive the partition (grace: unlimited, for example) the run passes.
 name: Read repair raises the dead
 question: What happens to deletes without tombstones?
 duration: 12s

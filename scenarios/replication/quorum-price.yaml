@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three replicas, which all get each request; the first R or W answers count. The delays are those of LNKD-DISK, a fit
+# Three replicas, which all get each request; the first R or W responses count. The delays are those of LNKD-DISK, a fit
 # to a production system with spinning disks (Bailis et al., PVLDB 5(8), 2012, table 3): W is slow, the others are fast.
 # At several times after each acknowledgement its coordinator reads the key, and returns the write or not.
 #

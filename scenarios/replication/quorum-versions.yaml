@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # k-staleness (Bailis et al., PVLDB 5(8), 2012, §3.1). A write reaches W of three replicas, chosen at random, and is not
-# propagated; a read asks R of them. With R = W = 1 it misses the last version with probability 2/3, and all of the last
+# propagated; a read queries R of them. With R = W = 1 it misses the last version with probability 2/3, and all of the last
 # k with probability (2/3)^k: 56 % of reads return one of the last two, 87 % one of the last five, 98 % one of the last
 # ten. The simulation agrees with `foretell theory k-staleness --n 3 --r 1 --w 1 --k 10`.
 #

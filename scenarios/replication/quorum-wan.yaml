@@ -4,10 +4,10 @@
 # regions, 92, 156 and 232 ms (a table published with relab/hotstuff; rounded), with some jitter. All replicas get each
 # request; clients call the replica in their region.
 #
-# R = W = 1 answers locally within a few ms, and one read in twenty is stale, by up to 116 ms (writes are rare here).
+# R = W = 1 responds locally within a few ms, and one read in twenty is stale, by up to 116 ms (writes are rare here).
 # With W = 2 writes take 97 ms (p50; p99 164) and 3 reads in 1000 are stale; with R = 2 reads take as long and 12 are
-# stale. Only R + W > N avoids stale reads: two and two for 96 and 97 ms, or three and one, for 234 ms on one side and
-# none on the other, which pays off if nearly all operations are reads, or nearly all writes.
+# stale. Only R + W > N avoids stale reads. R = W = 2 takes 96 ms for reads and 97 ms for writes. With quorums of three and one,
+# one kind of operation takes 234 ms and the other is local, which pays off if nearly all operations are of the local kind.
 #
 #     foretell sweep scenarios/replication/quorum-wan.yaml
 name: Quorums across continents

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Is anybody charged twice when the answer to a payment is lost, and the shop asks again?
+# Is a customer charged twice if the response to a payment is lost and the shop retries?
 #
 # No. The second attempt carries the idempotency key of the first, so that the accounts recognise it. Without the key a shopper
 # who had paid 6, and now pays 4, reads 14:
 #
 #     foretell run scenarios/services/charged-twice.yaml --set nodes.shop.calls.accounts.idempotencyKeys=false
 name: Charged twice
-question: Is anybody charged twice when the answer to a payment is lost, and the shop asks again?
+question: Is a customer charged twice if the response to a payment is lost and the shop retries?
 duration: 30s
 nodes:
   accounts: { model: replication/multi-leader, params: { object: counter, conflicts: crdt } }

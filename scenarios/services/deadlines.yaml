@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The search can serve 100 requests per second, and for ten seconds it gets 160. Users wait half a second. Without their
-# deadline, the search works through a queue of requests whose users have gone, so that nobody gets an answer until long
-# after the peak. If the deadline is handed down, it skips those requests and recovers with the end of the peak. During
+# The search service can serve 100 requests per second, and for ten seconds it gets 160. Users time out after half a second.
+# Without their deadline, it works through a queue of abandoned requests, so no request succeeds until long after the peak.
+# If the deadline is propagated, it skips those requests and recovers when the peak ends. During
 # the peak it still starts many requests just before their deadlines; a short queue prevents that too.
 #
 #     foretell run scenarios/services/deadlines.yaml
@@ -10,7 +10,7 @@
 #
 # EXPECTED: fail
 name: Deadlines handed down
-question: How much work is done for users who have gone, and does it help to hand their deadline down?
+question: How much work is wasted on abandoned requests, and does deadline propagation help?
 duration: 60s
 nodes:
   gateway:

@@ -9,7 +9,7 @@
 #
 # EXPECTED: fail
 name: 60 ms over eight hops
-question: Do eight hops fit into a budget of 60 ms for 99 % of the requests, and which hop makes the p99?
+question: Do eight hops fit into a budget of 60 ms for 99 % of the requests, and which hop determines the p99?
 duration: 40s
 nodes:
   edge: { model: service, params: { operations: [ compute 0.5ms, call gateway ] } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each of two servers has five connections to the database. A query holds one for 25 ms, of which 20 ms are the way to
-# another zone and back. By Little's law ten connections carry at most 400 queries per second. At 440 per second requests
+# Each of two servers has five connections to the database. A query holds one for 25 ms, including a 20 ms round trip to
+# another zone. By Little's law ten connections carry at most 400 queries per second. At 440 per second requests
 # queue for a connection, while the cores of the service and of the database are mostly idle. More cores for the database
 # change nothing; a larger pool or a database nearby does.
 #

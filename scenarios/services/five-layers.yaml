@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# 243 for each request of a user, because attempts multiply: 3 × 3 × 3 × 3 × 3. Ten requests per second keep the
+# The database gets 243 requests for each user request, because attempts multiply: 3 × 3 × 3 × 3 × 3. Ten requests per second keep the
 # database 0.3 % busy. While its disk fails, they become 2,430 per second and keep it about 80 % busy, and hardly any
-# more users get an answer. With retries in one layer it gets three times the load. With a retry budget in each layer it
+# more user requests succeed. With retries in one layer it gets three times the load. With a retry budget in each layer it
 # gets a short burst, then less than twice the load.
 #
 #     foretell sweep scenarios/services/five-layers.yaml

@@ -3,7 +3,7 @@
 # A second request after the p95 cuts the p99 from about 100 ms to 60 ms, and the replicas are 57 % busy instead of
 # 54 %. If the slower request is cancelled, the p99 is 52 ms and the replicas have less work than without hedging. A
 # second request after the median adds half as much load again, and makes everything slower. Hedging helps here because
-# a slow answer is chance: it does nothing for a request that is slow on every replica.
+# responses are slow at random. It does nothing for a request that is slow on every replica.
 #
 #     foretell sweep scenarios/services/hedging.yaml
 name: Hedging after p95

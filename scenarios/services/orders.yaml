@@ -1,19 +1,19 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A request keeps its thread for 133 ms on average: 250 a second need 34 threads, and 750 need 100. There are 96, so three servers
-# hold today and next year, but not at either peak:
+# sustain the normal load today and next year, but neither peak:
 #
 #     foretell sweep scenarios/services/orders.yaml
 #
-# What three servers hold, what gives first, and how long an overload is felt:
+# The capacity of three servers, their bottleneck, and the time to recover from an overload:
 #
 #     foretell limit scenarios/services/orders.yaml
 #
-# Today's peak takes 4 servers, next year's 7 (poisson(1500/s)):
+# Today's peak needs 4 servers, next year's 7 (poisson(1500/s)):
 #
 #     foretell size scenarios/services/orders.yaml --vary nodes.api.count --slo "p99(shoppers) < 900ms" --slo "availability(shoppers) > 99.9%" --set "clients.shoppers.arrivals=poisson(750/s)"
 #
-# One payment in a hundred fails. Without a second attempt fewer than 99 % of the requests are answered:
+# One payment in a hundred fails. Without a second attempt fewer than 99 % of the requests succeed:
 #
 #     foretell run scenarios/services/orders.yaml --set nodes.api.calls.payments.attempts=1
 name: An order service
@@ -27,7 +27,7 @@ nodes:
     count: 3
     params: { threads: 32, operations: [ compute 3ms, call database, call payments ] }
     calls:
-      database: { balance: in-order, attempts: 2 } # the primary, or its replica if that does not answer
+      database: { balance: in-order, attempts: 2 } # the primary, or its replica if the primary does not respond
       payments: { attempts: 2 } # both with the same idempotency key
   database: { model: service, count: 2, params: { operations: [ wait lognormal(p50=6ms, p99=40ms) ] } }
   payments: { model: service, params: { operations: [ wait lognormal(p50=80ms, p99=600ms), fail 1% ] } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Clients and services retry, and services send a second request to another node if the first is slow. All of these are
-# attempts of the same operation, and the store executes it once. Small and short, for hunts.
+# attempts of the same operation, and the store executes it once. The system is small and runs are short, for hunts.
 name: Raft behind services, hunted
 question: Is a store linearizable if clients use it through services that retry?
 duration: 4s

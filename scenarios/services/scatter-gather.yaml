@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A page is as slow as the slowest of fifty shards: half of the answers of a shard take less than 5 ms, but half of the
+# A page is as slow as the slowest of fifty shards: half of the responses of a shard take less than 5 ms, but half of the
 # pages more than 45 ms, and their p99 is 182 ms. Three methods reduce it to between 50 and 55 ms:
 #
 # - Waiting for only 48 shards. The median is then 26 ms, but every page lacks the results of two shards.

@@ -2,7 +2,7 @@
 #
 # Three in ten requests are for a product page, which shows reviews. When reviews take 20 times as long, those requests
 # hold all 40 threads of the site, and searches fail although they need no reviews. A timeout frees the threads, but each
-# product page waits for it. A breaker spares them the wait. A bulkhead of 10 connections protects the searches without
+# product page waits for it. A breaker avoids that wait. A bulkhead of 10 connections protects the searches without
 # any short timeout, and is the only one that still shows some reviews. In all three, pages without reviews are a fallback.
 #
 #     foretell run scenarios/services/slow-dependency.yaml

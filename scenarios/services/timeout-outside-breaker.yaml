@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# No. Slow answers are no failures, and the breaker does not see a timeout that wraps it. It stays closed, and every
-# page waits 500 ms for as long as the fault lasts. With the timeout inside, it opens after five calls, and pages come
-# at once without reviews. Even then the p99 stays high, because cockatiel makes all calls wait for each probe. A
+# The breaker does not help. Slow responses are not failures, and the breaker does not see a timeout that wraps it. It stays closed, and every
+# page waits 500 ms for as long as the fault lasts. With the timeout inside, it opens after five calls, and pages are served
+# immediately without reviews. Even then the p99 stays high, because cockatiel makes all calls wait for each probe. A
 # breaker that rejects them (wait=false) has a p99 of about 35 ms.
 #
 #     foretell sweep scenarios/services/timeout-outside-breaker.yaml

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Only one request in ten needs the database, but the health check asks it too. When the database is down, all servers
+# Only one request in ten needs the database, but the health check queries it too. When the database is down, all servers
 # fail their checks, and the balancer refuses every request, even for some seconds after the database is back. A shallow
 # check loses only the orders. So does a panic threshold, which ignores checks when most servers fail them.
 #
@@ -9,7 +9,7 @@
 #
 # EXPECTED: fail
 name: A deep health check takes every server out
-question: Can customers browse while the database is down, if the health check asks the database?
+question: Can customers browse while the database is down, if the health check queries the database?
 duration: 60s
 warmUp: 2s
 nodes:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A dead server refuses at once, so it always has the fewest connections. Without health checks it attracts most
-# requests, not a third. Checks every 2 s end that after 4 to 6 s, and ejection after five requests. A second attempt
-# hides the rest.
+# A dead server refuses connections immediately, so it always has the fewest. Without health checks it attracts most
+# requests, not a third. Health checks every 2 s remove it after 4 to 6 s, and passive ejection after five requests. A retry
+# hides the remaining errors.
 #
 #     foretell sweep scenarios/traffic/one-server-dies.yaml
 name: One of three servers dies

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Two of six servers take three times as long. The fleet is 30 % busy, but round robin keeps the old servers 70 % busy.
-# Weights cure that if somebody keeps them right. Least connections and two choices need no weights. Least response time
+# Weights fix that if they are maintained. Least connections and power of two choices need no weights. Peak EWMA
 # also avoids the old servers while they are idle.
 #
 #     foretell sweep scenarios/traffic/unequal-servers.yaml
 name: Unequal servers
-question: Which way of balancing gives the lowest latency if some servers are slower?
+question: Which balancing algorithm gives the lowest latency if some servers are slower?
 duration: 240s
 warmUp: 5s
 runs: 3

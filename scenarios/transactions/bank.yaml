@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Transfers read two accounts and write the new balances. Audits sum all ten accounts. Below repeatable read, transfers
-# overwrite each other, and money is made or lost. `select for update` keeps the money, but an audit beside the transfers
+# overwrite each other, and money is created or lost. `select for update` preserves the total, but a concurrent audit
 # still sees a wrong total.
 #
 #     foretell sweep scenarios/transactions/bank.yaml

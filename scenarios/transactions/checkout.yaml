@@ -3,7 +3,7 @@
 # An order changes stock, payment and shipping; that is 15 ms of work. Two-phase commit holds its locks for all of it,
 # so orders wait for each other, since all want one item. Then the node that takes orders crashes for 3 s.
 # Two-phase commit leaves participants in doubt: they keep their locks, and visitors who look at the item wait. A
-# saga leaves orders half done: visitors get an answer at once, but it counts stock that may still be given back.
+# saga leaves orders half done: visitors get an immediate response, but it omits stock that may still be returned.
 # Both finish their work when the node is back.
 #
 #     foretell sweep scenarios/transactions/checkout.yaml

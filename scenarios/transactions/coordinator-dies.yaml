@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Orders write key 0 on the first shard, which coordinates, and key 1 on the second. Neighbours need only key 1, and
-# strangers only key 3, both on the second shard. The coordinator dies for three seconds.
+# Orders write key 0 on the first shard, which coordinates, and key 1 on the second. The clients `neighbours` need only key 1,
+# and `strangers` only key 3, both on the second shard. The coordinator is down for three seconds.
 #
 # Before the prepare, the second shard gives up after its timeout. After it, the shard is in doubt, and blocks the
-# neighbours until the coordinator is back. With replicas, they wait for an election. Strangers notice nothing.
+# neighbours until the coordinator is back. With replicas, they wait for an election. Strangers are not affected.
 #
 #     foretell sweep scenarios/transactions/coordinator-dies.yaml
 name: A coordinator dies between prepare and commit

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Two doctors are on call (value 1). Each may leave if the other stays, and both ask at once. They write different rows,
+# Two doctors are on call (value 1). Each may leave if the other stays, and both try concurrently. They write different rows,
 # so snapshot isolation sees no conflict (Cahill, Röhm and Fekete 2008). Locking the rows that they read helps at every
 # level.
 #

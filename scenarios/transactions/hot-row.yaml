@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each like adds one to a counter, and holds the lock of its row until the commit is on disk. One row therefore takes
-# one like per lock time, however many cores there are. A counter that is split over several rows takes more; the price
+# Each like adds one to a counter, and holds the lock of its row until the commit is on disk. One row therefore sustains
+# one like per lock time, however many cores there are. A counter that is split over several rows sustains more; the price
 # is that a reader has to sum them.
 #
 #     foretell sweep scenarios/transactions/hot-row.yaml
 name: A hot row against split counters
-question: How many increments per second does one counter take, and how much does splitting it help?
+question: How many increments per second can one counter sustain, and how much does splitting it help?
 duration: 3s
 warmUp: 500ms
 runs: 3

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, with slow disks and statements, so that faults meet transactions in every phase.
+# Small and short, with slow disks and statements, so that faults hit transactions in every phase.
 name: The store at serializable-snapshot, hunted
-question: Does it keep its promise under all faults, on one node, with shards and with replicas?
+question: Does the store provide this isolation level under all faults, on one node, with shards and with replicas?
 duration: 2s
 maxEvents: 100000
 nodes:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The answers of the ledger are lost for a while, so charges are sent again. A ledger that forgets a key before the
-# retry charges twice. Some clients also send an old key with a new order: if the first answer is replayed, the order is
+# The responses of the ledger are lost for a while, so charges are sent again. A ledger that forgets a key before the
+# retry charges twice. Some clients also send an old key with a new order: if the first response is replayed, the order is
 # confirmed and never paid.
 #
 #     foretell sweep scenarios/transactions/idempotency-keys.yaml
 name: Idempotency keys
-question: What happens when a key expires too early, or comes back with another amount?
+question: What happens when a key expires too early, or is reused with another amount?
 duration: 10s
 nodes:
   orders: { model: transactions/saga, params: { steps: [ledger], pivot: ledger, reusedKeys: 2% } }

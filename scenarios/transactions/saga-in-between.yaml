@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Sagas are not isolated. While a payment takes its time, visitors see stock that may still be given back. A
+# Sagas are not isolated. While a payment is in progress, visitors see a stock count that may still be compensated. A
 # compensation that restores the old count erases the sales of others. One that adds the unit back commutes with them.
-# A semantic lock makes restoring safe and hides unfinished sagas, but buyers wait and visitors are turned away.
+# A semantic lock makes restoring safe and hides unfinished sagas, but buyers wait and visitors are rejected.
 #
 #     foretell sweep scenarios/transactions/saga-in-between.yaml
 name: What others see during a saga
