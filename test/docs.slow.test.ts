@@ -66,7 +66,7 @@ function runAll(path: string, project: Project): readonly Ran[] {
 
 test('the page on eviction policies: a model of one’s own has a cache, and a script replays a loop', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const [model, loop] = runAll('models/kit/eviction/README.md', project);
+  const [model, loop] = runAll('docs/how-to/eviction-policies.md', project);
   project.remove();
   expect(model!.output).toMatch(/^PASS/);
   expect(loop!.output).toBe(loop!.printed);
@@ -75,7 +75,7 @@ test('the page on eviction policies: a model of one’s own has a cache, and a s
 describe('the model tutorial', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);
-  const ran = runAll('models/examples/README.md', project);
+  const ran = runAll('docs/tutorials/write-a-model.md', project);
 
   test('the model with the bug is invalid, and the explanation says why', () => {
     expect(ran[0]!.output).toMatch(/^FAIL/);
@@ -106,12 +106,12 @@ describe('the model tutorial', () => {
 });
 
 test.each([
-  ['README', /lost-update in/],
-  ['WORKLOADS', /\(write\s+skew\)|G2-item/],
-  ['SAGAS', /ledger\s+charged/],
+  ['transactions', /lost-update in/],
+  ['transaction-workloads', /\(write\s+skew\)|G2-item/],
+  ['sagas', /ledger\s+charged/],
 ])('the guide %s prints what it shows, and ends with a violation', (guide, violation) => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const ran = runAll(`models/transactions/${guide}.md`, project);
+  const ran = runAll(`docs/how-to/${guide}.md`, project);
   project.remove();
   for (const { printed, output } of ran)
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -121,7 +121,7 @@ test.each([
 describe('the page on property tests', () => {
   const project = projectOutside();
   afterAll(project.remove);
-  const ran = runAll('src/host/testing/README.md', project);
+  const ran = runAll('docs/tutorials/property-tests.md', project);
 
   test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -134,7 +134,7 @@ describe('the page on property tests', () => {
   test('the failing case is a scenario file that shows it again', () => {
     const [{ output }] = ran as [Ran];
     const command = output.match(/See it again: (npx foretell replay \S+)/)![1]!;
-    const buggy = blocksOf('src/host/testing/README.md').find(({ file }) => file === 'register.mjs')!;
+    const buggy = blocksOf('docs/tutorials/property-tests.md').find(({ file }) => file === 'register.mjs')!;
     writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
     const replayed = project.run(command);
     expect(replayed.output).toMatch(/^FAIL/m);
@@ -145,7 +145,7 @@ describe('the page on property tests', () => {
 describe('the page on delivery', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);
-  const ran = runAll('models/messaging/DELIVERY.md', project);
+  const ran = runAll('docs/how-to/message-delivery.md', project);
 
   test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -159,7 +159,7 @@ describe('the page on delivery', () => {
 describe('the page on histories', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);
-  const ran = runAll('src/analysis/history/README.md', project);
+  const ran = runAll('docs/how-to/check-a-history.md', project);
 
   test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
@@ -186,7 +186,7 @@ function matchesPrinted(printed: string, output: string): boolean {
 
 test('the guide to miss-ratio curves prints what it shows', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const ran = runAll('src/host/curves/README.md', project);
+  const ran = runAll('docs/how-to/size-a-cache.md', project);
   project.remove();
   expect(ran.map(({ code }) => code)).toEqual([0, 0, 0]);
   expect(ran.filter(({ printed, output }) => !matchesPrinted(printed, output))).toEqual([]);
@@ -233,7 +233,7 @@ describe('the README', () => {
   });
 
   test('the table of guarantees is what comes out', () => {
-    const page = readFileSync(join(ROOT, 'scenarios/replication/README.md'), 'utf8').split('\n');
+    const page = readFileSync(join(ROOT, 'docs/how-to/choose-replication.md'), 'utf8').split('\n');
     const modes = ['leader async', 'semi-sync without fencing', 'R+W>N LWW'].slice(0, effort(1, 3));
     const ran = spawnSync('node', ['test/guarantees-table.mjs', ...modes], { cwd: ROOT, encoding: 'utf8' });
     const lines = ran.stdout.trimEnd().split('\n');

@@ -1,5 +1,5 @@
 /**
- * Prints the table of scenarios/replication/README.md, from the built package:
+ * Prints the table of docs/how-to/choose-replication.md, from the built package:
  *
  *     node test/guarantees-table.mjs                                   all of it
  *     node test/guarantees-table.mjs 'leader async' 'R+W>N LWW'        the lines of those modes

@@ -207,7 +207,7 @@ const page = [
       .join(', ')}.`,
   ]),
   '## Models',
-  'What `model` may name, and the `params` of each. `npx foretell models NAME` also says where a model comes from and what it leaves out. [Write your own](../models/examples/README.md).',
+  'What `model` may name, and the `params` of each. `npx foretell models NAME` also says where a model comes from and what it leaves out. [Write your own](../docs/tutorials/write-a-model.md).',
   ...[...models].flatMap(parameters),
 ].join('\n\n');
 

@@ -62,9 +62,9 @@ test('links of the documents in it lead to files in it', () => {
 
 test('a model that Node takes for a script is told how to be a module', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const [, model] = /^```js file=register\.mjs\n([\s\S]*?)^```$/m.exec(read('models/examples/README.md'))!;
+  const [, model] = /^```js file=register\.mjs\n([\s\S]*?)^```$/m.exec(read('docs/tutorials/write-a-model.md'))!;
   const [, scenario] = /^```yaml file=register\.yaml\n([\s\S]*?)^```$/m.exec(
-    read('models/examples/README.md'),
+    read('docs/tutorials/write-a-model.md'),
   )!;
   writeFileSync(join(project.folder, 'register.js'), model!);
   writeFileSync(join(project.folder, 'register.yaml'), scenario!.replace('.mjs', '.js'));

@@ -1,5 +1,5 @@
 /**
- * A caching HTTP proxy, or one tier of a CDN, in front of any model. HTTP.md describes the parameters.
+ * A caching HTTP proxy, or one tier of a CDN, in front of any model. docs/how-to/http-proxies.md describes the parameters.
  *
  * Each node has a cache of its own, which is empty after a restart.
  */

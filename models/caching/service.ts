@@ -1,4 +1,4 @@
-/** A service with a cache in its own memory: the calls of its steps to `store` go through that cache. See README.md. */
+/** A service with a cache in its own memory: the calls of its steps to `store` go through that cache. See docs/how-to/caches.md. */
 import type { Model } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';

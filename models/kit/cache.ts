@@ -1,4 +1,4 @@
-/** A cache of JSON keys and any values for models, and its parameters (`foretell/cache`). See models/kit/eviction/README.md. */
+/** A cache of JSON keys and any values for models, and its parameters (`foretell/cache`). See docs/how-to/eviction-policies.md. */
 
 import type { Json } from '../../src/model/index.js';
 import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';

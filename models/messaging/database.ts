@@ -1,4 +1,4 @@
-/** A database on one node, with a transactional outbox and an inbox. See DELIVERY.md. */
+/** A database on one node, with a transactional outbox and an inbox. See docs/how-to/message-delivery.md. */
 import type { Model, ParamsOf } from '../../src/model/index.js';
 import { sync, synced } from '../kit/journal.js';
 import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';

@@ -1,5 +1,5 @@
 /**
- * A message broker with one work queue or topic. README.md describes its use.
+ * A message broker with one work queue or topic. docs/how-to/queues.md describes its use.
  *
  * `queue/machine.ts` holds the rules. The leader turns publishes, answers of consumers and timers into commands, which
  * reach the machine through a journal (one node, mirrors) or through Raft.

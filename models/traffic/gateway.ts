@@ -1,7 +1,8 @@
 /**
  * A gateway with a rate limit: forwards a request, holds it, or refuses it.
  *
- * A request keeps its identity, tokens and deadline. Counters are in memory, so a crash resets them. OVERLOAD.md
+ * A request keeps its identity, tokens and deadline. Counters are in memory, so a crash resets them.
+ * docs/how-to/overload.md
  * describes the parameters.
  */
 import {

@@ -2,7 +2,7 @@
  * A load balancer: picks a server for each request, watches the health of servers, queues and retries.
  *
  * A request keeps its identity, tokens and deadline, so a store behind the balancer keeps its guarantees. Nodes of the
- * group share nothing, like the workers of nginx without `zone`. README.md describes the parameters.
+ * group share nothing, like the workers of nginx without `zone`. See docs/how-to/load-balancers.md.
  */
 import { type Model, OWN_QUEUE, type Process, type Request } from '../../src/model/index.js';
 import { administer, isCommand } from './load-balancer/admin.js';

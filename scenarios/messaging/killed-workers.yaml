@@ -2,7 +2,7 @@
 #
 # A job charges a card and then renders a receipt; deployments kill workers in between. RabbitMQ sees the connection
 # close and redelivers at once. NATS waits for its 30 s, BullMQ for 30 to 60 s. All of them charge the card again.
-# With ack: auto nothing is done twice, and jobs are lost instead. DELIVERY.md of the models shows the inbox that avoids both.
+# With ack: auto nothing is done twice, and jobs are lost instead. docs/how-to/message-delivery.md shows the inbox that avoids both.
 #
 #     foretell sweep scenarios/messaging/killed-workers.yaml
 name: Workers killed in the middle of a job

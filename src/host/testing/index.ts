@@ -1,7 +1,7 @@
 /**
  * `foretell/testing`: property tests of distributed designs with vitest and fast-check.
  *
- * See README.md in this folder.
+ * See docs/tutorials/property-tests.md.
  */
 import './vitest.js';
 

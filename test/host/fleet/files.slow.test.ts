@@ -5,6 +5,8 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { program } from '../../../src/host/cli/program.js';
 
+const GUIDE = '../../../docs/how-to/run-on-many-machines.md';
+
 const textOf = (name: string) =>
   readFileSync(new URL(`../../../src/host/fleet/${name}`, import.meta.url), 'utf8');
 
@@ -18,7 +20,7 @@ function optionsIn(text: string): readonly (readonly [command: string, option: s
   );
 }
 
-test.each(['README.md', 'kubernetes.yaml', 'kubernetes-hunt.yaml', 'slurm.sh'])(
+test.each([GUIDE, 'kubernetes.yaml', 'kubernetes-hunt.yaml', 'slurm.sh'])(
   '%s: there are such commands and options',
   (name) => {
     const options = optionsIn(textOf(name));

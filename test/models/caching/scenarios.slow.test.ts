@@ -51,7 +51,7 @@ test.each([
   expect(hunted(file, without, 300, { until }).failures).toHaveProperty([until]);
 });
 
-const guide = readFileSync(new URL('../../../models/caching/README.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/how-to/caches.md', import.meta.url), 'utf8');
 
 test.each(
   [...guide.matchAll(/^```yaml\n(name: (.*)[\s\S]*?)^```$/gm)].map(([, text, name]) => [name!, text!]),

@@ -1,7 +1,7 @@
 about: "The load balancer: each algorithm and rule of health has a test that fails without it."
 mutants:
   - name: round robin ignores weights
-    source: models/traffic/README.md
+    source: docs/how-to/load-balancers.md
     file: src/model/balancing/round-robin.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "credit >= cost"
@@ -29,7 +29,7 @@ mutants:
     replace: "("
     foundBy: ["static-round-robin with"]
   - name: first takes the last server
-    source: models/traffic/README.md
+    source: docs/how-to/load-balancers.md
     file: models/traffic/load-balancer/pick.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "servers.find("
@@ -57,7 +57,7 @@ mutants:
     replace: "Math.max(0, "
     foundBy: ["least time leaves"]
   - name: random ignores weights
-    source: models/traffic/README.md
+    source: docs/how-to/load-balancers.md
     file: src/model/balancing/random.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "total += weight"
@@ -113,7 +113,7 @@ mutants:
     replace: "/ 0"
     foundBy: ["a level spills"]
   - name: a passed check does not reset the count
-    source: models/traffic/README.md
+    source: docs/how-to/load-balancers.md
     file: models/traffic/load-balancer/checks.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "? 0 : server.streak + 1"

@@ -29,14 +29,14 @@ mutants:
     replace: "cost > 0"
     foundBy: ["nginx with burst"]
   - name: a fixed window ends an instant late
-    source: models/traffic/OVERLOAD.md
+    source: docs/how-to/overload.md
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
     find: "(Math.floor(now / period) + 1)"
     replace: "Math.ceil(now / period)"
     foundBy: ["a fixed window"]
   - name: a sliding log keeps a request too long
-    source: models/traffic/OVERLOAD.md
+    source: docs/how-to/overload.md
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
     find: "! <= now"
@@ -57,14 +57,14 @@ mutants:
     replace: "false ? now"
     foundBy: ["the rate of HAProxy"]
   - name: shares of a limit lose the remainder
-    source: models/traffic/OVERLOAD.md
+    source: docs/how-to/overload.md
     file: models/traffic/gateway/rule.ts
     test: test/models/traffic/gateway.test.ts
     find: "all + place"
     replace: "all"
     foundBy: ["the shares"]
   - name: a gateway fails open instead of closed
-    source: models/traffic/OVERLOAD.md
+    source: docs/how-to/overload.md
     file: models/traffic/gateway.ts
     test: test/models/traffic/gateway.test.ts
     find: "onStoreFailure === 'open'"
@@ -92,7 +92,7 @@ mutants:
     replace: "0"
     foundBy: ["adaptive LIFO"]
   - name: a job displaces one of its own priority
-    source: models/traffic/OVERLOAD.md
+    source: docs/how-to/overload.md
     file: src/sim/world/resource/overload.ts
     test: test/sim/world/resource/overload.test.ts
     find: "<= priority"

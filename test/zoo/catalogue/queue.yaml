@@ -1,98 +1,98 @@
 about: "Queues: a confirmed message survives crashes, snapshots and failovers, in order, and a repetition is recognised or flagged."
 mutants:
   - name: a publish is confirmed before it is on the disk
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/journal.ts
     scenario: scenarios/messaging/queue-hunt.yaml
     find: "journal.unsafe.push({ index, entry, effects });"
     replace: "journal.unsafe.push({ index, entry, effects }); perform(state, entry, effects, ctx);"
     foundBy: [at-least-once(orders), in-order(orders)]
   - name: a publish is confirmed before the mirrors have it
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/journal.ts
     scenario: scenarios/messaging/mirrors-hunt.yaml
     find: "safe = Math.min(safe, durable)"
     replace: "safe = Math.max(safe, durable)"
     foundBy: [at-least-once(orders)]
   - name: a mirror acknowledges a publish without storing it
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/mirrors.ts
     scenario: scenarios/messaging/mirrors-hunt.yaml
     find: "append(state, entry, ctx)"
     replace: "append(state, { ...entry, command: { kind: 'tick' } }, ctx)"
     foundBy: [at-least-once(orders)]
   - name: a leader confirms a publish before it is committed
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/propose.ts
     scenario: scenarios/messaging/quorum-hunt.yaml
     find: "else state.log.propose(entry);"
     replace: "else if (state.log.propose(entry) && request) ctx.ok(request, null);"
     foundBy: [at-least-once(orders), in-order(orders)]
   - name: a message is deleted when it is sent
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/dispatch.ts
     scenario: scenarios/messaging/queue-hunt.yaml
     find: "if (ack === 'auto')"
     replace: "if (ack)"
     foundBy: [at-least-once(orders), in-order(orders)]
   - name: a snapshot leaves out messages that wait in a FIFO group
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/snapshot.ts
     scenario: scenarios/messaging/queue-hunt.yaml
     find: "(item) => ({ ...item }))"
     replace: "(item) => ({ ...item })).filter(({ status }) => status !== 'blocked')"
     foundBy: [at-least-once(orders), in-order(orders)]
   - name: a dead letter loses the original before its target has it
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/dead-letters.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml
     find: "status === 'ok' || status === 'no'"
     replace: "status !== 'redirect'"
     foundBy: [at-least-once(jobs)]
   - name: a snapshot leaves out dead letters
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/snapshot.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml
     find: "dead: [...dead]"
     replace: "dead: []"
     foundBy: [at-least-once(jobs)]
   - name: a full queue confirms what it refuses
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/effects.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml
     find: "isRefused = true"
     replace: "isRefused = false"
     foundBy: [at-least-once(jobs)]
   - name: the deduplication window forgets too early
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/publish.ts
     scenario: scenarios/messaging/at-most-once-hunt.yaml
     find: "+ deduplicate <="
     replace: "+ deduplicate / 1000 <="
     foundBy: [at-most-once(metrics)]
   - name: a snapshot leaves out the deduplication window
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/snapshot.ts
     scenario: scenarios/messaging/at-most-once-hunt.yaml
     find: "seen: [...seen]"
     replace: "seen: []"
     foundBy: [at-most-once(metrics)]
   - name: a restarted replica repeats the deliveries in its log
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/effects.ts
     scenario: scenarios/messaging/at-most-once-hunt.yaml
     find: "if (epoch === state.epoch)"
     replace: "if (home === ctx.self)"
     foundBy: [at-most-once(metrics)]
   - name: a redelivery is not flagged
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/dispatch.ts
     scenario: scenarios/messaging/queue-hunt.yaml
     find: "item.redelivered = true;"
     replace: "item.redelivered = false;"
     foundBy: [duplicates-flagged(orders)]
   - name: a FIFO group is restored in reverse order
-    source: models/messaging/README.md
+    source: docs/how-to/queues.md
     file: models/messaging/queue/machine/snapshot.ts
     scenario: scenarios/messaging/queue-hunt.yaml
     find: "of saved.items)"

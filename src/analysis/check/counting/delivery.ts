@@ -1,6 +1,6 @@
 /**
  * The delivery checkers on a history of `enqueue`, `dequeue` and `drain`. A value identifies a message. Optional
- * fields and operations are described in `models/messaging/DELIVERY.md`.
+ * fields and operations are described in `docs/how-to/message-delivery.md`.
  */
 import { groupedBy } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';

@@ -143,7 +143,7 @@ test.each([
 });
 
 test('the examples of the guide hold', () => {
-  const guide = readFileSync(new URL('../../../../models/caching/HTTP.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../../../docs/how-to/http-proxies.md', import.meta.url), 'utf8');
   const examples = [...guide.matchAll(/```yaml\n([^`]+)```/g)];
   expect(examples.map(([, text]) => resultOf(parsed(text!), 1).reasons)).toEqual([[], []]);
 });

@@ -10,7 +10,7 @@ const folder = mkdtempSync(join(tmpdir(), 'foretell-queue-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('the examples are valid, and print and write their deliveries', () => {
-  const guide = readFileSync(new URL('../../../../models/messaging/README.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../../../docs/how-to/queues.md', import.meta.url), 'utf8');
   const ran = [...guide.matchAll(/```yaml\n([^`]*)/g)].map(([, text], i) => {
     writeFileSync(join(folder, `example-${i}.yaml`), text!);
     return foretellIn(folder)('run', `example-${i}.yaml`, '--jobs', '1', '--no-report');
