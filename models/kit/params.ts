@@ -1,0 +1,100 @@
+/**
+ * Definitions of the parameters that several families use, so that one name has one meaning.
+ *
+ * A definition fixes the kind and the first sentence of the description. A model passes its default (and the options of
+ * a choice), then optionally `more`: further sentences, without the final full stop. Where a feature can be turned off,
+ * the model wraps the result in `orNone`.
+ */
+import { choice, count, delay, delays, duration, names, nodes, ratio, size } from '../../src/model/index.js';
+
+type Limit = { readonly unlimited?: boolean };
+type Range = Limit & { readonly min?: number; readonly max?: number };
+
+const UNLIMITED = { unlimited: true };
+
+const describe = (first: string, more?: string) => (more === undefined ? first : `${first}. ${more}`);
+
+const sharedCount =
+  (first: string, range: Range = {}) =>
+  (byDefault: number | 'unlimited' | 'none', more?: string, ownRange?: Range) =>
+    count(byDefault, describe(first, more), { ...range, ...ownRange });
+
+const sharedDuration =
+  (first: string) =>
+  <const D extends string>(byDefault: D, more?: string, limit?: Limit) =>
+    duration(byDefault, describe(first, more), limit);
+
+const sharedDelay =
+  (first: string, limit?: Limit) =>
+  <const D extends string>(byDefault: D, more?: string) =>
+    delay(byDefault, describe(first, more), limit);
+
+const sharedChoice =
+  (first: string) =>
+  <const O extends readonly string[]>(options: O, byDefault: O[number], more?: string) =>
+    choice(options, byDefault, describe(first, more));
+
+const SERVICE = 'Service time of a request';
+
+export const shared = {
+  // Serving requests
+  threads: sharedCount('Maximum number of requests that a node processes concurrently', {
+    min: 1,
+    ...UNLIMITED,
+  }),
+  cores: sharedCount('Number of processor cores of each node', { min: 1, ...UNLIMITED }),
+  queueLimit: sharedCount('Maximum length of the queue', { min: 0, ...UNLIMITED }),
+  queueTimeout: sharedDelay('Maximum time that a request waits in the queue', UNLIMITED),
+  discipline: sharedChoice('Order in which waiting requests are served'),
+  priorities: (more?: string) =>
+    names(describe('Operations in order of priority, highest first; unlisted operations come last', more)),
+  service: sharedDelay(SERVICE),
+  /** The parameter `service` of a model that accepts a different time for each operation. */
+  serviceByOperation: <const D extends string>(byDefault: D, more?: string) =>
+    delays(byDefault, describe(SERVICE, more)),
+
+  // Calling other nodes
+  upstream: (more?: string) => nodes(describe('Node groups that this model sends requests to', more)),
+  timeout: sharedDuration('Maximum time to wait for the response to a request'),
+  attempts: sharedCount('Maximum number of attempts for an upstream request, including the first', {
+    min: 1,
+  }),
+  balance: sharedChoice('Algorithm that selects the upstream node for a request'),
+  choices: sharedCount('Number of nodes that power-of-d samples for a request', { min: 1 }),
+
+  // Replication and failure detection
+  heartbeat: sharedDuration('Interval between heartbeats'),
+  electionTimeout: sharedDelay(
+    'Time without a message from the leader after which a follower starts an election',
+  ),
+  nodeTimeout: sharedDuration('Time without a message from a node after which it is considered dead'),
+  replicas: sharedCount('Number of nodes that store each key', { min: 1 }),
+  replication: sharedChoice('How writes are replicated'),
+  reads: sharedChoice('How reads are served'),
+  conflicts: sharedChoice('How concurrent writes to the same key are resolved'),
+  maxBatch: sharedCount('Maximum number of entries that are sent in one batch', { min: 1 }),
+  initialMembers: sharedCount('Number of nodes that are members at the start'),
+  lease: sharedDuration('Duration of a lease'),
+  driftBound: <const D extends string>(byDefault: D, more?: string) =>
+    ratio(byDefault, describe('Assumed upper bound on the drift rate of any clock', more)),
+
+  // Storing and caching data
+  partitioner: sharedChoice('Algorithm that assigns keys to nodes'),
+  ttl: sharedDuration('Time to live of an entry'),
+  valueSize: <const D extends string>(byDefault: D, more?: string) =>
+    size(byDefault, describe('Size of a stored value', more)),
+
+  like: sharedChoice('Real program whose defaults and behaviour the model reproduces'),
+};
+
+/** The thread pool of a server and its queue, which is unlimited by default. */
+export const serverParams = (threads: number | 'unlimited' = 'unlimited') => ({
+  threads: shared.threads(threads),
+  queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
+});
+
+/** The node groups behind a proxy, and its timeout for them. `more` describes the groups. */
+export const upstreamParams = <const D extends string>(timeout: D, more?: string) => ({
+  upstream: shared.upstream(more),
+  timeout: shared.timeout(timeout, undefined, UNLIMITED),
+});
