@@ -16,7 +16,7 @@ const CONDITIONS = 'condition=healthy,partition,crash,skew';
 
 function cellOf(expectation, points, conditions) {
   const found = points.map(({ checked: evaluated }) => evaluated.find(({ text }) => text === expectation));
-  if (found.every(({ finding }) => finding === 'not asked')) return '–';
+  if (found.every(({ finding }) => finding === 'not checked')) return '–';
   const broken = found.flatMap(({ finding, seeds }, i) =>
     finding === 'holds'
       ? []

@@ -14,9 +14,10 @@ import { capital, quantity } from './text.js';
 import { latencyOf, latencyText, raised } from './unanswered.js';
 
 const VARIANTS_MAX = 7;
-const HOW_TO_READ = 'Latency includes all restarts of a transaction. Aborts are a share of all starts.';
+const HOW_TO_READ =
+  'Latency includes all restarts of a transaction. The abort rate is relative to all attempts.';
 
-/** Of the first client group with transactions. */
+/** The abort rate of the first client group that runs transactions. */
 const abortsAt = ({ rows }: SweepPoint): Row | undefined =>
   rows.find(({ metric, operation }) => metric === 'aborted' && operation === 'all');
 
@@ -34,7 +35,7 @@ const drawnVariants = (result: SweepResult) =>
 export const aborts: Chart<SweepResult> = {
   name: 'aborts',
   title: 'Tail latency and aborts',
-  question: 'What does each way to isolate transactions cost?',
+  question: 'What does each isolation mechanism cost?',
   howToRead: () => HOW_TO_READ,
   needs: 'aborts, and enough transactions for a p99 at several points',
   applies: (result) =>
@@ -44,7 +45,7 @@ export const aborts: Chart<SweepResult> = {
   spec,
 };
 
-/** The first two variants at the last number of the first. */
+/** Compares the first two variants at the highest swept value of the first. */
 function finding(result: SweepResult): string {
   const axis = axisOf(result);
   const variants = drawnVariants(result).slice(0, 2);
@@ -54,7 +55,7 @@ function finding(result: SweepResult): string {
       .filter(({ x }) => x === last)
       .map(
         ({ point }) =>
-          `${quantity(Number(abortsAt(point)!.value!.toPrecision(3)), 'ratio')} abort and p99 is ${latencyText(latencyOf(p99At(point))!)}${name && ` with ${name}`}`,
+          `${quantity(Number(abortsAt(point)!.value!.toPrecision(3)), 'ratio')} of attempts abort and p99 is ${latencyText(latencyOf(p99At(point))!)}${name && ` with ${name}`}`,
       ),
   );
   return capital(`${axis === undefined ? '' : `at ${setting(axis.parameter, last)}, `}${costs.join('; ')}`);

@@ -1,4 +1,4 @@
-/** Axes for time, swept numbers and figures: linear or logarithmic, with suitable ticks. */
+/** Axes for time, swept numbers and metrics: linear or logarithmic, with suitable ticks. */
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 
 /** With more values than this, ticks are at round numbers instead of at the values. */
@@ -66,14 +66,14 @@ export function sweptAxis(
   };
 }
 
-/** Whether the figures span so much that a linear scale would flatten most of them. */
+/** Whether the values span so much that a linear scale would flatten most of them. */
 export function spreadsWidely(values: readonly number[]): boolean {
   const { low, high } = extremes(values);
   return high > LOG_FROM * low;
 }
 
 /**
- * The scale of figures: linear from 0, or logarithmic. Values outside a logarithmic scale, such as 0, are drawn at its
+ * The scale of values: linear from 0, or logarithmic. Values outside a logarithmic scale, such as 0, are drawn at its
  * edge.
  */
 export function valueScale(
@@ -95,7 +95,7 @@ export function valueScale(
   };
 }
 
-/** A linear axis from 0 to slightly above the highest figure; `room` leaves space for labels. */
+/** A linear axis from 0 to slightly above the highest value; `room` leaves space for labels. */
 export const metricsUpTo = (highest: number, title: string | null, room = 1.04): Spec => ({
   type: 'quantitative',
   scale: { domain: [0, tidy(room * highest || 1)], nice: false },

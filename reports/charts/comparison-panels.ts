@@ -1,4 +1,4 @@
-/** Panels of a comparison: both figures of each row, their difference, and the pairs of runs. */
+/** Panels of a comparison: both values of each row, their difference, and the pairs of runs. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
@@ -16,7 +16,7 @@ const NAMES = { minExtent: 200, maxExtent: 200, labelLimit: 200 };
 
 export type Domain = readonly [number, number];
 
-/** The difference in percent of A; empty if A is 0, or if a side's percentile was not answered. */
+/** The difference in percent of A; empty if A is 0, or if a side's percentile falls on a failed operation. */
 export function relative(row: Known): { at: number; low: number; high: number }[] {
   const { difference } = row;
   if (row.a === 0 || difference === null) return [];
@@ -36,7 +36,7 @@ export function padded(values: readonly number[]): Domain {
   return [tidy(low - room), tidy(high + room)];
 }
 
-/** Figures of one unit on the left, their differences on the right. */
+/** Metrics of one unit on the left, their differences on the right. */
 export function block(rows: readonly Known[], domain: Domain, first: boolean, last: boolean): Spec {
   const names = shortNames(rows.map(comparedName), 30);
   const panel = (title: string, layer: Spec[]): Spec => ({
@@ -47,7 +47,7 @@ export function block(rows: readonly Known[], domain: Domain, first: boolean, la
   });
   return {
     hconcat: [
-      panel('Figures of A and B', metrics(rows, names)),
+      panel('Values of A and B', metrics(rows, names)),
       panel('B compared with A', differences(rows, names, domain, last)),
     ],
     spacing: 24,
@@ -69,7 +69,7 @@ const SIDES = [
   },
 ] as const;
 
-/** Both figures of each row, on a common scale. */
+/** Both values of each row, on a common scale. */
 function metrics(rows: readonly Known[], names: readonly string[]): Spec[] {
   const { by, title } = unitOf(rows[0]!);
   const all = rows.flatMap(({ a, b, bounds }) => [a, b, ...bounds].map((value) => by * value));
@@ -194,18 +194,18 @@ export function pairsPanel(result: ComparisonResult): Spec[] {
         axis: { title, tickCount: 5 },
       };
   const values = pairs.flatMap(({ seed, a, b }) => {
-    const change = b < a ? 'lower with B' : b > a ? 'higher with B' : 'the same';
+    const change = b < a ? 'lower with B' : b > a ? 'higher with B' : 'equal';
     return [
       { seed, design: 'A', y: by * a, change },
       { seed, design: 'B', y: by * b, change },
     ];
   });
-  const changes = ['lower with B', 'higher with B', 'the same'];
+  const changes = ['lower with B', 'higher with B', 'equal'];
   return [
     {
       width: WIDTH,
       height: 240,
-      title: `${short(comparedName(row), 44)}, seed by seed`,
+      title: `${short(comparedName(row), 44)}, by seed`,
       data: { values },
       mark: { type: 'line', strokeWidth: 1, opacity: pairs.length > 60 ? 0.35 : 0.7, point: { size: 18 } },
       encoding: {

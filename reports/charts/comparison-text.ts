@@ -1,4 +1,4 @@
-/** Texts of comparisons: names of figures, signs, the main finding. */
+/** Texts of comparisons: names of metrics, signs, the main finding. */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { MetricResult } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
@@ -8,11 +8,11 @@ import { latencyOf, raised } from './unanswered.js';
 
 const PAIRS_MAX = 400;
 
-/** A figure of both designs; a lower bound if it is a percentile that was not answered. */
+/** A metric of both designs. A percentile that falls on a failed operation is given as a lower bound. */
 export type Known = ComparedRow & {
   readonly a: number;
   readonly b: number;
-  /** The bounds that either design has on the main figure. */
+  /** The bounds that either design has on the main metric. */
   readonly bounds: readonly number[];
 };
 
@@ -48,11 +48,11 @@ export function sideOf(row: ComparedRow, side: 'a' | 'b') {
   };
 }
 
-/** `31.2 ms`, `not answered`. */
+/** The value of one design, such as `31.2 ms`, or the reason why it is missing. */
 export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
   formatMissing(sideOf(row, side)) ?? quantity(row[side], row.unit);
 
-/** Whether it is a percentile that was not answered on at least one side. */
+/** Whether the row is a percentile that falls on a failed operation in at least one design. */
 export const isUnanswered = (row: ComparedRow): boolean =>
   row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
 
@@ -72,14 +72,16 @@ function boundedRow(result: ComparisonResult): ComparedRow | undefined {
   return rowOf(result, boundedSubjectOf(sides, (metric) => isShown(rowOf(result, metric)))?.metric);
 }
 
-/** The main figure: that of a bound; without bounds preferably a p99, and one for which pairs are kept. */
+/** The main metric: one that an expectation bounds, or else one with paired runs, preferably a p99. */
 export function mainRow(result: ComparisonResult): ComparedRow | undefined {
   const bounded = boundedRow(result);
   if (bounded !== undefined) return bounded;
   const { rows } = result;
   const paired = rows.filter((row) => row.pairs.length > 0 || isUnanswered(row));
-  const told = paired.length > 0 ? paired : rows;
-  return told.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? told[0];
+  const candidates = paired.length > 0 ? paired : rows;
+  return (
+    candidates.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? candidates[0]
+  );
 }
 
 export function mainPairs(result: ComparisonResult): ComparedRow['pairs'] {
@@ -93,7 +95,7 @@ export function comparedName({ metric, of, operation, quantile }: ComparedRow): 
   return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
 }
 
-/** Bounds of one design whose metric the other does not record, and bounds that were applied to it although it has none. */
+/** Notes on bounds that only one design has: either they were applied to the other too, or it lacks the metric. */
 export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
   (['a', 'b'] as const).flatMap((side) => {
     const letter = side.toUpperCase();
@@ -104,7 +106,7 @@ export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
     });
     return [
       ...borrowed.map(
-        (text) => `${letter} does not expect ${text}, so that does not count towards its verdict`,
+        (text) => `${letter} does not expect ${text}, so the result does not affect its verdict`,
       ),
       ...lacking.map(({ text }) => `Not evaluated for ${letter}, which does not record the metric: ${text}`),
     ];
@@ -112,7 +114,7 @@ export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
 
 const FINDINGS = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' } as const;
 
-/** The expectation that fails, if any, and the difference in the main figure. */
+/** The expectation that fails, if any, and the difference in the main metric. */
 export function comparisonFinding(result: ComparisonResult): string {
   const sides = [result.a.expectations ?? [], result.b.expectations ?? []];
   const subject = subjectOf(sides);
@@ -139,15 +141,15 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
     return `Too few operations to compare the ${what}`;
   const [a, b] = [quantity(row.a, row.unit), quantity(row.b, row.unit)];
   if (row.ciLow === null || row.ciHigh === null)
-    return `The ${what} is ${a} in A and ${b} in B, with too few runs to say whether they differ`;
+    return `The ${what} is ${a} in A and ${b} in B, with too few runs to determine whether they differ`;
   const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
   const difference = `${signed(row.difference, row.unit)} (95 % interval ${interval})`;
   if (row.verdict === 'lower' || row.verdict === 'higher')
-    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${b} against ${a}, a difference of ${difference}`;
-  return `No difference shown in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
+    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}`;
+  return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
 }
 
-/** The finding for a percentile that was not answered on one or both sides, with the shares of answered operations. */
+/** The finding for a percentile that falls on a failed operation in either design, with the success rates. */
 function unansweredFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
   const answered = result.rows.find(
     ({ metric, of, operation }) => metric === 'availability' && of === row.of && operation === row.operation,
@@ -156,11 +158,11 @@ function unansweredFinding(result: ComparisonResult, row: ComparedRow, what: str
     const share = answered?.[side] ?? null;
     return share === null
       ? sideText(row, side)
-      : `${sideText(row, side)} (${quantity(share, 'ratio')} answered)`;
+      : `${sideText(row, side)} (${quantity(share, 'ratio')} succeeded)`;
   };
   if (row.verdict === 'lower' || row.verdict === 'higher')
-    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${text('b')} against ${text('a')}`;
-  const few = row.verdict === 'too few' ? ', with too few runs to say whether they differ' : '';
+    return `B, ${short(result.b.name, 40)}, has the ${row.verdict} ${what}: ${text('b')} versus ${text('a')}`;
+  const few = row.verdict === 'too few' ? ', with too few runs to determine whether they differ' : '';
   return `The ${what}: ${text('a')} in A, ${text('b')} in B${few}`;
 }
 

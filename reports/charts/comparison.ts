@@ -1,7 +1,7 @@
 /**
- * Comparison chart: the figures of two designs, their difference with its interval, and the pairs of runs.
+ * Comparison chart: the metrics of two designs, their difference with its interval, and the pairs of runs.
  *
- * Differences are drawn in percent of A, so that figures of all units share an axis; labels have the original unit.
+ * Differences are drawn in percent of A, so that metrics of all units share an axis; labels have the original unit.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
@@ -20,12 +20,12 @@ export const comparison: Chart<ComparisonResult> = {
   question: 'Which design is better, and by how much?',
   howToRead: (result) =>
     sentences(
-      'Left: each figure of A and of B. Right: how much more (right of the line) or less (left of it) B has, in percent of A; the bar is the 95 % confidence interval of the difference over pairs of runs with the same seed. A bar that crosses the line shows no difference.',
+      'Left: each metric of A and B. Right: the difference between B and A, in percent of A. The bar is its 95 % confidence interval over pairs of runs with the same seed. If the bar crosses the zero line, the difference is not significant.',
       mainPairs(result).length > 0 &&
-        'Below: each thin line is one seed, run with both designs; if nearly all slope the same way, the difference is no accident.',
+        'Below: each thin line is one seed, run with both designs. If nearly all lines slope the same way, the difference is unlikely to be chance.',
       drawable(result).some(isUnanswered) && ARROWS_LEGEND,
     ),
-  needs: 'figures that both designs have',
+  needs: 'metrics that both designs have',
   applies: (result) => drawable(result).length > 0,
   finding: comparisonFinding,
   spec,
@@ -55,7 +55,7 @@ function spec(result: ComparisonResult): Spec {
       subtitle: [
         bounds.length > 0 && `Black tick: the bound of ${listed(bounds)}.`,
         rows.some(isUnanswered) && ARROWS_LEGEND,
-        left > 0 && `Not drawn: ${left} more figures, see the table.`,
+        left > 0 && `${left} more metrics are in the table.`,
       ],
       key: [`A: ${a}.  B: ${b}.`, ...slopes(result)],
     },

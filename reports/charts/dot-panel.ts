@@ -1,4 +1,4 @@
-/** A panel with one line per variant and a dot for each of its figures, with interval and theory. */
+/** A panel with one line per variant and a dot for each of its values, with interval and theory. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis } from './axes.js';
@@ -9,7 +9,7 @@ export interface DotPanel {
   readonly rows: readonly (Row & { readonly series: string })[];
   /** Names of the lines, from top to bottom. */
   readonly names: readonly string[];
-  /** The axis of the figures. */
+  /** The axis of the values. */
   readonly x: Spec;
   /** Properties of the axis with the names. */
   readonly axis?: Spec;

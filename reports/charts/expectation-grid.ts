@@ -1,6 +1,6 @@
 /**
- * The judged claims of a sweep as grids: one row per design, one column per claim, and one grid for each value of the
- * last varying parameter.
+ * The `observe` expectations of a sweep as grids: one row per design, one column per expectation, and one grid for
+ * each value of the last varying parameter.
  */
 import type { Finding, InformationalResult } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
@@ -9,7 +9,7 @@ import { settingsText, valueText, varyingParameters } from './sweep-variants.js'
 export interface GridExpectation {
   /** As in the scenario. */
   readonly text: string;
-  /** Without the part that all claims share: `linearizable`, `converges`. */
+  /** Without the part that all expectations share: `linearizable`, `converges`. */
   readonly name: string;
   /** Abbreviation for narrow columns: `RYW`, `lin`. */
   readonly initials: string;
@@ -35,7 +35,7 @@ export interface ExpectationGrid {
   readonly blocks: readonly Block[];
 }
 
-/** `undefined` if nothing was judged. */
+/** Returns `undefined` if the sweep has no `observe` expectations. */
 export function expectationGrid(result: SweepResult): ExpectationGrid | undefined {
   const texts = [
     ...new Set(result.points.flatMap(({ informational }) => informational.map(({ text }) => text))),
@@ -58,7 +58,7 @@ export function expectationGrid(result: SweepResult): ExpectationGrid | undefine
   };
 }
 
-/** The finding for a claim at a point; `undefined` if it was not judged there, or all runs were lost. */
+/** The finding for an expectation at a point; `undefined` if it was not checked there or all runs were lost. */
 export const findingAt = (point: SweepPoint, expectation: GridExpectation): InformationalResult | undefined =>
   point.informational.find(({ text }) => text === expectation.text);
 

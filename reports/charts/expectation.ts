@@ -23,7 +23,7 @@ import { INK, SERIES } from './theme.js';
 const DOTS_MAX = 30;
 const COMMON = { name: 'expectation', title: 'Expectation', needs: 'values of a bounded metric' };
 
-/** The expectation that the failure of a run is about, if it has a metric. */
+/** The failed expectation of a run, if it has a metric. */
 export const failedBound = ({ result, detail }: ReportData): ExpectationResult | undefined =>
   result.expectations.find(
     ({ text, metric }) => metric !== undefined && text === detail.failure?.expectation,
@@ -46,7 +46,7 @@ export const expectation: Chart = {
   },
 };
 
-/** The bound that a sweep is about. */
+/** The bounded expectation on which the report of a sweep focuses. */
 export const sweptBound = ({ points }: SweepResult): ExpectationResult | undefined =>
   boundedSubjectOf(points.map(({ expectations = [] }) => expectations));
 

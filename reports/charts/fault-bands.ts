@@ -47,7 +47,7 @@ export function faultKey(faults: readonly Fault[], span: Span): string[] {
       });
   const lines = all.slice(0, repeat ? SPELLED_MAX + 1 : SPELLED_MAX);
   const more = all.length - lines.length;
-  return more > 0 ? [...lines, `Shaded as well: ${more} more, see the table of faults.`] : lines;
+  return more > 0 ? [...lines, `${more} more faults are shaded; see the table of faults.`] : lines;
 }
 
 /** `10–20 s`, `at 12.5 s`. */

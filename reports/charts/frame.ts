@@ -6,7 +6,7 @@ import { faultKey } from './fault-bands.js';
 import { counted, type Source, source, wrap } from './text.js';
 import { CONFIG, LABEL_SIZE, SERIES, textWidth, WIDTH } from './theme.js';
 
-/** Sentences; `false` if not applicable. */
+/** Sentences below a chart's title. Entries that do not apply are `false`. */
 export type Remarks = readonly (string | false)[];
 
 export interface FrameOptions {
@@ -54,9 +54,9 @@ export function runFrame(data: ReportData, { span, oneRun, ...options }: RunFram
 
 export const sentences = (...parts: Remarks): string => parts.filter((part) => part !== false).join(' ');
 
-/** A remark such as `Not drawn: 3 more operations.`, if `left` is not 0. */
+/** A remark such as `Not shown: 3 more operations.`, if `left` is not 0. */
 export const notDrawn = (left: number, noun: string): string | false =>
-  left > 0 && `Not drawn: ${counted(left, noun)}.`;
+  left > 0 && `Not shown: ${counted(left, noun)}.`;
 
 /** Panels from top to bottom; a single one is returned unchanged. */
 export const stacked = (panels: readonly Spec[], resolve: 'shared' | 'independent' = 'independent'): Spec =>

@@ -1,5 +1,5 @@
 /**
- * Guarantees: one cell for each design, claim and condition that shows whether the claim holds.
+ * Guarantees: one cell for each design, expectation and condition that shows whether the expectation holds.
  *
  * The text of a cell says the same as its colour; a violation names a seed that shows it.
  */
@@ -23,7 +23,7 @@ import { counted, listed, short, shortNames } from './text.js';
 import { LABEL_SIZE, textWidth, WIDTH } from './theme.js';
 
 /** Light enough for dark text, and distinguishable in greyscale, where violations are darkest. */
-const COLORS = { holds: '#d6ecf7', violated: '#f2a27a', unknown: '#f6e9a8', 'not asked': '#f1f1f1' };
+const COLORS = { holds: '#d6ecf7', violated: '#f2a27a', unknown: '#f6e9a8', 'not checked': '#f1f1f1' };
 const [CELL_MAX, CELL_MIN, ROW, NAME_MAX] = [64, 30, 21, 28];
 const DESIGNS_MAX = 40;
 const BLOCKS_MAX = 8;
@@ -37,24 +37,25 @@ export const guarantees: Chart<SweepResult> = {
     const { condition, expectations } = expectationGrid(result)!;
     const key = expectations.map(({ initials, name }) => `${initials} ${name}`).join(', ');
     return sentences(
-      `Each line is a variant, each column a guarantee (${key}).`,
+      `Each row is a variant and each column a guarantee (${key}).`,
       condition !== '' && `There is one such table for each ${condition}.`,
-      'Pale blue cells hold in every run, which is no proof; orange ones are violated, and name a seed that shows it.',
+      'A pale blue cell means that no run violated the guarantee, which is not a proof. An orange cell means a violation and shows the seed that reproduces it.',
     );
   },
-  needs: 'claims in a section judge',
+  needs: 'expectations under observe',
   applies: (result) => expectationGrid(result) !== undefined,
   finding,
   spec,
 };
 
-/** `All 6 guarantees hold for 3 of 16 variants whatever the condition: Raft, chain and CRAQ`. */
+/** `All 6 guarantees hold for 3 of 16 variants for every condition: Raft, chain and CRAQ`. */
 function finding(result: SweepResult): string {
   const grid = expectationGrid(result)!;
   const all = designsOf(grid);
   const full = all.filter((name) => keepsAll(grid, name, ['holds']));
-  // If not every design is checked for all claims, only the checked ones count.
-  const keeping = full.length > 0 ? full : all.filter((name) => keepsAll(grid, name, ['holds', 'not asked']));
+  // If not every design is checked for all expectations, only the checked ones count.
+  const keeping =
+    full.length > 0 ? full : all.filter((name) => keepsAll(grid, name, ['holds', 'not checked']));
   const which =
     keeping.length > 0 && keeping.length <= 4 ? `: ${listed(keeping.map((name) => short(name, 40)))}` : '';
   const [only] = grid.expectations;
@@ -63,12 +64,12 @@ function finding(result: SweepResult): string {
       ? `${only!.name} holds`
       : full.length === keeping.length
         ? `All ${grid.expectations.length} guarantees hold`
-        : 'All that is asked holds';
-  const where = grid.condition === '' ? '' : ` whatever the ${grid.condition}`;
+        : 'All checked guarantees hold';
+  const where = grid.condition === '' ? '' : ` for every ${grid.condition}`;
   return `${expectations} for ${keeping.length} of ${counted(all.length, 'variant')}${where}${which}`;
 }
 
-/** Whether no claim of the design has another finding, and each point has one. */
+/** Whether all findings of the design are in `kept`, and at least one expectation holds at each point. */
 function keepsAll(
   { blocks, expectations }: ExpectationGrid,
   name: string,
@@ -76,7 +77,7 @@ function keepsAll(
 ): boolean {
   const points = blocks.flatMap(({ lines }) => lines.filter((line) => line.name === name));
   return points.every(({ point }) => {
-    const found = expectations.map((expectation) => findingAt(point, expectation)?.finding ?? 'not asked');
+    const found = expectations.map((expectation) => findingAt(point, expectation)?.finding ?? 'not checked');
     return found.includes('holds') && found.every((each) => kept.includes(each));
   });
 }
@@ -131,7 +132,7 @@ function rowsOf(
     .filter(({ name }) => designs.includes(name))
     .flatMap(({ name, point }) =>
       expectations.map((expectation) => {
-        const { finding: found = 'not asked', seeds = [] } = findingAt(point, expectation) ?? {};
+        const { finding: found = 'not checked', seeds = [] } = findingAt(point, expectation) ?? {};
         const design = names[designs.indexOf(name)]!;
         return {
           design,
@@ -149,7 +150,7 @@ function rowsOf(
 /** `seed 3` for a violation: the run that shows it. */
 function textOf(finding: Finding, seed: string | undefined): string {
   if (finding === 'violated') return seed === undefined || seed.length > 4 ? 'no' : `seed ${seed}`;
-  return { holds: 'holds', unknown: '?', 'not asked': '–' }[finding];
+  return { holds: 'holds', unknown: '?', 'not checked': '–' }[finding];
 }
 
 const keyOf = (expectations: readonly GridExpectation[]): string =>
@@ -161,9 +162,9 @@ const keyOf = (expectations: readonly GridExpectation[]): string =>
 function remarks(grid: ExpectationGrid, designs: number): Remarks {
   const found = counts(grid);
   return [
-    'Orange cells: violated, as in the run with that seed.',
-    found.has('unknown') && 'Yellow, ?: unknown.',
-    found.has('not asked') && 'Grey, –: there was nothing to judge.',
+    'Orange cells: violated in the run with the seed shown.',
+    found.has('unknown') && 'Yellow, ?: inconclusive.',
+    found.has('not checked') && 'Grey, –: nothing to check.',
     notDrawn(designsOf(grid).length - designs, 'more variant'),
     notDrawn(grid.blocks.length - BLOCKS_MAX, 'more table'),
   ];

@@ -1,7 +1,7 @@
 /**
- * Heat map: one figure over two swept parameters, as colour and, if there is space, as a number.
+ * Heat map: one metric over two swept parameters, as colour and, if there is space, as a number.
  *
- * Cells without a figure show the reason, so that they are not mistaken for good values.
+ * Cells without a value show the reason, so that they are not mistaken for good values.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
@@ -19,7 +19,7 @@ import { textWidth, WIDTH } from './theme.js';
 
 const EMPTY = '#f1f1f1';
 const BUSY = '#3a3a3a';
-/** Figures that span more than this factor get a logarithmic scale. */
+/** Values that span more than this factor get a logarithmic scale. */
 const LOG_FROM = 8;
 const [CELL_MAX, ROW_MAX, ROW_MIN, HEIGHT] = [110, 40, 12, 460];
 
@@ -30,12 +30,12 @@ export const heatMap: Chart<SweepResult> = {
   howToRead: (result) => {
     const { level, subject, all, apart } = heatView(result)!;
     return sentences(
-      `Each cell is one combination; the darker, the higher the ${levelName(level)} ${subjectName(subject)}.`,
+      `Each cell is one combination. Darker cells have a higher ${levelName(level)} ${subjectName(subject)}.`,
       apart &&
-        'In black cells with a dot servers were busy all the time; unless something limits the queue, the figure there depends on how long the run was.',
+        'Black cells with a dot have saturated servers. Unless the queue is bounded, their value depends on the run length.',
       all.some(({ unanswered }) => unanswered) && `${unansweredText(level)}.`,
       all.some(({ value, unanswered }) => value === null && !unanswered) &&
-        'Pale grey cells have no figure, and say why.',
+        'Pale grey cells have no value and show the reason.',
     );
   },
   needs: 'latencies over two swept parameters',
@@ -44,7 +44,7 @@ export const heatMap: Chart<SweepResult> = {
   spec,
 };
 
-/** `Where servers keep up, the p99 latency of users is 45.7 ms (…) to 246 ms (…); at 26 of 72 combinations they do not`. */
+/** `Without saturation, the p99 latency of users is 45.7 ms (…) to 246 ms (…); 26 of 72 combinations saturate`. */
 function finding(result: SweepResult): string {
   const { subject, level, all, apart, across, up } = heatView(result)!;
   const known = all
@@ -61,14 +61,15 @@ function finding(result: SweepResult): string {
     least.value === most.value ? quantity(least.value, 'ms') : `${said(least)} to ${said(most)}`
   }`;
   const open = all.filter(({ unanswered }) => unanswered).length;
-  const rest = open === 0 ? '' : `; at ${open} of ${all.length} combinations it is not answered`;
+  const rest =
+    open === 0 ? '' : `; at ${open} of ${all.length} combinations too many operations fail to measure it`;
   if (!apart) return `The ${what}${rest}`;
   const busy = all.filter(({ value, saturated }) => value !== null && saturated).length;
-  return `Where servers keep up, the ${what}; at ${busy} of ${all.length} combinations they do not${rest}`;
+  return `Without saturation, the ${what}; ${busy} of ${all.length} combinations saturate${rest}`;
 }
 
 const unansweredText = (level: Level): string =>
-  `In black cells without a number, more than ${quantity(1 - (level ?? 1), 'ratio')} of the operations were not answered`;
+  `In black cells without a number, more than ${quantity(1 - (level ?? 1), 'ratio')} of the operations failed`;
 
 type Kind = 'plain' | 'busy' | 'empty' | 'unanswered';
 type Tile = CellRow & { readonly kind: Kind; readonly why: string };
@@ -136,7 +137,7 @@ function tilesOf(
   );
   const [low, high] = [Math.min(...known), Math.max(...known)];
   const log = low > 0 && high > LOG_FROM * low;
-  // The figure from which cells are too dark for black text: beyond the middle of the scale.
+  // The value from which cells are too dark for black text: beyond the middle of the scale.
   const dark = log
     ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low)))
     : low + 0.6 * (high - low);
@@ -196,7 +197,7 @@ function remarks(tiles: readonly Tile[], fits: boolean, level: Level): Remarks {
   );
   return [
     open > 0 && `${unansweredText(level)} (${counted(open, 'cell')}).`,
-    busy > 0 && `Black, with a dot: servers were busy all the time (${counted(busy, 'cell')}).`,
-    reasons.length > 0 && `Pale grey${fits ? '' : ', with ×'}: no figure, for ${listed(reasons)}.`,
+    busy > 0 && `Black, with a dot: servers were saturated (${counted(busy, 'cell')}).`,
+    reasons.length > 0 && `Pale grey${fits ? '' : ', with ×'}: no value. Reasons: ${listed(reasons)}.`,
   ];
 }

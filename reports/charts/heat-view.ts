@@ -1,4 +1,4 @@
-/** Data of a heat map: the two parameters, and the figure of each combination or the reason why there is none. */
+/** Data of a heat map: the two parameters, and the value of each combination or the reason why there is none. */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
@@ -15,7 +15,7 @@ export interface Combination {
   readonly value: number | null;
   /** Why there is no value; empty if there is one. */
   readonly why: string;
-  /** Whether the percentile falls on an operation without an answer, and so counts as highest. */
+  /** Whether the percentile falls on a failed operation, and so counts as highest. */
   readonly unanswered: boolean;
   readonly saturated: boolean;
 }
@@ -32,7 +32,7 @@ export interface HeatView {
   readonly apart: boolean;
 }
 
-/** `undefined` unless exactly two parameters vary and some combination has a figure. */
+/** `undefined` unless exactly two parameters vary and some combination has a value. */
 export function heatView(result: SweepResult): HeatView | undefined {
   const [subject] = subjectsOf(result);
   const varying = varyingParameters(result);
@@ -61,11 +61,11 @@ export function heatView(result: SweepResult): HeatView | undefined {
 }
 
 function whyNot(point: SweepPoint | undefined, row: Row | undefined): string {
-  if (point === undefined) return 'not done';
+  if (point === undefined) return 'not run';
   return formatMissing(row ?? {}, 'little room') ?? (point.lost.length > 0 ? 'lost' : 'none');
 }
 
-/** Values of a parameter by index: numbers in ascending order, words as given. */
+/** Values of a parameter by index: numbers in ascending order, other values as given. */
 export function ordinals(result: SweepResult, parameter: number): readonly number[] {
   const { values } = result.parameters[parameter]!;
   const all = values.map((_, i) => i).slice(0, VALUES_MAX);

@@ -17,16 +17,16 @@ const DARK = 0.6;
 
 export const huntCoverage: Chart<HuntResult> = {
   name: 'hunt-coverage',
-  title: 'What was reached under which faults',
+  title: 'Condition coverage by fault type',
   question: 'Which conditions did the hunt reach, and during which faults?',
   howToRead: ({ faults }) =>
     sentences(
-      'Each line is a condition that tests should reach sometimes. The first column is the share of all runs that reached it.',
+      'Each row is a condition that some runs should reach. The first column is the share of all runs that reached it.',
       faults.length > 0 &&
-        'Each other column is about the runs with one kind of fault: the share that reached it while such a fault was active.',
+        'Each other column covers the runs with one fault type and shows the share that reached the condition while such a fault was active.',
       'Pale grey cells with ×: never reached.',
     ),
-  needs: 'conditions that models say should be reached sometimes',
+  needs: 'coverage conditions in the models',
   applies: ({ conditions, seeds }) => conditions.length > 0 && seeds.done > 0,
   finding,
   spec,
@@ -52,7 +52,7 @@ function rowsOf(
       const runs = fault === ANY ? each.seeds : (each.during.find(({ kind }) => kind === fault)?.seeds ?? 0);
       const condition = names[i]!;
       if (runs === 0) return { condition, fault, share: null, text: '×', fill: NEVER };
-      // More runs than drew the fault is not a valid share; a hunt never produces such counts.
+      // Caps the share at 1, although a hunt never counts more runs than had the fault.
       const share = Math.min(1, runs / Math.max(runs, drawn));
       return { condition, fault, share, text: percent(share), ...(share >= DARK && { ink: 'white' }) };
     }),
@@ -81,7 +81,7 @@ function spec(result: HuntResult): Spec {
   );
   const rest = conditions.length - shown.length;
   return frame(
-    { scenario, version, seeds: `${counted(seeds.done, 'run')} from seed ${short(seeds.first, 40)} on` },
+    { scenario, version, seeds: `${counted(seeds.done, 'run')} starting at seed ${short(seeds.first, 40)}` },
     { title: finding(result), subtitle: [rest > 0 && `${rest} more conditions are in the table.`] },
     {
       width,

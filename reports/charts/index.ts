@@ -31,7 +31,7 @@ import { throughputByVariant } from './throughput-by-variant.js';
 
 export type { Chart, Spec } from '../../src/analysis/results/chart.js';
 
-/** The charts that families bring. */
+/** The charts that model families provide. */
 export type FamilyCharts = readonly {
   readonly charts: readonly Chart[];
   readonly sweepCharts: readonly Chart<SweepResult>[];
@@ -64,7 +64,7 @@ export const sweepCharts = (families: FamilyCharts): readonly Chart<SweepResult>
 
 /**
  * The charts of a sweep, starting with one about the bound that fails or differs, or else about the first bound. The
- * grid of judged claims stays first if no expectation fails.
+ * grid of `observe` expectations stays first if no expectation fails.
  */
 export function sweepChartsFor(result: SweepResult, families: FamilyCharts): readonly Chart<SweepResult>[] {
   const all = sweepCharts(families);
@@ -78,13 +78,13 @@ export function sweepChartsFor(result: SweepResult, families: FamilyCharts): rea
   return [...new Set([...(result.verdict === 'fail' ? [] : [guarantees]), ...(lead ? [lead] : []), ...all])];
 }
 
-/** The chart of the bound is drawn even if `asked` does not name it. */
+/** The chart of the bound is drawn even if `selected` does not name it. */
 export function chooseSweepCharts(
   result: SweepResult,
-  asked: readonly string[] | undefined,
+  selected: readonly string[] | undefined,
   families: FamilyCharts,
 ): Choice<SweepResult> {
-  return choose(sweepChartsFor(result, families), result, asked, families, [expectationByValue.name]);
+  return choose(sweepChartsFor(result, families), result, selected, families, [expectationByValue.name]);
 }
 
 export const comparisonCharts: readonly Chart<ComparisonResult>[] = [comparison];
@@ -122,12 +122,12 @@ export interface Choice<Data = ReportData> {
 }
 
 /**
- * The charts to draw for `data`: the `asked` ones, or all. If a bound fails, a chart of its metric comes first.
+ * The charts to draw for `data`: the `selected` ones, or all. If a bound fails, a chart of its metric comes first.
  * Charts of a failure come next if there is one, and otherwise last.
  */
 export function chooseCharts(
   data: ReportData,
-  asked: readonly string[] | undefined,
+  selected: readonly string[] | undefined,
   families: FamilyCharts,
 ): Choice {
   const failed = data.detail.failure !== undefined;
@@ -139,30 +139,30 @@ export function chooseCharts(
   const hasWitness = (data.detail.failure?.operations.length ?? 0) > 0;
   const lead = hasWitness ? [] : [...own, expectation].filter((chart) => chart.applies(data)).slice(0, 1);
   const always = [...lead.map(({ name }) => name), ...(failed ? OF_A_FAILURE : [])];
-  return choose([...new Set([...lead, ...ordered])], data, asked, families, always);
+  return choose([...new Set([...lead, ...ordered])], data, selected, families, always);
 }
 
 /**
- * Selects charts: the `asked` ones or all, and those in `always`. Names of charts for other kinds of results are
+ * Selects charts: the `selected` ones or all, and those in `always`. Names of charts for other kinds of results are
  * ignored, because several commands use the same scenario; if only such names are given, all charts of this kind are
  * drawn.
  */
 export function choose<Data>(
   all: readonly Chart<Data>[],
   data: Data,
-  asked: readonly string[] | undefined,
+  selected: readonly string[] | undefined,
   families: FamilyCharts = [],
   always: readonly string[] = [],
 ): Choice<Data> {
   const known = chartNames(families);
-  const own = (asked ?? []).filter((name) => all.some((chart) => chart.name === name));
-  const othersAlone = own.length === 0 && (asked ?? []).some((name) => known.includes(name));
-  const everything = asked === undefined || othersAlone;
+  const own = (selected ?? []).filter((name) => all.some((chart) => chart.name === name));
+  const othersAlone = own.length === 0 && (selected ?? []).some((name) => known.includes(name));
+  const everything = selected === undefined || othersAlone;
   const wanted = all.filter(({ name }) => everything || own.includes(name) || always.includes(name));
   return {
     drawn: wanted.filter((chart) => chart.applies(data)),
     empty: wanted.filter((chart) => !chart.applies(data)),
-    unknown: (asked ?? []).filter((name) => !known.includes(name)),
+    unknown: (selected ?? []).filter((name) => !known.includes(name)),
   };
 }
 

@@ -1,7 +1,7 @@
-/** Finds the knee of a curve: the point at which a figure has doubled. */
+/** Finds the knee of a curve: the point at which a metric has doubled. */
 import { exp, log as ln } from '../../src/kernel/math.js';
 
-/** The point where a figure reaches twice its minimum, on the way from its minimum to its maximum. */
+/** The point where a metric reaches twice its minimum, on the way from its minimum to its maximum. */
 export interface Knee {
   readonly x: number;
   readonly y: number;
@@ -16,7 +16,7 @@ export interface LogScales {
 }
 
 /**
- * The knee of a curve sorted by x, interpolated between points as the curve is drawn; `undefined` if the figure never
+ * The knee of a curve sorted by x, interpolated between points as the curve is drawn; `undefined` if the metric never
  * doubles.
  *
  * Doubled latency is noticeable and, unlike the point of greatest curvature, does not depend on the scale of the axes

@@ -73,7 +73,7 @@ function panelsOf(result: SweepResult, view: LoadView): SweptPanel[] {
       }))
     : [subject, ...others].map((each) => ({
         heading: subjectName(each),
-        title: each.metric === 'latency' ? 'latency (ms)' : 'time in it (ms)',
+        title: each.metric === 'latency' ? 'latency (ms)' : 'response time (ms)',
         rows: levels.flatMap((level) => rowsOf(only!, each, level, levelName(level))),
         knees: [kneeAt({ ...view, subject: each }, only!) ?? []].flat(),
         limit: each === subject && levels.includes(0.99) ? view.limit : undefined,
@@ -96,7 +96,7 @@ function panelsOf(result: SweepResult, view: LoadView): SweptPanel[] {
       ...(limit !== undefined && { limit: { y: limit, label: `limit of p99: ${quantity(limit, 'ms')}` } }),
       ...(!alone && { heading }),
       ...(knee && {
-        kneeLabel: `knee: ${levelName(main)} is twice its lowest, ${about(axis.parameter, knee.x)}`,
+        kneeLabel: `knee: ${levelName(main)} is twice its minimum at ${about(axis.parameter, knee.x)}`,
       }),
     };
   });
@@ -128,16 +128,17 @@ function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPane
     variants.length > 1 && unansweredOf(view),
     variantsAll > variants.length && `${variants.length} of ${variantsAll} variants are drawn.`,
     ...marksLegend(rows, theoryMark(view)),
-    notDrawn(view.subjectsLeft, 'more client group or station'),
-    rows.some((row) => row.hollow && row.value !== null) && 'Hollow points: servers were busy all the time.',
-    few.length > 0 && `Not drawn for too few operations: ${listed(few)} of ${result.points.length} points.`,
+    notDrawn(view.subjectsLeft, 'more client group or resource'),
+    rows.some((row) => row.hollow && row.value !== null) && 'Hollow points: servers were saturated.',
+    few.length > 0 && `Too few operations to show: ${listed(few)} of ${result.points.length} points.`,
     lost > 0 && `Lost: ${counted(lost, 'run')}.`,
-    undone > 0 && `Not done: ${undone} of ${result.pointsAll} points.`,
+    undone > 0 && `Not run: ${undone} of ${result.pointsAll} points.`,
   ];
 }
 
 /** Describes how theory is drawn: as strokes if there is a single number, because a line of one point is invisible. */
-const theoryMark = ({ axis }: LoadView): string => (axis.values.length === 1 ? 'Strokes across' : 'Dashed');
+const theoryMark = ({ axis }: LoadView): string =>
+  axis.values.length === 1 ? 'Horizontal strokes' : 'Dashed';
 
 function howToRead(result: SweepResult): string {
   const view = loadView(result);
@@ -148,13 +149,13 @@ function howToRead(result: SweepResult): string {
       ? 'Each panel is one percentile, each line one variant'
       : 'Each line is one percentile: at p99, one operation in a hundred is slower';
   return sentences(
-    `${line}; to the right, ${view.axis.parameter.label} grows.`,
+    `${line}. The x axis shows ${view.axis.parameter.label}.`,
     ...marksLegend(rows, theoryMark(view), 'Shaded around a line'),
     panels.some(({ knees = [] }) => knees.length > 0) &&
-      `The circle marks the knee, the first point at which ${levelName(view.main)} is twice its lowest; keep the load on the flat side of it.`,
+      `The circle marks the knee, the first point at which ${levelName(view.main)} is twice its minimum. Keep the load on the flat side of it.`,
     panels.some(({ limit }) => limit !== undefined) &&
-      'The dashed line across is the limit that was set for p99.',
+      'The dashed horizontal line is the expected bound on p99.',
     rows.some(({ hollow }) => hollow) &&
-      'At hollow points servers were busy all the time; unless something limits the queue, the figure there depends on how long the run was.',
+      'Hollow points have saturated servers. Unless the queue is bounded, their value depends on the run length.',
   );
 }

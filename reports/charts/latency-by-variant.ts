@@ -31,10 +31,10 @@ export const latencyByVariant: Chart<SweepResult> = {
   question: 'Which design is faster, for the typical operation and for the slowest?',
   howToRead: (result) =>
     sentences(
-      'Each line is one design, each mark a percentile: at p99, one operation in a hundred is slower. The further left, the faster.',
-      ...marksLegend(rowsOf(result), 'Upright strokes', 'The bar through a mark'),
+      'Each row is one design and each mark a percentile: at p99, one operation in a hundred is slower. Marks further left are faster.',
+      ...marksLegend(rowsOf(result), 'Vertical strokes', 'The bar through a mark'),
     ),
-  needs: 'latencies of variants at one and the same load',
+  needs: 'latencies of variants at the same load',
   applies: (result) =>
     expectationGrid(result) === undefined && variantsAlone(result).length > 1 && rowsOf(result).length > 0,
   finding,
@@ -44,7 +44,7 @@ export const latencyByVariant: Chart<SweepResult> = {
 function rowsOf(result: SweepResult) {
   const [subject] = subjectsOf(result);
   if (subject === undefined) return [];
-  // The mean is shown only if theory has nothing else.
+  // The mean is shown only if it is the only statistic with a theoretical value.
   const levels: readonly Level[] = LEVELS.map(({ level }) => level).filter(
     (level) => level !== null || meanAloneHasTheory(result.points, subject),
   );
@@ -64,7 +64,7 @@ function rowsOf(result: SweepResult) {
   return raised(rows);
 }
 
-/** `The p99 time in server is 118 ms for service constant and 230 ms for service exponential`. */
+/** `The p99 response time of server is 118 ms for service constant and 230 ms for service exponential`. */
 function finding(result: SweepResult): string {
   const subject = subjectsOf(result)[0]!;
   const level = mainLevel(result.points, subject);
@@ -84,7 +84,7 @@ function finding(result: SweepResult): string {
     answered.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${said}`,
     unanswered.length > 0 &&
       level !== null &&
-      `more than ${quantity(1 - level, 'ratio')} of operations are not answered for ${unanswered.length} of ${counted(all.length, 'variant')}${names}`,
+      `more than ${quantity(1 - level, 'ratio')} of operations fail for ${unanswered.length} of ${counted(all.length, 'variant')}${names}`,
   ];
   return capital(texts.filter((text) => text !== false).join('; '));
 }
@@ -108,12 +108,12 @@ function spec(result: SweepResult): Spec {
     {
       title: finding(result),
       subtitle: [
-        ...marksLegend(rows, 'Upright strokes'),
-        few.length > 0 && `Not drawn for too few operations: ${listed(few)}.`,
+        ...marksLegend(rows, 'Vertical strokes'),
+        few.length > 0 && `Too few operations to show: ${listed(few)}.`,
         short.length > 0 &&
-          `Runs are too short to tell with ${listed(short.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
+          `Runs are too short to measure latency with ${listed(short.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
         busy.length > 0 &&
-          `Servers were busy all the time with ${listed(busy.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
+          `Servers were saturated with ${listed(busy.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
         notDrawn(all.length - VARIANTS_MAX, 'more variant'),
       ],
     },

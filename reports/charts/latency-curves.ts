@@ -12,7 +12,7 @@ export type LatencyRow = Row & Latency & { readonly series: string; readonly qua
 
 export interface LatencyCurves {
   readonly names: readonly string[];
-  /** Sorted by quantile, up to the first without an answer. */
+  /** Sorted by quantile, up to the first that falls on a failed operation. */
   readonly rows: readonly LatencyRow[];
   /** Number of curves not drawn, for lack of colours. */
   readonly left: number;

@@ -1,5 +1,5 @@
 /**
- * Latency as a distribution: the share of operations answered within a time, and below it the tail on a logarithmic
+ * Latency as a distribution: the share of operations that succeed within a time, and below it the tail on a logarithmic
  * scale.
  */
 
@@ -15,26 +15,26 @@ import { WIDTH } from './theme.js';
 export const latencyDistribution: Chart = {
   name: 'latency-distribution',
   title: 'Latency distribution',
-  question: 'What share is answered within a given time, and how long is the tail?',
+  question: 'What share of operations succeeds within a given time, and how long is the tail?',
   howToRead: (data) =>
     sentences(
-      'Above: the share of operations (upwards) that is answered within a time (to the right).',
-      'Below: the share that takes longer, each line across ten times rarer; a curve that reaches far to the right has a heavy tail.',
+      'Top: the share of operations that succeed within a given latency (the cumulative distribution).',
+      'Bottom: the share that takes longer, on a logarithmic y axis. A curve that reaches far to the right has a heavy tail.',
       ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
     ),
-  needs: 'operations that were answered, or too few for quantiles',
+  needs: 'successful operations in sufficient number for percentiles',
   applies: (data) => new Set(latencyCurves(data).rows.map(({ quantile }) => quantile)).size > 1,
   finding,
   spec,
 };
 
-/** `Latency: half is answered within 1.2 ms, 1 in 100 takes longer than 44 ms, 1 in 1,000 longer than 270 ms`. */
+/** `Latency: half succeed within 1.2 ms, 1 in 100 takes longer than 44 ms, 1 in 1,000 longer than 270 ms`. */
 function finding(data: ReportData): string {
   const { names, rows } = latencyCurves(data);
   const curve = rows.filter(({ series }) => series === names[0]);
   const last = curve.at(-1)!;
   const parts = [
-    [0.5, 'half is answered within'],
+    [0.5, 'half succeed within'],
     [0.99, '1 in 100 takes longer than'],
     [0.999, '1 in 1,000 longer than'],
   ] as const;
@@ -42,8 +42,7 @@ function finding(data: ReportData): string {
     const at = curve.find((row) => row.quantile === quantile && row.missing === undefined);
     return at === undefined ? [] : [`${words} ${quantity(at.latency_ms, 'ms')}`];
   });
-  if (last.missing !== undefined)
-    said.push(`more than ${quantity(1 - last.quantile, 'ratio')} are not answered`);
+  if (last.missing !== undefined) said.push(`more than ${quantity(1 - last.quantile, 'ratio')} fail`);
   const what = names[0] === 'all' ? 'Latency' : `Latency of ${names[0]}`;
   return `${what}: ${said.length === 0 ? 'its distribution' : said.join(', ')}`;
 }
@@ -66,7 +65,7 @@ function spec(data: ReportData): Spec {
     { title: finding(data), subtitle: [...marksLegend(rows, 'Dashed'), notDrawn(left, 'more operation')] },
     {
       vconcat: [
-        panel(false, shareAxis('share answered'), (quantile) => quantile),
+        panel(false, shareAxis('share succeeded'), (quantile) => quantile),
         panel(true, tailAxis(rows), (quantile) => tidy(1 - quantile)),
       ],
     },
@@ -99,7 +98,7 @@ function tailAxis(rows: readonly LatencyRow[]): Spec {
     type: 'quantitative',
     scale: { type: 'log', domain: [ticks.at(-1)!, 1], nice: false },
     axis: {
-      title: 'takes longer, log scale',
+      title: 'share slower, log scale',
       values: ticks,
       labelExpr: "datum.value === 1 ? 'all' : '1 in ' + format(1 / datum.value, ',.0f')",
     },

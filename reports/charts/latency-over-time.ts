@@ -17,14 +17,14 @@ export const latencyOverTime: Chart = {
   title: 'Latency over time',
   question: 'When was latency high, and was there a fault at that time?',
   howToRead,
-  needs: 'operations enough for a percentile',
+  needs: 'windows with enough operations for a percentile',
   applies: (data) => data.latencyOverTime.length > 0,
   spec,
 };
 
 const isMissing = ({ missing }: Window): boolean => missing !== undefined;
 
-/** Without those that no window could measure: arrows alone would tell nothing that a lower quantile does not. */
+/** The quantiles that at least one window could measure. A panel with only arrows would add no information. */
 function quantilesOf(rows: readonly Window[]): number[] {
   const measured = rows.filter((row) => !isMissing(row));
   const drawn = measured.length > 0 ? measured : rows;
@@ -39,7 +39,7 @@ function howToRead({ latencyOverTime: rows }: ReportData): string {
   const panels = meanings.length < 2 ? 'the panel shows' : 'the panels show, from top to bottom,';
   return sentences(
     `Each line is one operation; ${panels} ${listed(meanings)}.`,
-    'A quantile is drawn where a window has enough operations for it; a line has a gap where there were none or too few.',
+    'A quantile is drawn where a window has enough operations for it. Elsewhere the line has a gap.',
     rows.some(isMissing) && ARROWS_LEGEND,
     'Grey bands are faults.',
   );
@@ -84,7 +84,7 @@ function seriesName(data: ReportData): (row: Window) => string {
   return (row) => (several ? `${row.client} ${row.operation}` : row.operation);
 }
 
-/** As many series as there are colours, those with the most operations. */
+/** Keeps the series with the most operations, as many as there are colours. */
 function keepSeries(rows: readonly Window[]): { kept: readonly Window[]; dropped: number } {
   const counts = new Map<string, number>();
   const key = (row: Window): string => JSON.stringify([row.client, row.operation]);
@@ -95,7 +95,7 @@ function keepSeries(rows: readonly Window[]): { kept: readonly Window[]; dropped
   return { kept: rows.filter((row) => chosen.includes(key(row))), dropped: all.length - chosen.length };
 }
 
-/** The window with the highest latency; one without an answer counts as highest. */
+/** The window with the highest latency; a percentile that falls on a failed operation counts as highest. */
 function peak(
   rows: readonly Window[],
   quantile: number,

@@ -19,10 +19,10 @@ export const latencyPercentiles: Chart = {
   question: 'How slow are the slowest operations?',
   howToRead: (data) =>
     sentences(
-      'At p99, one operation in a hundred is slower than the line; each further nine is ten times rarer.',
+      'At p99, one operation in a hundred is slower than the plotted latency. At p99.9, one in a thousand is slower.',
       ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
     ),
-  needs: 'operations that were answered',
+  needs: 'successful operations',
   applies: (data) => latencyCurves(data).rows.length > 0,
   spec,
 };
@@ -44,7 +44,7 @@ function spec(data: ReportData): Spec {
   return runFrame(
     data,
     {
-      title: 'Latency by percentile: from the typical operation to the rarest',
+      title: 'Latency by percentile',
       subtitle: [highest(all), ...marksLegend(rows, 'Dashed'), notDrawn(left, 'more operation')],
     },
     {

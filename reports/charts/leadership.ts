@@ -45,12 +45,12 @@ const ABSENT: readonly string[] = ['down', 'crashed', 'paused'];
 
 export const leadership: Chart = {
   name: 'leadership',
-  title: 'States of the nodes',
+  title: 'Node states',
   question: 'Which state was each node in, and when?',
   howToRead: (data) =>
     inCharge(data.detail.series).length > 0
-      ? 'One lane per node. The colour is the node’s own view of its role; numbers are its state at that time. Two leaders at one time: one of them has not yet learned of the other. Black: the node was down.'
-      : 'One lane per node: the values of its state, each from when to when it held. Black: the node was down.',
+      ? 'One lane per node. The colour is the node’s own view of its role; numbers are its state at that time. If two nodes are leader at the same time, one has not yet detected the other. Black: the node was down.'
+      : 'Each lane shows the state of one node over time. Black: the node was down.',
   needs: 'series tracked by nodes',
   applies: (data) => data.detail.series.some((row) => row.to_s > row.from_s),
   spec,
@@ -86,7 +86,7 @@ function spec(data: ReportData): Spec {
         total > drawn.length && `${drawn.length} of ${number(total)} nodes are drawn.`,
         names.length > SERIES_MAX && `${SERIES_MAX} of ${names.length} series are drawn.`,
         lines && `Lines: the first ${SERIES.length} nodes.`,
-        // Where there are roles, their legend says so.
+        // If there are roles, their legend already explains black.
         inCharge(rows).length === 0 &&
           rows.some(({ value }) => ABSENT.includes(String(value))) &&
           'Black: the node was down.',
@@ -209,5 +209,5 @@ function inCharge(rows: readonly Point[]): string[] {
   if (taken.length === 0) return [];
   const parts = taken.slice(0, 5).map((row) => `${row.node} from ${seconds(row.from_s)}`);
   const more = taken.length > parts.length ? `, and ${taken.length - parts.length} more` : '';
-  return [`In charge: ${parts.join(', ')}${more}.`];
+  return [`Leaders: ${parts.join(', ')}${more}.`];
 }

@@ -1,4 +1,4 @@
-/** Texts about a limit: the load that holds, what gives first, what follows an overload. */
+/** Texts about a limit: the sustained load, the bottleneck, and recovery from an overload. */
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
 import { confidenceText, lastSteps, nextCheaperText, sizingFinding, sloText } from './sizing.js';
@@ -13,11 +13,11 @@ export const timeText = (seconds: number): string => formatDuration(seconds * 1e
 
 const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'load';
 
-/** `The design holds 700/s with p99(users) < 900ms, 99.9 % sure`. */
+/** `The design sustains 700/s with p99(users) < 900ms, 99.9 % confidence`. */
 export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { nextCheaper } = result;
-  // An interrupted search has no answer, but may have found loads that hold.
+  // An interrupted search has no answer, but may have found loads that pass.
   const answer = result.answer ?? lastSteps(result).findLast(({ verdict }) => verdict === 'pass') ?? null;
   const slo = sloText(result);
   if (answer === null) {
@@ -25,7 +25,7 @@ export function limitFinding(result: LimitResult): string {
     return `No load from ${loads[0]} to ${loads.at(-1)} is shown to meet ${slo}`;
   }
   const held = `${nextCheaper === null ? 'at least ' : ''}${loadText(result, answer.number)}`;
-  return `The design holds ${held} with ${slo}, ${confidenceText(answer.confidenceReached)}`;
+  return `The design sustains ${held} with ${slo} (${confidenceText(answer.confidenceReached)})`;
 }
 
 /** The sentences that follow the finding. */
@@ -41,15 +41,15 @@ function beyondText(result: LimitResult): string | undefined {
   );
   if (failing === undefined)
     return answer === null
-      ? `No load fails either; more or longer runs may decide. At ${steps[0]!.text}: ${steps[0]!.observed}`
-      : 'No load tried fails. To search further, set a higher load and a shorter duration';
+      ? `No load is shown to fail either, so more or longer runs are needed. At ${steps[0]!.text}: ${steps[0]!.observed}`
+      : 'All tested loads pass. To search further, set a higher load and a shorter duration';
   const gap = nextCheaper?.verdict === 'inconclusive' ? '. Loads in between need more or longer runs' : '';
   return `${loadText(result, failing.number)} fails: ${failing.observed}${gap}`;
 }
 
 export const resourceName = ({ group, resource }: Resource): string => `${group} ${resource}`;
 
-/** A resource that is less busy at the limit is not called its cause. */
+/** Minimum utilisation at the limit for a resource to be reported as the bottleneck. */
 const BUSY_MIN = 0.5;
 
 function bottleneckText({
@@ -65,12 +65,12 @@ function bottleneckText({
   const then = [
     waiting.length > 0 && `Waiting for it: ${listed(waiting.map(busy))}`,
     next !== undefined && `${next.utilisation > first.utilisation ? 'About as busy' : 'Next'}: ${busy(next)}`,
-    rest.length === 0 && 'No other resource in use is limited',
+    rest.length === 0 && 'No other resource in use has a limited capacity',
   ]
     .filter((text) => text !== false)
     .join('. ');
   const isFull = first.utilisation >= BUSY_MIN && nextCheaper !== null;
-  return `${isFull ? 'First to give' : 'No resource is full there. The busiest'}: ${busy(first)}. ${then}`;
+  return `${isFull ? 'Bottleneck' : 'No resource is saturated at this load. Busiest resource'}: ${busy(first)}. ${then}`;
 }
 
 /** `recovers within 20 s`. */
@@ -86,6 +86,6 @@ function needsText(result: LimitResult): string | undefined {
   const { name, load, group, count, most } = result.needs;
   const what = `${loadText(result, load)} (${name ?? 'the load in the file'})`;
   return count === null
-    ? `${what} is not held by up to ${most} nodes of ${group} either`
+    ? `${what} cannot be sustained even with ${most} nodes of ${group}`
     : `${what} needs ${counted(count, 'node')} of ${group}`;
 }

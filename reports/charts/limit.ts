@@ -14,13 +14,14 @@ const RESOURCES_MAX = 5;
 export const limit: Chart<LimitResult> = {
   name: 'limit',
   title: 'Limit',
-  question: 'How much does the design hold, what gives first, and does it recover from an overload?',
+  question:
+    'How much load does the design sustain, what is the bottleneck, and does it recover from an overload?',
   howToRead: (result) =>
     sentences(
       sizing.howToRead(result),
-      result.resources.length > 0 && 'Bars: how busy each resource is at that value.',
+      result.resources.length > 0 && 'Bars: the utilisation of each resource at that value.',
       result.overloads.length > 0 &&
-        'At the bottom, the gap between a dashed and a solid line is the operations that were answered late or not at all.',
+        'At the bottom, the gap between a dashed and a solid line is the operations that failed or exceeded the latency bound.',
     ),
   needs: sizing.needs,
   applies: sizing.applies,
@@ -85,7 +86,5 @@ function overloadPanel(result: LimitResult): Spec[] {
     { mark: { ...line, strokeDash: [4, 3], strokeWidth: 1.2 }, encoding: { y: { field: 'offered_per_s' } } },
     { mark: line, encoding: { y: { field: 'good_per_s' } } },
   ]);
-  return [
-    { title: 'Overload: offered (dashed) and answered in time (solid)', width: WIDTH, height: 190, layer },
-  ];
+  return [{ title: 'Overload: offered load (dashed) and goodput (solid)', width: WIDTH, height: 190, layer }];
 }

@@ -1,4 +1,4 @@
-/** Texts for latency against load: where latency doubles, and where operations are no longer answered. */
+/** Texts for latency against load: where latency doubles, and where operations begin to fail. */
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { kneeAt, type LoadView, loadView, metricsAt } from './load-view.js';
 import { isSaturated, type Level, levelName, rowAt, subjectName } from './sweep-times.js';
@@ -9,7 +9,7 @@ import { latencyOf } from './unanswered.js';
 /** Maximum number of variants described individually. */
 const REPORTED_MAX = 4;
 
-/** The main finding: where the figure has doubled, and its maximum. */
+/** The main finding: where the metric has doubled, and its maximum. */
 export function loadFinding(result: SweepResult): string {
   const view = loadView(result);
   const { subject, variants, main } = view;
@@ -27,21 +27,21 @@ function limitText({ limit, main, axis }: LoadView, all: readonly { x: number; y
   if (limit === undefined || main !== 0.99) return '';
   const over = all.filter(({ y }) => y >= limit);
   const said = `the limit of ${quantity(limit, 'ms')}`;
-  if (over.length === 0) return `within ${said}`;
+  if (over.length === 0) return `it stays within ${said}`;
   const places = over.map(({ x }) => quantity(x, axis.parameter.unit ?? 'count'));
-  return `beyond ${said} at ${places.length > REPORTED_MAX ? `${places.length} of ${all.length} values` : listed(places)}`;
+  return `it exceeds ${said} at ${places.length > REPORTED_MAX ? `${places.length} of ${all.length} values` : listed(places)}`;
 }
 
-/** Why the figure is unknown at some points, which may hide a rise. */
+/** Why the metric is unknown at some points, which may hide a rise. */
 function unreportedText({ variants, subject, main }: LoadView): string {
   const missing = variants[0]!.points.map(({ point }) => rowAt(point, subject, main)?.missing);
   const count = (why: string) => missing.filter((each) => each === why).length;
   const [short, growing] = [count('too short'), count('growing')];
-  if (short > 0) return `at ${short} of ${missing.length} values runs were too short to tell it`;
+  if (short > 0) return `at ${short} of ${missing.length} values runs were too short to measure it`;
   return growing > 0 ? `at ${growing} of ${missing.length} values it grows with the length of the run` : '';
 }
 
-/** The numbers at which the percentile is not answered, as in `from 700 per s on`; `undefined` if there are none. */
+/** The numbers at which the percentile falls on a failed operation, as in `from 700 per s on`; `undefined` if there are none. */
 function unansweredAt({ points }: Variant, { axis, subject, main }: LoadView): string | undefined {
   const open = points.filter(({ point }) => latencyOf(rowAt(point, subject, main))?.missing !== undefined);
   if (open.length === 0) return undefined;
@@ -53,7 +53,7 @@ function unansweredAt({ points }: Variant, { axis, subject, main }: LoadView): s
   return open.length === last + 1 ? `up to ${text(last)}` : `at ${open.length} of ${points.length} values`;
 }
 
-/** `from 700 per s on, more than 1 % of operations are not answered; never more than 396 per s are`. */
+/** `from 700 per s on, more than 1 % of operations fail; throughput never exceeds 396 per s`. */
 function unansweredText(result: SweepResult, view: LoadView): string {
   const where = unansweredAt(view.variants[0]!, view);
   if (where === undefined || view.main === null) return '';
@@ -61,17 +61,17 @@ function unansweredText(result: SweepResult, view: LoadView): string {
     .flatMap(({ rows }) => rows)
     .filter((row) => row.metric === 'throughput' && row.of === view.subject.of && row.operation === 'all');
   const most = rates.reduce((max, { value }) => Math.max(max, value ?? 0), 0);
-  return `${where}, more than ${quantity(1 - view.main, 'ratio')} of operations are not answered; never more than ${quantity(most, '1/s')} are`;
+  return `${where}, more than ${quantity(1 - view.main, 'ratio')} of operations fail; throughput never exceeds ${quantity(most, '1/s')}`;
 }
 
-/** The change of the figure from the first number to the last. */
+/** The change of the metric from the first number to the last. */
 function rise(view: LoadView, all: readonly { x: number; y: number }[]): string {
   const { parameter } = view.axis;
   const unit = parameter.unit ?? 'count';
   const knee = kneeAt(view, view.variants[0]!);
   if (knee !== undefined) {
     const { highest, lowest } = knee;
-    return `doubles by ${parameter.label} ${about(parameter, knee.x)} and reaches ${quantity(highest.y, 'ms')}, ${number(highest.y / lowest)} times its lowest, at ${quantity(highest.x, unit)}`;
+    return `doubles by ${parameter.label} ${about(parameter, knee.x)} and reaches ${quantity(highest.y, 'ms')}, ${number(highest.y / lowest)} times its minimum, at ${quantity(highest.x, unit)}`;
   }
   const [first, last] = [all[0]!, all.at(-1)!];
   if (all.length === 1) return `is ${quantity(first.y, 'ms')} at ${setting(parameter, first.x)}`;
@@ -79,7 +79,7 @@ function rise(view: LoadView, all: readonly { x: number; y: number }[]): string 
   const [low, high] = [Math.min(...ys), Math.max(...ys)];
   const between =
     number(low) === number(high) ? quantity(low, 'ms') : `between ${number(low)} and ${quantity(high, 'ms')}`;
-  return `stays ${between}, less than twice its lowest, from ${setting(parameter, first.x)} to ${quantity(last.x, unit)}`;
+  return `stays ${between}, less than twice its minimum, from ${setting(parameter, first.x)} to ${quantity(last.x, unit)}`;
 }
 
 /** Compares variants at the highest number for which all have a value. */
@@ -121,16 +121,16 @@ export function kneesOf(view: LoadView): string {
   });
   const level = levelName(view.main);
   if (knees.length === 0) return `${level} never doubles.`;
-  return `Circled: the knee, where ${level} is twice its lowest: ${firstOf(knees)}.`;
+  return `Circles mark the knee, where ${level} is twice its minimum: ${firstOf(knees)}.`;
 }
 
-/** Describes where variants stop answering. */
+/** Describes where variants begin to fail operations. */
 export function unansweredOf(view: LoadView): string | false {
   const said = view.variants.flatMap((variant) => {
     const where = unansweredAt(variant, view);
     return where === undefined ? [] : [`${variant.told} ${where}`];
   });
-  return said.length > 0 && `${levelName(view.main)} is not answered: ${firstOf(said)}.`;
+  return said.length > 0 && `Too many operations fail to measure ${levelName(view.main)}: ${firstOf(said)}.`;
 }
 
 function firstOf(texts: readonly string[]): string {

@@ -47,7 +47,7 @@ export function loadView(result: SweepResult): LoadView {
   const tail = [0.5, ...(has(0.99) ? [] : [0.9]), 0.99, 0.999].filter(has);
   const mean = tail.length === 0 || meanAloneHasTheory(points, subject);
   const main = mainLevel(points, subject);
-  // All panels have the same kind of scale, to be comparable. Linear if the main figures allow it, because a
+  // All panels have the same kind of scale, to be comparable. Linear if the main values allow it, because a
   // logarithmic scale hides the knee.
   const mainMetrics = variants.flatMap((variant) => metricsAt(variant, subject, main).map(({ y }) => y));
   return {
@@ -77,13 +77,13 @@ function evenly<T>(items: readonly T[], count: number): readonly T[] {
   return Array.from({ length: count }, (_, i) => items[Math.round((i * (items.length - 1)) / (count - 1))]!);
 }
 
-/** The values of one percentile, without points at which it was not answered. */
+/** The values of one percentile, without points at which it falls on a failed operation. */
 export const metricsAt = ({ points }: Variant, subject: Subject, level: Level): { x: number; y: number }[] =>
   points.flatMap(({ x, point }) => {
     const y = rowAt(point, subject, level)?.value;
     return y == null ? [] : [{ x, y }];
   });
 
-/** The knee of a variant's main figure. */
+/** The knee of a variant's main metric. */
 export const kneeAt = ({ subject, main, log }: LoadView, variant: Variant): Knee | undefined =>
   kneeOf(metricsAt(variant, subject, main), log);

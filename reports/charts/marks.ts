@@ -1,5 +1,5 @@
 /**
- * Draws figures in all charts: as curves or dots, with intervals, theory, and arrows for unanswered operations.
+ * Draws values in all charts: as curves or dots, with intervals, theory, and arrows for failed operations.
  *
  * Each function returns a group of layers over the same rows, which inherit the axes and colours of `encoding`.
  */
@@ -9,20 +9,20 @@ import type { NoValue } from '../../src/analysis/results/result.js';
 import { INK } from './theme.js';
 import { ARROWS_LEGEND, arrows } from './unanswered.js';
 
-/** A row of chart data. The figure is in a column named with its unit; `series` is the name of its curve. */
+/** A row of chart data. The value is in a column named with its unit; `series` is the name of its curve. */
 export interface Row extends Spec {
   readonly low?: number | null;
   readonly high?: number | null;
   /** The value according to a closed form. */
   readonly theory?: number | null;
-  /** Drawn as an arrow, since the figure is only what it is at least. */
+  /** If set, the value is only a lower bound and is drawn as an arrow. */
   readonly missing?: NoValue;
 }
 
 export interface Reading {
-  /** Name of the column with the figure. */
+  /** Name of the column with the value. */
   readonly statistic?: string;
-  /** The axis of the figure. */
+  /** The axis of the value. */
   readonly along?: 'x' | 'y';
   /** Properties of the curve or the dots. */
   readonly mark?: Spec;
@@ -104,6 +104,6 @@ export const metricsIn = (rows: readonly Row[], metric = 'value'): number[] =>
 /** Explains the marks that are drawn, except intervals, which the text below the chart explains. */
 export const marksLegend = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
   bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
-  has(rows, 'theory') && `${theory}: theory, from a closed form.`,
+  has(rows, 'theory') && `${theory}: the theoretical value from a closed-form formula.`,
   has(rows, 'missing') && ARROWS_LEGEND,
 ];

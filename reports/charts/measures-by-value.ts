@@ -1,4 +1,4 @@
-/** The models' measures over a sweep: one panel per figure, with curves over a number or a dot for each design. */
+/** The models' measures over a sweep: one panel per metric, with curves over a number or a dot for each design. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
@@ -26,21 +26,21 @@ const REPORTED_MAX = 3;
 
 export const measuresByValue: Chart<SweepResult> = {
   name: 'measures-by-value',
-  title: 'What the models measured, by what was swept',
-  question: 'How do the figures of the models change with the setting?',
+  title: 'Model metrics by swept parameter',
+  question: 'How do the metrics of the models change with the swept parameter?',
   howToRead: (result) => {
     const view = viewOf(result);
     const curves = view.isMany
-      ? 'Each grid is one figure, each small panel one variant, with all others in grey behind it'
-      : 'Each panel is one figure, each line one variant';
+      ? 'Each grid is one metric, each small panel one variant, with all others in grey behind it'
+      : 'Each panel is one metric, each line one variant';
     return sentences(
       view.axis === undefined
-        ? 'Each panel is one figure, each line of it one variant.'
-        : `${curves}; to the right, ${view.axis.parameter.label} grows.`,
+        ? 'Each panel is one metric, each row one variant.'
+        : `${curves}. The x axis shows ${view.axis.parameter.label}.`,
       ...marksLegend(view.rows, view.theoryMark, 'Shaded, or the bar through a mark'),
     );
   },
-  needs: 'figures that the model measured itself',
+  needs: 'metrics recorded by the models',
   applies: (result) => viewOf(result).statistics.length > 0,
   finding: (result) => findingOf(viewOf(result)),
   spec,
@@ -57,7 +57,7 @@ interface View {
   readonly variants: readonly Variant[];
   readonly variantsAll: number;
   /**
-   * If there are more variants than colours: those whose figures do not change along the axis, which are drawn as dots;
+   * If there are more variants than colours: those whose metrics do not change along the axis, which are drawn as dots;
    * empty if that is true of all.
    */
   readonly flat: readonly Variant[];
@@ -80,9 +80,9 @@ function viewOf(result: SweepResult): View {
       if (row.quantile === quantile && row.value !== null)
         found.set(JSON.stringify([row.of, row.metric]), row);
   const all = [...found.values()];
-  // Omits figures that are the same everywhere.
+  // Omits metrics that are the same everywhere.
   const telling = all.filter((metric) => differs(drawn.map((point) => rowAt(point, metric))));
-  // The title tells the first figure, so those that are 0 wherever they are measured come last.
+  // The title reports the first metric, so metrics that are always 0 come last.
   const isZero = (metric: Metric) => Number(drawn.every((point) => !rowAt(point, metric)?.value));
   const metrics = (telling.length === 0 ? all : telling.toSorted((a, b) => isZero(a) - isZero(b))).slice(
     0,
@@ -103,7 +103,7 @@ function viewOf(result: SweepResult): View {
     },
     isMany: axis !== undefined && variants.length - flat.length > SERIES.length,
     theoryMark:
-      axis === undefined ? 'Upright strokes' : flat.length > 0 ? 'Dashed, or upright strokes' : 'Dashed',
+      axis === undefined ? 'Vertical strokes' : flat.length > 0 ? 'Dashed, or vertical strokes' : 'Dashed',
     rows: metrics.flatMap((metric) => rowsOf(metric, variants)),
   };
 }
@@ -140,7 +140,7 @@ function spec(result: SweepResult): Spec {
   const panels = metrics.flatMap((metric, i) => {
     const heading = metrics.length === 1 ? undefined : nameOf(metric, metrics);
     if (axis === undefined) return [dotsOf(result, view, metric, variants, heading)];
-    const whatever = `${nameOf(metric, metrics)}, whatever the ${axis.parameter.label}`;
+    const whatever = `${nameOf(metric, metrics)}, independent of ${axis.parameter.label}`;
     // One point is enough for variants that do not change along the axis.
     const first = flat.map((variant) => ({ ...variant, points: variant.points.slice(0, 1) }));
     const curves = curvesOf(result, view, i, heading);
@@ -153,7 +153,7 @@ function spec(result: SweepResult): Spec {
       title: findingOf(view),
       subtitle: [
         ...marksLegend(view.rows, view.theoryMark),
-        notDrawn(view.metricsAll - metrics.length, 'more figure'),
+        notDrawn(view.metricsAll - metrics.length, 'more metric'),
         left && `${variants.length} of ${view.variantsAll} variants are drawn.`,
       ],
     },
@@ -185,7 +185,7 @@ function dotsOf(
   variants: readonly Variant[],
   heading: string | undefined,
 ): Spec {
-  // Omits variants without the figure.
+  // Omits variants without the metric.
   const rows = rowsOf(metric, variants).filter(({ value }) => value !== null);
   return dotPanel({
     rows,
@@ -203,7 +203,7 @@ function axisTitle(metric: Metric, metrics: readonly Metric[]): string {
   return metrics.length === 1 ? `${labelOf(metric)} (${unit})` : unit;
 }
 
-const labelOf = ({ metric, quantile }: Metric): string => (quantile === 1 ? `${metric}, at most` : metric);
+const labelOf = ({ metric, quantile }: Metric): string => (quantile === 1 ? `maximum ${metric}` : metric);
 
 /** Includes the group if there are several. */
 function nameOf(metric: Metric, metrics: readonly Metric[]): string {
@@ -212,7 +212,7 @@ function nameOf(metric: Metric, metrics: readonly Metric[]): string {
   return metrics.every((each) => each.of === of) ? name : `${name} (${of})`;
 }
 
-/** The first figure at the end of the axis: of each variant if there are few, else the minimum and maximum. */
+/** The first metric at the end of the axis: of each variant if there are few, else the minimum and maximum. */
 function findingOf({ statistics: metrics, axis, variants }: View): string {
   const [metric] = metrics;
   if (metric === undefined) return 'Nothing was measured';
@@ -229,6 +229,6 @@ function findingOf({ statistics: metrics, axis, variants }: View): string {
     axis === undefined
       ? nameOf(metric, [metric])
       : `At ${setting(axis.parameter, x!)}, the ${labelOf(metric)}`;
-  if (told.length === 0) return `${what}: no figure`;
+  if (told.length === 0) return `${what}: no value`;
   return `${what}: ${told.length <= REPORTED_MAX ? listed(told) : `between ${told[0]} and ${told.at(-1)}`}`;
 }

@@ -10,11 +10,11 @@ import { OKABE_ITO, SERIES, WIDTH } from './theme.js';
 
 export const measures: Chart = {
   name: 'measures',
-  title: 'What the models measured',
+  title: 'Model metrics',
   question: 'How do the groups of nodes compare?',
   howToRead: () =>
-    'A curve shows which share of the figures lies at or below each value: the further left, the smaller. Dots are shares, with the 95 % confidence interval over the runs.',
-  needs: 'measures of a model, or too few figures of them',
+    'A curve shows the share of samples at or below each value (the cumulative distribution). Dots are shares, with the 95 % confidence interval over the runs.',
+  needs: 'model metrics with enough samples',
   applies: (data) => data.measures.some((row) => isOnCurve(row) || row.unit === 'ratio'),
   spec,
 };
@@ -32,7 +32,7 @@ function spec(data: ReportData): Spec {
   });
   return runFrame(
     data,
-    { title: 'What the models measured, by group of nodes', subtitle: all.map(finding) },
+    { title: 'Model metrics by node group', subtitle: all.map(finding) },
     { vconcat: panels, resolve: { scale: { color: 'independent' } } },
   );
 }

@@ -9,7 +9,7 @@ import { curves, group, has, metricsIn } from './marks.js';
 import { SHAPES } from './swept-panel.js';
 import { SERIES, WIDTH } from './theme.js';
 
-/** The columns of a row that hold one figure. */
+/** The columns of a row that hold one metric. */
 export interface Metric {
   readonly title: string;
   readonly of: 'requests' | 'bytes';
@@ -23,13 +23,13 @@ export const METRICS: readonly Metric[] = [
   { title: 'Byte miss ratio', of: 'bytes', value: 'byteMissRatio', low: 'byteLow', high: 'byteHigh' },
 ];
 
-/** Bytes are shown only where they tell something new. */
+/** The byte miss ratio is shown only if it differs from the request miss ratio. */
 export const isShown = ({ of }: Metric, { rows }: CacheResult): boolean =>
   of === 'requests' ||
   rows.some(({ missRatio, byteMissRatio }) => Math.abs((byteMissRatio ?? missRatio) - missRatio) > 1e-5);
 
 export const CHE =
-  'Che’s approximation of a warm LRU cache, if each request were drawn independently by the popularity of its key';
+  'Che’s approximation of a warm LRU cache, assuming independent requests with the key popularity of the trace';
 
 export const distinct = <K extends keyof CacheRow>(rows: readonly CacheRow[], column: K): CacheRow[K][] => [
   ...new Set(rows.map((row) => row[column])),
@@ -42,15 +42,15 @@ export const missRatioCharts = METRICS.map(
   (metric): Chart<CacheResult> => ({
     name: metric.title.toLowerCase().replaceAll(' ', '-'),
     title: metric.title,
-    question: `What share of the ${metric.of} goes past the cache, by policy and size?`,
+    question: `What share of the ${metric.of} misses the cache, by policy and size?`,
     howToRead: ({ rows }) =>
       sentences(
-        'Lower is better. Where a curve is flat, more memory buys nothing. Only the marked sizes were simulated.',
+        'Lower is better. Where a curve is flat, more memory does not help. Only the marked sizes were simulated.',
         metric.of === 'requests' &&
           rows[0]!.che !== null &&
           'Che’s line leaves out the first miss of each key, so for a short trace it can lie below all policies.',
         rows.some(({ policy }) => policy === 'belady') &&
-          'Belady knows the future, so no real cache can follow it.',
+          'Belady’s policy uses future requests, so no real cache can implement it.',
       ),
     needs: 'requests of different sizes',
     applies: (result) => isShown(metric, result),

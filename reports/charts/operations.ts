@@ -24,7 +24,7 @@ export const operations: Chart = {
   title: 'Operations of each client',
   question: 'Which operations ran when, and how did each end?',
   howToRead: () =>
-    'Each bar is one operation, from its start to its answer (or its timeout). Bars that overlap in time may have taken effect in either order; a bar that ends before another begins took effect before it.',
+    'Each bar is one operation, from its start to its response (or its timeout). Bars that overlap in time may have taken effect in either order; a bar that ends before another begins took effect before it.',
   needs: 'operations',
   applies: (data) => data.detail.operations.length > 0,
   spec,
@@ -56,14 +56,14 @@ function spec(data: ReportData): Spec {
     {
       title:
         failing.length > 0
-          ? `Operations that no order explains, ${period}`
+          ? `Operations that have no valid order, ${period}`
           : `Operations of each client process, ${period}`,
       subtitle: [
         failure !== undefined && `${failure.title}: its operations have red outlines.`,
         shown.length < failing.length &&
-          `The first ${shown.length} of ${failing.length} failing operations have a row.`,
+          `The first ${shown.length} of ${failing.length} failing operations are shown.`,
         lanes.length < processes.length &&
-          `${lanes.length} of ${processes.length} client processes have a lane.`,
+          `${lanes.length} of ${processes.length} client processes are shown.`,
         drawn.length < inside.length &&
           lanes.length === processes.length &&
           `${drawn.length} of the operations are drawn.`,
@@ -77,7 +77,7 @@ function spec(data: ReportData): Spec {
 }
 
 const KINDS = ['ok', 'no', 'fail', 'info'] as const;
-/** The outcome for the client; `no` is not a failure. */
+/** The outcome for the client; `no` is a valid negative result, such as a failed compare-and-set. */
 const kindOf = ({ outcome, no }: OperationRow): (typeof KINDS)[number] => (no === true ? 'no' : outcome);
 
 /** All failing operations, and an evenly spaced selection of the others. */
@@ -133,7 +133,7 @@ type Bar = LaneRow & { readonly outcome: string; readonly failing: boolean };
 
 function bar(row: OperationRow, lane: string, [from, to]: Span): Bar {
   const time = `${seconds(row.from_s, 4)} to ${seconds(row.to_s, 4)}`;
-  const by = row.node === null ? '' : `, answered by ${row.node}`;
+  const by = row.node === null ? '' : `, served by ${row.node}`;
   const why = row.error === null ? '' : ` (${row.error})`;
   return {
     lane,

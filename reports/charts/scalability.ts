@@ -26,7 +26,7 @@ export const scalability: Chart<SweepResult> = {
       drawn(result).some(({ rows }) => has(rows, 'low'))
         ? 'Points are simulated, with the 95 % confidence interval over the runs.'
         : 'Points are simulated.',
-      'The line is the Universal Scalability Law fitted to them; dotted: throughput in proportion to the number at work. The gap between them is time spent waiting for what is shared and, beyond a peak, keeping each other informed.',
+      'The line is the Universal Scalability Law fitted to them, and the dotted line is linear scaling. The gap is the cost of contention and, beyond the peak, of coherency.',
     ),
   needs: 'throughputs at three or more numbers of clients, to which the Universal Scalability Law was fitted',
   applies: (result) => drawn(result).length > 0,
@@ -63,12 +63,12 @@ function finding(result: SweepResult): string {
   const reached = highest(rows.map(({ x }) => x));
   const serial = `${quantity(Math.max(0, fit.sigma), 'ratio')} of the work is serial`;
   if (fit.peak === null) {
-    const limit = fit.sigma > 0 ? `, at most ${number(fit.lambda_per_s / fit.sigma)} per s however many` : '';
+    const limit = fit.sigma > 0 ? `, which limits it to ${number(fit.lambda_per_s / fit.sigma)} per s` : '';
     return `${what} never falls as ${parameter.label} grows: ${serial}${limit}`;
   }
   const at = `${parameter.label} ≈ ${number(Math.round(fit.peak))}`;
   if (fit.peak > reached)
-    return `${what} still grows at ${parameter.label} = ${number(reached)}; by the fit it peaks at ${at}`;
+    return `${what} still grows at ${parameter.label} = ${number(reached)}; the fitted curve peaks at ${at}`;
   return `${what} peaks at ${at}, near ${number(highest(rows.map(({ value }) => value)))} per s: ${serial}`;
 }
 
@@ -92,9 +92,9 @@ function spec(result: SweepResult): Spec {
 function laws({ of, sigma, kappa, lambda_per_s, rSquared }: ScalabilityFit, named: boolean): string {
   const cost =
     kappa > 0
-      ? `keeping in step costs ${number(100 * kappa)} % more for each pair (kappa ${number(kappa)})`
-      : 'keeping in step costs nothing (kappa 0)';
-  return `${named ? `${of}: alone` : 'Alone'}, one does ${number(lambda_per_s)} per s; ${quantity(Math.max(0, sigma), 'ratio')} of the work only one can do at a time (sigma ${number(sigma)}); ${cost}. The fit explains ${quantity(Math.max(0, rSquared), 'ratio')} of the spread (R²).`;
+      ? `coherency adds ${number(100 * kappa)} % per pair (kappa ${number(kappa)})`
+      : 'there is no coherency cost (kappa 0)';
+  return `${named ? `${of}: throughput` : 'Throughput'} at concurrency 1 is ${number(lambda_per_s)} per s; ${quantity(Math.max(0, sigma), 'ratio')} of the work is serial (sigma ${number(sigma)}); ${cost}. The fit explains ${quantity(Math.max(0, rSquared), 'ratio')} of the variance (R²).`;
 }
 
 function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean): Spec {

@@ -1,4 +1,4 @@
-/** Sizing chart: the SLO's figure for every value tried, the bound, the chosen value and the next cheaper one. */
+/** Sizing chart: the SLO's metric for every value tried, the bound, the chosen value and the next cheaper one. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
@@ -22,11 +22,11 @@ export const sizing: Chart<Search> = {
   question: 'Which value meets the SLO, and by how much does the next cheaper one miss it?',
   howToRead: (result) =>
     sentences(
-      `Each mark is a value of ${result.parameter.label} that was tried, with the figure of the SLO${
+      `Each mark is a value of ${result.parameter.label} that was tested, with the metric of the SLO${
         result.steps.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
-      `The line across is the bound. A value passes or fails only if that is at least ${quantity(result.confidence, 'ratio')} sure.`,
-      result.answer !== null && 'Ringed: the value chosen.',
+      `The horizontal line is the bound. A value passes or fails only with at least ${quantity(result.confidence, 'ratio')} confidence.`,
+      result.answer !== null && 'The ring marks the chosen value.',
       lastSteps(result).some(isUnanswered) && ARROWS_LEGEND,
       lastSteps(result).some(isGrowing) && GROWING_REPORTED,
     ),
@@ -38,7 +38,7 @@ export const sizing: Chart<Search> = {
 
 const isUnanswered = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
 export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
-export const GROWING_REPORTED = 'Arrows at the top: the backlog grows without end, and the figure with it.';
+export const GROWING_REPORTED = 'Arrows at the top: the backlog grows without bound, and so does the metric.';
 
 /** `p99(users) < 90ms despite crash(api/1)`. */
 export const sloText = ({ slo, expected = [], surviving }: Search): string =>
@@ -47,7 +47,7 @@ export const sloText = ({ slo, expected = [], surviving }: Search): string =>
 export const unevaluatedTexts = ({ unevaluated = [] }: Search): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
 
-/** How many runs could decide the next cheaper value or, without an answer, any value. */
+/** The number of runs needed to decide the next cheaper value, or any value if the search found no answer. */
 export function runsNeededTexts(result: Search): readonly string[] {
   const { answer, nextCheaper, parameter } = result;
   const [step] = (answer === null ? lastSteps(result) : [nextCheaper])
@@ -67,7 +67,7 @@ export const metricName = ({ slo, deciding = slo }: Search): string =>
 const survivingText = (faults: Search['surviving']): string =>
   faults === undefined ? '' : ` despite ${listed(faults)}`;
 
-/** `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % sure`. */
+/** `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence`. */
 export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
@@ -80,11 +80,11 @@ export function sizingFinding(result: Search): string {
   const near =
     nearest === undefined
       ? ''
-      : `; nearest to it is ${quantity(nearest.value, unit)} at ${setting(parameter, nearest.number)}`;
-  return `None of the ${counted(steps.length, 'value')} tried is sure to meet ${slo}${violated === undefined ? near : `; ${violated}`}`;
+      : `; the closest result is ${quantity(nearest.value, unit)} at ${setting(parameter, nearest.number)}`;
+  return `None of the ${counted(steps.length, 'value')} tested is shown to meet ${slo}${violated === undefined ? near : `; ${violated}`}`;
 }
 
-/** Describes the next cheaper value: `3 fails: 95.3 ms, more than 99.9 % sure`; or says that there is none. */
+/** Describes the next cheaper value: `3 fails: 95.3 ms, more than 99.9 % confidence`; or says that there is none. */
 export function nextCheaperText(result: Search): string | undefined {
   const { answer, nextCheaper, parameter } = result;
   if (answer === null) return undefined;
@@ -94,17 +94,17 @@ export function nextCheaperText(result: Search): string | undefined {
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
   const metric = metricOf(nextCheaper, result);
   const fails = nextCheaper.verdict === 'fail';
-  const told = `${value}, the next ${next}, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
-  if (nextCheaper.confidenceReached === null) return told;
-  const sure = confidenceText(nextCheaper.confidenceReached);
-  return fails ? `${told}, ${sure}` : `${told}, no more than ${sure} either way`;
+  const summary = `${value}, the next ${next} value, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
+  if (nextCheaper.confidenceReached === null) return summary;
+  const confidence = confidenceText(nextCheaper.confidenceReached);
+  return fails ? `${summary}, ${confidence}` : `${summary}; a verdict would have only ${confidence}`;
 }
 
-/** The confidence, rounded down: `99.3 % sure`. */
+/** The confidence, rounded down: `99.3 % confidence`. */
 export function confidenceText(confidenceReached: number | null): string {
-  if (confidenceReached === null) return 'with a sureness that cannot be told';
-  if (confidenceReached >= 0.9999) return 'more than 99.99 % sure';
-  return `${Number((Math.floor(confidenceReached * 10_000) / 100).toFixed(2))} % sure`;
+  if (confidenceReached === null) return 'unknown confidence';
+  if (confidenceReached >= 0.9999) return 'more than 99.99 % confidence';
+  return `${Number((Math.floor(confidenceReached * 10_000) / 100).toFixed(2))} % confidence`;
 }
 
 function metricOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, result: Search): string {
@@ -133,18 +133,18 @@ function spec(result: Search): Spec {
       title: sizingFinding(result),
       subtitle: [
         next !== undefined && `${next}.`,
-        `Asked for: ${quantity(confidence, 'ratio')} sure.`,
+        `Required confidence: ${quantity(confidence, 'ratio')}.`,
         result.maximum === true && MAXIMUM_REPORTED,
         all.some(isUnanswered) && ARROWS_LEGEND,
         all.some(isGrowing) && GROWING_REPORTED,
-        untold.length > 0 && `Not drawn: ${short(listed(untold), 160)}.`,
+        untold.length > 0 && `Not shown: ${short(listed(untold), 160)}.`,
       ],
     },
     searchPanel(result, 340),
   );
 }
 
-/** The SLO's figure for every value tried. */
+/** The SLO's metric for every value tried. */
 export function searchPanel(result: Search, height: number): Spec {
   const { parameter, slo, answer } = result;
   const all = lastSteps(result);
@@ -213,7 +213,7 @@ export function searchPanel(result: Search, height: number): Spec {
 /** The left side of the comparison with its unit: `p99(users) (ms)` for `p99(users) < 90ms`. */
 const axisTitle = (result: Search): string => withUnit(metricName(result), result.unit);
 
-/** Of the chosen value and the next cheaper one, each on its own side of the bound, so that they do not collide. */
+/** Labels of the chosen value and the next cheaper one, on opposite sides of the bound so that they do not collide. */
 function labels(
   result: Search,
   xs: readonly number[],

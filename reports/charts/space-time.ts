@@ -25,7 +25,7 @@ export const spaceTime: Chart = {
   question: 'Which messages were sent, and which never arrived?',
   howToRead: () =>
     'Each horizontal line is a node, each arrow a message from the moment it was sent to the moment it arrived. A cross is a message that never arrived. The content of a message is written beside its arrow where there is room. Grey bands are faults, darker on the nodes that were hit.',
-  needs: 'messages of a window',
+  needs: 'recorded messages',
   applies: (data) =>
     data.detail.window !== undefined &&
     data.detail.window.nodes.length > 0 &&
@@ -59,19 +59,19 @@ function spec(data: ReportData): Spec {
   const lost = between.filter((message) => message.received_s === null).length;
   const dropped = parts.some((it) => it.dropped > 0);
   const subtitle = [
-    `Why this part: ${whatFailed(data.detail.failure) ?? window.why}.`,
+    `Reason for showing this period: ${whatFailed(data.detail.failure) ?? window.why}.`,
     `${between.length} messages, of which ${lost} never arrived.`,
     ...(close === undefined
       ? []
       : [`Below, a close-up of ${seconds(close[0], 4)} to ${seconds(close[1], 4)}.`]),
-    ...(dropped ? [`Of messages, the ${MESSAGES_MAX} nearest to the marked events are drawn.`] : []),
+    ...(dropped ? [`Only the ${MESSAGES_MAX} messages nearest to the marked events are drawn.`] : []),
     ...(nodes.length < total ? [`${nodes.length} of ${number(total)} nodes are drawn.`] : []),
   ];
   const title = `Messages between nodes, ${seconds(whole[0])} to ${seconds(whole[1])}`;
   return runFrame(data, { title, subtitle, span: whole, oneRun: true }, { vconcat: panels, spacing: 34 });
 }
 
-/** The first sentence of a failure that operations show, without its full stop. */
+/** The first sentence of the explanation, without its full stop, if the failure has witness operations. */
 function whatFailed(failure: ReportData['detail']['failure']): string | undefined {
   if (failure === undefined || failure.operations.length === 0) return undefined;
   return failure.explanation.split(/\. (?=[A-Z])/)[0]!.replace(/\.$/, '');

@@ -14,20 +14,20 @@ const NAME_LENGTH = 36;
 
 export const stationsOverTime: Chart = {
   name: 'stations-over-time',
-  title: 'Stations over time',
+  title: 'Utilisation and queue length over time',
   question: 'When were the servers busy, and when did a queue build up?',
   howToRead: (data) => {
     const { stationsOverTime: windows } = data;
     return sentences(
       windows.some(isLimited) &&
-        'The first panel shows the share of its servers that a station had at work: at 100 % a queue grows.',
+        'The first panel shows the utilisation of each resource. At 100 %, its queue grows.',
       !windows.every(isLimited) &&
-        'Stations without a limit have a panel of their own, with the number at work: nobody waits there.',
-      'The last panel shows how many customers waited.',
-      'Figures are means over the runs, of all nodes of a group together; the warm-up is drawn too. Grey bands are faults.',
+        'Resources without a limit have no queue. A separate panel shows their requests in service.',
+      'The last panel shows the queue length.',
+      'Values cover all nodes of a group, are averaged over the runs and include the warm-up. Grey bands are faults.',
     );
   },
-  needs: 'stations whose queues were measured over time',
+  needs: 'resources whose queues were measured over time',
   applies: (data) => data.stationsOverTime.length > 0,
   finding,
   spec,
@@ -43,16 +43,18 @@ const isLimited = ({ utilisation }: Window): boolean => utilisation !== null;
 /** Describes the window with the longest queue, and the busiest node if it differs much from the others. */
 function finding({ stationsOverTime: windows, busiestNodes = [] }: ReportData): string {
   const worst = windows.reduce((a, b) => (b.waiting > a.waiting ? b : a));
-  if (!(worst.waiting > 0)) return 'No customer waited at any station';
+  if (!(worst.waiting > 0)) return 'No request waited in any queue';
   const own = windows.filter(({ station }) => station === worst.station);
   const name = short(worst.station, 40);
   const mean = (metric: 'busy' | 'utilisation') =>
     own.reduce((sum, row) => sum + (row[metric] ?? 0), 0) / own.length;
-  const busy = isLimited(worst) ? `${share(mean('utilisation'))} busy` : `${number(mean('busy'))} at work`;
+  const busy = isLimited(worst)
+    ? `was ${share(mean('utilisation'))} busy`
+    : `had ${number(mean('busy'))} requests in service`;
   const uneven = busiestNodes.find(({ station }) => station === worst.station);
   const about =
     uneven === undefined || uneven.utilisation === null
-      ? `${name} was ${busy} on average; its queue`
+      ? `${name} ${busy} on average; its queue`
       : `${uneven.node ?? `The busiest node of ${name}`} was ${share(uneven.utilisation)} busy, ${name} as a whole ${share(mean('utilisation'))}; the queue`;
   const end = tidy(worst.time_s + windowStep(windows), 12);
   return `${about} was longest from ${seconds(worst.time_s)} to ${seconds(end)}: ${number(worst.waiting)} waiting`;
@@ -88,9 +90,9 @@ function spec(data: ReportData): Spec {
   // Starts at 0, because queues are usually empty at times; logarithmic only if no queue ever is.
   const log = waiting.every((value) => value > 0) ? undefined : false;
   const panels = [
-    { rows: shares, y: shareAxis('servers at work') },
-    { rows: numbers, y: valueScale([1], 'at work, no limit') },
-    { rows: rows(windows, 'waiting'), y: valueScale(waiting, 'customers waiting', log) },
+    { rows: shares, y: shareAxis('utilisation') },
+    { rows: numbers, y: valueScale([1], 'in service (no limit)') },
+    { rows: rows(windows, 'waiting'), y: valueScale(waiting, 'queue length', log) },
   ].filter((panel) => panel.rows.length > 0);
   const left = all.length - stations.length;
   return runFrame(
@@ -99,10 +101,10 @@ function spec(data: ReportData): Spec {
       title: finding(data),
       subtitle: [
         `In windows of ${seconds(timeline.step)}, means over ${counted(data.result.seeds.length, 'run')}.`,
-        left > 0 && `Not drawn: ${counted(left, 'more station')}, where fewer waited.`,
+        left > 0 && `Not shown: ${counted(left, 'more resource')} with shorter queues.`,
       ],
       span: timeline.span,
     },
-    windowPanels(data, timeline, panels, { names, legend: 'station', statistic: 'value', height: 170 }),
+    windowPanels(data, timeline, panels, { names, legend: 'resource', statistic: 'value', height: 170 }),
   );
 }

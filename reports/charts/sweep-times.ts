@@ -19,7 +19,7 @@ export type Level = number | null;
 /**
  * The latencies worth showing, best first: those with theory, then client groups, then stations. Stations that only
  * serve a client group are omitted, because they show the same; so are further resources without a limit, such as `front
- * cores`, because nobody waits there.
+ * cores`, because no request waits there.
  */
 export function subjectsOf({ points }: SweepResult): readonly Subject[] {
   const rows = points.flatMap((point) => point.rows).filter(({ operation }) => operation === 'all');
@@ -51,7 +51,7 @@ export function subjectsOf({ points }: SweepResult): readonly Subject[] {
   return known.length > 1 ? [...clients, ...known] : known;
 }
 
-/** The row of one figure, if the point has it. */
+/** The row of one metric, if the point has it. */
 export function rowAt(point: SweepPoint, { metric, of }: Subject, level: Level): Row | undefined {
   const name = level === null && metric === 'latency' ? 'latency mean' : metric;
   return point.rows.find(
@@ -63,9 +63,9 @@ export function rowAt(point: SweepPoint, { metric, of }: Subject, level: Level):
   );
 }
 
-/** `latency of users`, `time in server`. */
+/** `latency of users`, `response time of server`. */
 export const subjectName = ({ metric, of }: Subject): string =>
-  `${metric === 'latency' ? 'latency of' : 'time in'} ${short(of, 30)}`;
+  `${metric === 'latency' ? 'latency of' : 'response time of'} ${short(of, 30)}`;
 
 /** `p99`, `mean`. */
 export const levelName = (level: Level): string => (level === null ? 'mean' : quantileName(level));

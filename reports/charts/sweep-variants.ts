@@ -3,7 +3,7 @@ import type { SweepParameter, SweepPoint, SweepResult } from '../../src/analysis
 import { quantity, shortNames } from './text.js';
 
 const NAME_LENGTH = 36;
-/** Titles wrap, so they cut only values such as whole lists of steps. */
+/** Maximum length of a variant's name in a title. Titles wrap, so only very long values are cut. */
 const REPORTED_LENGTH = 100;
 
 /** A value of a parameter, by indices: `fifo`. */
@@ -49,7 +49,7 @@ export function axisOf(result: SweepResult): Axis | undefined {
 export interface Variant {
   /** Values of the other parameters, empty if there are none: for legends with the title {@link variantTitle}. */
   readonly name: string;
-  /** The same for use in a sentence: `discipline fifo`, `servers 4`. */
+  /** The name with its parameter labels, for use in a sentence: `discipline fifo`, `servers 4`. */
   readonly told: string;
   /** Sorted by the number on the axis. */
   readonly points: readonly { readonly x: number; readonly point: SweepPoint }[];
@@ -82,7 +82,7 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
   }));
 }
 
-/** Variants that differ only in words; empty if a number is swept too. */
+/** The variants of a sweep over non-numeric values; empty if a number is swept too. */
 export function variantsAlone(result: SweepResult): readonly Variant[] {
   const axis = axisOf(result);
   return axis !== undefined && axis.values.length > 1 ? [] : variantsOf(result, axis);

@@ -36,7 +36,7 @@ export interface SweptPanel {
   readonly xTitle: string | null;
   readonly xUnit: string | null;
   readonly knees?: readonly { readonly x: number; readonly y: number }[];
-  /** A limit, drawn as a line across unless it is far above all figures and not required. */
+  /** A limit, drawn as a horizontal line unless it is far above all values and not required. */
   readonly limit?: { readonly y: number; readonly label: string; readonly isRequired?: true };
   /** Label of the knee; only if a single curve has one. */
   readonly kneeLabel?: string;
@@ -52,7 +52,7 @@ export const SHAPES = [
   'triangle-right',
 ];
 
-/** A limit further above all figures than this factor would flatten the curves. */
+/** A limit further above all values than this factor would flatten the curves. */
 const LIMIT_MAX = 4;
 
 export function curvePanel(panel: SweptPanel): Spec {
@@ -118,7 +118,7 @@ export function smallMultiples({ rows, names, title, heading, xs, xTitle, xUnit 
   const metrics = metricsIn(rows);
   const y = spreadsWidely(metrics) ? valueScale(metrics, title) : metricsUpTo(highest(metrics), title);
   const { title: unit } = y.axis as Spec;
-  // A series without a figure has no panel.
+  // A series without a value has no panel.
   const drawn = names.filter((name) => rows.some(({ series, value }) => series === name && value !== null));
   // Ticks that fit into a small panel, including the last.
   const step = Math.max(1, Math.ceil((xs.length - 1) / (TICKS_MAX - 1)));

@@ -15,10 +15,10 @@ export function systemCharts(variants: readonly Variant[]): readonly Chart<Sourc
   const graphs = variants.map(
     (variant, i): Chart<Source> => ({
       name: name === '' ? 'system-graph' : `system-graph-${i + 1}`,
-      title: 'The system',
-      question: 'Who calls whom, how often, and how well does it go?',
+      title: 'System diagram',
+      question: 'Which services call each other, at what rate, and with what latency and errors?',
       howToRead: () =>
-        'A box is a group of nodes: how long a request works and waits there. An arrow shows calls as the caller sees them, with retries and all that happens further down. A percentile is "no answer" if it falls on a failed call. Wasted work is for callers that no longer wait. Tail latency: the time of the slowest 1 % of the answered operations.',
+        'A box is a node group, with the time that a request works and waits there. An arrow shows calls as the caller sees them, including retries and downstream calls. A percentile reads "no response" if it falls on a failed call. Wasted work is work for callers that have stopped waiting. Tail latency is the latency of the slowest 1 % of successful operations.',
       needs: 'calls',
       applies: () => variants.length <= GRAPHS_MAX && variant.system.edges.length > 0,
       spec: (source) => graphSpec(source, variant),
@@ -29,19 +29,19 @@ export function systemCharts(variants: readonly Variant[]): readonly Chart<Sourc
     {
       name: 'critical-path',
       title: 'Critical path',
-      question: 'Where does the time go, and which hop makes the p99?',
+      question: 'Where does the time go, and which hop dominates the p99?',
       howToRead: () =>
-        'Each instant of an operation is charged to the one hop that it was waiting for; of parallel calls only the last that was needed counts. So the hops add up to the latency, which percentiles do not. A hop with a larger share of the slowest operations than of all makes the tail.',
+        'Each instant of an operation is charged to the one hop that it was waiting for. Among parallel calls, only the last required call counts, so the hops add up to the latency. A hop causes tail latency if its share is larger in the slowest operations than in all operations.',
       needs: 'operations',
       applies: () => variants.some((variant) => variant.system.paths.length > 0),
       spec: (source) => criticalPathSpec(source, variants),
     },
     {
       name: 'hop-by-hop',
-      title: 'Hop by hop',
+      title: 'Traces',
       question: 'What happened to a typical operation, to slow ones, and to the first that failed?',
       howToRead: () =>
-        'A row is a call, an attempt, or the stay at a node, indented below its cause. A grey bar that outlasts the one above it is work for a caller that has given up; very long ones are cut off. For the median and the p99, unanswered operations count as slowest.',
+        'A row is a call, an attempt, or the time spent at a node, indented below its cause. A grey bar that outlasts the one above it is work for a caller that has given up. Very long bars are cut off. For the median and the p99, failed operations count as slowest.',
       needs: 'operations',
       applies: () => name === '' && system.traces.length > 0,
       spec: (source) => hopByHopSpec(source, system.traces),

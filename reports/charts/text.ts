@@ -139,7 +139,7 @@ export function processName(row: { readonly client: string; readonly process: nu
 
 export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
 
-/** At most `max` items in their order; those that satisfy `first` have priority. */
+/** At most `max` items in their order; those in `first` have priority. */
 export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): readonly T[] {
   if (all.length <= max) return all;
   const known = new Set(all);
@@ -148,4 +148,4 @@ export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): 
 }
 
 export const MAXIMUM_REPORTED =
-  'The metric is a maximum, and describes these runs only. Its interval is that of the mean over the runs, extended to the worst run.';
+  'The metric is a maximum, so it describes these runs only. Its interval is the confidence interval of the mean over the runs, extended to the worst run.';

@@ -46,9 +46,9 @@ export const LEVELS = [
 
 /** Outcomes by their names in legends. */
 export const OUTCOMES = {
-  ok: { label: 'ok: it happened', color: OKABE_ITO.sky },
-  no: { label: 'no: answered, and nothing changed', color: OKABE_ITO.blue },
-  fail: { label: 'fail: it did not happen', color: OKABE_ITO.orange },
+  ok: { label: 'ok: took effect', color: OKABE_ITO.sky },
+  no: { label: 'no: negative result, no effect', color: OKABE_ITO.blue },
+  fail: { label: 'fail: had no effect', color: OKABE_ITO.orange },
   info: { label: 'info: outcome unknown', color: OKABE_ITO.purple },
 };
 

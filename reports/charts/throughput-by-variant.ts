@@ -14,14 +14,14 @@ const PANELS_MAX = 24;
 /** The width of an axis and a gap. */
 const MARGIN = 60;
 const HOW_TO_READ =
-  'Each panel is one design. The height is the number of operations that ended per second, stacked by what the client was told after its last attempt.';
+  'Each panel is one design. The height is the number of operations that ended per second, stacked by the outcome of the last attempt.';
 
 export const throughputByVariant: Chart<SweepResult> = {
   name: 'throughput-by-variant',
   title: 'Throughput by variant',
-  question: 'Which design keeps answering, and which one recovers?',
+  question: 'Which design keeps serving requests, and which one recovers?',
   howToRead: () => HOW_TO_READ,
-  needs: 'outcomes over time, which a sweep keeps if report names this chart',
+  needs: 'outcomes over time, which a sweep records only if this chart is listed under report',
   applies: ({ points }) => points.some(({ throughputOverTime = [] }) => throughputOverTime.length > 0),
   spec,
 };
@@ -56,7 +56,7 @@ function spec(result: SweepResult): Spec {
       ),
       title: {
         text: settingsText(result, varying, at),
-        subtitle: `${client}: ${Math.floor(100 * (answered / (ended || 1)))} % answered`,
+        subtitle: `${client}: ${Math.floor(100 * (answered / (ended || 1)))} % succeeded`,
         offset: 4,
         limit: width + MARGIN / 2,
       },

@@ -11,8 +11,8 @@ import { timelineOf } from './windows.js';
 
 const PANELS_MAX = 6;
 
-/** Outcomes in legends. `no` is an answer. */
-const REPORTED = { ok: 'answered', fail: 'refused or failed', info: 'outcome unknown' } as const;
+/** Outcome labels for legends. A valid negative result counts as a success. */
+const REPORTED = { ok: 'succeeded', fail: 'rejected or failed', info: 'outcome unknown' } as const;
 const KINDS = ['ok', 'fail', 'info'] as const;
 
 type Window = ReportData['throughputOverTime'][number];
@@ -20,9 +20,9 @@ type Window = ReportData['throughputOverTime'][number];
 export const throughput: Chart = {
   name: 'throughput',
   title: 'Throughput',
-  question: 'How many operations were answered per second, and when did that drop?',
+  question: 'How many operations succeeded per second, and when did that drop?',
   howToRead: () =>
-    'The height is the number of operations that ended per second, stacked by what the client was told. Where it falls to 0, no operation ended.',
+    'The height is the number of operations that ended per second, stacked by outcome. Where it falls to 0, no operation ended.',
   needs: 'operations that ended',
   applies: (data) => data.throughputOverTime.length > 0,
   spec,
@@ -101,14 +101,14 @@ export function bars(
   };
 }
 
-/** `app: 198 answered per second in the median window; fewest 0, between 10 s and 11 s.` */
+/** `app: 198 successes per second in the median window; minimum 0, between 10 s and 11 s.` */
 function summary(all: readonly Window[], client: string, step: number): string {
   const ok = all.filter((row) => row.client === client && row.outcome === 'ok');
-  if (ok.length === 0) return `${client}: no operation was answered.`;
+  if (ok.length === 0) return `${client}: no operation succeeded.`;
   const sorted = ok.map((row) => row.rate_per_s).sort((a, b) => a - b);
   const median = sorted[Math.floor(sorted.length / 2)]!;
   // Ignores the first and last windows, in which the load starts and ends.
   const inner = ok.length > 4 ? ok.slice(1, -2) : ok;
   const low = inner.reduce((a, b) => (b.rate_per_s < a.rate_per_s ? b : a));
-  return `${client}: ${number(median)} answered per second in the median window; fewest ${number(low.rate_per_s)}, between ${seconds(low.time_s)} and ${seconds(low.time_s + step)}.`;
+  return `${client}: ${number(median)} successes per second in the median window; minimum ${number(low.rate_per_s)}, between ${seconds(low.time_s)} and ${seconds(low.time_s + step)}.`;
 }

@@ -1,4 +1,4 @@
-/** The parts that the charts of families are made of, published as `foretell/plugin/charts`. Unstable. */
+/** Building blocks for the charts of model families, published as `foretell/plugin/charts`. Unstable. */
 export {
   highest,
   metricsUpTo,

@@ -1,8 +1,8 @@
 /**
- * Percentiles that fall on an unanswered operation, drawn as arrows in all charts.
+ * Percentiles that fall on a failed operation, drawn as arrows in all charts.
  *
- * The arrow starts at the timeout. Refused operations count as infinitely slow, so their arrow is at the highest
- * figure.
+ * The arrow starts at the timeout. Rejected operations count as infinitely slow, so their arrow is drawn at the
+ * highest value.
  */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Spec } from '../../src/analysis/results/chart.js';
@@ -17,7 +17,8 @@ export interface Latency {
 }
 
 /** Explanation below the title if there are arrows. */
-export const ARROWS_LEGEND = 'Arrows: not answered (timed out or refused), so slower than any number.';
+export const ARROWS_LEGEND =
+  'Arrows: operations timed out or were rejected, so they count as slower than any bound.';
 
 /** The latency of a row of results; `undefined` if there is nothing to draw. */
 export function latencyOf(
@@ -30,11 +31,11 @@ export function latencyOf(
   return { latency_ms: at_least_ms ?? 0, missing };
 }
 
-/** `31.2 ms`, `over 1.00 s (timeout)`, `not answered`. */
+/** `31.2 ms`, `over 1.00 s (timeout)`, or the reason why there is no value. */
 export const latencyText = ({ latency_ms, missing }: Latency): string =>
   formatMissing({ ...(missing && { missing }), at_least_ms: latency_ms }) ?? quantity(latency_ms, 'ms');
 
-/** The same rows, with those that were refused as high as the highest of all. */
+/** Moves the rows of rejected operations up to the highest value of all rows. */
 export function raised<T extends { readonly missing?: NoValue }>(
   rows: readonly T[],
   metric = 'latency_ms',
@@ -43,20 +44,20 @@ export function raised<T extends { readonly missing?: NoValue }>(
   return rows.map((row) => (row.missing === 'not answered' ? { ...row, [metric]: top } : row));
 }
 
-/** The points of a curve up to the first without an answer, because all later ones have none either. */
+/** The points of a curve up to the first that falls on a failed operation. All later points do too. */
 export function upToUnanswered<T extends Latency>(curve: readonly T[]): readonly T[] {
   const first = curve.findIndex(({ missing }) => missing !== undefined);
   return first < 0 ? curve : curve.slice(0, first + 1);
 }
 
-/** Compares latencies, slowest first; unanswered operations count as slowest. */
+/** Compares latencies, slowest first; failed operations count as slowest. */
 export const slower = (a: Latency, b: Latency): number =>
   Number(b.missing !== undefined) - Number(a.missing !== undefined) || b.latency_ms - a.latency_ms;
 
 /** Half of an arrow's length in pixels, to place its tip. */
 const HALF = 9;
 
-/** Arrows for rows without an answer; where they overlap, the first is on top. */
+/** Arrows for rows that fall on a failed operation; where they overlap, the first is on top. */
 export function arrows(
   rows: readonly Spec[],
   encoding: Spec,

@@ -1,5 +1,5 @@
 /**
- * Charts over a run's time windows: one panel per figure, one line per series, interrupted where a window has no value.
+ * Charts over a run's time windows: one panel per metric, one line per series, interrupted where a window has no value.
  */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
@@ -50,7 +50,7 @@ export interface WindowPanel {
   readonly y: Spec;
 }
 
-/** Panels from top to bottom with a common time axis. `figure` is the name of the column. */
+/** Panels from top to bottom with a common time axis. `statistic` names the column with the values. */
 export function windowPanels(
   data: ReportData,
   { step, span }: Timeline,

@@ -6,7 +6,7 @@ import { CHE, distinct, findingOf, isShown, METRICS, type Metric, sizeText } fro
 import { type Block, chartBlocks, type Drawn, note, only, type Page, right, table, titled } from './page.js';
 import { printed } from './terminal.js';
 
-/** The width that a terminal has for the columns of policies. */
+/** Terminal width available for the policy columns. */
 const ROOM = 64;
 
 export function composeCache(result: CacheResult, drawn: Drawn): Page {
@@ -14,7 +14,7 @@ export function composeCache(result: CacheResult, drawn: Drawn): Page {
   const metrics = METRICS.filter((metric) => isShown(metric, result));
   const requests = formatCount(result.requests, 'request');
   const bytes = workingSet.bytes === null ? '' : `, ${formatBytes(workingSet.bytes)}`;
-  const incomplete = stopped === null ? [] : [`Only the first ${requests}: ${stopped.message}`];
+  const incomplete = stopped === null ? [] : [`Stopped after ${requests}: ${stopped.message}`];
   return {
     title: result.trace,
     blocks: [
@@ -66,7 +66,7 @@ function tables(result: CacheResult, { of, value, low, high }: Metric): Block[] 
     parts.at(-1)!.push(column);
   }
   return [
-    note(`${of === 'bytes' ? 'Bytes' : 'Requests'} that miss, in percent.`),
+    note(`Miss ratio in percent of ${of === 'bytes' ? 'bytes' : 'requests'}.`),
     ...parts.map((part) =>
       table(
         [right(result.unit === 'bytes' ? 'Size' : 'Entries'), ...part.map(([title]) => right(title!))],

@@ -25,7 +25,7 @@ export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 export const sweepCsv = ({ parameters, points }: SweepResult): string =>
   [...sweepLines(parameters, points)].join('');
 
-/** The same in parts, point by point, because the whole may not fit into memory. */
+/** Like `sweepCsv`, but yields one point at a time, because the whole file may not fit into memory. */
 export function* sweepLines(
   parameters: readonly SweepParameter[],
   points: Iterable<SweepPoint>,
@@ -41,7 +41,7 @@ export function* sweepLines(
 
 const CHECKED = ['expectation', 'finding', 'seed', 'against', 'runs', 'checked', 'observed'] as const;
 
-/** Judged claims at every point; `against`: number of runs that violate it, or have no verdict. */
+/** Findings of the `observe` expectations at every point. `against` counts the violating or inconclusive runs. */
 export function* informationalLines(
   parameters: readonly SweepParameter[],
   points: Iterable<SweepPoint>,
@@ -71,7 +71,7 @@ const SUFFIX: ReadonlyMap<string, string> = new Map([
   ['count', ''],
 ]);
 
-/** `users_arrivals_per_s`. */
+/** The column name for a parameter and its unit, such as `users_arrivals_per_s`. */
 function columnOf({ label, unit }: Pick<SweepParameter, 'label' | 'unit'>): string {
   const suffix = unit === null ? '' : (SUFFIX.get(unit) ?? `_${unit}`);
   return `${label.replaceAll(/[^\w]+/g, '_')}${suffix}`;

@@ -1,4 +1,4 @@
-/** Pages for comparisons and sizings: question, answer, charts, figures, and how to repeat them. */
+/** Pages for comparisons and sizings: question, answer, charts, metrics, and the command to reproduce them. */
 
 import { formatRatio } from '../../src/analysis/format.js';
 import type {
@@ -64,7 +64,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
           ...oneSidedTexts(result),
           ...reasonsOf('A', result.a),
           ...reasonsOf('B', result.b),
-          `A difference is shown in ${differing} of ${result.rows.length} figures.`,
+          `${differing} of ${result.rows.length} metrics differ significantly.`,
         ],
       },
       sides(result),
@@ -87,7 +87,7 @@ export function composeComparison(result: ComparisonResult, drawn: Drawn): Page 
 /** Terminal output of `foretell compare`. */
 export const comparisonSummary = printed(composeComparison);
 
-/** Why a design is not valid. */
+/** The reasons why a design did not pass. */
 function reasonsOf(letter: string, { verdict, reasons = [] }: ComparedSide): readonly string[] {
   const lead = `${letter} ${verdict === 'fail' ? 'fails' : 'is inconclusive'}`;
   return reasons.length === 0
@@ -126,11 +126,11 @@ function comparedTable(rows: readonly ComparedRow[]): Block[] {
     { text: row.verdict, ...(row.verdict === 'no difference shown' && { brief: '~' }) },
   ]);
   const difference = right('B − A', 9, { interval: '95 % interval' });
-  const columns = ['Figure', right('A', 10), right('B', 10), difference, left('B is', 8.5)];
-  return titled('Every figure', 'figures', [
+  const columns = ['Metric', right('A', 10), right('B', 10), difference, left('B is', 8.5)];
+  return titled('All metrics', 'metrics', [
     ...withKey(table(columns, body), ROWS_MAX),
     note(
-      'In parentheses below a difference: its 95 % confidence interval over pairs of runs with the same seed. More runs can show smaller differences.',
+      'Parentheses show the 95 % confidence interval of each difference, over pairs of runs with the same seed. More runs can detect smaller differences.',
       'pages',
     ),
   ]);
@@ -166,10 +166,10 @@ export const sizingSummary = printed(composeSizing);
 function confidenceCell({ confidenceReached }: SizingStep): Cell {
   if (confidenceReached === null) return { text: '–' };
   const text = confidenceText(confidenceReached);
-  return { text, brief: text.replace(' sure', '').replace('more than', '>') };
+  return { text, brief: text.replace(' confidence', '').replace('more than', '>') };
 }
 
-/** Whether the reason for a missing figure fits in a cell. */
+/** Whether the reason for a missing value fits in a cell. */
 const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
   at_least_ms !== undefined || missing === 'growing' || missing === 'too short';
 
@@ -190,18 +190,18 @@ export function searchBlocks(result: Search): Block[] {
     verdictCell(step.verdict, step === chosen ? { small: '(chosen)' } : {}),
   ]);
   const columns = [
-    right('Try', 0),
+    right('Step', 0),
     parameter.label,
-    right(result.deciding === undefined ? 'Figure' : metricName(result), 10, { interval: '95 % interval' }),
+    right(result.deciding === undefined ? 'Metric' : metricName(result), 10, { interval: '95 % interval' }),
     right(resources.length === 1 ? `Offered load of ${resources[0]}` : 'Offered load', 4),
     right('Runs', 3),
-    left('Sureness', 7),
+    left('Confidence', 7),
     left('Verdict', 9),
   ];
-  return titled('The search', 'search', [
+  return titled('Search steps', 'search', [
     ...withKey(table(columns, rows), ROWS_MAX),
     note(
-      `Every value that was tried, in this order, against ${slo}. A verdict needs ${quantity(confidence, 'ratio')} sureness.`,
+      `The values are listed in the order tested against ${slo}. A verdict requires ${quantity(confidence, 'ratio')} confidence.`,
     ),
     ...(result.maximum ? [note(MAXIMUM_REPORTED)] : []),
   ]);

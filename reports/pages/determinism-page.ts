@@ -15,7 +15,7 @@ import { type Block, note, type Page, paragraph, titled } from './page.js';
 import { type TerminalOptions, writeTerminal } from './terminal.js';
 
 const AGAINST: Readonly<Record<Against, string>> = {
-  again: 'Once more',
+  again: 'Repeated run',
   heap: 'With the other event queue',
   freeze: 'With messages and records frozen',
 };
@@ -28,27 +28,27 @@ const ASPECTS: Readonly<Record<Exclude<Aspect, 'effects' | 'end'>, string>> = {
 };
 
 const CAUSES =
-  'The model uses something that differs from run to run: Math.random, the time of day, a variable of its module or the environment. Use ctx.random, the clocks of the node, and the state or disk of the node instead.';
+  "The model uses something that differs from run to run: Math.random, the time of day, a module-level variable or the environment. Use ctx.random, the node's clocks, and the node's state or disk instead.";
 const SHARED =
   'The model changes an object after sending or storing it; other nodes hold the same object. Send or store a copy.';
 
 export function determinismText(result: Determinism, options: TerminalOptions): string {
   const { same, scenario, seed, events, eventsKept, digest, comparisons } = result;
-  const partly = `Of the events after the first ${formatCount(eventsKept)} only digests were compared.`;
+  const partly = `After the first ${formatCount(eventsKept)} events, only digests were compared.`;
   const page: Page = {
     title: scenario,
     blocks: [
       {
         kind: 'verdict',
         verdict: same ? 'pass' : 'fail',
-        text: `${same ? 'The same run each time' : 'Runs that should be the same differ'}: seed ${seed}, ${formatCount(events, 'event')}, digest ${digest}`,
+        text: `${same ? 'All runs are identical' : 'Runs with the same seed differ'}: seed ${seed}, ${formatCount(events, 'event')}, digest ${digest}`,
         reasons: same ? [] : [comparisons.every(isOfSharing) ? SHARED : CAUSES],
       },
       ...comparisons.flatMap(({ against, difference }) =>
         titled(
           AGAINST[against],
           against,
-          difference === null ? [paragraph('The same.')] : describe(difference),
+          difference === null ? [paragraph('No difference.')] : describe(difference),
         ),
       ),
       ...(eventsKept < events ? [note(partly)] : []),
@@ -98,7 +98,7 @@ function eventTexts({ first, second, before, differs }: EventDifference): readon
           ['second run', second],
           ['scheduled in', second?.by],
         ] as const)),
-    ...(before?.number === first?.by?.number ? [] : [['before it', before] as const]),
+    ...(before?.number === first?.by?.number ? [] : [['previous', before] as const]),
   ];
   return shown.flatMap(([label, event]) =>
     event ? [`${label}: event ${formatCount(event.number)} at ${instant(event.at)}, ${event.text}`] : [],

@@ -44,13 +44,13 @@ export function composeHunt(result: HuntResult, drawn: Drawn): Page {
       ...question(result),
       { kind: 'verdict', verdict: result.verdict, text: `${totalsText(result)}.`, reasons: result.reasons },
       ...shown.flatMap((group, i) => failure(group, i + 1, result)),
-      ...(more > 0 ? [note(`${formatCount(more, 'more failure')} in result.json.`)] : []),
+      ...(more > 0 ? [note(`${formatCount(more, 'more failure')} listed in result.json.`)] : []),
       ...titled('Past failures', 'past', [
         ...(past === undefined ? [] : [paragraph(`${past}.`)]),
         ...only('pages', regressionBlocks(result)),
       ]),
       ...only('pages', titled('Inconclusive runs', 'inconclusive', unknownBlocks(result))),
-      { kind: 'heading', text: 'What was covered', id: 'covered' },
+      { kind: 'heading', text: 'Coverage', id: 'covered' },
       ...only(
         'pages',
         findings(huntCharts, result).map((text) => paragraph(`${text}.`)),
@@ -60,7 +60,7 @@ export function composeHunt(result: HuntResult, drawn: Drawn): Page {
       ...conditionBlocks(result),
       ...requiredBlocks(result),
       ...faultBlocks(result),
-      ...only('pages', titled('What was judged', 'claims', expectations(result))),
+      ...only('pages', titled('Expectations checked', 'expectations', expectations(result))),
       ...reproduceHunt(result, seedsText(result)),
     ],
   };
@@ -75,9 +75,9 @@ function failure(group: FailureGroup, ordinal: number, result: HuntResult): Bloc
     { kind: 'heading', text: `Failure ${ordinal}: ${signature}`, id: `failure-${ordinal}` },
     ...(minimal === null || minimal.context === '' ? [] : [paragraph(minimal.context)]),
     paragraph(minimal?.explanation ?? explanation),
-    note(`In ${howOften(group, result.seeds)}.`),
+    note(`Failed in ${howOften(group, result.seeds)}.`),
     ...(minimal === null ? [] : smallest(minimal, result)),
-    ...allSeeds(`All ${formatCount(seeds.length)} seeds that fail in this way`, seeds, SEEDS_MAX),
+    ...allSeeds(`All ${formatCount(seeds.length)} seeds with this failure`, seeds, SEEDS_MAX),
   ];
 }
 
@@ -85,12 +85,12 @@ function smallest(minimal: Minimal, result: HuntResult): Block[] {
   const { faults, before, after, replay } = minimal;
   const links = ['report', 'scenario'].flatMap((what): Block[] => {
     const path = minimal.files[what];
-    const text = what === 'report' ? 'Its own report, with charts' : 'Its scenario file';
+    const text = what === 'report' ? 'Report of this failure, with charts' : 'Scenario file of this failure';
     return path === undefined ? [] : [{ kind: 'link', text, path: relativeTo(result.files.report, path) }];
   });
   const row = (name: string, of: (size: CaseSize) => string) => [name, of(before), of(after)];
   const sizes = table(
-    ['Size', right('as found'), right('smallest')],
+    ['Size', right('original'), right('shrunk')],
     [
       row('faults', (size) => formatCount(size.faults)),
       row('operations', (size) => formatCount(size.operations)),
@@ -103,9 +103,9 @@ function smallest(minimal: Minimal, result: HuntResult): Block[] {
     paragraph(`${capital(shrunkText(minimal))}.`),
     ...only('pages', [sizes]),
     faults.length === 0
-      ? paragraph('It fails without any fault.')
+      ? paragraph('The failure occurs without any injected fault.')
       : table(
-          ['Faults that it needs'],
+          ['Faults required to reproduce'],
           faults.map((text) => [text]),
         ),
     { kind: 'code', about: 'Replay', text: replay },
@@ -118,7 +118,7 @@ function expectations({ expectations: all }: HuntResult): Block[] {
     expectation,
     checked === 0 ? verdictCell('inconclusive', { text: 'nothing' }) : formatCount(checked),
   ]);
-  return capped(table(['Claim', right('Operations or checks')], rows), Infinity);
+  return capped(table(['Expectation', right('Operations or checks')], rows), Infinity);
 }
 
 /** A path relative to the page's folder; both are given relative to the working directory. */

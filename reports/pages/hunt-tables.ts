@@ -31,7 +31,7 @@ export function conditionBlocks({ conditions, required, seeds }: HuntResult): Bl
   );
   return [
     ...only('pages', capped(all, ROWS_MAX)),
-    // The others are in the warnings.
+    // Unreached conditions are listed in the warnings.
     ...only('terminal', [{ ...all, rows: all.rows.slice(rows.length - reached) }]),
   ];
 }
@@ -41,7 +41,7 @@ function reachedCell(runs: number, of: number): Cell {
   return { text: share, brief: share, small: `(${formatCount(runs, 'run')})` };
 }
 
-/** Maximum number of kinds of faults beside a condition on a terminal. */
+/** Maximum number of fault types that a terminal lists for a condition. */
 const DURING_MAX = 2;
 
 /** The most frequent kinds, and the number of others. */
@@ -52,7 +52,7 @@ function duringText({ during }: ConditionCoverage, max: number): string {
   return firstFew(kinds, max) || '–';
 }
 
-/** Required conditions with a kind of fault, which are not in the table of conditions. */
+/** Required conditions that name a fault type. The table of conditions does not include them. */
 export function requiredBlocks({ required, conditions }: HuntResult): Block[] {
   const known = new Set(conditions.map(conditionName));
   const rows = required
@@ -71,9 +71,9 @@ export function faultBlocks(result: HuntResult): Block[] {
     ...[fault.kind, formatCount(fault.count), lengthText(fault.longest_s)],
     fault.hit === 0 ? verdictCell('inconclusive', { text: hitText(fault) }) : hitText(fault),
   ]);
-  const numbers = ['Drawn', 'Up to', 'Hit a node in'].map((title) => right(title));
+  const numbers = ['Injected', 'Longest', 'Hit a node in'].map((title) => right(title));
   const lengths = lengthsText(result);
-  return [table(['Kind of fault', ...numbers], rows), ...(lengths === undefined ? [] : [paragraph(lengths)])];
+  return [table(['Fault type', ...numbers], rows), ...(lengths === undefined ? [] : [paragraph(lengths)])];
 }
 
 export function regressionBlocks({ regressions }: HuntResult): Block[] {
@@ -82,11 +82,11 @@ export function regressionBlocks({ regressions }: HuntResult): Block[] {
     verdictCell(verdict),
     reasons[0] ?? '',
   ]);
-  return capped(table(['Past failure', 'Verdict', 'Why'], rows), ROWS_MAX);
+  return capped(table(['Past failure', 'Verdict', 'Reason'], rows), ROWS_MAX);
 }
 
 /** One line per cause. */
 export function unknownBlocks(result: HuntResult): Block[] {
   const rows = unchecked(result).map(({ why, seeds }) => [why, formatCount(seeds.length), seedList(seeds)]);
-  return capped(table(['Why they could not be judged', right('Runs'), 'Seeds'], rows), ROWS_MAX);
+  return capped(table(['Reason', right('Runs'), 'Seeds'], rows), ROWS_MAX);
 }

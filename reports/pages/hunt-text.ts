@@ -19,21 +19,21 @@ export function totalsText(result: HuntResult): string {
     seedsText(result),
     formatCount(operations, 'operation'),
     first === undefined && past > 0 ? 'no new failure' : failed,
-    ...(past > 0 ? [`${formatCount(past, 'past failure')} back`] : []),
-    ...(inconclusive.length > 0 ? [`${formatCount(inconclusive.length, 'run')} not judged`] : []),
+    ...(past > 0 ? [`${formatCount(past, 'past failure')} recurred`] : []),
+    ...(inconclusive.length > 0 ? [`${formatCount(inconclusive.length, 'run')} inconclusive`] : []),
   ].join(', ');
 }
 
-/** `1,000 seeds`; `812 of 1,000 seeds`; `part 2 of 4: 250 seeds`. */
+/** `1,000 seeds`; `812 of 1,000 seeds`; `shard 2 of 4: 250 seeds`. */
 export function seedsText(result: Pick<HuntResult, 'seeds' | 'shard'>): string {
   const { seeds, shard } = result;
-  const part = shard === null ? '' : `part ${shard.index} of ${shard.of}: `;
+  const part = shard === null ? '' : `shard ${shard.index} of ${shard.of}: `;
   const share = shareOf(result) ?? seeds.done;
   const all = formatCount(share, 'seed');
   return `${part}${seeds.done === share ? all : `${formatCount(seeds.done)} of ${all}`}`;
 }
 
-/** Number of seeds of this part; `undefined` if only the time was limited. */
+/** Number of seeds of this shard; `undefined` if only the time was limited. */
 function shareOf({ seeds, shard }: Pick<HuntResult, 'seeds' | 'shard'>): number | undefined {
   if (seeds.asked === null) return undefined;
   const { index, of } = shard ?? { index: 1, of: 1 };
@@ -47,13 +47,13 @@ export function howOften({ seeds }: FailureGroup, { done }: HuntResult['seeds'])
   return seeds.length === 1 ? `${of}, with seed ${first}` : `${of}, first with seed ${first}`;
 }
 
-/** `4 faults and 212 operations became 1 fault and 9 operations, in 183 runs`. */
+/** `shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs`. */
 export function shrunkText({ before, after, tried, finished }: Minimal): string {
   const how =
     tried === 0
-      ? 'as found, not shrunk'
-      : `${sizeText(before)} became ${sizeText(after)}, in ${formatCount(tried, 'run')}`;
-  return finished || tried === 0 ? how : `${how}; the time limit ended the shrinking`;
+      ? 'not shrunk'
+      : `shrunk from ${sizeText(before)} to ${sizeText(after)} in ${formatCount(tried, 'run')}`;
+  return finished || tried === 0 ? how : `${how}; shrinking stopped at the time limit`;
 }
 
 const sizeText = ({ faults, operations }: CaseSize): string =>
@@ -62,7 +62,7 @@ const sizeText = ({ faults, operations }: CaseSize): string =>
 export const neverReached = ({ conditions }: Pick<HuntResult, 'conditions'>): readonly string[] =>
   conditions.filter(({ seeds }) => seeds === 0).map(conditionName);
 
-/** Reasons why the result may mean less than it seems. Missed required conditions are part of the verdict instead. */
+/** Warnings about missing coverage. A required condition that was not reached affects the verdict instead. */
 export function warningsOf(result: HuntResult): readonly string[] {
   const required = new Set(result.required.map(({ condition }) => condition));
   const missed = neverReached(result).filter((condition) => !required.has(condition));
@@ -80,12 +80,12 @@ export function warningsOf(result: HuntResult): readonly string[] {
   ];
 }
 
-/** Maximum number of the models' own times in the text. */
+/** Maximum number of model timeouts that the text names. */
 const TIMES_MAX = 3;
 
 /**
- * Compares the faults' durations with the models' own times: `1,104 of these lasted as long as locks.lease = 10 s.`;
- * `None of these lasted as long as db.catchUpTimeout = 5 s, 212 as long as db.electionTimeout = 298 ms.`
+ * Compares fault durations with the models' timeouts: `1,104 of these faults lasted as long as locks.lease = 10 s.`;
+ * `None of these faults lasted as long as db.catchUpTimeout = 5 s, 212 as long as db.electionTimeout = 298 ms.`
  */
 export function lengthsText({
   faults,
@@ -95,9 +95,10 @@ export function lengthsText({
   if (longest === undefined || faults.every(({ longest_s }) => longest_s === 0)) return undefined;
   const parts = ownTimes.slice(0, TIMES_MAX).map(({ name, length_s, outlasted }, i) => {
     const many = outlasted > 0 ? formatCount(outlasted) : i === 0 ? 'None' : 'none';
-    return `${many}${i === 0 ? ' of these lasted' : ''} as long as ${name} = ${lengthText(length_s)}`;
+    return `${many}${i === 0 ? ' of these faults lasted' : ''} as long as ${name} = ${lengthText(length_s)}`;
   });
-  const hint = longest.outlasted === 0 ? '. A longer duration would allow for that' : '';
+  const hint =
+    longest.outlasted === 0 ? '. Increase the duration of the scenario to allow longer faults' : '';
   return `${parts.join(', ')}${hint}.`;
 }
 
@@ -109,7 +110,7 @@ export const hitText = ({ drawn, hit }: HuntResult['faults'][number]): string =>
 export const lengthText = (seconds: number): string =>
   seconds === 0 ? '–' : formatDuration(Math.round(seconds * 1e9));
 
-/** Why no node was hit, if known. */
+/** The fault type, with the likely reason why it hit no node. */
 const nameOfIdle = ({ kind }: HuntResult['faults'][number]): string =>
   IDLE.has(kind) ? `${kind} (${IDLE.get(kind)})` : kind;
 
@@ -118,7 +119,7 @@ const IDLE: ReadonlyMap<string, string> = new Map([
   ['slow', 'no node had work that takes time'],
 ]);
 
-/** `12 past failures run first, all valid`. */
+/** `12 past failures run first, all passed`. */
 export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>): string | undefined {
   if (regressions.length === 0) return undefined;
   const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;

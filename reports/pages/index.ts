@@ -38,7 +38,7 @@ export interface ReportOptions {
    * Names of charts from `reports/charts/index.ts`; default all that are applicable. Charts of a failure are always included.
    */
   readonly charts?: readonly string[];
-  /** The families whose charts are drawn too: those of the scenario. */
+  /** Charts of the model families that the scenario uses. */
   readonly families?: FamilyCharts;
   /** Also writes charts as PNG. */
   readonly png?: boolean;
@@ -75,7 +75,7 @@ const reportOf =
     const files: Files = new Map();
     const charts = await draw(data, choice, options, files);
     const missing = [
-      ...choice.empty.map((chart) => `${chart.title}: not drawn, because there are no ${chart.needs}.`),
+      ...choice.empty.map((chart) => `${chart.title}: omitted, because there are no ${chart.needs}.`),
       ...choice.unknown.map((name) => `There is no chart named ${name}.`),
     ];
     const system = systems === undefined ? [] : await drawSystems(...systems(data), options, files);

@@ -1,6 +1,6 @@
 /**
- * Tables of judged claims in a sweep: an overview of where each design violates a claim, and one table for each
- * condition, with costs. On a terminal, findings are abbreviated.
+ * Tables of the `observe` expectations in a sweep: an overview of where each design violates one, and a table with
+ * costs for each condition. On a terminal, findings are abbreviated.
  */
 
 import type { InformationalResult } from '../../src/analysis/results/result.js';
@@ -15,11 +15,11 @@ import { measuredCell } from './metric-cells.js';
 import { type Block, type Cell, findingCell, left, note, only, right, table } from './page.js';
 import { costsOf, type PointMetric } from './sweep-metrics.js';
 
-const NOT_ASKED = { finding: 'not asked', seeds: [] } as const;
-const SIGNS = { holds: '✓', violated: '✗', unknown: '?', 'not asked': '–' };
+const NOT_CHECKED = { finding: 'not checked', seeds: [] } as const;
+const SIGNS = { holds: '✓', violated: '✗', unknown: '?', 'not checked': '–' };
 
 const key = ({ expectations }: ExpectationGrid): string =>
-  `${expectations.map(({ initials, text }) => `${initials}: ${text}`).join('; ')}. ✓: no run broke it; ✗3: violated, as in the run with seed 3; ?: unknown; –: nothing to judge.`;
+  `${expectations.map(({ initials, text }) => `${initials}: ${text}`).join('; ')}. ✓: no violation found; ✗3: violated in the run with seed 3; ?: inconclusive; –: nothing to check.`;
 
 export function informationalTables(result: SweepResult): Block[] {
   const grid = expectationGrid(result);
@@ -29,23 +29,23 @@ export function informationalTables(result: SweepResult): Block[] {
     const summary = `${grid.condition}: ${block.title}`;
     return { kind: 'details', summary, blocks: [blockTable(grid, block, costs)] };
   });
-  const text = `Violated: at least one run shows it, and the seed names one. Holds: no run of ${result.seeds.length} broke it, which is no proof. Not asked: there was nothing to judge.`;
-  // How to reproduce a violation, and its reason.
+  const text = `Violated: at least one run violated the expectation, and its seed is shown. Holds: none of ${result.seeds.length} runs violated it, which is not a proof. Not checked: there was nothing to check.`;
+  // The command that replays the first violation.
   const replay = result.points.flatMap(({ informational }) =>
     informational.flatMap((one) => one.replay ?? []),
   )[0];
   return [
-    { kind: 'heading', text: 'Judged', id: 'judged' },
+    { kind: 'heading', text: 'Observed expectations', id: 'observed' },
     note(key(grid), 'terminal'),
     ...(each.length > 1
       ? [...only('pages', [overview(grid, costs)]), ...each]
       : [blockTable(grid, grid.blocks[0]!, costs)]),
     note(text, 'pages'),
-    ...(replay === undefined ? [] : [{ kind: 'code', about: 'See a violation', text: replay } as const]),
+    ...(replay === undefined ? [] : [{ kind: 'code', about: 'Replay a violation', text: replay } as const]),
   ];
 }
 
-/** One line per design; cells name the conditions in which a claim does not hold. */
+/** One line per design; cells name the conditions in which an expectation does not hold. */
 function overview(grid: ExpectationGrid, costs: readonly PointMetric[]): Block {
   const { blocks, expectations, design } = grid;
   const first = blocks[0]!;
@@ -58,7 +58,7 @@ function overview(grid: ExpectationGrid, costs: readonly PointMetric[]): Block {
       worstCell(
         points.map(({ title, point }) => ({
           title,
-          found: (point && findingAt(point, expectation)) ?? NOT_ASKED,
+          found: (point && findingAt(point, expectation)) ?? NOT_CHECKED,
         })),
       ),
     );
@@ -67,7 +67,7 @@ function overview(grid: ExpectationGrid, costs: readonly PointMetric[]): Block {
   const columns = [
     design,
     ...expectations.map((expectation) => expectation.name),
-    ...costs.map(({ title }) => right(isTime(title) ? `${title}, ${first.title}` : `least ${title}`)),
+    ...costs.map(({ title }) => right(isTime(title) ? `${title}, ${first.title}` : `lowest ${title}`)),
   ];
   return table(columns, rows);
 }
@@ -77,7 +77,7 @@ interface Found {
   readonly found: Pick<InformationalResult, 'finding' | 'seeds'>;
 }
 
-/** The worst finding for a claim over several conditions, and the conditions that have it. */
+/** The worst finding for an expectation over several conditions, and the conditions that have it. */
 function worstCell(all: readonly Found[]): Cell {
   const violated = all.filter(({ found }) => found.finding === 'violated');
   const others = violated.length > 0 ? violated : all.filter(({ found }) => found.finding !== 'holds');
@@ -91,9 +91,11 @@ function worstCell(all: readonly Found[]): Cell {
   return { ...findingCell(first.found), ...(!everywhere && { small: `(${where})` }) };
 }
 
-const isTime = (title: string): boolean => title !== 'answered';
+const isTime = (title: string): boolean => title !== 'success';
 
-/** For a time, the value in the first condition; for a share, the worst of all and its condition. */
+/**
+ * For a latency, the value in the first condition. For a ratio, the worst value and the condition in which it occurs.
+ */
 function costCell(
   { title, rowOf }: PointMetric,
   points: readonly { readonly title: string; readonly point: SweepPoint | undefined }[],
@@ -107,7 +109,7 @@ function costCell(
   return { text, ...(least !== undefined && least.row!.value !== 1 && { small: `(${least.title})` }) };
 }
 
-/** Without the interval, which the detailed tables have. */
+/** A cell without the confidence interval, which the detailed tables show. */
 function bare(row: ReturnType<PointMetric['rowOf']>): Cell {
   return measuredCell(row && { ...row, ciLow: null, ciHigh: null });
 }
@@ -125,7 +127,7 @@ function blockTable(
   const rows = lines.map(({ name, point }) => [
     name,
     ...expectations.map((expectation) => {
-      const found = findingAt(point, expectation) ?? NOT_ASKED;
+      const found = findingAt(point, expectation) ?? NOT_CHECKED;
       const seed = found.finding === 'violated' ? (found.seeds[0] ?? '') : '';
       return { ...findingCell(found), brief: `${SIGNS[found.finding]}${seed}` };
     }),

@@ -64,12 +64,15 @@ function resources(result: LimitResult): Block[] {
     formatRatio(each.utilisation),
     each.fullAt === null ? '–' : loadText(result, Number(each.fullAt.toPrecision(3))),
   ]);
-  return titled('What gives first', 'resources', [
+  return titled('Bottleneck', 'resources', [
     ...capped(
-      table(['Resource', right('Per node'), right('Busy at the limit'), right('Full at about')], rows),
+      table(
+        ['Resource', right('Per node'), right('Utilisation at the limit'), right('Saturates near')],
+        rows,
+      ),
     ),
     note(
-      'Busy: the busiest node or key if they differ; for a queue, its rate relative to the rate under overload. Full at: if use grows in proportion to the load. Threads and connections fill sooner when they wait for something else that is full.',
+      'Utilisation is that of the busiest node or key. For a queue, it is the throughput relative to the throughput under overload. The saturation load assumes that utilisation grows in proportion to the load. Threads and connections saturate sooner if they wait for another saturated resource.',
       'pages',
     ),
   ]);
@@ -89,13 +92,13 @@ function overloads(result: LimitResult): Block[] {
   ]);
   return titled('Above the limit', 'overloads', [
     ...withKey(
-      table(['Overload', right('Load'), right('Answered'), right('p99'), left('Afterwards', 9)], rows),
+      table(['Overload', right('Load'), right('Success'), right('p99'), left('Afterwards', 9)], rows),
     ),
     note(
-      `Each overload lasts ${timeText(first.to_s - first.from_s)}, with ${loadText(result, first.usual)} before and after; ${formatCount(first.runs, 'run')}.`,
+      `Each overload lasts ${timeText(first.to_s - first.from_s)}, with a load of ${loadText(result, first.usual)} before and after it (${formatCount(first.runs, 'run')}).`,
     ),
     ...result.overloads.flatMap(({ factor, within_s, why }) =>
-      why === null ? [] : [note(`${timeText(within_s)} after ${factor} ×: ${why}.`)],
+      why === null ? [] : [note(`${timeText(within_s)} after the ${factor} × overload: ${why}.`)],
     ),
   ]);
 }

@@ -1,4 +1,4 @@
-/** Formats a figure for a table cell: with its unit and interval, or the reason why it is missing. */
+/** Formats a metric for a table cell: with its unit and interval, or the reason why it is missing. */
 
 import { formatDuration, formatMissing, formatNumber, formatRatio } from '../../src/analysis/format.js';
 import { ofAnswered } from '../../src/analysis/metrics/measure.js';
@@ -45,18 +45,18 @@ export function measuredCell(row: Measured | undefined): Cell {
 
 /** Explanations of abbreviations, added below tables that contain them. */
 const KEY: readonly (readonly [RegExp, string])[] = [
-  [/!$/, '!: not as expected at this point'],
-  [/\*!?$/, '*: of the answered operations alone; others were not answered'],
-  [/^> .*s!?$/, '>: timed out, so slower than that'],
-  [/^no answer$/, 'no answer: refused, so slower than any number'],
-  [/^~$/, '~: no difference shown; more runs might show one'],
+  [/!$/, '!: this point did not pass'],
+  [/\*!?$/, '*: successful operations only; some operations failed'],
+  [/^> .*s!?$/, '>: timed out, so the true value is higher'],
+  [/^no response$/, 'no response: rejected operations count as slower than any bound'],
+  [/^~$/, '~: no significant difference; more runs may detect one'],
   [
     /^no mean$/,
-    'no mean: a few very long times dominate it, so that it grows with the length of the run; use percentiles',
+    'no mean: a few very large samples dominate the mean, so it grows with the run length; use percentiles',
   ],
 ];
 
-/** A table of figures, on terminals with explanations of its abbreviations. */
+/** A table of metrics. On a terminal, a key explains its abbreviations. */
 export function withKey(table: Table, max?: number): Block[] {
   const texts = table.rows.flatMap((row) => row.map(({ text, brief = text }) => brief));
   const key = KEY.flatMap(([form, meaning]) => (texts.some((text) => form.test(text)) ? [meaning] : []));

@@ -35,10 +35,10 @@ type Content =
       readonly text: string;
       readonly reasons: readonly string[];
     }
-  /** The answer to a question that is not about validity. */
+  /** The result of a command that has no pass or fail verdict, such as `size`. */
   | { readonly kind: 'answer'; readonly texts: readonly string[] }
   | { readonly kind: 'story'; readonly lines: readonly TimelineLine[] }
-  /** Reasons why the result may mean less than it seems. */
+  /** Warnings about limits of the result, such as missing coverage. */
   | { readonly kind: 'warnings'; readonly texts: readonly string[] }
   /** Text to copy, which is never wrapped. */
   | { readonly kind: 'code'; readonly about?: string; readonly text: string }
@@ -77,7 +77,7 @@ export interface Column {
   readonly weight: number;
   /** Title on a terminal. */
   readonly brief?: string;
-  /** Title of an additional column for the cells' intervals on a terminal; without it, it has no intervals. */
+  /** Title of an extra terminal column for the confidence intervals. Without it, the terminal omits them. */
   readonly interval?: string;
 }
 
@@ -118,7 +118,7 @@ export function findingCell({ finding, seeds }: Pick<InformationalResult, 'findi
     holds: 'pass',
     violated: 'fail',
     unknown: 'inconclusive',
-    'not asked': 'inconclusive',
+    'not checked': 'inconclusive',
   } as const;
   const named = finding === 'violated' && seeds[0] !== undefined;
   return { text: finding, verdict: verdicts[finding], ...(named && { small: `(seed ${seeds[0]})` }) };
@@ -149,12 +149,12 @@ export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell =>
   ...{ text: verdictLabel(verdict), verdict, ...more },
 });
 
-/** The question of a scenario, if it has one, and what was set beside what its file says. */
+/** The scenario's question, if it has one, and the settings that override its file. */
 export function question(
   { question: asked }: { readonly question: string },
   settings: readonly string[] = [],
 ): Block[] {
-  const set = settings.length === 0 ? [] : [`Here with ${settings.join(', ')}.`];
+  const set = settings.length === 0 ? [] : [`Overrides: ${settings.join(', ')}.`];
   const text = [asked, ...set].filter((said) => said !== '').join(' ');
   return text === '' ? [] : [{ kind: 'question', text }];
 }
@@ -177,7 +177,7 @@ export const shownOn = (medium: Medium, blocks: readonly Block[]): readonly Bloc
 
 /** Facts as a table. */
 export const factTable = ({ facts, files }: Extract<Content, { kind: 'facts' }>): Table =>
-  table(['What', 'Value'], [...facts, ...Object.entries(files)]);
+  table(['Name', 'Value'], [...facts, ...Object.entries(files)]);
 
 const ROWS_MAX = 60;
 
@@ -185,7 +185,7 @@ const ROWS_MAX = 60;
 export function capped(whole: Table, max: number = ROWS_MAX): Block[] {
   const { length } = whole.rows;
   if (length <= max) return length === 0 ? [] : [whole];
-  return [{ ...whole, rows: whole.rows.slice(0, max) }, note(`The first ${max} of ${length} lines.`)];
+  return [{ ...whole, rows: whole.rows.slice(0, max) }, note(`Showing the first ${max} of ${length} rows.`)];
 }
 
 /** A heading with its blocks; empty if there are no blocks. */
@@ -194,11 +194,11 @@ export const titled = (text: string, id: string, blocks: readonly Block[]): Bloc
 
 export interface Drawn {
   readonly charts: readonly ChartBlock[];
-  /** Pictures of a system, which have their own places on the page. */
+  /** System diagrams, which the page places separately from the other charts. */
   readonly system?: readonly ChartBlock[];
   /** Sentences about charts that are missing, with reasons. */
   readonly missing: readonly string[];
-  /** The findings of their charts are part of a sweep's answer. */
+  /** Charts of model families. A sweep includes their findings in its answer. */
   readonly families?: FamilyCharts | undefined;
 }
 

@@ -11,7 +11,7 @@ const SEEDS_MAX = 2000;
 const SAME: Block = {
   kind: 'note',
   only: 'pages',
-  text: 'The same scenario, seeds and version give the same digest on any machine. Another digest means another scenario, seed or version.',
+  text: 'The same scenario, seeds and version give the same digest on any machine. A different digest means a different scenario, seed or version.',
 };
 
 export interface Reproduction {
@@ -45,14 +45,17 @@ export function reproduceHunt(
   { version, seeds, events, digest, source, files, rerun }: HuntResult,
   seedsRun: string,
 ): Block[] {
-  const again: Block = { kind: 'code', about: 'Hunt again', text: rerun };
+  const again: Block = { kind: 'code', about: 'Repeat the hunt', text: rerun };
   return [
     { kind: 'heading', text: 'Reproduce', id: 'reproduce' },
     ...only('pages', [again]),
     {
       kind: 'facts',
       facts: [
-        ['runs', `${seedsRun} from ${seeds.first} on, ${formatCount(events, 'event')}, foretell ${version}`],
+        [
+          'runs',
+          `${seedsRun} starting at ${seeds.first}, ${formatCount(events, 'event')}, foretell ${version}`,
+        ],
         ['digest', digest],
         ['options', source],
       ],

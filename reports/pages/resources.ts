@@ -14,12 +14,12 @@ const fallsShort = ({ offered_per_s, completed_per_s }: ResourceResult): boolean
 const isNotable = (each: ResourceResult): boolean =>
   fallsShort(each) || each.queue >= QUEUE_MIN || (each.utilisation ?? 0) >= BUSY_MIN;
 
-/** Nothing if the table of stations says the same. */
+/** Empty if the table of stations already shows the same information. */
 export function resourceBlocks(resources: readonly ResourceResult[] = []): Block[] {
   const shown = resources.filter(isNotable);
   if (shown.every((each) => each.isStation && !fallsShort(each))) return [];
   const rejects = shown.some(({ rejected_per_s }) => rejected_per_s > 0);
-  const titles = ['Offered', 'Completed', ...(rejects ? ['Rejected'] : []), 'Mean queue', 'Busy'];
+  const titles = ['Offered', 'Completed', ...(rejects ? ['Rejected'] : []), 'Mean queue', 'Utilisation'];
   const rows = shown.map((each) => [
     `${each.group} ${each.resource}`,
     ...[each.offered_per_s, each.completed_per_s, ...(rejects ? [each.rejected_per_s] : [])].map((rate) =>

@@ -91,8 +91,8 @@ function verdict({ result }: ReportData): Block {
     pass:
       total === 0
         ? `No expectation is stated, and nothing failed in ${runs}.`
-        : `Every expectation held in ${runs}.`,
-    fail: count === 0 ? `Something failed in ${runs}.` : `${of} did not hold in ${runs}.`,
+        : `All expectations passed in ${runs}.`,
+    fail: count === 0 ? `A failure occurred in ${runs}.` : `${of} failed in ${runs}.`,
     inconclusive:
       count === 0
         ? `The result is inconclusive after ${runs}.`
@@ -101,7 +101,7 @@ function verdict({ result }: ReportData): Block {
   return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: result.reasons };
 }
 
-/** A note if the figures do not describe a steady state. */
+/** A note if the metrics do not describe a steady state. */
 function steadiness({ result: { steadiness: found } }: ReportData): Block[] {
   if (found.kind === 'steady') return [];
   if (found.kind === 'changing') return [note(found.text)];
@@ -125,12 +125,14 @@ function outages({ result }: ReportData): Block[] {
     const mean = several ? ` on average over the runs, ${quantity(worst.value, 'ms')} at worst` : '';
     const each = parts.length < 2 ? '' : ` By operation${several ? ', on average' : ''}: ${few(parts)}.`;
     return [
-      paragraph(`Longest outage${who} (no operation answered): ${quantity(all.value, 'ms')}${mean}.${each}`),
+      paragraph(
+        `Longest outage${who} (no successful operation): ${quantity(all.value, 'ms')}${mean}.${each}`,
+      ),
     ];
   });
 }
 
-/** The chart of the metric that fails. It stands under that failure, before all other charts. */
+/** The chart of the failing metric. It is shown below that failure, before all other charts. */
 function leadOf(data: ReportData, { charts }: Drawn): Block[] {
   const { metric } = failedBound(data) ?? {};
   if (metric === undefined) return [];
@@ -161,9 +163,9 @@ function failure(
   id: string,
   cause?: string,
 ): Block[] {
-  const wrong = isDemanded ? 'What went wrong' : 'What was violated';
+  const wrong = isDemanded ? 'Failure' : 'Observed violation';
   const operations = table(
-    ['Client process', 'Operation', right('Asked'), right('Answered'), 'Answered by', 'Outcome'],
+    ['Client process', 'Operation', right('Start'), right('End'), 'Node', 'Outcome'],
     rows
       .slice(0, FAILING_MAX)
       .map((row) => [
@@ -179,13 +181,15 @@ function failure(
     { kind: 'heading', text: `${wrong}: ${timeline.title}`, id },
     ...(cause === undefined ? [] : [paragraph(cause)]),
     ...(timeline.context === '' ? [] : [paragraph(timeline.context)]),
-    // On a terminal, the reasons of an invalid run contain it.
+    // On a terminal, the reasons for a failed verdict already include the explanation.
     ...(isDemanded ? only('pages', [paragraph(timeline.explanation)]) : [paragraph(timeline.explanation)]),
     ...only('pages', [
       ...(rows.length === 0
         ? []
-        : [paragraph('No order of these operations explains their answers:'), operations]),
-      ...(rows.length > FAILING_MAX ? [note(`The first ${FAILING_MAX} of ${rows.length}.`)] : []),
+        : [paragraph('No order of these operations explains their results:'), operations]),
+      ...(rows.length > FAILING_MAX
+        ? [note(`Showing the first ${FAILING_MAX} of ${rows.length} operations.`)]
+        : []),
     ]),
     ...(timeline.steps
       ? [
@@ -195,7 +199,7 @@ function failure(
           ),
         ]
       : []),
-    { kind: 'code', about: 'See it again', text: timeline.replay },
+    { kind: 'code', about: 'Replay', text: timeline.replay },
   ];
 }
 
@@ -204,7 +208,7 @@ type EvaluatedExpectation = Pick<
   'text' | 'observed' | 'checked' | 'seeds'
 >;
 
-/** A row for a claim: name, finding, and what was observed. */
+/** A row for an expectation: name, finding, and what was observed. */
 const evaluatedRow = (
   { text, observed, checked: count, seeds }: EvaluatedExpectation,
   found: Cell,
@@ -217,18 +221,18 @@ function expectations({ result }: ReportData): Block[] {
   if (result.expectations.length === 0) return [];
   return titled('Expectations', 'expectations', [
     table(
-      ['Expected', 'Verdict', 'Observed', right('Judged', 0), left('Not passed in', 0)],
+      ['Expectation', 'Verdict', 'Observed', right('Checked', 0), left('Not passed in', 0)],
       result.expectations.map((row) => evaluatedRow(row, verdictCell(row.verdict))),
     ),
-    note('Judged: how many operations or checks the verdict rests on, over all runs.', 'pages'),
+    note('Checked: the number of operations or checks behind the verdict, summed over all runs.', 'pages'),
   ]);
 }
 
 function informational({ result }: ReportData): Block[] {
   if (result.informational.length === 0) return [];
-  return titled('Judged, not demanded', 'judged', [
+  return titled('Observed expectations', 'observed', [
     table(
-      ['Judged, not demanded', 'Finding', 'Observed', right('Judged', 0), left('Seeds', 0)],
+      ['Observed, not required', 'Finding', 'Observed', right('Checked', 0), left('Seeds', 0)],
       result.informational.map((row) => evaluatedRow(row, findingCell(row))),
     ),
     note('These checks do not affect the verdict.', 'pages'),
@@ -249,15 +253,17 @@ function whatHappened(data: ReportData): Block[] {
   if (lines.length === 0) return [];
   const { seed, why } = data.detail;
   const runs = data.result.seeds.length;
-  return titled('What happened', 'story', [
-    note(`The run with seed ${seed}${runs > 1 ? `: of ${runs} runs, ${why}` : ''}. Times are simulated.`),
+  return titled('Timeline', 'story', [
+    note(
+      `This is the run with seed ${seed}${runs > 1 ? ` (of ${runs} runs, ${why})` : ''}. Times are simulated.`,
+    ),
     { kind: 'story', lines },
-    ...(dropped > 0 ? [note(`And ${dropped} more.`)] : []),
+    ...(dropped > 0 ? [note(`${dropped} more events are not shown.`)] : []),
   ]);
 }
 
 function faults({ result, detail }: ReportData): Block[] {
-  const section = (blocks: readonly Block[]) => titled('Faults and what they touched', 'faults', blocks);
+  const section = (blocks: readonly Block[]) => titled('Faults and their effects', 'faults', blocks);
   if (result.faults.length === 0) return only('pages', section([paragraph('No faults were injected.')]));
   const here = groupRepeated(detail.faults.map((fault, i) => ({ ...fault, number: i + 1 })));
   const rows = result.faults.slice(0, FAULTS_MAX).map((fault, i) => {
@@ -270,18 +276,18 @@ function faults({ result, detail }: ReportData): Block[] {
       touchedCell(fault),
     ];
   });
-  const columns = [right('No.', 0), 'Fault', left('When', 0), left('Nodes hit', 0), 'Touched, all runs'];
+  const columns = [right('No.', 0), 'Fault', left('When', 0), left('Nodes hit', 0), 'Affected, all runs'];
   const more = result.faults.length - rows.length;
-  const which = `When and which nodes: in the run with seed ${detail.seed}.`;
+  const which = `Times and nodes are from the run with seed ${detail.seed}.`;
   return section([
     table(columns, rows),
     note(more > 0 ? `${which} ${more} more faults are not listed.` : which, 'pages'),
   ]);
 }
 
-/** What a fault affected; marked as invalid if it affected nothing in some run. */
+/** What a fault affected; marked as failed if it affected nothing in some run. */
 function touchedCell({ affected, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
-  const text = affected === 0 ? 'the run ended before' : formatPlural(affected, unit);
+  const text = affected === 0 ? 'the run ended before the fault' : formatPlural(affected, unit);
   if (idleSeeds.length === 0) return { text };
   const idle = `nothing with ${seedsText(idleSeeds)}`;
   return { text: affected === 0 ? idle : `${text}, ${idle}`, verdict: 'fail' };

@@ -1,4 +1,4 @@
-/** The section of `--sensitivity`: the three numbers of the file that matter most, and a table of all. */
+/** The section of `--sensitivity`: the three most influential inputs of the scenario, and a table of all inputs. */
 import { formatCount } from '../../src/analysis/format.js';
 import type { Answer, GuessEnd, Sensitivity } from '../../src/analysis/results/sensitivity.js';
 import { type Block, capped, note, only, paragraph, table, titled } from './page.js';
@@ -18,24 +18,24 @@ export function sensitivityBlocks(sensitivity: Sensitivity | undefined): Block[]
   const differs = (end: GuessEnd) => end.shown || (end.value !== null && end.text !== base?.text);
   const endText = (end: GuessEnd) => {
     const text = end.verdict === base?.verdict ? end.text : answerText(end);
-    return differs(end) && !end.shown ? `${text} (may be chance)` : text;
+    return differs(end) && !end.shown ? `${text} (not significant)` : text;
   };
   const named = guesses.filter(({ ends }) => ends.some(differs)).slice(0, NAMED);
-  const varied = `Of ${formatCount(guesses.length, 'number')} varied, ${named.length === 0 ? 'none changes that.' : 'these matter most:'}`;
+  const varied = `Of ${formatCount(guesses.length, 'input')} varied, ${named.length === 0 ? 'none changes the result.' : 'these matter most:'}`;
   const rows = guesses.flatMap(({ label, path, ends }) =>
     ends.map((end, i) => [i === 0 ? { text: label, small: path } : '', end.to, endText(end)]),
   );
-  return titled('Which guess decides', 'sensitivity', [
+  return titled('Sensitivity to inputs', 'sensitivity', [
     ...(base === null
       ? []
-      : [paragraph(`With the numbers as they are, ${metric} is ${answerText(base)}. ${varied}`)]),
+      : [paragraph(`With the original inputs, ${metric} is ${answerText(base)}. ${varied}`)]),
     ...named.map(({ label, ends }, i) =>
       paragraph(`(${i + 1}) ${label}: ${ends.map((end) => `${end.to} gives ${endText(end)}`).join('; ')}.`),
     ),
     ...only('pages', [
-      ...capped(table(['Number', 'Changed to', metric], rows), ROWS_MAX),
+      ...capped(table(['Input', 'Changed to', metric], rows), ROWS_MAX),
       note(
-        'Each number is changed alone, with the same seeds: by 20 % (a count by at least 1), or to the ends of its range under sweep or hunt.',
+        'Inputs are changed one at a time, with the same seeds. Each is changed by 20 % (a count by at least 1), or to the ends of its range under sweep or hunt.',
       ),
     ]),
     ...notes.map((text) => note(`${text}.`)),

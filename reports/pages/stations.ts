@@ -1,4 +1,4 @@
-/** Separates rows of stations from those of clients, and sorts the stations' figures for display. */
+/** Separates rows of stations from those of clients, and sorts the stations' metrics for display. */
 
 import { formatCount } from '../../src/analysis/format.js';
 import { AT_PEAK, BUSIEST, NO_ROOM } from '../../src/analysis/metrics/metrics.js';
@@ -34,25 +34,25 @@ export function stationNames(rows: readonly Row[]): readonly string[] {
   return [...new Set(rows.filter(({ metric }) => MARKS.includes(metric)).map(({ of }) => of))];
 }
 
-/** Whether a row is a figure of a station, and not a model's counter of the same group. */
+/** Whether a row is a metric of a station, and not a model's counter of the same group. */
 export function isStationRow(row: Row, stations: ReadonlySet<string>): boolean {
   return stations.has(row.of) && (ORDER.includes(row.metric) || row.metric.startsWith('dropped'));
 }
 
 export interface StationMetric {
   readonly station: string;
-  /** Number of nodes in the group; figures are totals. */
+  /** Number of nodes in the group; metrics are totals over them. */
   readonly nodes: number;
-  /** `wait p99`, `wait mean`, `dropped: full`, `sojourn p99 (gold)`. */
+  /** `wait p99`, `wait mean`, `dropped: full`, `response time p99 (gold)`. */
   readonly name: string;
   readonly row: Row;
 }
 
-/** Figures of all stations, classes last. */
+/** Metrics of all stations, classes last. */
 export function stationMetrics(rows: readonly Row[]): readonly StationMetric[] {
   return stationNames(rows).flatMap((station) => {
     const all = rows.filter(({ of }) => of === station);
-    // Omits further resources without a limit, because no request waits for them.
+    // Omit secondary resources that have no limit, because no request waits for them.
     if (station.includes(' ') && !all.some(({ metric }) => metric === 'utilisation')) return [];
     const nodes = metricOf(all, 'nodes') ?? 1;
     const uneven = (metricOf(all, BUSIEST) ?? 0) * nodes > UNEVEN * (metricOf(all, 'in system') ?? 0);
@@ -69,11 +69,11 @@ export function stationMetrics(rows: readonly Row[]): readonly StationMetric[] {
 
 const metricOf = (rows: readonly Row[], metric: string) => rows.find((row) => row.metric === metric)?.value;
 
-/** `api`, or `api (8 nodes, all together)`. */
+/** `api`, or `api (8 nodes, combined)`. */
 export const stationLabel = ({ station, nodes }: StationMetric): string =>
-  nodes > 1 ? `${station} (${formatCount(nodes)} nodes, all together)` : station;
+  nodes > 1 ? `${station} (${formatCount(nodes)} nodes, combined)` : station;
 
-/** Sort position of the figure; negative if it is not one of a station. */
+/** Sort position of the metric; negative if it is not a station metric. */
 function rank({ metric, quantile }: Row): number {
   if (!QUANTILES.includes(quantile)) return -1;
   if (metric.startsWith('dropped')) return ORDER.length;
@@ -82,5 +82,5 @@ function rank({ metric, quantile }: Row): number {
 
 function nameOf({ metric, quantile, unit, operation }: Row): string {
   const level = quantile !== undefined ? ` ${levelName(quantile)}` : unit === 'ms' ? ' mean' : '';
-  return `${metric}${level}${operation === 'all' ? '' : ` (${operation})`}`;
+  return `${metric === 'sojourn' ? 'response time' : metric}${level}${operation === 'all' ? '' : ` (${operation})`}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Tables of a result's figures: by client and operation, stations, the models' measures, and counters. `rows.csv` has
- * all figures.
+ * Tables of a result's metrics: by client and operation, stations, the models' measures, and counters. `rows.csv` has
+ * all metrics.
  */
 
 import { formatExactness } from '../../src/analysis/format.js';
@@ -47,11 +47,10 @@ export function summaryTables(data: Data): Block[] {
     measured(data.measures),
     only('pages', counted(rows, data.measures)),
   ].flat();
-  if (tables.length === 0) return [paragraph('No figures were measured.')];
+  if (tables.length === 0) return [paragraph('No metrics were measured.')];
   const runs = seeds.length;
-  const interval =
-    runs > 1 ? ` In parentheses below a figure: its 95 % confidence interval over ${runs} runs.` : '';
-  return [...tables, note(`Every figure with its interval is in rows.csv.${interval}`, 'pages')];
+  const interval = runs > 1 ? ` Parentheses show the 95 % confidence interval over ${runs} runs.` : '';
+  return [...tables, note(`rows.csv lists every metric with its confidence interval.${interval}`, 'pages')];
 }
 
 interface Metric {
@@ -59,10 +58,10 @@ interface Metric {
   readonly quantile?: number;
 }
 
-/** Columns: title, figure, and priority on a terminal. */
-const METRICS: readonly (readonly [title: string, figure: Metric, weight: number])[] = [
+/** Columns: title, metric, and priority on a terminal. */
+const METRICS: readonly (readonly [title: string, metric: Metric, weight: number])[] = [
   ['per s', { metric: 'throughput' }, 10],
-  ['answered', { metric: 'availability' }, 9],
+  ['success', { metric: 'availability' }, 9],
   ['aborted', { metric: 'aborted' }, 6.8],
   ['deadlocks', { metric: 'deadlocks' }, 6.2],
   ['mean', { metric: 'latency mean' }, 1],
@@ -108,16 +107,16 @@ function operations(rows: readonly Row[]): Block[] {
     'Clients',
     // Theory is most often available for the mean.
     ...shown.map(([title, , weight]) => right(title, title === 'mean' && hasTheory ? 8 : weight)),
-    right('ok / no / fail / info', 0),
+    right('ok / negative / failed / unknown', 0),
   ];
   return [
     ...withKey(table(columns, body)),
     ...failures(rows),
     note(
-      'Per s: answered operations. Outage: the longest time in which operations were asked and none was answered, on average over the runs; worst: in any run.',
+      'Per s: successful operations per second. Outage: the longest period with requests but no success, averaged over the runs. Worst: the longest outage in any run.',
     ),
     note(
-      'Percentiles are over all operations; those without an answer count as the slowest. The maximum is that of the answered ones. A no that the operation allows for (a compare-and-set that found another value) is an answer. Outcomes are counted per run.',
+      'Percentiles cover all operations, and failed operations count as the slowest. The maximum covers successful operations only. A valid negative result, such as a compare-and-set that found another value, counts as a success. Outcomes are counted per run.',
       'pages',
     ),
   ];
@@ -126,7 +125,7 @@ function operations(rows: readonly Row[]): Block[] {
 const SUCCESSFUL: Cell = { text: 'successful only', brief: 'successful' };
 const NOT_FINISHED: Cell = { text: 'not finished', brief: 'none' };
 
-/** A line with the percentiles of the successful work, below those that do not exist; none if there are no such. */
+/** A row with the percentiles of successful operations only, shown where the overall percentiles are undefined. */
 function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> | undefined)[]): string[][] {
   if (rows.every((row) => row?.successful_ms === undefined)) return [];
   const cells = rows.map((row) => {
@@ -136,7 +135,7 @@ function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> |
   return [cells];
 }
 
-/** How long clients waited for the error of operations without an answer. */
+/** How long clients waited before their failed operations returned an error. */
 function failures(rows: readonly Row[]): Block[] {
   const all = rows.filter(({ metric, operation }) => metric === FAILURE_LATENCY && operation === 'all');
   return [...groupedBy(all, ({ of }) => of)].slice(0, FAILURES_MAX).flatMap(([client, latencies]) => {
@@ -145,9 +144,7 @@ function failures(rows: readonly Row[]): Block[] {
         ? []
         : [`${metricText(value, unit)} (${quantileName(quantile)})`],
     );
-    return told.length === 0
-      ? []
-      : [note(`Operations of ${client} without an answer ended after ${listed(told)}.`)];
+    return told.length === 0 ? [] : [note(`Failed operations of ${client} ended after ${listed(told)}.`)];
   });
 }
 
@@ -155,19 +152,19 @@ function failures(rows: readonly Row[]): Block[] {
 const theoryCell = (row: Row | undefined): Cell =>
   row?.theory === undefined ? { text: '' } : measuredCell({ value: row.theory, unit: row.unit });
 
-/** Maximum number of stations whose figures are not collapsed. */
+/** Maximum number of stations whose metrics are not collapsed. */
 const STATIONS_OPEN = 3;
 const FILLING =
-  'in system, throughput: too short, since runs begin with an empty station and end before it has filled up; set a warm-up or a longer duration';
-/** Figures in the compact table, for many stations. */
+  'The runs are too short to measure "in system" and "throughput": queues start empty and have not filled by the end. Set a warm-up or a longer duration.';
+/** Metrics in the compact table, for many stations. */
 const BRIEF = [
   'utilisation',
   AT_PEAK,
   'queue length',
   'wait mean',
   'wait p99',
-  'sojourn mean',
-  'sojourn p99',
+  'response time mean',
+  'response time p99',
 ];
 
 function stations(rows: readonly Row[], theories: ReportData['theories']): Block[] {
@@ -179,7 +176,7 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
     .filter(({ of }) => !isMany || names.indexOf(of) < STATIONS_OPEN)
     .map(
       (theory) =>
-        `theory of ${theory.of}: ${theory.name}, ${formatExactness(theory)} (${theory.source.replace(/\.$/, '')})`,
+        `theory for ${theory.of}: ${theory.name}, ${formatExactness(theory)} (${theory.source.replace(/\.$/, '')})`,
     );
   const isFilling = metrics.some(
     ({ row: { metric, missing } }) => metric === 'throughput' && missing === 'too short',
@@ -187,7 +184,7 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
   const notes = [...sources, ...(isFilling ? [FILLING] : [])].map((text) => note(text));
   if (!isMany) {
     const brief = withoutZeros(metrics);
-    const left = note('Figures that are 0 are left out.', 'terminal');
+    const left = note('Metrics that are 0 are omitted.', 'terminal');
     return [
       ...only('pages', withKey(everyMetric(metrics))),
       ...only('terminal', withKey(everyMetric(brief))),
@@ -197,13 +194,13 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
   }
   const all: Block = {
     kind: 'details',
-    summary: `Figures of ${names.length} stations`,
+    summary: `Metrics of ${names.length} resources`,
     blocks: capped(everyMetric(metrics), FOLDED_MAX),
   };
   return [...withKey(lineEach(names, metrics)), ...notes, ...only('pages', [all])];
 }
 
-/** Omits figures that are 0 in all runs and have no theory; of an idle station the first one stays. */
+/** Omits metrics that are 0 in all runs and have no theoretical value. An idle station keeps its first metric. */
 function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const isZero = ({ row: { value, ciHigh, theory, unit } }: StationMetric) =>
     value === 0 && (!ciHigh || unit === 'ratio') && theory === undefined;
@@ -214,11 +211,11 @@ function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric
   );
 }
 
-/** Reasons for missing figures that may apply to many at once. */
+/** Reasons for a missing value that may apply to many metrics of a station. */
 const UNREPORTED: readonly string[] = ['too short', 'growing', 'too few'];
 const UNREPORTED_MIN = 3;
 
-/** Combines missing figures without theory into one line at the end of their station. */
+/** Combines missing metrics without theory into one line at the end of their station. */
 function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const stations = [...new Set(metrics.map(({ station }) => station))];
   return stations.flatMap((station) => {
@@ -227,13 +224,13 @@ function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[
       ({ row: { missing = '', theory } }) => theory === undefined && UNREPORTED.includes(missing),
     );
     if (untold.length < UNREPORTED_MIN) return own;
-    // If runs are too short for a figure, it is also too rare.
+    // Prefer another reason to "too few", because runs that are too short also have too few samples.
     const reason = untold.find(({ row }) => row.missing !== 'too few') ?? untold[0]!;
-    return [...own.filter((metric) => !untold.includes(metric)), { ...reason, name: 'all other figures' }];
+    return [...own.filter((metric) => !untold.includes(metric)), { ...reason, name: 'all other metrics' }];
   });
 }
 
-/** One line per figure of each station, with theory. */
+/** One line per metric of each station, with theory. */
 function everyMetric(metrics: readonly StationMetric[]): Table {
   const theory = metrics.some(({ row }) => row.theory !== undefined);
   const rows = joinMissing(metrics).map((metric) => [
@@ -242,7 +239,7 @@ function everyMetric(metrics: readonly StationMetric[]): Table {
   ]);
   const measuredColumn = right('measured', 9, { interval: '95 % interval' });
   return table(
-    ['Station', left('Figure', 10), measuredColumn, ...(theory ? [right('theory', 8)] : [])],
+    ['Resource', left('Metric', 10), measuredColumn, ...(theory ? [right('theory', 8)] : [])],
     rows,
   );
 }
@@ -256,7 +253,10 @@ function lineEach(stations: readonly string[], metrics: readonly StationMetric[]
     ...names.map((name) => measuredCell(find(station, name))),
   ]);
   return table(
-    ['Station', ...names.map((name, i) => right(name, 10 - i, name === AT_PEAK ? { brief: 'at peak' } : {}))],
+    [
+      'Resource',
+      ...names.map((name, i) => right(name, 10 - i, name === AT_PEAK ? { brief: 'at peak' } : {})),
+    ],
     rows,
   );
 }
@@ -285,11 +285,11 @@ function measured(measures: readonly MeasureRow[]): Block[] {
     return [line(NOT_FINISHED), [SUCCESSFUL, of, measuredCell(mean), ...cells, number(metrics - unfinished)]];
   });
   const columns = [
-    'Measured by the models',
+    'Model metric',
     left('Group', 10),
     right('mean or share', 9),
     ...some.map((q) => right(quantileName(q))),
-    right('Figures', 0),
+    right('Samples', 0),
   ];
   const notes = grouped.flatMap(({ measure, of, samples: metrics, unfinished }) =>
     unfinished === undefined
@@ -315,5 +315,5 @@ function counted(rows: readonly Row[], measures: readonly MeasureRow[]): Block[]
         !(clients.has(row.of) && outcomes.includes(row.metric)),
     )
     .map((row) => [row.metric, row.of, measuredCell(row)]);
-  return capped(table(['Counted', 'Of', right('per run')], body));
+  return capped(table(['Counter', 'Group', right('per run')], body));
 }

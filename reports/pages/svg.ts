@@ -83,7 +83,7 @@ function closedLoader<Loader extends object>(loader: Loader): Loader {
 
 /** Makes ids unique, because Vega counts them from 1 in every chart. */
 function ownIds(svg: string, name: string): string {
-  invariant(/^[a-z0-9-]+$/.test(name), 'a chart name is a plain word');
+  invariant(/^[a-z0-9-]+$/.test(name), 'a chart name is a plain identifier');
   return svg.replace(/\bid="([^"]+)"/g, `id="${name}-$1"`).replace(/url\(#([^)]+)\)/g, `url(#${name}-$1)`);
 }
 

@@ -1,4 +1,4 @@
-/** The figures of a sweep's points in tables: load, utilisation, latency and theory. */
+/** The metrics of a sweep's points in tables: load, utilisation, latency and theory. */
 
 import { formatDuration } from '../../src/analysis/format.js';
 import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
@@ -21,9 +21,9 @@ export interface PointMetrics {
   /** Subject of the latencies: `latency of users`. */
   readonly what: string | undefined;
   readonly statistics: readonly PointMetric[];
-  /** The main figure of the sweep. */
+  /** The main metric of the sweep. */
   readonly main: PointMetric | undefined;
-  /** Whether that is the metric of a bound, and not one of the latencies. */
+  /** Set if the main metric comes from an expectation's bound and is not one of the latencies. */
   readonly isBounded?: true;
 }
 
@@ -33,11 +33,11 @@ export function steadinessNotes(points: readonly SweepPoint[]): readonly string[
   const longest = Math.max(0, ...points.map(({ steadiness }) => steadiness?.needs_s ?? 0));
   return [
     ...(kinds.has('growing')
-      ? ['growing: the load exceeds the capacity, so times grow with the length of the run']
+      ? ['growing: the load exceeds the capacity, so latency grows with the run length']
       : []),
     ...(kinds.has('too short')
       ? [
-          `too short: for times at every point, runs must last up to ${formatDuration(longest * 1e9)}: --set duration=${longest}s`,
+          `too short: to measure latency at every point, runs must last up to ${formatDuration(longest * 1e9)}: --set duration=${longest}s`,
         ]
       : []),
   ];
@@ -47,7 +47,7 @@ export function steadinessNotes(points: readonly SweepPoint[]): readonly string[
 const OPERATIONS_MAX = 3;
 const LEVELS = [0.5, 0.9, 0.99, 0.999];
 
-/** Figures that some point has, in display order. */
+/** The metrics that at least one point has, in display order. */
 export function pointMetrics(result: SweepResult): PointMetrics {
   const standard = standardMetrics(result);
   const { metric } = sweptBound(result) ?? {};
@@ -65,7 +65,7 @@ function standardMetrics(result: SweepResult): PointMetrics {
   const { points } = result;
   const [subject] = subjectsOf(result);
   const client = subject?.metric === 'latency' ? subject.of : clientOf(points);
-  const answered = metricOf('answered', 5, { metric: 'availability', of: client });
+  const answered = metricOf('success', 5, { metric: 'availability', of: client });
   const hasRow = ({ rowOf }: PointMetric) =>
     points.map(rowOf).some((row) => row !== undefined && (row.value !== null || row.missing !== undefined));
   const allAnswered = points.every((point) => (answered.rowOf(point)?.value ?? 1) === 1);
@@ -115,7 +115,7 @@ export function costsOf({ points }: SweepResult): readonly PointMetric[] {
         ...{ metric: 'latency', of: client, operation, quantile: 0.99 },
       }),
     ),
-    metricOf('answered', 4, { metric: 'availability', of: client }),
+    metricOf('success', 4, { metric: 'availability', of: client }),
   ];
 }
 
@@ -126,7 +126,7 @@ interface Which {
   readonly quantile?: number;
 }
 
-/** A figure from one kind of row, for all operations together unless one is given. */
+/** A metric from one kind of row, for all operations together unless one is given. */
 const metricOf = (title: string, weight: number, which: Which): PointMetric => ({
   title,
   weight,

@@ -93,19 +93,21 @@ function namingParameters(result: SweepResult): readonly number[] {
 function verdict(result: SweepResult): Block {
   const { points, pointsAll, unlisted } = result;
   const runs = points.reduce((sum, { seeds }) => sum + seeds.length, unlisted?.runs ?? 0);
-  const done = `${counted(pointsDone(result), 'point')} of ${pointsAll}, ${counted(runs, 'run')}`;
+  const done = `${pointsDone(result)} of ${counted(pointsAll, 'point')} in ${counted(runs, 'run')}`;
   const at = (verdict: Exclude<Verdict, 'pass'>) =>
     points.filter((point) => point.verdict === verdict).length + (unlisted?.[verdict] ?? 0);
   const unknown = `${counted(at('inconclusive'), 'point')} ${at('inconclusive') === 1 ? 'is' : 'are'} inconclusive`;
   const texts = {
-    pass: `No expectation failed at ${done}.`,
-    fail: `Expectations failed at ${counted(at('fail'), 'point')}${at('inconclusive') > 0 ? `; ${unknown}` : ''}; done: ${done}.`,
-    inconclusive: `${unknown}; done: ${done}.`,
+    pass: `No expectation failed. Completed ${done}.`,
+    fail: `Expectations failed at ${counted(at('fail'), 'point')}${at('inconclusive') > 0 ? `; ${unknown}` : ''}. Completed ${done}.`,
+    inconclusive: `${unknown}. Completed ${done}.`,
   };
   return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: reasons(result) };
 }
 
-/** All problems, including lost runs, each with the points where it occurred; the first of each point come first. */
+/**
+ * All problems, including lost runs, with the points where each occurred. Each point's first reason is listed first.
+ */
 function reasons(result: SweepResult): readonly string[] {
   const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter(
     (point) => point.reasons.length > 0,
@@ -127,21 +129,21 @@ function reasons(result: SweepResult): readonly string[] {
   const undone = result.pointsAll - pointsDone(result);
   const were = undone === 1 ? 'was' : 'were';
   return [
-    ...(undone > 0 ? [`${counted(undone, 'point')} of ${result.pointsAll} ${were} not done`] : []),
+    ...(undone > 0 ? [`${counted(undone, 'point')} of ${result.pointsAll} ${were} not run`] : []),
     ...texts,
     ...(more > 0 ? [`and ${counted(more, 'more reason')}`] : []),
   ];
 }
 
 function pointTables(result: SweepResult): Block[] {
-  if (result.points.length === 0) return [paragraph('No point was done.')];
+  if (result.points.length === 0) return [paragraph('No point was completed.')];
   const metrics = pointMetrics(result);
   const [grid, list] = [twoWays(result, metrics), everyPoint(result, metrics)];
   return titled('Points', 'points', [...grid, ...(grid.length > 0 ? only('pages', list) : list)]);
 }
 
 /**
- * One figure by two parameters, with a column for each value of the parameter that has fewer; empty if there are too
+ * One metric by two parameters, with a column for each value of the parameter that has fewer; empty if there are too
  * many.
  */
 function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): Block[] {
@@ -156,7 +158,7 @@ function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): 
     valueText(result, line, y),
     ...across.map((x) => {
       const point = result.points.find(({ at }) => at[column] === x && at[line] === y);
-      return point === undefined ? 'not done' : metricCell(point, main.rowOf(point));
+      return point === undefined ? 'not run' : metricCell(point, main.rowOf(point));
     }),
   ]);
   const titles = across.map((x) => valueText(result, column, x));
@@ -167,7 +169,7 @@ function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): 
     result.parameters[line]!.label,
     ...titles.map((text, i) => right(text, 5, { brief: briefs[i]! })),
   ];
-  const title = `${main.title}${what === undefined || isBounded ? '' : ` ${what}`}, across: ${result.parameters[column]!.label}`;
+  const title = `${main.title}${what === undefined || isBounded ? '' : ` ${what}`}, columns: ${result.parameters[column]!.label}`;
   return [paragraph(title), ...withKey(table(columns, rows))];
 }
 
@@ -176,7 +178,7 @@ function everyPoint(result: SweepResult, { statistics: metrics, what, main }: Po
   const columns = [
     ...varying.map((i) => left(result.parameters[i]!.label, 20)),
     ...metrics.map((metric) =>
-      right(metric.title, metric.weight, metric === main ? { interval: `95 % of ${main.title}` } : {}),
+      right(metric.title, metric.weight, metric === main ? { interval: `95 % CI of ${main.title}` } : {}),
     ),
     left('verdict', result.verdict === 'pass' ? 0 : 9.5),
     right('runs', 0),
@@ -190,7 +192,7 @@ function everyPoint(result: SweepResult, { statistics: metrics, what, main }: Po
     ),
     String(point.seeds.length),
   ]);
-  const times = what === undefined ? '' : `Times: ${what}. `;
+  const times = what === undefined ? '' : `Times are the ${what}. `;
   const busy = busiestStations(result.points);
   const peak = metrics.some(({ title }) => title === 'at peak')
     ? '; at peak: in its busiest time window'
@@ -198,10 +200,10 @@ function everyPoint(result: SweepResult, { statistics: metrics, what, main }: Po
   const notes = [
     ...steadinessNotes(result.points).map((text) => note(text)),
     note(
-      `${times}Per s: answered operations. Busy: utilisation of the busiest station${busy === '' ? '' : `, ${busy}`}${peak}.`,
+      `${times}Per s: successful operations per second. Busy: utilisation of the busiest resource${busy === '' ? '' : `, ${busy}`}${peak}.`,
     ),
     note(
-      'In parentheses below a figure: its 95 % confidence interval over the runs. Every figure is in rows.csv.',
+      'Parentheses show the 95 % confidence interval over the runs. rows.csv lists every metric.',
       'pages',
     ),
   ];
@@ -216,11 +218,11 @@ function lost(result: SweepResult): Block[] {
   const rows = result.points.flatMap((point) =>
     point.lost.map(({ seed, why }) => [...varying.map((i) => valueText(result, i, point.at[i])), seed, why]),
   );
-  const columns = [...varying.map((i) => parameterTitle(result.parameters[i]!)), 'seed', 'why'];
-  return titled('Runs that were lost', 'lost', capped(table(columns, rows), LOST_MAX));
+  const columns = [...varying.map((i) => parameterTitle(result.parameters[i]!)), 'seed', 'reason'];
+  return titled('Lost runs', 'lost', capped(table(columns, rows), LOST_MAX));
 }
 
-/** A figure or the reason why it is missing; marked if the point's verdict is not valid. */
+/** A value, or the reason why it is missing. The cell is marked if the point did not pass. */
 function metricCell(point: SweepPoint, row: Parameters<typeof measuredCell>[0]): Cell {
   if (row === undefined && point.lost.length > 0) return { text: 'lost' };
   const cell = measuredCell(row);

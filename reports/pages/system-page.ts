@@ -46,10 +46,10 @@ export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn)
   const each = [
     ...nodeTable(members),
     ...resourceTable(members, []),
-    note('Of large groups, the nodes in which requests spent the most time.'),
+    note('For large groups, the table lists only the nodes in which requests spent the most time.'),
   ];
   return [
-    ...titled('Where the time goes', 'time', [
+    ...titled('Latency breakdown', 'time', [
       ...picture(drawn, 'critical-path'),
       ...picture(drawn, 'hop-by-hop'),
     ]),
@@ -61,7 +61,7 @@ export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn)
   ];
 }
 
-/** One line for each variant, their critical paths, and the story and figures of each. */
+/** One line for each variant, their critical paths, and the timeline and metrics of each. */
 export function systemVariants(variants: readonly Variant[], drawn: Drawn): Block[] {
   if (variants.length === 0) return [];
   const rows = variants.map(({ name, system: { timeline, paths } }) => {
@@ -78,26 +78,26 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
   const details = variants.map(
     ({ name, system }, i): Block => ({
       kind: 'details',
-      summary: `${name}: story, edges and nodes`,
+      summary: `${name}: timeline, edges and nodes`,
       blocks: [
         { kind: 'story', lines: timelineLines(system.timeline).slice(0, TIMELINE_MAX) },
         ...(system.timeline.length > TIMELINE_MAX
-          ? [note(`And ${system.timeline.length - TIMELINE_MAX} more.`)]
+          ? [note(`${system.timeline.length - TIMELINE_MAX} more events are not shown.`)]
           : []),
         ...picture(drawn, `system-graph-${i + 1}`),
         ...tables(system),
       ],
     }),
   );
-  // A terminal has room either for what gave way, or for the hop.
-  const gave = Number(variants.some(({ system }) => firstToFail(system.timeline)));
-  return titled('What gave first, and where the time goes', 'system', [
+  // A terminal has room for either the first failure or the slowest hop.
+  const failed = Number(variants.some(({ system }) => firstToFail(system.timeline)));
+  return titled('First failure and latency breakdown', 'system', [
     table(
       [
         'Variant',
-        left('First to give', gave),
-        left('Back to normal', gave, { brief: 'Back' }),
-        left('Longest hop of the slowest 1 %', 1 - gave),
+        left('First to fail', failed),
+        left('Recovered', failed),
+        left('Longest hop of the slowest 1 %', 1 - failed),
       ],
       rows,
     ),
@@ -113,7 +113,7 @@ export function timelineLines(timeline: readonly TimelineEvent[]): TimelineLine[
     if (kind === 'fault' || kind === 'load') return { time_s, text, tone: 'fault' };
     const until = until_s === undefined ? '' : ` Until ${seconds(until_s, 2)}.`;
     const tone = event === first || kind === 'not recovered' ? 'failing' : 'plain';
-    return { time_s, text: `${event === first ? 'First to give: ' : ''}${text}${until}`, tone };
+    return { time_s, text: `${event === first ? 'First to fail: ' : ''}${text}${until}`, tone };
   });
 }
 
@@ -123,7 +123,7 @@ const tables = ({ seed, edges, nodes }: System): Block[] => [
     ...nodeTable(nodes),
     ...resourceTable(nodes, edges),
     note(
-      `The run with seed ${seed}, without its warm-up. An edge counts calls as the caller sees them; a node counts every request that reaches it. Waiting, working, calling and network are means that add up to the latency. The waiting of an edge includes its pool and backoff. Failures count as slowest in percentiles.`,
+      `These values are from the run with seed ${seed}, excluding warm-up. An edge counts calls as the caller sees them; a node counts every request that reaches it. Waiting, working, calling and network are means that add up to the latency. The waiting time of an edge includes pool waits and backoff. Failures count as slowest in percentiles.`,
     ),
   ]),
 ];

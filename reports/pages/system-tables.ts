@@ -77,9 +77,9 @@ export function resourceTable(nodes: readonly Served[], edges: readonly EdgeMetr
   return tableOf(resources, [
     [left('Resource'), ({ name }) => name],
     [right('per node'), ({ size }) => some(size, number)],
-    [right('busy'), ({ utilisation }) => some(utilisation, percent)],
-    [right('time with all in use'), ({ saturation }) => percent(saturation)],
-    [right('mean queue, in total'), ({ queue }) => number(queue)],
-    [right('longest at a node'), ({ queueMax }) => number(queueMax)],
+    [right('utilisation'), ({ utilisation }) => some(utilisation, percent)],
+    [right('time saturated'), ({ saturation }) => percent(saturation)],
+    [right('mean queue, all nodes'), ({ queue }) => number(queue)],
+    [right('longest queue at a node'), ({ queueMax }) => number(queueMax)],
   ]);
 }

@@ -1,4 +1,4 @@
-/** Formats a table within a given width: wraps text, never figures, and omits the columns with the lowest weight. */
+/** Formats a table within a given width: wraps text, never numbers, and omits the columns with the lowest weight. */
 import { formatCount } from '../../src/analysis/format.js';
 import type { Cell, Column, Table } from './page.js';
 import { printable } from './printable.js';
@@ -7,7 +7,7 @@ import { type Paint, toneOf, wrap } from './terminal-text.js';
 const INDENT = '  ';
 const GAP = 2;
 const ROWS_MAX = 40;
-/** Text is wrapped to no less than this before a column is omitted, and never within a shorter word. */
+/** Minimum width of a text column. Below it, another column is omitted. Words up to `WORD_MAX` are never split. */
 const TEXT_MIN = 20;
 const WORD_MAX = 32;
 /** Longer titles are wrapped too. */
@@ -63,7 +63,7 @@ export function tableLines(
         ({ tones }) => toneOf(tones[row], paint),
       ),
     ),
-    ...(more > 0 ? [paint.dim(`${INDENT}and ${formatCount(more, 'more line')}, in ${rest}`)] : []),
+    ...(more > 0 ? [paint.dim(`${INDENT}and ${formatCount(more, 'more row')}, in ${rest}`)] : []),
   ];
 }
 

@@ -47,7 +47,7 @@ export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): str
     if (lines.length === 0) continue;
     const isTable = block.kind === 'table';
     const isNew: boolean = heading !== '' || OWN_SECTION.has(block.kind) || (isTable && hasTable);
-    // A table's titles explain it.
+    // A table needs no heading, because its column titles describe it.
     const title = isTable || OWN_SECTION.has(block.kind) ? '' : heading;
     if (isNew) sections.push(wrap(title, width).map(paint.bold));
     sections.at(-1)!.push(...lines);
@@ -89,7 +89,7 @@ function linesOf(block: Block, writing: Writing): readonly string[] {
   const { width, paint, rest } = writing;
   switch (block.kind) {
     case 'verdict':
-      return titled('Why', bullets(block.reasons, width), paint);
+      return titled('Reasons', bullets(block.reasons, width), paint);
     case 'answer':
       return titled('Answer', bullets(block.texts, width), paint);
     case 'warnings':

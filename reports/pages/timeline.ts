@@ -25,11 +25,11 @@ export function formatTimeline(data: ReportData): Timeline {
   const { detail } = data;
   const [started, ended] = [faults(detail, 'start'), faults(detail, 'end')];
   const system = timelineLines(data.result.system?.timeline.filter(({ kind }) => kind !== 'fault') ?? []);
-  // Of simultaneous lines, the last one here is told first.
+  // Among lines with the same time, the last one in this list is shown first.
   const events = [...system.reverse(), ...leaders(detail), ...started, ...ended].sort(
     (a, b) => a.time_s - b.time_s,
   );
-  // The story of a system tells what clients saw, so the longest outage is enough.
+  // The system timeline already shows the effect on clients, so the longest outage is enough.
   const gaps = outages(detail).slice(0, system.length > 0 ? 1 : undefined);
   const others = detail.timeline.map((line): TimelineLine => ({ ...line, tone: 'plain' }));
   const byWeight = [...failing(detail), ...gaps, ...events, ...others];
@@ -52,7 +52,7 @@ function faults(detail: RunDetail, which: 'start' | 'end'): TimelineLine[] {
   return within.map((fault) => {
     const hit = fault.nodes.length === 0 ? '' : ` It hit ${firstFew(fault.nodes, NAMED_MAX)}.`;
     const affected =
-      fault.affected === 0 ? 'It touched nothing.' : `${capital(fault.unit)}: ${number(fault.affected)}.`;
+      fault.affected === 0 ? 'It affected nothing.' : `${capital(fault.unit)}: ${number(fault.affected)}.`;
     const left = fault.to_s > fault.from_s ? '' : leaves(fault);
     return {
       time_s: fault.from_s,
@@ -63,7 +63,7 @@ function faults(detail: RunDetail, which: 'start' | 'end'): TimelineLine[] {
 }
 
 const leaves = ({ left = [] }: RunDetail['faults'][number]): string =>
-  left.length === 0 ? '' : ` It leaves ${firstFew(left, NAMED_MAX)}.`;
+  left.length === 0 ? '' : ` Result: ${firstFew(left, NAMED_MAX)}.`;
 
 function leaders(detail: RunDetail): TimelineLine[] {
   return detail.series
@@ -97,7 +97,7 @@ function groupOf(node: string): string {
   return node.slice(0, Math.max(0, node.lastIndexOf('/')));
 }
 
-/** Outages of all operations, with their effect on each kind; and outages of one kind while others were answered. */
+/** Outages of all operations, broken down by operation type, and outages of one type while others succeeded. */
 function outages({ outages: all }: RunDetail): TimelineLine[] {
   const groups = new Set(all.map((row) => row.client));
   const who = (row: OutageRow) => (groups.size > 1 ? ` of ${row.client}` : '');
@@ -114,11 +114,11 @@ function outages({ outages: all }: RunDetail): TimelineLine[] {
         .filter((own) => within(own) === row)
         .map((own) => `no ${own.operation} for ${millis(own)}`);
       const details = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
-      return { row, said: line(row, `No operation${who(row)} is answered ${lasted(row)}${details}.`) };
+      return { row, said: line(row, `No operation${who(row)} succeeds ${lasted(row)}${details}.`) };
     }),
     ...single
       .filter((own) => within(own) === undefined)
-      .map((row) => ({ row, said: line(row, `No ${row.operation}${who(row)} is answered ${lasted(row)}.`) })),
+      .map((row) => ({ row, said: line(row, `No ${row.operation}${who(row)} succeeds ${lasted(row)}.`) })),
   ];
   const length = (row: OutageRow) => row.to_s - row.from_s;
   return lines
@@ -145,10 +145,10 @@ function failing(detail: RunDetail): TimelineLine[] {
     .filter((row) => row.failing)
     .slice(0, FAILING_MAX)
     .map((row) => {
-      const by = row.node === null ? '' : `, answered by ${row.node}`;
+      const by = row.node === null ? '' : `, served by ${row.node}`;
       return {
         time_s: row.from_s,
-        text: `${processName(row)}: ${operationText(row)}, until ${seconds(row.to_s, 4)}${by}. Part of the failure.`,
+        text: `${processName(row)}: ${operationText(row)}, until ${seconds(row.to_s, 4)}${by}. This operation is part of the failure.`,
         tone: 'failing',
       };
     });

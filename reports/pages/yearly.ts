@@ -19,10 +19,10 @@ export function yearlyBlocks(yearly: Yearly | undefined): Block[] {
   const { faults, total } = yearly;
   const columns = [
     'Fault',
-    right('Times a year', 7, { brief: 'A year' }),
-    right('Loss each', 8),
+    right('Events per year', 7, { brief: 'Per year' }),
+    right('Loss per event', 8),
     right('Minutes lost a year', 10, { brief: 'Min/year', interval: '95 % interval' }),
-    right('Of them unanswered', 0),
+    right('Without response', 0),
   ];
   const rows = faults.map((fault) => [
     fault.text,
@@ -34,7 +34,7 @@ export function yearlyBlocks(yearly: Yearly | undefined): Block[] {
   return titled('Minutes lost per year', 'yearly', [
     table(columns, [...rows, ['all', '', '', ...cells(total)]]),
     note(
-      `These faults cost ${cells(total)[0]!.text} minutes a year, which leaves ${total.atLeast ? 'at most ' : ''}${left}. An operation is lost if it gets no answer within the expected latency bound; losing a third for a minute counts as 20 s.`,
+      `These faults cost ${cells(total)[0]!.text} minutes a year, which is an availability of ${total.atLeast ? 'at most ' : ''}${left}. An operation is lost if it gets no response within the expected latency bound. Losing a third of the operations for one minute counts as 20 s.`,
     ),
     ...(total.atLeast
       ? [note('≥: the loss begins in the warm-up or outlasts the run, so only a part was measured.')]

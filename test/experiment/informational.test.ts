@@ -65,8 +65,8 @@ describe('over all runs', () => {
     );
     expect(verdict).toBe('pass');
     expect(informational).toMatchObject([
-      { finding: 'not asked', checked: 0, seeds: [], observed: 'judged nothing: app did no operation' },
-      { finding: 'not asked', checked: 0, seeds: [] },
+      { finding: 'not checked', checked: 0, seeds: [], observed: 'judged nothing: app did no operation' },
+      { finding: 'not checked', checked: 0, seeds: [] },
     ]);
   });
 
@@ -90,7 +90,7 @@ describe('over all runs', () => {
       all.add(summarise(of, run!, content, disturbance));
       return all.result().informational;
     };
-    expect(foundWith()).toMatchObject([{ finding: 'not asked', checked: 0, seeds: [] }]);
+    expect(foundWith()).toMatchObject([{ finding: 'not checked', checked: 0, seeds: [] }]);
     const late = { what: 'the last fault', over: of.duration, without: () => run! };
     expect(foundWith(late)).toMatchObject([{ finding: 'unknown', seeds: ['1'] }]);
   });

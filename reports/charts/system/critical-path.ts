@@ -1,4 +1,4 @@
-/** Where the time goes: the hops of the critical path, for all operations, the slowest and the unanswered. */
+/** Latency breakdown: the hops of the critical path for all operations, the slowest ones and the failed ones. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { CriticalPath } from '../../../src/analysis/results/system.js';
@@ -13,11 +13,11 @@ const PANELS_MAX = 12;
 /** Maximum number of kinds of operations that get a panel each. */
 const KINDS_MAX = 4;
 const HOPS_MAX = 12;
-/** A hop with a smaller share of every path is left to the rest. */
+/** A hop whose share of every path is below this is counted under "other". */
 const SHARE_MIN = 0.02;
-const REST = 'the rest';
+const REST = 'other';
 const [ROW_HEIGHT, BARS, NAMES] = [20, 690, 270];
-const AMONG = { all: 'all', slowest: 'slowest 1 %', unanswered: 'unanswered' };
+const AMONG = { all: 'all', slowest: 'slowest 1 %', unanswered: 'failed' };
 
 interface Panel {
   readonly title: string;
@@ -43,10 +43,10 @@ export function criticalPathSpec(source: Source, variants: readonly Variant[]): 
     {
       title:
         variants.length > 1 || slowest === undefined
-          ? 'Where the time goes'
+          ? 'Latency breakdown'
           : `The longest hop of the slowest 1 % of ${slowest.client}: ${longestHop(slowest)}`,
       subtitle: [
-        'Mean time on the critical path. The slowest 1 % are those of the answered operations. Columns have their own scales.',
+        'Mean time on the critical path. The slowest 1 % are taken from the successful operations. Columns have their own scales.',
         notDrawn(all.length - panels.length, 'more panel'),
       ],
     },

@@ -1,4 +1,4 @@
-/** The system as a graph, with the figures of its nodes and edges. */
+/** The system as a graph, with the metrics of its nodes and edges. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
@@ -24,7 +24,7 @@ export function graphSpec(source: Source, { name, system }: Variant): Spec {
   const { width, height, nodes, edges } = layoutOf(system);
   const first = firstToFail(system.timeline);
   const found =
-    first === undefined ? 'Who calls whom' : `First to give: ${first.at}, at ${seconds(first.time_s, 2)}`;
+    first === undefined ? 'Call graph' : `First to fail: ${first.at}, at ${seconds(first.time_s, 2)}`;
   const lines = edges
     .flatMap(({ points, state }) => [points, arrowhead(points)].map((line) => ({ line, state })))
     .flatMap(({ line, state }, id) =>
@@ -61,8 +61,8 @@ export function graphSpec(source: Source, { name, system }: Variant): Spec {
     {
       title: name === '' ? found : `${name}. ${found}`,
       subtitle: [
-        'Figures of the whole run; times in boxes are means.',
-        first !== undefined && 'Red: gave first. Orange: also affected.',
+        'Values cover the whole run. Times in boxes are means.',
+        first !== undefined && 'Red: first to fail. Orange: also affected.',
       ],
     },
     { width: Math.max(1.1 * WIDTH, width), height, view: { stroke: null }, layer },

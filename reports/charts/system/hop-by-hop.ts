@@ -28,9 +28,9 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
   return frame(
     source,
     {
-      title: 'Single operations, hop by hop',
+      title: 'Traces of single operations',
       subtitle: [
-        'Milliseconds since the start of each operation. In colour: the critical path.',
+        'Milliseconds since the start of each operation. The critical path is in colour.',
         notDrawn(all.length - traces.length, 'more operation'),
       ],
     },

@@ -23,7 +23,7 @@ export interface Box extends Point {
   readonly width: number;
   readonly height: number;
   readonly lines: readonly string[];
-  /** `affected`: the story mentions it; `first`: it gave first. */
+  /** `affected`: mentioned in the timeline; `first`: the first to fail. */
   readonly state: 'normal' | 'affected' | 'first';
 }
 
@@ -44,14 +44,14 @@ export function layoutOf(system: System): Layout {
   return down.width < across.width ? down : across;
 }
 
-/** @param groups node groups to show even if nobody calls them */
+/** @param groups node groups to show even if they receive no calls */
 export function arranged(
   { nodes, edges, timeline, paths }: Pick<System, 'nodes' | 'edges' | 'timeline' | 'paths'>,
   rankdir: 'LR' | 'TB',
   groups: readonly Group[] = [],
 ): Layout {
   const first = firstToFail(timeline);
-  // Clients do not give way: their calls do.
+  // A failure seen by clients is shown on their outgoing edge, not on the client box.
   const calls = first && OF_CLIENTS.includes(first.kind) && edges.find(({ from }) => from === first.at);
   const slowest = paths.find(({ among }) => among === 'slowest');
   const longest = slowest?.hops[0];
@@ -63,7 +63,7 @@ export function arranged(
       ...texts,
       longest?.at === name && `${percent(longest.mean_ms / slowest!.mean_ms)} of tail latency`,
       fault !== undefined && `fault at ${seconds(fault.time_s, 2)}`,
-      isFirst && `gave first, at ${seconds(first.time_s, 2)}`,
+      isFirst && `failed first, at ${seconds(first.time_s, 2)}`,
     ].filter((text) => text !== false);
     const isAffected =
       (fault !== undefined && !fault.incidental) ||

@@ -1,4 +1,4 @@
-/** Words and colours that the pictures and tables of systems share. */
+/** Labels and colours that the diagrams and tables of systems share. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { CriticalPath, Part, System, SystemMetrics } from '../../../src/analysis/results/system.js';
@@ -18,7 +18,7 @@ export const PARTS: Readonly<Record<Part, { readonly label: string; readonly col
   pool: { label: 'waiting for a connection', color: OKABE_ITO.vermillion },
   backoff: { label: 'backoff', color: OKABE_ITO.green },
   network: { label: 'network', color: INK.soft },
-  silence: { label: 'no answer', color: OKABE_ITO.purple },
+  silence: { label: 'no response', color: OKABE_ITO.purple },
 };
 
 /** The colour scale for rows whose `part` is one of these labels. */
@@ -32,11 +32,11 @@ export function partColors(rows: readonly { readonly part: string }[]): Spec {
   );
 }
 
-/** A mean below a nanosecond comes from the least pause before a retry. */
+/** Shows a mean below one nanosecond as 0. Such values come from the minimum delay before a retry. */
 export const ms = (value: number): string => quantity(value < 1e-6 ? 0 : value, 'ms');
 
 export const percentileText = ({ value_ms, missing }: SystemMetrics['p99']): string =>
-  value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no answer';
+  value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no response';
 
 /** `shoppers`, `shoppers.browse`. */
 export const whose = ({ client, operation }: CriticalPath): string =>

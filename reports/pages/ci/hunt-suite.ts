@@ -1,4 +1,6 @@
-/** CI report of `foretell hunt`: a check for each claim, past failure and required condition, and one for all runs. */
+/**
+ * CI report of `foretell hunt`: one check per expectation, past failure and required condition, and one for all runs.
+ */
 import { formatCount } from '../../../src/analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
 import { conditionBlocks, faultBlocks, regressionBlocks } from '../hunt-tables.js';
@@ -16,13 +18,13 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
   const strays = failures.filter(
     ({ signature }) => !expectations.some(({ expectation }) => belongs(signature, expectation)),
   );
-  const CHECKED = 'every run is judged';
+  const CHECKED = 'every run has a verdict';
   const checks: Check[] = [
     ...expectations.map(({ expectation, checked }) => ({
       name: expectation,
       problems:
         checked === 0 && failures.length === 0
-          ? [plain('inconclusive', expectation, 'there was nothing to judge')]
+          ? [plain('inconclusive', expectation, 'the expectation had nothing to check')]
           : found(failures.filter(({ signature }) => belongs(signature, expectation))),
     })),
     ...strays.map((group) => ({ name: group.signature, problems: found([group]) })),
@@ -32,7 +34,7 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
         ...(seeds.done === 0 ? ['no seed was run'] : []),
         ...unchecked(result).map(
           ({ why, seeds: own }) =>
-            `${formatCount(own.length, 'run')} not judged: ${why} (seed ${seedList(own)})`,
+            `${formatCount(own.length, 'run')} inconclusive: ${why} (seed ${seedList(own)})`,
         ),
       ].map((message) => plain('inconclusive', CHECKED, message)),
     },
@@ -52,8 +54,8 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
 function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
   const { file, scenario, seeds, digest, version, source, rerun, shard } = result;
   const tables = [
-    { summary: 'What was sometimes reached', blocks: conditionBlocks(result) },
-    { summary: 'Kinds of faults', blocks: faultBlocks(result) },
+    { summary: 'Conditions reached', blocks: conditionBlocks(result) },
+    { summary: 'Fault types', blocks: faultBlocks(result) },
     { summary: 'Past failures', blocks: regressionBlocks(result) },
   ];
   return {
@@ -75,7 +77,7 @@ function about(result: HuntResult): Omit<Suite, 'checks' | 'verdict'> {
   };
 }
 
-/** Whether the failure violates the claim: `invariant(db): one-leader` violates `invariant(db)`. */
+/** Whether the failure violates the expectation: `invariant(db): one-leader` violates `invariant(db)`. */
 const belongs = (signature: string, expectation: string): boolean =>
   signature === expectation || signature.startsWith(`${expectation}: `);
 
@@ -110,7 +112,7 @@ function ofRegression(
   { file, reasons }: Pick<HuntResult['regressions'][number], 'file' | 'reasons'>,
   verdict: Problem['verdict'],
 ): Problem {
-  const title = verdict === 'fail' ? 'a past failure is back' : 'a past failure could not be judged';
+  const title = verdict === 'fail' ? 'a past failure has recurred' : 'a past failure is inconclusive';
   const [message = 'did not pass'] = reasons;
   return { verdict, title, message, timeline: reasons, replay: undefined, file, line: undefined };
 }

@@ -1,8 +1,8 @@
 /**
  * Formats results as JUnit XML, compatible with Jenkins (xunit plugin, junit-10.xsd) and Maven Surefire.
  *
- * One suite per scenario, one case per check. Unknown verdicts are an `error`, invalid ones a `failure`. Durations are
- * 0, so that the same run gives the same file.
+ * One suite per scenario, one case per check. An inconclusive verdict is an `error`, and a failed one a `failure`.
+ * Durations are 0, so that the same run produces the same file.
  */
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { escapeHtml } from '../html.js';
@@ -37,7 +37,7 @@ function suiteLines(suite: Suite): readonly string[] {
 function caseLines({ file }: Suite, { name, problems }: Check): readonly string[] {
   const head = `  <testcase${attributes({ name, classname: classOf(file), time: '0' })}`;
   if (problems.length === 0) return [`${head}/>`];
-  // One result per case, the worst, because readers count cases and not problems.
+  // Report only the worst result of each case, because JUnit tools count cases and not problems.
   const verdict = verdictOf({ name, problems });
   const element = verdict === 'fail' ? 'failure' : 'error';
   const shown = problems.filter((problem) => problem.verdict === verdict);
@@ -58,7 +58,7 @@ function caseLines({ file }: Suite, { name, problems }: Check): readonly string[
   ];
 }
 
-/** Replaces dots, because readers treat the part before the last dot as a package. */
+/** Replaces dots, because JUnit tools treat the part before the last dot as a package. */
 const classOf = (file: string): string =>
   file
     .replace(/\.ya?ml$/, '')

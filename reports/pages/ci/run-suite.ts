@@ -39,7 +39,7 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
       problems: ofFault(each).map((found) => problem(each.text, found)),
     })),
     {
-      name: 'no rule is broken, no run is lost',
+      name: 'all runs finish without other errors',
       problems: others.map((reason) =>
         problem('foretell', {
           verdict: verdict === 'fail' ? 'fail' : 'inconclusive',
@@ -53,11 +53,11 @@ export function suiteOfRun(file: string, { result, detail }: ReportedRun, source
     },
   ];
   const failed = checks.filter(({ problems }) => problems.length > 0).length;
-  const tally = `${formatCount(seeds.length, 'run')}, ${failed === 0 ? 'all' : formatCount(checks.length - failed)} of ${formatCount(checks.length, 'check')} passed`;
+  const totals = `${formatCount(seeds.length, 'run')}, ${failed === 0 ? 'all' : formatCount(checks.length - failed)} of ${formatCount(checks.length, 'check')} passed`;
   const suite = {
     file,
     title: scenario,
-    totals: tally,
+    totals,
     checks,
     warnings: [],
     properties: [
@@ -93,7 +93,7 @@ const timelineOf = (failure: RunDetail['failure']): readonly string[] =>
 
 function ofFault({ text, idleSeeds, unit }: FaultResult): readonly Found[] {
   if (idleSeeds.length === 0) return [];
-  const message = `touched nothing in ${formatCount(idleSeeds.length, 'run')}`;
-  const timeline = [`${text}: no ${unit}`, `Touched nothing with seed ${seedList(idleSeeds)}`];
+  const message = `affected nothing in ${formatCount(idleSeeds.length, 'run')}`;
+  const timeline = [`${text}: no ${unit}`, `The fault affected nothing with seed ${seedList(idleSeeds)}`];
   return [{ verdict: 'fail', message, timeline }];
 }

@@ -18,7 +18,7 @@ export function stepSummaryOf(suites: readonly Suite[]): string {
     `## Foretell: ${word(verdict)}`,
     writeBlocks([
       table(
-        ['Verdict', 'Scenario', 'File', 'What was done'],
+        ['Verdict', 'Scenario', 'File', 'Totals'],
         suites.map((suite) => [
           verdictCell(suite.verdict, { text: word(suite.verdict) }),
           ...[suite.title, suite.file, suite.totals],
@@ -74,5 +74,5 @@ function fitting(parts: readonly string[]): readonly string[] {
     return true;
   });
   const dropped = parts.length - kept.length;
-  return dropped === 0 ? kept : [...kept, `*${dropped} more parts are too long for this page.*`];
+  return dropped === 0 ? kept : [...kept, `*${dropped} more sections are too long for this page.*`];
 }

@@ -1,5 +1,5 @@
 /**
- * The result of a command for CI systems: checks that passed, failed or were not possible, with explanations.
+ * The result of a command for CI systems: checks that passed, failed or were inconclusive, with explanations.
  *
  * JUnit files, annotations and step summaries are all derived from it, so that they agree. Plain data that depends only
  * on the result.
@@ -15,10 +15,10 @@ export interface Suite {
   /** Summary of the work and its outcome: `1,000 seeds, 213,452 operations, no failure`. */
   readonly totals: string;
   readonly checks: readonly Check[];
-  /** Reasons why the result may mean less than it seems. */
+  /** Warnings about limits of the result, such as missing coverage. */
   readonly warnings: readonly string[];
   readonly properties: readonly (readonly [name: string, value: string])[];
-  /** The command that repeats it. */
+  /** The command that reproduces the result. */
   readonly rerun: string;
   /** Collapsed tables. */
   readonly details: readonly { readonly summary: string; readonly blocks: readonly Block[] }[];
@@ -46,7 +46,7 @@ export interface Problem {
 
 export const verdictOf = ({ problems }: Check): Verdict => worst(problems.map(({ verdict }) => verdict));
 
-/** Adds a check for the verdict if no other one explains it. */
+/** Adds a check that carries the overall verdict, unless an existing check accounts for it. */
 export function withVerdict(
   suite: Omit<Suite, 'verdict'>,
   verdict: Verdict,

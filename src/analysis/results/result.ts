@@ -106,7 +106,7 @@ export const evaluated = record(
     text: text('As the scenario states it.'),
     finding: oneOf(
       'not asked: in no run was there anything to judge, which is no reason to think that it holds.',
-      ['holds', 'violated', 'unknown', 'not asked'],
+      ['holds', 'violated', 'unknown', 'not checked'],
     ),
     observed: text('What was seen, or why nobody knows.'),
     checked: count(

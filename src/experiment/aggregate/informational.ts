@@ -30,7 +30,7 @@ export function poolEvaluated(
   if (asked.length === 0) {
     const { text } = expectation;
     const observed = first?.evaluation.observed ?? 'no run';
-    return { text, finding: 'not asked', observed, checked: 0, seeds: [] };
+    return { text, finding: 'not checked', observed, checked: 0, seeds: [] };
   }
   const { text, verdict, observed, checked } = poolExpectation(expectation, asked, all).result;
   const finding = FINDINGS[verdict];

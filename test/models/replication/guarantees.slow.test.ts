@@ -46,7 +46,7 @@ describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
       (expectation) => point.informational.find(({ text }) => text.startsWith(expectation))!,
     );
     expect(found.map(({ finding }) => finding[0]).join('')).toBe(findings);
-    for (const { checked, finding } of found) expect(checked > 0).toBe(finding !== 'not asked');
+    for (const { checked, finding } of found) expect(checked > 0).toBe(finding !== 'not checked');
   });
 });
 

@@ -168,7 +168,7 @@ test('a sweep in which something was judged: where each claim breaks, what it co
     '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | least answered |',
     '| consensus | **holds** | **holds** | **holds** | 10.0 ms | 30.0 ms | 90.0 % (partition) |',
     '| reads anywhere | **violated** (always; seed 3) | **violated** (partition; seed 3) | **holds** | 11.0 ms |',
-    '| quorum | **holds** | **holds** | **not asked** | 12.0 ms |',
+    '| quorum | **holds** | **holds** | **not checked** | 12.0 ms |',
     '**condition: partition**',
     '| quorum | **holds** | **holds** | **unknown** | 13.0 ms (',
     "foretell run x.yaml --seed 3 --runs 1 --set 'mode=a b'",
