@@ -3,9 +3,10 @@
  * and it can be used without the packages that are optional.
  */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { deadLinks, read } from './support/links.js';
 import { projectOutside } from './support/outside.js';
 
 const ROOT = new URL('..', import.meta.url).pathname;
@@ -19,30 +20,6 @@ function packed(): { readonly filename: string; readonly files: readonly string[
   ];
   return { filename, files: files.map(({ path }) => path) };
 }
-
-/** Headings as links name them. */
-const anchorsOf = (markdown: string): readonly string[] =>
-  [...markdown.matchAll(/^#+ (.+)$/gm)].map((match) =>
-    match[1]!
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-
-/** Links of a document that lead nowhere in the package. */
-function deadLinks(document: string, text: string, files: readonly string[]): readonly string[] {
-  const links = [...text.replace(/^```[\s\S]*?^```$/gm, '').matchAll(/\]\((?!https?:)([^)\s]+)\)/g)];
-  return links.flatMap((match) => {
-    const [path = '', anchor] = match[1]!.split('#');
-    const target = path === '' ? document : posix.join(posix.dirname(document), path);
-    const there = files.some((file) => file === target || file.startsWith(`${target.replace(/\/$/, '')}/`));
-    const found =
-      there && (anchor === undefined || anchorsOf(path === '' ? text : read(target)).includes(anchor));
-    return found ? [] : [`${document}: ${match[1]}`];
-  });
-}
-
-const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 
 test('links of the documents in it lead to files in it', () => {
   const { filename, files } = packed();
@@ -62,7 +39,9 @@ test('links of the documents in it lead to files in it', () => {
 
 test('a model that Node takes for a script is told how to be a module', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const [, model] = /^```js file=register\.mjs\n([\s\S]*?)^```$/m.exec(read('docs/tutorials/write-a-model.md'))!;
+  const [, model] = /^```js file=register\.mjs\n([\s\S]*?)^```$/m.exec(
+    read('docs/tutorials/write-a-model.md'),
+  )!;
   const [, scenario] = /^```yaml file=register\.yaml\n([\s\S]*?)^```$/m.exec(
     read('docs/tutorials/write-a-model.md'),
   )!;

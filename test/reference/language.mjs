@@ -1,0 +1,103 @@
+/** The reference pages of the scenario language: scenario files, faults, expectations, call policies and steps. */
+import { expectedQuantity, unitsOf } from '../../dist/src/language/quantity.js';
+import { code, codeBlock, plain, table } from './markdown.mjs';
+import { keysTable, PARTS, QUANTITIES, schema } from './schema.mjs';
+
+const EXAMPLE = `name: A store loses a node
+question: Do clients notice?
+duration: 20s
+nodes:
+  db: { model: consensus/raft, count: 3 }
+network:
+  latency: lognormal(p50=1ms, p99=5ms)
+clients:
+  app: { target: db, arrivals: poisson(100/s), operations: { read: 50%, write: 50% } }
+faults:
+  - { at: 5s, for: 2s, crash: leader(db) }
+expect:
+  - linearizable(app)
+  - p99(app) < 50ms outside faults`;
+
+const TIME_KEYS = ['at', 'for', 'every', 'until'];
+
+const { $defs: defs } = schema;
+
+export const languagePages = () => ({
+  'scenario.md': [
+    '# Scenario files',
+    'A scenario is a YAML file that describes a system, its load, its faults and your expectations:',
+    codeBlock('yaml', EXAMPLE),
+    'Run it with `npx foretell run FILE`. Separate pages describe [faults](faults.md), [expectations](expectations.md), [call policies](policies.md), [steps](steps.md) and [models](models/README.md).',
+    'For completion and help in your editor, begin the file with `# yaml-language-server: $schema=` followed by the path of [foretell.schema.json](../../scenarios/foretell.schema.json). `npx foretell schema` prints the same schema.',
+    ...mapping(2, 'Top-level keys', schema),
+    ...partsOn('scenario.md'),
+    ...quantities(),
+  ],
+  'faults.md': [...faults(), ...partsOn('faults.md', 'fault')],
+  'expectations.md': [
+    ...part('expectation', 1),
+    '[Verdicts](../explanation/verdicts.md) explains when an expectation passes, fails or is inconclusive.',
+  ],
+  'policies.md': [...part('policy', 1), ...partsOn('policies.md', 'policy')],
+  'steps.md': [...part('step', 1), 'The model [`service`](models/services.md#service) runs these steps.'],
+});
+
+const partsOn = (page, except) =>
+  Object.keys(PARTS).flatMap((name) => (PARTS[name][0] === page && name !== except ? part(name, 2) : []));
+
+/** A definition of the schema is either a mapping or a kind of expression. */
+function part(name, level) {
+  const [definition, heading] = [defs[name], PARTS[name][1]];
+  if (definition.properties !== undefined) return mapping(level, heading, definition);
+  const rows = definition.anyOf.map((each) => [each.examples.map(code).join(', '), plain(each.description)]);
+  return [
+    `${'#'.repeat(level)} ${heading}`,
+    plain(definition.description),
+    table(['Example', 'Meaning'], rows),
+  ];
+}
+
+/** The keys of a mapping, followed by those of its nested mappings. */
+function mapping(level, heading, definition) {
+  const nested = Object.entries(definition.properties).filter(([, each]) => each.properties !== undefined);
+  return [
+    `${'#'.repeat(level)} ${heading}`,
+    plain(definition.description),
+    keysTable(definition),
+    ...nested.flatMap(([key, each]) => mapping(level + 1, code(key), each)),
+  ];
+}
+
+function faults() {
+  const kinds = defs.fault.anyOf;
+  const times = Object.fromEntries(TIME_KEYS.map((key) => [key, kinds[0].properties[key]]));
+  return [
+    '# Faults',
+    'Each entry under `faults` has one key that names the kind of fault, as in `{ at: 5s, for: 2s, crash: db/1 }`. These keys set its timing:',
+    keysTable({ properties: times, required: ['at'] }),
+    'Three faults make a service unavailable, and callers can tell them apart:',
+    [
+      '- `crash: payments` makes the nodes refuse calls immediately.',
+      '- `pause: payments` suspends the nodes. Nothing is lost, and waiting calls get their responses when the nodes resume.',
+      '- `partition: isolate(payments)` drops the messages. A call without a timeout then waits and holds its thread indefinitely, even after the partition ends.',
+    ].join('\n'),
+    '## Kinds of fault',
+    ...kinds.flatMap(({ properties, required }) => {
+      const own = Object.entries(properties).filter(([key]) => !TIME_KEYS.includes(key));
+      return [
+        `### ${code(own[0][0])}`,
+        keysTable({ properties: Object.fromEntries(own), required }),
+        'for' in properties ? '' : 'This fault is instantaneous, so it does not accept `for`.',
+      ];
+    }),
+  ];
+}
+
+const quantities = () => [
+  '## Quantities',
+  'Every quantity needs a unit, except for 0 and for shares.',
+  ...Object.entries(QUANTITIES).flatMap(([kind, heading]) => [
+    `### ${heading}`,
+    `Write ${expectedQuantity(kind)}. Units: ${unitsOf(kind).filter(Boolean).map(code).join(', ')}.`,
+  ]),
+];

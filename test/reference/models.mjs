@@ -1,0 +1,48 @@
+/** One reference page for each family of models, and their index. */
+import { builtinFamilies } from '../../dist/models/index.js';
+import { anchorOf, code, plain, sentence, table } from './markdown.mjs';
+import { keysTable, schema } from './schema.mjs';
+
+export const modelPages = () => ({
+  'models/README.md': index(),
+  ...Object.fromEntries(builtinFamilies.map((family) => [`models/${family.name}.md`, familyPage(family)])),
+});
+
+const linkTo = (name, page = '') => `[${code(name)}](${page}#${anchorOf(name)})`;
+
+const index = () => [
+  '# Models',
+  'The key `model` of a node group names one of these models, or a file with [your own model](../../tutorials/write-a-model.md). `npx foretell models NAME` prints the description of a model in the terminal.',
+  table(
+    ['Model', 'Description'],
+    builtinFamilies.flatMap((family) =>
+      family.models.map(({ name, about }) => [linkTo(name, `${family.name}.md`), plain(about)]),
+    ),
+  ),
+];
+
+const familyPage = ({ name, models }) => [
+  `# Models: ${name}`,
+  `This family contains ${models.map((model) => linkTo(model.name)).join(', ')}. See also [its guides](../../../models/${name}/README.md) and [the list of all models](README.md).`,
+  ...models.flatMap(modelSection),
+];
+
+const titled = (title, body) => (body === '' ? [] : [`### ${title}`, body]);
+const listed = (title, names) => (names.length === 0 ? '' : `**${title}:** ${names.map(code).join(', ')}.`);
+
+function modelSection(model) {
+  const { name, operations = {}, measures = {}, rules = [], selectors = {} } = model;
+  const measureRows = Object.entries(measures).map(([key, { kind, doc }]) => [code(key), kind, plain(doc)]);
+  const operationRows = Object.entries(operations).map(([key, about]) => [code(key), sentence(about)]);
+  return [
+    `## ${name}`,
+    plain(model.about),
+    `**Source:** ${plain(model.source)}`,
+    `**Not modelled:** ${sentence(model.leavesOut)}`,
+    listed('Invariants, for `invariant(GROUP.NAME)`', rules),
+    listed('Node selectors, for faults', Object.keys(selectors)),
+    ...titled('Operations', table(['Operation', 'Description'], operationRows)),
+    ...titled('Parameters', keysTable(schema.$defs[`params.${name.replaceAll('/', '.')}`], '../')),
+    ...titled('Measures', table(['Measure', 'Kind', 'Description'], measureRows)),
+  ];
+}
