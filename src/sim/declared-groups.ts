@@ -91,7 +91,7 @@ function checkNamed(
     const hint = didYouMean(selector.group, eligible);
     report(selector.group, `a node group: ${oneOf(eligible)}`, selector.group, hint);
   } else if (group.kind === 'clients' && (!allowed.clients || selector.kind === 'role')) {
-    const hint = 'clients can be cut off with partition, hold and degrade, nothing else';
+    const hint = 'only the faults partition, hold and degrade can affect clients';
     report(group.name, `a node group: ${oneOf(eligible)}`, `the client group ${group.name}`, hint);
   } else if (allowed.model !== undefined && group.model !== undefined && group.model.name !== allowed.model) {
     report(group.name, `nodes of the model ${allowed.model}`, `${group.name}, a ${group.model.name}`);
@@ -111,7 +111,12 @@ function checkRole(
   report: (word: string, expected: string, received: string, hint?: string) => void,
 ): void {
   if (!allowed.roles) {
-    report(role, 'nodes that stay the same', `${role}(${name})`, 'use a degrade fault for those');
+    report(
+      role,
+      'a fixed set of nodes',
+      `${role}(${name})`,
+      'roles change during a run; to select by role, use a degrade fault',
+    );
     return;
   }
   if (model === undefined) return;

@@ -62,7 +62,7 @@ describe('verdict', () => {
   });
 
   test('a fault that touched nothing in any run is invalid, naming fault and seeds', () => {
-    const idle = { ...good('2'), faults: [fault(0, { unit: 'nothing found to hit' })] };
+    const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" touched nothing (seed 2)']);

@@ -13,28 +13,28 @@ const base = { is: 'duration', positive: true } as const;
 const cap = { is: 'duration', byDefault: '30s', unlimited: true, positive: true } as const;
 const growing = { base, cap, factor: { is: 'number', byDefault: '2' } } as const;
 
-/** The default cap does not cut a longer base. */
+/** Raises the default cap if the base is longer. */
 const fit = (data: Pick<Growth, 'base' | 'cap'>, isWritten: (name: 'cap') => boolean) =>
   isWritten('cap') ? data : { ...data, cap: Math.max(data.cap, data.base) };
 
 export const BACKOFFS: readonly Variant[] = [
-  { name: 'none', about: 'Retries at once.', example: 'none', arguments: {} },
+  { name: 'none', about: 'Retries immediately.', example: 'none', arguments: {} },
   {
     name: 'constant',
-    about: 'The same pause before each retry.',
+    about: 'Waits for the same time before each retry.',
     example: 'constant(100ms)',
     arguments: { base },
   },
   {
     name: 'linear',
-    about: 'The pause grows by base with each retry.',
+    about: 'The pause grows by `base` with each retry.',
     example: 'linear(100ms)',
     arguments: { base },
   },
   {
     name: 'exponential',
     about:
-      'Multiplies the pause by factor with each retry, up to cap. Clients that failed together also retry together, unless there is a random part: jitter is a share in both directions, extra a share on top, noise a time on top.',
+      'Multiplies the pause by `factor` with each retry, up to `cap`. Without randomisation, clients that failed together also retry together. `jitter` varies the pause by up to that share in either direction, `extra` adds up to that share, and `noise` adds up to that duration.',
     example: 'exponential(10ms, 2s)',
     fit,
     arguments: {
@@ -47,7 +47,7 @@ export const BACKOFFS: readonly Variant[] = [
   {
     name: 'full-jitter',
     about:
-      'A random pause between zero and the exponential one, rounded down to a multiple of step. throttled is the base after throttling.',
+      'Waits a random time between zero and the exponential backoff, rounded down to a multiple of `step`. After a throttled attempt (HTTP 429), `throttled` replaces `base`.',
     example: 'full-jitter(10ms, 2s)',
     fit,
     arguments: {
@@ -58,14 +58,14 @@ export const BACKOFFS: readonly Variant[] = [
   },
   {
     name: 'equal-jitter',
-    about: 'Half of the exponential pause plus a random part of the other half.',
+    about: 'Waits a random time between half of the exponential backoff and all of it.',
     example: 'equal-jitter(10ms, 2s)',
     fit,
     arguments: growing,
   },
   {
     name: 'decorrelated',
-    about: 'A random pause between base and three times the previous one, up to cap.',
+    about: 'Waits a random time between `base` and three times the previous pause, up to `cap`.',
     example: 'decorrelated(10ms, 2s)',
     fit,
     arguments: { base, cap },
@@ -73,7 +73,7 @@ export const BACKOFFS: readonly Variant[] = [
   {
     name: 'smooth-jitter',
     about:
-      'Retries at random points of an exponential curve, so that their rate has no peaks. Polly and cockatiel call this decorrelated jitter.',
+      'Retries at random points of an exponential curve, so that the retry rate has no spikes. Polly and cockatiel call this decorrelated jitter.',
     example: 'smooth-jitter(128ms)',
     fit,
     arguments: growing,

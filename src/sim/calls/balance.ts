@@ -19,7 +19,8 @@ import { withPenalties } from './penalties.js';
 export const BALANCES: readonly Variant[] = [
   {
     name: 'sticky',
-    about: 'The member that answered last; if it fails, the next one, or the one that it redirects to.',
+    about:
+      'Keeps using the member that responded last. Moves to the next member after a failure, and follows redirects.',
     example: 'sticky',
     arguments: {},
   },
@@ -31,35 +32,35 @@ export const BALANCES: readonly Variant[] = [
   },
   {
     name: 'in-order',
-    about: 'The first member; the others only if it does not answer.',
+    about: 'Sends each operation to the first member. Retries go to the other members in order.',
     example: 'in-order',
     arguments: {},
   },
   {
     name: 'pick-first',
     about:
-      'As in gRPC: the first member that accepts a connection, for all requests and retries, until it refuses one.',
+      'Sends all requests and retries to the first member that accepts a connection, until that member refuses a connection, as in gRPC.',
     example: 'pick-first',
     arguments: {},
   },
-  { name: 'random', about: 'Any.', example: 'random', arguments: {} },
+  { name: 'random', about: 'Chooses a member at random.', example: 'random', arguments: {} },
   {
     name: 'round-robin',
     about:
-      'Each in turn; retries are spread over the other members. Operations that are redirected go to the member that was named, until that one fails.',
+      'Uses each member in turn, and spreads retries over the other members. After a redirect, operations of the same name go to the redirect target until it fails.',
     example: 'round-robin',
     arguments: {},
   },
   {
     name: 'weighted',
-    about: 'All members in turn, in proportion to their weights.',
+    about: 'Uses the members in turn, in proportion to their weights.',
     example: 'weighted(5, 1, 1)',
     arguments: { weights: { is: 'counts' } },
   },
   {
     name: 'penalties',
     about:
-      'As the BalancedPool of undici: in turn by weight. A connection error costs a member penalty, and only a new connection returns it. Connections close after idle without a request.',
+      'Weighted round robin, as in undici’s BalancedPool. A connection error lowers a member’s weight by `penalty`, and each new connection raises it again. Connections close when unused for the time `idle`.',
     example: 'penalties(100, 15)',
     arguments: {
       weight: { is: 'count', byDefault: '100', positive: true },
@@ -69,27 +70,34 @@ export const BALANCES: readonly Variant[] = [
   },
   {
     name: 'fewest-requests',
-    about: 'The member with the fewest pending requests of this caller.',
+    about: 'Chooses the member with the fewest pending requests from this caller.',
     example: 'fewest-requests',
     arguments: {},
   },
   {
     name: 'choices',
-    about: 'Of this many random members, the one with the fewest pending requests of this caller.',
+    about:
+      'Samples this many members at random and chooses the one with the fewest pending requests from this caller.',
     example: 'choices(2)',
     arguments: { of: { is: 'count', byDefault: '2', positive: true, max: 10_000 } },
   },
   {
     name: 'latency',
     about:
-      'The member with the lowest product of latency, as a moving average over decay, and pending requests.',
+      'Chooses the member with the lowest product of latency and pending requests. The latency is a moving average with the time constant `decay`.',
     example: 'latency(decay=10s)',
     arguments: { decay: { is: 'duration', byDefault: '10s', positive: true } },
   },
-  { name: 'hash', about: 'The same member for the same key.', example: 'hash', arguments: {} },
+  {
+    name: 'hash',
+    about: 'Hashes the key, so that the same key always goes to the same member.',
+    example: 'hash',
+    arguments: {},
+  },
   {
     name: 'by-key',
-    about: 'The owner of the key, as far as the caller knows it: only for models with a router.',
+    about:
+      'Chooses the owner of the key according to the caller’s routing table. Requires a model with a router.',
     example: 'by-key',
     arguments: {},
   },
@@ -98,24 +106,24 @@ export const BALANCES: readonly Variant[] = [
 /** Chooses members, and learns from the outcomes of requests. */
 export interface Balancer {
   pick(request: RequestSpec): NodeId;
-  /** The member for a retry, if not chosen like the first: round robin and keys apply only to first attempts. */
+  /** Chooses the member for a retry, for algorithms that apply only to first attempts (round robin, keys). */
   next?(member: NodeId): NodeId;
   sent?(to: NodeId): void;
-  /** `latency`: `undefined` without an answer. */
+  /** `latency` is `undefined` if the attempt did not succeed. */
   ended?(by: NodeId, latency: Duration | undefined, now: Instant): void;
   /** A redirect named the member for this operation. */
   named?(member: NodeId, request: RequestSpec): void;
-  /** The member answered. */
+  /** The member responded successfully. */
   prefer?(member: NodeId): void;
-  /** The member did not answer. */
+  /** The member failed or did not respond. */
   avoid?(member: NodeId): void;
-  /** The member for the second request of an operation, if not that of `next`. */
+  /** The member for the second request of an operation, if it differs from `next`. */
   second?(first: NodeId): NodeId;
   /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
   failed?(member: NodeId, cause: Cause, request: RequestSpec): NodeId | undefined;
   /** Whether the caller knows that no member accepts connections. */
   isDown?(): boolean;
-  /** Whether its choice for a retry stands, even if that member was already asked. */
+  /** Whether the balancer's choice for a retry is used even if that member has already been tried. */
   readonly isFinal?: true;
   /** The `news` of a redirect, for routers. */
   learned?(news: Json): void;
@@ -255,7 +263,7 @@ function byLoad(
   let unused: Server | undefined;
   return {
     pick() {
-      // A caller that picks again has rejected that member: it goes behind those with the same load.
+      // A caller that picks again has rejected that member: the member moves behind the others with the same load.
       if (unused !== undefined) picker.loadChanged?.(unused);
       unused = picker.pick(always)!;
       return unused.id;

@@ -3,7 +3,7 @@
  *
  * M. Nygard, "Release It!", 2nd ed., 2018, chapter 5. Closed: counts failures; open: refuses calls; half-open: lets a
  * few probes through and closes if they succeed. An attempt counts only if the state has not changed since it began,
- * unless the policy says `late`.
+ * unless the policy sets `late`.
  */
 import type { Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
@@ -23,20 +23,20 @@ const libraryDefaults = {
   full: { is: 'flag', byDefault: 'false' },
 } as const;
 
-const HABITS =
-  'Stays open for this time, then this many probes must succeed, except for the share tolerate. Answers slower than slow count as failures; timeouts=false: timeouts do not count, as if they were outside the breaker. wait=true: other calls wait for the probes. late: attempts that began before the last change of state are ignored, counted, or even taken for probes. full=true: calls that a full pool rejects count as failures.';
+const COMMON_ARGUMENTS =
+  'The breaker stays open for the time `open`, then admits `probes` trial calls. It closes unless more than the share `tolerate` of them fail. Responses slower than `slow` count as failures. With `timeouts=false`, timeouts do not count as failures. With `wait=true`, other calls wait for the trial calls to finish. `late` decides whether attempts that began before the last state change are ignored, counted, or treated as trial calls. With `full=true`, calls rejected by a full pool count as failures.';
 
 export const BREAKERS: readonly Variant[] = [
   { name: 'none', about: 'No breaker.', example: 'none', arguments: {} },
   {
     name: 'failures',
-    about: `Opens after this many consecutive failures. ${HABITS}`,
+    about: `Opens after this many consecutive failures. ${COMMON_ARGUMENTS}`,
     example: 'failures(5, open=10s)',
     arguments: { inRow: { is: 'count', positive: true }, ...libraryDefaults },
   },
   {
     name: 'share',
-    about: `Opens when this share of the last calls, or of those within a time, failed, if there were at least min. Unless it is written, last is unlimited with within, and otherwise at least min; unless it is written, min is at most last. min=auto is last, or 5 / share calls per second of within. window=rolling counts as opossum does, rejected calls included, and window=sampled as cockatiel does; both open only above the share. The other arguments are those of failures.`,
+    about: `Opens when this share of the calls in a window has failed, provided that the window has at least \`min\` calls. The window covers the number of calls in \`last\` or the time in \`within\`. If \`within\` is set, \`last\` defaults to unlimited. The defaults of \`last\` and \`min\` are adjusted so that \`min\` does not exceed \`last\`. \`min=auto\` requires a full window of \`last\` calls or, with \`within\`, 5 / share calls per second. \`window=rolling\` counts as opossum does, including rejected calls, and \`window=sampled\` as cockatiel does. Both open only when the share is exceeded. The other arguments are the same as for \`failures\`.`,
     example: 'share(50%, last=20, open=10s)',
     arguments: {
       share: { is: 'ratio', positive: true },
@@ -70,9 +70,11 @@ function checkShare(data: Share) {
     };
   if (window !== 'rolling' && buckets !== 10)
     return { expected: 'buckets only with window=rolling', hint: 'remove buckets' };
-  if (min === Infinity) return never('min=auto needs a limited last or within');
-  if (min > last) return never(`it needs ${Math.ceil(min)} calls (min), but keeps only the last ${last}`);
-  if (window !== 'exact' && share >= 1) return never(`window=${window} opens only above the share`);
+  if (min === Infinity) return never('min=auto needs a finite value for last or within');
+  if (min > last)
+    return never(`the breaker needs ${Math.ceil(min)} calls (min), but keeps only the last ${last}`);
+  if (window !== 'exact' && share >= 1)
+    return never(`window=${window} opens only when the share is exceeded, so use a share below 100%`);
   return undefined;
 }
 
@@ -83,13 +85,13 @@ export interface Breaker {
   isClosed(): boolean;
   /** Returns the current period if an attempt may begin, else `undefined`. */
   admits(now: Instant): Period | undefined;
-  /** An attempt of that period ended. `ok`: the callee answered, and not too slowly. */
+  /** An attempt of that period ended. `ok`: the callee responded successfully within the `slow` threshold. */
   ended(period: Period, ok: boolean, now: Instant): void;
   /** An attempt was cancelled before it had a result. */
   withdrawn(period: Period): void;
   /** A full pool rejected an attempt. */
   overflowed(period: Period, now: Instant): void;
-  /** Whether a call must wait for the probes. If so, `wake` is called once, when it should ask again. */
+  /** Whether a call must wait for the probes. If so, `wake` is called once, when the call should check again. */
   holds(now: Instant, wake: () => void): boolean;
 }
 

@@ -8,10 +8,11 @@ import type { Variant } from '../../language/variants.js';
 import type { Budget as BudgetData, Cause } from '../../model/policy.js';
 
 export const BUDGETS: readonly Variant[] = [
-  { name: 'none', about: 'No limit except attempts.', example: 'none', arguments: {} },
+  { name: 'none', about: 'Retries are limited only by `attempts`.', example: 'none', arguments: {} },
   {
     name: 'share',
-    about: 'Retries may add this share to the load: each operation earns this part of a retry, up to saved.',
+    about:
+      'Retries may add at most this share to the load. Each operation earns this fraction of a retry, and at most `saved` retries can be saved up.',
     example: 'share(10%)',
     arguments: {
       share: { is: 'ratio', positive: true },
@@ -21,7 +22,7 @@ export const BUDGETS: readonly Variant[] = [
   {
     name: 'tokens',
     about:
-      'A retry costs tokens, another number after a timeout or throttling; they are returned if it succeeds, and an operation without a retry returns refund.',
+      'A token bucket of this size. A retry costs `retry` tokens, or `timeout` tokens after a timeout, or `throttled` tokens after throttling. A successful retry returns its cost. A success without a retry adds `refund` tokens.',
     example: 'tokens(500)',
     arguments: {
       tokens: { is: 'count', positive: true },
@@ -34,7 +35,7 @@ export const BUDGETS: readonly Variant[] = [
   {
     name: 'throttling',
     about:
-      'As in gRPC: each retryable failure costs a token, and each success adds ratio. A retry is sent if more than half of the tokens are left after its pause.',
+      'Retry throttling as in gRPC. Each retryable failure costs one token, and each success adds `ratio` tokens. A retry is sent only if more than half of the tokens remain after its backoff.',
     example: 'throttling(10, 0.1)',
     arguments: { tokens: { is: 'count', positive: true }, ratio: { is: 'number' } },
   },

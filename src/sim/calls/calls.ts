@@ -27,8 +27,8 @@ import { Waiting } from './waiting.js';
 const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
 const DEPTH_MAX = 100;
-const TOO_DEEP = `calls are more than ${DEPTH_MAX} deep, as in a circle`;
-/** Kinds of messages between engines: an attempt is no longer needed; work on one has begun. */
+const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
+/** Message kinds that cancel an attempt, and that report that the callee has started work on it. */
 export const CANCEL = 'cancel call';
 export const BEGUN = 'call begun';
 
@@ -47,7 +47,7 @@ export class Calls implements Engine {
       this.run(attempt.operation.edge, () => this.timedOut(attempt)),
     );
     this.event = kernel.handler((_caller, _, step) => this.run((step as Step).edge, (step as Step).go));
-    kernel.describe(this.event, { describe: () => 'a call goes on' });
+    kernel.describe(this.event, { describe: () => 'a call resumes' });
   }
 
   /** Starts an operation. `answered` is called once, after this function has returned. */
@@ -70,19 +70,19 @@ export class Calls implements Engine {
     return operation;
   }
 
-  /** Sends a request without waiting for an answer. */
+  /** Sends a request without waiting for a response. */
   notify(edge: Edge, request: RequestSpec, session: number): void {
     const to = edge.members.length === 1 ? edge.members[0]! : edge.balancer.pick(request);
     this.port.send(edge.caller, to, oneWayRequest(edge, request, this.nextId++, session));
   }
 
-  /** Handles a reply. Late ones, whose attempt is over, are ignored. */
+  /** Handles a reply. A late reply, whose attempt is over, is ignored. */
   reply(to: NodeId, reply: Reply): void {
     const attempt = this.attemptOf(to, reply.id);
     if (attempt === undefined) return;
     const { status } = reply;
     if (reply.twice)
-      attempt.operation.unknownOutcome ??= { error: 'the other copy of the request may have arrived' };
+      attempt.operation.unknownOutcome ??= { error: 'a duplicate of the request may have arrived' };
     if (status === 'redirect') this.redirected(attempt, reply);
     else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Response);
     else if (status === 'fail' || status === 'unknown')
@@ -146,7 +146,7 @@ export class Calls implements Engine {
 
   start(operation: Operation): void {
     const isTooDeep = operation.question.depth > DEPTH_MAX;
-    const why = this.isLate(operation) ? 'no time is left' : isTooDeep ? TOO_DEEP : this.begin(operation);
+    const why = this.isLate(operation) ? 'deadline exceeded' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why === undefined) return;
     this.ledger.paused.add(operation);
     this.port.spans?.attemptRefused(operation, why);
@@ -161,7 +161,9 @@ export class Calls implements Engine {
     const place = edge.pool?.enter(attempt);
     if (place === 'refused') {
       edge.breaker?.overflowed(period, this.kernel.now);
-      return edge.pool!.adapt ? `over the limit for ${edge.group}` : `no connection to ${edge.group} is free`;
+      return edge.pool!.adapt
+        ? `concurrency limit for ${edge.group} reached`
+        : `no connection to ${edge.group} is free`;
     }
     this.port.spans?.attemptBegan(attempt);
     if (place === 'waits') this.ledger.paused.add(operation);
@@ -174,7 +176,7 @@ export class Calls implements Engine {
   private waitForPool(attempt: Attempt, patience: Duration): void {
     const { edge, until } = attempt.operation;
     this.laterAt(edge, Math.min(until, this.inTime(edge, patience)), () => {
-      if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} came free`);
+      if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} became free`);
     });
   }
 
@@ -243,14 +245,14 @@ export class Calls implements Engine {
     edge.pool?.adapt?.(attempt, latency);
     edge.hedge?.answered(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
-    // A redirect may lead to a node that is no member.
+    // A redirect may lead to a node that is not a member.
     if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
     this.port.spans?.attemptEnded(attempt, answer);
     this.close(attempt, latency);
     this.finish(operation, answer);
   }
 
-  /** An attempt ended without an answer. */
+  /** An attempt failed or timed out. */
   private failed(attempt: Attempt, answer: Response, cause: Cause): void {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
@@ -274,7 +276,7 @@ export class Calls implements Engine {
 
   private timedOut(attempt: Attempt): void {
     if (attempt.over) return;
-    this.takeBack(attempt);
+    this.sendCancel(attempt);
     this.failed(attempt, nothing('unknown', TIMEOUT, 'timeout'), 'timeout');
   }
 
@@ -299,12 +301,12 @@ export class Calls implements Engine {
       return;
     }
     // The cancellation may arrive too late.
-    attempt.operation.unknownOutcome ??= { error: 'taken back' };
-    this.takeBack(attempt);
+    attempt.operation.unknownOutcome ??= { error: 'cancelled' };
+    this.sendCancel(attempt);
     this.close(attempt, undefined);
   }
 
-  private takeBack({ operation, id, to }: Attempt): void {
+  private sendCancel({ operation, id, to }: Attempt): void {
     const { edge, policy } = operation;
     if (policy.cancel !== 'never' && this.waiting.find(id) !== undefined)
       this.port.send(edge.caller, to, { kind: CANCEL, id } as Message);
@@ -319,11 +321,11 @@ export class Calls implements Engine {
     remove(operation, attempt);
     let next = edge.pool?.leave(true);
     for (; next !== undefined && this.isLate(next.operation); next = edge.pool?.leave(false))
-      this.lost(next, `no connection to ${edge.group} came free`);
+      this.lost(next, `no connection to ${edge.group} became free`);
     if (next !== undefined) this.send(next);
   }
 
-  // ---- how operations go on
+  // ---- how operations continue
 
   ended(operation: Operation, answer: Response, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
@@ -379,7 +381,7 @@ export class Calls implements Engine {
   // ---- time
 
   /**
-   * Whether the deadline is over. A delayed node may process an event after the deadline, but before the event that
+   * Whether the deadline has passed. A delayed node may process an event after the deadline, but before the event that
    * ends the operation.
    */
   isLate({ until }: Operation): boolean {

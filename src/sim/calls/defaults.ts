@@ -26,7 +26,7 @@ export const POLICY_DEFAULTS: Policy = {
   idempotencyKeys: true,
 };
 
-/** Clients keep using the member that answers them. */
+/** Clients keep using the member that responded last. */
 export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 'sticky' } };
 
 /** The policy with its deadline as the timeout, if the default timeout would end its only attempt earlier. */

@@ -139,9 +139,9 @@ export class Operation {
   tokens: Tokens | undefined = undefined;
   /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
   relayed = false;
-  /** The member asked last; -1 if none. */
+  /** The member called last; -1 if none. */
   asked: NodeId = -1;
-  /** The member of the first request, from the second on; -1 before. */
+  /** The member that received the first request; -1 until a second request is sent. */
   firstTarget: NodeId = -1;
   /** The operation that this one is a fallback for. */
   insteadOf: Operation | undefined = undefined;
@@ -207,7 +207,7 @@ export function underWay({ last }: Operation): readonly Attempt[] {
   return all;
 }
 
-/** Without a spread, which gives each policy its own hidden class and so makes every access slow. */
+/** Avoids a spread, which would give each policy its own hidden class and slow down every access. */
 const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): Policy =>
   Object.assign({}, POLICY_DEFAULTS, withTimeoutOfDeadline({ ...(given && withProgram(given)), ...stated }));
 

@@ -23,14 +23,14 @@ export const EJECTS: readonly Variant[] = [
   {
     name: 'share',
     about:
-      'Each check ejects the members that failed more than this share of their attempts, until the share most of all members is out. A check needs this many members with min attempts each. A member stays out for base times the number of its ejections, up to cap.',
+      'A periodic check ejects members whose failure rate exceeds this share. Ejection stops once the share `most` of all members is ejected. The check runs only if at least `members` members have had `min` attempts each. A member stays ejected for `base` times its number of ejections, up to `cap`.',
     example: 'share(85%, every=10s)',
     arguments: { share: { is: 'ratio', byDefault: '85%' }, ...checks('50') },
   },
   {
     name: 'outliers',
     about:
-      'The same for members whose share of failures is this many standard deviations above the mean. Several bad members widen the deviation, and may all stay.',
+      'Like `share`, but ejects members whose failure rate is this many standard deviations above the mean. Several failing members increase the standard deviation, so it is possible that none is ejected.',
     example: 'outliers(1.9)',
     arguments: { deviations: { is: 'number', byDefault: '1.9' }, ...checks('100') },
   },
@@ -48,11 +48,11 @@ export function createEjector(data: Eject, members: readonly NodeId[], now: () =
   }));
   const byId = new Map(states.map((state) => [state.id, state]));
   const eject = (at: Instant): void => {
-    const informational = states.filter(({ attempts }) => attempts >= data.min);
-    if (informational.length < data.members) return;
-    const shares = informational.map(({ attempts, failures }) => failures / attempts);
+    const eligible = states.filter(({ attempts }) => attempts >= data.min);
+    if (eligible.length < data.members) return;
+    const shares = eligible.map(({ attempts, failures }) => failures / attempts);
     const limit = data.kind === 'share' ? data.share : aboveMean(shares, data.deviations);
-    for (const state of informational.filter(({ isOut }, i) => !isOut && shares[i]! > limit)) {
+    for (const state of eligible.filter(({ isOut }, i) => !isOut && shares[i]! > limit)) {
       if (states.filter(({ isOut }) => isOut).length / states.length >= data.most) return;
       state.isOut = true;
       state.until = at + Math.min(data.base * ++state.ejections, Math.max(data.base, data.cap));

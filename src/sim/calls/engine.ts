@@ -43,7 +43,7 @@ export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorC
   value: null,
   error,
   code,
-  // Copies set these. V8 gives each copy a shape of its own if it has more fields than the original.
+  // Copies set these fields. V8 gives each copy a new hidden class if it has more fields than the original.
   tokens: undefined,
   degraded: undefined,
 });

@@ -1,26 +1,26 @@
-/** Fallbacks: substitute answers when the callee fails. They are marked as degraded up to the client. */
+/** Fallbacks: substitute responses when the callee fails. They stay marked as degraded all the way to the client. */
 import type { Variant } from '../../language/variants.js';
 import type { Operation } from './edge.js';
 import { joinTokens } from './identity.js';
 import type { Response } from './outgoing.js';
 
 export const FALLBACKS: readonly Variant[] = [
-  { name: 'none', about: 'None: the failure is returned.', example: 'none', arguments: {} },
+  { name: 'none', about: 'No fallback. The call returns the failure.', example: 'none', arguments: {} },
   {
     name: 'value',
-    about: 'This value is returned.',
+    about: 'Returns this value.',
     example: 'value(null)',
     arguments: { value: { is: 'json' } },
   },
   {
     name: 'ask',
-    about: 'Another node group gets the request.',
+    about: 'Sends the request to another node group.',
     example: 'ask(replicas)',
     arguments: { group: { is: 'name' } },
   },
 ];
 
-/** Whether the group was already asked for this operation: two groups may be each other's fallback. */
+/** Whether the group was already called for this operation. Two groups may be each other's fallback. */
 export function wasAsked(operation: Operation, group: string): boolean {
   for (let each: Operation | undefined = operation; each !== undefined; each = each.insteadOf)
     if (each.edge.group === group) return true;
@@ -28,8 +28,8 @@ export function wasAsked(operation: Operation, group: string): boolean {
 }
 
 /**
- * Combines the answer of a fallback with the failed `first` one: if that may have taken effect, a failure here does not
- * change it.
+ * Combines the response of a fallback with the failed `first` response. If the first call may have taken effect and the
+ * fallback fails, the outcome stays unknown.
  */
 export function joined(first: Response, other: Response): Response {
   const { status } = other;

@@ -1,10 +1,10 @@
-/** Gates before an attempt: the pace, a breaker whose probes others wait for, and connections that are all down. */
+/** Checks that can delay or reject an attempt: pacing, a half-open breaker, and all members being down. */
 
 import type { Cause } from '../../model/policy.js';
 import type { Operation } from './edge.js';
 import { type Engine, nothing, REFUSED, TIMEOUT } from './engine.js';
 
-/** Starts the operation's next attempt when all gates are open, or fails it when its time is over. */
+/** Starts the operation's next attempt when all gates are open, or fails it when its time limit expires. */
 export function passGates(engine: Engine, operation: Operation): void {
   const { edge, policy, until } = operation;
   const { kernel } = engine.port;

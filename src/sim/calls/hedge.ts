@@ -1,5 +1,5 @@
 /**
- * Hedging: when to send the same request to another member, because the first has not answered yet.
+ * Hedging: when to send the same request to another member, because the first has not responded yet.
  *
  * J. Dean and L. A. Barroso, "The Tail at Scale", CACM 56(2), 2013.
  */
@@ -10,18 +10,18 @@ import type { Hedge as HedgeData } from '../../model/policy.js';
 const most = { is: 'count', byDefault: '1', positive: true, max: 10_000 } as const;
 
 export const HEDGES: readonly Variant[] = [
-  { name: 'none', about: 'No second request.', example: 'none', arguments: {} },
+  { name: 'none', about: 'No hedged requests.', example: 'none', arguments: {} },
   {
     name: 'after',
     about:
-      'After this time without an answer, and again after the same time, at most this often. onFailure=true, as in gRPC: a retryable failure starts the next request at once, and any other failure ends the call.',
+      'Sends a hedged request each time this delay passes without a response, up to `most` times. With `onFailure=true`, as in gRPC, a retryable failure starts the next request immediately and any other failure ends the call.',
     example: 'after(20ms)',
     arguments: { delay: { is: 'duration' }, most, onFailure: { is: 'flag', byDefault: 'false' } },
   },
   {
     name: 'percentile',
     about:
-      'After a percentile of how long the last so many answers took from the first request on, so that 95% asks twice for one operation in twenty. Begins as soon as five answers are expected beyond it: after 100 answers for 95%, 500 for 99%, or last if that is fewer.',
+      'Sends a hedged request when a call has taken longer than this percentile of recent latencies, so 95% hedges one operation in twenty. `last` is the number of latencies kept, each measured from the first request. Hedging starts once five samples are expected above the percentile: after 100 responses for 95% or 500 for 99%, but at most `last`.',
     example: 'percentile(95%, last=1000)',
     arguments: {
       quantile: { is: 'ratio', positive: true },
@@ -33,10 +33,10 @@ export const HEDGES: readonly Variant[] = [
 
 export interface Hedge {
   readonly most: number;
-  /** Time to wait for the first answer; `undefined` if unknown yet. */
+  /** Time to wait for the first response; `undefined` if not yet known. */
   delay(): Duration | undefined;
   /**
-   * `latency`: time since the first attempt, whichever was answered. Otherwise fast hedges would hide slow first
+   * `latency`: time since the first attempt, whichever attempt succeeded. Otherwise fast hedges would hide slow first
    * attempts.
    */
   answered(latency: Duration): void;
@@ -51,7 +51,7 @@ export function createHedge(data: HedgeData): Hedge | undefined {
   if (data.kind === 'none') return undefined;
   if (data.kind === 'after') return { most: data.most, delay: () => data.delay, answered() {} };
   const { quantile, last } = data;
-  const enough = Math.min(last, answersFor(quantile));
+  const enough = Math.min(last, samplesFor(quantile));
   const latencies: Duration[] = [];
   let next = 0;
   let fresh = 0;
@@ -72,7 +72,7 @@ export function createHedge(data: HedgeData): Hedge | undefined {
   };
 }
 
-/** Number of answers of which {@link BEYOND_MIN} are expected beyond the quantile; `Infinity` for 100 %. */
-const answersFor = (quantile: number): number =>
+/** Number of responses of which {@link BEYOND_MIN} are expected beyond the quantile; `Infinity` for 100 %. */
+const samplesFor = (quantile: number): number =>
   // Allows for rounding: 1 - 0.9 is slightly below 0.1.
   Math.ceil((BEYOND_MIN * (1 - 8 * Number.EPSILON)) / Math.min(quantile, 1 - quantile));

@@ -1,4 +1,4 @@
-/** Counts calls for the audit of conservation. A call in progress must wait for a reply, or be known to be paused. */
+/** Counts calls for the conservation audit. A call in progress must wait for a reply, or be known to be paused. */
 import type { Balance } from '../../model/monitor.js';
 import type { Operation } from './edge.js';
 import type { Waiting } from './waiting.js';

@@ -10,7 +10,7 @@ export const LIMITS: readonly Variant[] = [
   {
     name: 'pool',
     about:
-      'This many concurrent calls; others wait for one to end, at most queue of them and for at most patience, and then fail without being sent.',
+      'A pool that allows this many concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent.',
     example: 'pool(20, queue=100, patience=1s)',
     arguments: {
       size: { is: 'count', positive: true },
@@ -29,14 +29,14 @@ export const LIMITS: readonly Variant[] = [
 export interface Pool<W> {
   /** The present limit. */
   size: number;
-  /** Adaptive limits only: an item was answered, or failed with this cause. */
-  adapt?(who: W, latency: Duration, cause?: Cause): void;
+  /** Adaptive limits only: an item succeeded, or failed with this cause. */
+  adapt?(item: W, latency: Duration, cause?: Cause): void;
   /** `in`: may proceed; `waits`: queued; `refused`: the queue is full. */
-  enter(who: W): 'in' | 'waits' | 'refused';
-  /** Releases a place; returns the waiting item that gets it, if any. `wasUsed`: false if it came too late for its item. */
+  enter(item: W): 'in' | 'waits' | 'refused';
+  /** Releases a slot and returns the waiting item that gets it. `wasUsed` is false if the holder had already expired. */
   leave(wasUsed: boolean): W | undefined;
   /** Removes a waiting item; false if it is not waiting. */
-  giveUp(who: W): boolean;
+  giveUp(item: W): boolean;
 }
 
 interface PoolPort {
@@ -58,7 +58,7 @@ export function createPool<W extends object>(
   let taken = 0;
   return {
     size,
-    enter(who) {
+    enter(item) {
       meter.offered();
       if (taken < size) {
         meter.inUse(++taken);
@@ -68,7 +68,7 @@ export function createPool<W extends object>(
         meter.rejected();
         return 'refused';
       }
-      meter.queued(waiting.add(who).size);
+      meter.queued(waiting.add(item).size);
       return 'waits';
     },
     leave(wasUsed) {
@@ -82,8 +82,8 @@ export function createPool<W extends object>(
       meter.inUse(--taken);
       return undefined;
     },
-    giveUp(who) {
-      if (!waiting.delete(who)) return false;
+    giveUp(item) {
+      if (!waiting.delete(item)) return false;
       meter.rejected();
       meter.queued(waiting.size);
       return true;
@@ -91,7 +91,7 @@ export function createPool<W extends object>(
   };
 }
 
-/** Has no queue. If the limit falls, calls in progress go on. Its meter has the share of the present limit. */
+/** A pool without a queue. Calls in progress continue if the limit falls. The meter reports the share of the limit in use. */
 function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => number, port: PoolPort): Pool<W> {
   const meter = port.meter({ name: `concurrency limit to ${port.group}`, capacity: 1 });
   const adapt = createAdapt(data, uniform);
@@ -99,19 +99,19 @@ function adaptivePool<W extends object>(data: AdaptiveLimit, uniform: () => numb
   let taken = 0;
   return {
     size: Math.min(data.initial, data.max),
-    enter(who) {
+    enter(item) {
       meter.offered();
       if (taken >= this.size) {
         meter.rejected();
         return 'refused';
       }
-      inFlight.set(who, ++taken);
+      inFlight.set(item, ++taken);
       meter.inUse(taken / this.size);
       return 'in';
     },
-    adapt(who, latency, cause) {
-      // A bad request says nothing about the load.
-      if (cause !== 'permanent') this.size = adapt(latency, inFlight.get(who)!, cause !== undefined);
+    adapt(item, latency, cause) {
+      // A bad request is not a sign of overload.
+      if (cause !== 'permanent') this.size = adapt(latency, inFlight.get(item)!, cause !== undefined);
     },
     leave() {
       meter.completed();

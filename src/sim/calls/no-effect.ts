@@ -25,7 +25,7 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }:
   // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
   const forRetries = [
-    // A library's own rule, which this one replaces, also decides how answers are passed on.
+    // A library's own rule, which this one replaces, also decides how responses are passed on.
     (retry === 'safe' || retry === 'failed') && like === 'none' && !hedgesOnFailure && ('retry' as const),
     backoff !== undefined && backoff.kind !== 'none' && ('backoff' as const),
     budget !== undefined && budget.kind !== 'none' && !hedgesOnFailure && ('budget' as const),
@@ -63,11 +63,14 @@ function whyNeverEjects(eject: Eject, members: number): Omit<Unused, 'key'> | un
       hint: `the group has ${members}; add members=${members} to the arguments`,
     };
   if (eject.most === 0)
-    return { needs: 'most above 0%', hint: 'most is the share of the nodes that may be out' };
+    return {
+      needs: 'the argument most to be above 0%',
+      hint: 'most is the largest share of the nodes that may be ejected',
+    };
   if (eject.kind === 'share')
     return eject.share < 1
       ? undefined
-      : { needs: 'a share below 100%', hint: 'a node is ejected only above the share' };
+      : { needs: 'a share below 100%', hint: 'a node is ejected only if its failure rate exceeds the share' };
   // Samuelson's inequality: none of n values is more than sqrt(n - 1) standard deviations from their mean.
   const most = Math.sqrt(members - 1);
   return eject.deviations < most

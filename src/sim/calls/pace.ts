@@ -14,7 +14,7 @@ export const PACES: readonly Variant[] = [
   {
     name: 'cubic',
     about:
-      'No limit until an attempt is throttled. Then the limit falls to the share keep of the measured rate, and grows along a cubic curve that is flat at the old rate. Attempts above the limit wait.',
+      'The rate is unlimited until an attempt is throttled. The limit is then set to `keep` times the measured rate, and grows along a cubic curve that levels off near the previous rate. Attempts above the limit wait.',
     example: 'cubic(70%)',
     arguments: {
       keep: { is: 'ratio', byDefault: '70%', positive: true },
@@ -24,7 +24,7 @@ export const PACES: readonly Variant[] = [
   {
     name: 'throttle',
     about:
-      'Client-side throttling as in Google’s SRE book: an attempt fails unsent with the probability (requests − k × accepts) / (requests + 1), counted over window. Answers and permanent errors are accepts.',
+      'Client-side throttling as in Google’s SRE book. An attempt is rejected locally with probability (requests − k × accepts) / (requests + 1), counted over `window`. Successful responses and permanent errors both count as accepts.',
     example: 'throttle(2, window=2min)',
     arguments: {
       k: { is: 'number', byDefault: '2' },
@@ -47,7 +47,7 @@ type Sleep = (pause: Duration, wake: () => void) => void;
 export class Pace {
   limitPerS = Infinity;
   private measuredPerS = 0;
-  private answers = 0;
+  private responses = 0;
   private period: number;
   /** The last throttling: when, the rate before it, and the seconds until the limit is back at that rate. */
   private cut: { readonly at: Instant; readonly perS: number; readonly backS: number } | undefined;
@@ -63,14 +63,14 @@ export class Pace {
     this.period = Math.floor(now() / PERIOD);
   }
 
-  /** Lets the waiter go when it is its turn, which may be at once. */
+  /** Releases the waiter when its turn comes, which may be immediately. */
   enter(waiter: Waiter, sleep: Sleep): void {
     const isFirst = this.waiting.first === undefined;
     this.waiting.push(waiter);
     if (isFirst) this.release(sleep);
   }
 
-  /** An attempt has ended; without a cause if it was answered. */
+  /** Records the end of an attempt. `cause` is `undefined` if it succeeded. */
   ended(cause: Cause | undefined): void {
     const now = this.now();
     const { keep, growth } = this.data;
@@ -110,12 +110,12 @@ export class Pace {
   }
 
   private measure(now: Instant): void {
-    this.answers++;
+    this.responses++;
     const period = Math.floor(now / PERIOD);
     if (period === this.period) return;
-    const perS = (this.answers * SECOND) / ((period - this.period) * PERIOD);
+    const perS = (this.responses * SECOND) / ((period - this.period) * PERIOD);
     this.measuredPerS = WEIGHT * perS + (1 - WEIGHT) * this.measuredPerS;
-    this.answers = 0;
+    this.responses = 0;
     this.period = period;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Balancing by weights that connection errors lower, as measured for undici's `BalancedPool`.
+ * Weighted balancing in which connection errors lower a member's weight, as measured for undici's `BalancedPool`.
  *
- * Only a new connection raises a weight. So a member that is back keeps a small share for as long as its open
+ * Only a new connection raises a weight. A recovered member therefore keeps a small share for as long as its open
  * connections are enough. The order is the interleaved weighted round robin of Linux Virtual Server.
  */
 import type { Instant } from '../../kernel/time.js';
@@ -15,13 +15,13 @@ export function withPenalties(
   members: readonly NodeId[],
   now: () => Instant,
 ) {
-  const states = members.map((id) => ({ id, weight, connections: 0, underWay: 0, usedAt: 0 }));
+  const states = members.map((id) => ({ id, weight, connections: 0, inFlight: 0, usedAt: 0 }));
   const byId = new Map(states.map((state) => [state.id, state]));
   let turn = -1;
   let level = 0;
   const connected = (id: NodeId): void => {
     const state = byId.get(id);
-    if (state === undefined || state.connections >= state.underWay) return;
+    if (state === undefined || state.connections >= state.inFlight) return;
     state.connections++;
     state.weight = Math.min(weight, state.weight + penalty);
   };
@@ -41,13 +41,13 @@ export function withPenalties(
     },
     sent(id: NodeId): void {
       const state = byId.get(id);
-      if (state !== undefined && state.underWay++ === 0 && now() - state.usedAt >= idle)
+      if (state !== undefined && state.inFlight++ === 0 && now() - state.usedAt >= idle)
         state.connections = 0;
     },
     ended(id: NodeId): void {
       const state = byId.get(id);
       if (state === undefined) return;
-      state.underWay--;
+      state.inFlight--;
       state.usedAt = now();
     },
     prefer: connected,

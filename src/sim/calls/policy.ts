@@ -1,7 +1,7 @@
 /**
  * The properties of a call policy: their syntax in scenario files, and their defaults.
  *
- * The same under `calls:` of a node group and for clients.
+ * The same properties apply to clients and under `calls:` of a node group.
  */
 import type { z } from 'zod';
 import type { Json } from '../../kernel/json.js';
@@ -82,7 +82,7 @@ const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
 const same = <T extends Json>(value: T): Json => value;
 const time = (value: number): Json => (value === Infinity ? 'unlimited' : durationNotation(value));
 const itself = (value: Duration): readonly Duration[] => [value];
-/** Only longer durations, because more timeouts are no simplification. */
+/** Proposes only longer durations, because causing more timeouts does not simplify a run. */
 const rounder = (value: Duration): readonly Duration[] => (value === Infinity ? [] : rounderAbove(value));
 const amount = (value: number): Json => (value === Infinity ? 'unlimited' : value);
 
@@ -93,7 +93,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       expected: 'a library such as got@16',
       examples: LIKES.map(({ example }) => example),
       about:
-        'A real client library, with its measured habits. It supplies the keys, and the arguments of their values, that are left out beside it.',
+        'A real client library to imitate. Its measured defaults apply to all keys and arguments that this policy does not set.',
     }),
     print: same,
   },
@@ -103,7 +103,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       positive: true,
       unlimited: true,
       about:
-        'Timeout of one attempt, including redirects. Beside a longer deadline and no attempts, the default is that deadline.',
+        'Timeout of one attempt, including redirects. If the policy sets a `deadline` longer than the default timeout and does not set `attempts`, the timeout defaults to that deadline.',
     }),
     print: time,
     times: itself,
@@ -114,7 +114,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       is: 'duration',
       positive: true,
       unlimited: true,
-      about: 'Limit on the whole operation, including all attempts and pauses.',
+      about: 'Time limit for the whole operation, including all attempts and pauses.',
     }),
     print: time,
     times: itself,
@@ -124,7 +124,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     field: field({
       is: 'flag',
       about:
-        'The time left goes along with each request, so that services and stations further down begin nothing after it. Time on the way does not count: no clock sees it. Only a deadline goes along, a timeout does not.',
+        'Propagates the deadline: each request carries the remaining time, and downstream services start no work after it expires. Time spent on the network is not deducted. The `timeout` is never propagated.',
     }),
     print: same,
   },
@@ -140,42 +140,54 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   },
   retry: retryRule(RETRY_RULES),
   backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
-  pushback: oneOfMany(PUSHBACKS, 'a rule', 'What to do when a server asks for a pause before the retry.'),
+  pushback: oneOfMany(
+    PUSHBACKS,
+    'a rule',
+    'What to do when a server requests a delay before the retry, as with Retry-After.',
+  ),
   budget: oneOfMany(BUDGETS, 'a budget', 'A limit on the number of retries.'),
-  pace: oneOfMany(PACES, 'a pace', 'A limit on the rate of attempts, which adapts to throttling.'),
+  pace: oneOfMany(PACES, 'a pacing rule', 'A limit on the rate of attempts, which adapts to throttling.'),
   hedge: oneOfMany(
     HEDGES,
-    'a hedge',
-    'When to send a second request to another member before the first has answered.',
+    'a hedging rule',
+    'When to send a second request to another member before the first has responded.',
   ),
   cancel: {
     field: field({
       is: 'name',
       options: ['never', 'on-answer', 'on-start'],
       about:
-        'When attempts that are no longer needed are cancelled: never, when another one is answered, or when the service of another one begins, after which no more are sent.',
+        'When redundant attempts are cancelled: never, when another attempt receives a response, or when a server starts work on another attempt. In the last case, no further hedged requests are sent.',
     }),
     print: same,
   },
-  breaker: oneOfMany(BREAKERS, 'a breaker', 'When to stop sending requests for a while.'),
+  breaker: oneOfMany(
+    BREAKERS,
+    'a breaker',
+    'The circuit breaker, which temporarily stops requests to a failing callee.',
+  ),
   limit: oneOfMany(LIMITS, 'a limit', 'Limit on concurrent calls, as with a pool of connections.'),
-  balance: oneOfMany(BALANCES, 'a balance', 'Which member gets the request.'),
-  eject: oneOfMany(EJECTS, 'an ejection', 'When a member that fails gets no requests for a while.'),
+  balance: oneOfMany(BALANCES, 'a balancing algorithm', 'How to choose the member that receives a request.'),
+  eject: oneOfMany(
+    EJECTS,
+    'an ejection rule',
+    'Outlier detection: when to stop using a failing member temporarily.',
+  ),
   reconnect: oneOfMany(
     BACKOFFS,
     'a backoff',
-    'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail at once if none is left. none: a refusal is an ordinary failure.',
+    'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail immediately if no member is left. With `none`, a refused connection is an ordinary failure.',
   ),
   fallback: oneOfMany(
     FALLBACKS,
     'a fallback',
-    'The substitute when no member answers. It counts as answered, and as degraded.',
+    'The substitute response when the call fails. The operation then counts as successful but degraded.',
   ),
   idempotencyKeys: {
     field: field({
       is: 'flag',
       about:
-        'All attempts carry the id of their operation, so that a store applies it once. Without it each attempt is an operation of its own, and so is each retry of a proxy.',
+        'All attempts carry the id of their operation, so that a store applies it once. If false, the store treats each attempt, including each retry by a proxy, as a separate operation.',
     }),
     print: same,
   },
@@ -185,7 +197,7 @@ const KEYS = Object.keys(POLICY) as readonly (keyof Policy)[];
 
 type PolicyFields = { readonly [K in keyof Policy]: z.ZodOptional<z.ZodType<Policy[K]>> };
 
-/** The fields of a section, all optional, with their defaults. */
+/** The fields of a policy mapping, all optional, with their defaults. */
 export function policyFields(defaults: Policy): PolicyFields {
   const field = <K extends keyof Policy>(key: K) => {
     const { field: read, print } = POLICY[key];
@@ -202,7 +214,7 @@ const keywordLike = <K extends keyof Policy>(
   (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ??
   POLICY[key];
 
-/** The fields of a section that names this program. */
+/** The fields of a policy mapping that names this program. */
 export const fieldsLike = (program: Program): PolicyFields =>
   Object.fromEntries(
     KEYS.map((key) => [key, keywordLike(key, program).field.optional()]),
@@ -229,8 +241,8 @@ export function timesOf(
   policy: Partial<Policy>,
 ): readonly { readonly keyword: string; readonly length: Duration }[] {
   const times = <K extends keyof Policy>(key: K) => POLICY[key].times?.(policy[key]!) ?? [];
-  return KEYS.filter((key) => policy[key] !== undefined).flatMap((word) =>
-    times(word).map((length) => ({ keyword: word, length })),
+  return KEYS.filter((key) => policy[key] !== undefined).flatMap((property) =>
+    times(property).map((length) => ({ keyword: property, length })),
   );
 }
 
@@ -239,9 +251,10 @@ export function* shrinkPolicies(
   policy: Partial<Policy>,
 ): Iterable<{ readonly keyword: string; readonly policy: Partial<Policy> }> {
   const shrink = <K extends keyof Policy>(key: K) => POLICY[key].shrink?.(policy[key]!) ?? [];
-  for (const word of KEYS)
-    if (policy[word] !== undefined)
-      for (const value of shrink(word)) yield { keyword: word, policy: { ...policy, [word]: value } };
+  for (const property of KEYS)
+    if (policy[property] !== undefined)
+      for (const value of shrink(property))
+        yield { keyword: property, policy: { ...policy, [property]: value } };
 }
 
 /** Complexity of a policy: the number of ways to simplify its values. */

@@ -12,7 +12,7 @@ export interface CallsPort {
   readonly run: (node: NodeId, run: () => void) => void;
   /** Increments a counter of the node: `retries`, `hedges`. */
   readonly count: (node: NodeId, what: string) => void;
-  /** Whether the node exists and can answer. */
+  /** Whether the node exists and can respond to requests. */
   readonly answers: (node: NodeId) => boolean;
   /** The node's state for calls to that group. */
   readonly edge: (node: NodeId, group: string) => Edge;

@@ -61,7 +61,7 @@ export const argumentsOf = ({ policy, features }: Program, key: keyof Policy, ki
     .find((each) => each.kind === kind) ?? {};
 
 /**
- * The policy with its program's properties and arguments wherever it has none of its own.
+ * Fills in the properties and arguments that the policy omits from the library named by `like`.
  *
  * @throws if `like` names no program
  */
@@ -79,6 +79,6 @@ export function withProgram(policy: Partial<Policy>): Partial<Policy> {
       ? { ...argumentsOf(program, key as keyof Policy, value.kind), ...value }
       : value,
   ]);
-  // `like` comes first, so that shrinking replaces it by its words before it tries to drop those.
+  // `like` comes first, so that shrinking replaces it by explicit properties before it tries to drop them.
   return { like: policy.like, ...program.policy, ...Object.fromEntries(own) };
 }

@@ -33,7 +33,7 @@ function chooseAnother(operation: Operation): NodeId {
   return to;
 }
 
-/** For balancers that spread second requests: each other member gets one before the first is asked again. */
+/** For balancers that spread second requests: every other member is tried before the first is tried again. */
 function spread(operation: Operation): NodeId | undefined {
   const { edge, asked, firstTarget, tries, hedges } = operation;
   const { members, balancer } = edge;
@@ -58,7 +58,7 @@ export function requestOf(
   const { session, sequence, operationSeed } = keyless ? stepOf(outgoing, id, 0) : outgoing;
   const { request: spec, tokens, priority, parent, depth } = outgoing;
   const request = withMeta(spec, {
-    // A handshake has a kind of its own, so that it reaches no handler.
+    // A handshake has a separate message kind, so that it reaches no handler.
     kind: (spec === CONNECT ? HANDSHAKE : 'request') as 'request',
     from: caller,
     id,
@@ -79,11 +79,11 @@ export function requestOf(
   return keyless ? Object.assign(request, { keyless }) : request;
 }
 
-/** A proxy adds no key, and its client library removes none. `idempotencyKeys: false` without a library does. */
+/** A proxy forwards a key but never adds one. Only `idempotencyKeys: false` without `like` removes the key. */
 const sendsKey = ({ cameWithKey }: OutgoingRequest, { idempotencyKeys, like }: Policy): boolean =>
   cameWithKey === undefined ? idempotencyKeys : cameWithKey && (idempotencyKeys || like !== 'none');
 
-/** The only request of a session, whose sender waits for no answer. Has the fields of others, in the same order. */
+/** A one-way request, in a session of its own. It has the same fields as other requests, in the same order. */
 export const oneWayRequest = ({ caller }: Edge, request: RequestSpec, id: number, session: number): Request =>
   withMeta(request, {
     kind: 'request',

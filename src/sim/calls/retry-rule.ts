@@ -14,13 +14,23 @@ export const CAUSES: readonly Cause[] = [
 ];
 
 export const RETRY_RULES: readonly Variant[] = [
-  { name: 'any', about: 'Everything without an answer.', example: 'any', arguments: {} },
-  { name: 'safe', about: 'Reads, and what certainly did not happen.', example: 'safe', arguments: {} },
-  { name: 'failed', about: 'Only what certainly did not happen.', example: 'failed', arguments: {} },
+  { name: 'any', about: 'Retries after any failure or timeout.', example: 'any', arguments: {} },
+  {
+    name: 'safe',
+    about: 'Retries reads, and attempts that certainly had no effect.',
+    example: 'safe',
+    arguments: {},
+  },
+  {
+    name: 'failed',
+    about: 'Retries only attempts that certainly had no effect.',
+    example: 'failed',
+    arguments: {},
+  },
   {
     name: 'on',
     about:
-      'These causes for the named operations, and others for the rest. Causes: error (as HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke; under this rule, a crash resets the requests in progress), timeout, unsent (stopped by the breaker or the pool). most limits attempts and hedged requests together. failEarly=false: a pause that outlasts the deadline fails the call at the deadline, not at once.',
+      'Retries the listed `operations` after these causes of failure, and all other operations after the causes in `others`. The causes are error (as HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke; under this rule, a crash resets the requests in progress), timeout, unsent (stopped by the breaker or the pool). `most` limits the total of attempts and hedged requests. With `failEarly=false`, a call whose backoff would pass the deadline fails at the deadline instead of immediately.',
     example: 'on([error, refused], operations=[get, put])',
     arguments: {
       causes: { is: 'names', options: CAUSES },
@@ -32,7 +42,7 @@ export const RETRY_RULES: readonly Variant[] = [
   },
 ];
 
-/** `f`: name of the operation. `hadNoEffect`: the attempt certainly did not happen. */
+/** `f`: name of the operation. `hadNoEffect`: the attempt certainly had no effect. */
 export function isRetryable(retry: RetryRule, f: string, cause: Cause, hadNoEffect: boolean): boolean {
   if (typeof retry === 'string')
     return retry === 'any' || hadNoEffect || (retry === 'safe' && READS.includes(f));

@@ -11,19 +11,19 @@ import { isRetryable, mostRequests } from './retry-rule.js';
 /** Pause after a redirect without a target, or after all members refused: there may be an election. */
 export const REST: Duration = 10 * MILLISECOND;
 
-/** An attempt has failed. Schedules the next request if there is one; returns whether the operation goes on. */
+/** An attempt has failed. Schedules the next request if there is one; returns whether the operation continues. */
 export function goesOn(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
   const { edge, policy, question: outgoing } = operation;
   const mayRepeat = isRetryable(policy.retry, outgoing.request.f, cause, answer.status === 'fail');
   if (mayRepeat) edge.budget?.failed?.();
   if (policy.hedge.kind === 'after' && policy.hedge.onFailure)
-    return mayRepeat && hedgeAtOnce(engine, operation, answer, policy.hedge.most);
-  return operation.last !== undefined || (mayRepeat && again(engine, operation, answer, cause));
+    return mayRepeat && hedgeAfterFailure(engine, operation, answer, policy.hedge.most);
+  return operation.last !== undefined || (mayRepeat && scheduleRetry(engine, operation, answer, cause));
 }
 
 /**
- * Sends the same request to another member, if the `nth` request is still the latest and no member has answered or,
- * depending on the policy, started.
+ * Sends a hedged request if the `nth` request is still the latest and no member has responded. Depending on the policy,
+ * it is also skipped if a member has started work.
  */
 export function sendHedge(engine: Engine, operation: Operation, nth: number): void {
   const { over, tries, hedges, last } = operation;
@@ -33,7 +33,7 @@ export function sendHedge(engine: Engine, operation: Operation, nth: number): vo
   engine.begin(operation);
 }
 
-function hedgeAtOnce(engine: Engine, operation: Operation, answer: Response, most: number): boolean {
+function hedgeAfterFailure(engine: Engine, operation: Operation, answer: Response, most: number): boolean {
   const { edge, policy, hedges, until } = operation;
   const retries = retriesOf(operation);
   const pause = agreedPause(policy, 0, answer.failure?.retryAfter);
@@ -55,7 +55,7 @@ function countHedge(engine: Engine, operation: Operation): void {
   engine.port.count(operation.edge.caller, 'hedges');
 }
 
-function again(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
+function scheduleRetry(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
   const { edge, policy, tries, until } = operation;
   if (tries >= policy.attempts || !mayAdd(engine, operation)) return false;
   const pause = nextPause(operation, answer, cause);
@@ -80,7 +80,7 @@ function again(engine: Engine, operation: Operation, answer: Response, cause: Ca
   return true;
 }
 
-/** In ns; `Infinity` if the server's answer rules out a retry. */
+/** In ns; `Infinity` if the server's response rules out a retry. */
 function nextPause(operation: Operation, { failure, code }: Response, cause: Cause): Duration {
   const { edge, policy, tries } = operation;
   const { retry, pushback, backoff, attempts } = policy;
@@ -89,7 +89,7 @@ function nextPause(operation: Operation, { failure, code }: Response, cause: Cau
   if (failure?.retryAfter !== undefined && pushback.kind === 'exactly' && pushback.restart)
     retries.pauses = new Pauses(backoff, edge);
   if (pause > 0 || cause === 'timeout') return pause;
-  // Virtual time must advance. Libraries do not rest, but an endless loop needs more than a nanosecond per round.
+  // Virtual time must advance. Libraries retry immediately, but an endless loop needs more than a nanosecond per round.
   if (typeof retry !== 'string') return attempts === Infinity ? MILLISECOND : 1;
   // All members share the breaker and the pool, so another member would not help an attempt that was never sent.
   return cause === 'unsent' || (code === 'refused' && tries % edge.members.length === 0) ? REST : 1;

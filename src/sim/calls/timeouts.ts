@@ -1,8 +1,8 @@
 /**
- * Timeouts of all attempts. Most are answered long before, and never get an event.
+ * Timeouts of all attempts. Most attempts end long before their timeout and never need an event.
  *
- * One timer is set to the earliest timeout of the attempts that were sent since it last fired. When it fires, those of
- * them that still wait get an event of their own.
+ * One timer is set to the earliest timeout of the attempts that were sent since it last fired. When it fires, each of
+ * those attempts that is still waiting gets its own event.
  */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
@@ -40,7 +40,7 @@ export class Timeouts {
     this.kernel.setTimer(this.timer, attempt.endsAt);
   }
 
-  /** Gives an attempt its own event. Needed if it goes on without waiting for a reply. */
+  /** Gives an attempt its own event. Needed if the attempt continues without waiting for a reply. */
   arm(attempt: Attempt): void {
     if (attempt.armed) return;
     attempt.armed = true;

@@ -20,7 +20,7 @@ export interface Active {
   readonly nodes: readonly NodeId[];
   readonly unit: string;
   affected(): number;
-  /** Why it touched nothing, if so. */
+  /** The reason why the fault affected nothing. */
   whyIdle?(): string;
   /** When the last message that it delayed arrives, which may be after its end. */
   settledAt?(): Instant;
@@ -29,6 +29,6 @@ export interface Active {
   end(): void;
   /** Whether its effect ended early because another fault restarted or crashed its nodes. */
   isOver?(): boolean;
-  /** Effects that outlast it; called after its end. */
+  /** Returns the effects that remain after the fault. Called when the fault has ended. */
   left?(): Leftovers | undefined;
 }

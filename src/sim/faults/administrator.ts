@@ -1,8 +1,8 @@
 /**
  * The administrator: a node that sends the requests of a fault plan, such as a change of membership.
  *
- * It retries until the request is carried out or the attempts are used up, at the node it was redirected to or else at
- * what the selector then resolves to. A failed request is sent anew, as another operation.
+ * It retries until the request succeeds or the attempts are used up. A retry goes to the node named in a redirect, or
+ * else to the node that the selector matches at that time. After a failure, the retry counts as a new operation.
  */
 
 import type { Json } from '../../kernel/json.js';
@@ -38,25 +38,25 @@ export interface Administrator {
 /** Creates the administrator's node in the world. */
 export function createAdministrator(world: World): Administrator {
   const { kernel } = world;
-  const errands: Errand[] = [];
+  const requests: RetriedRequest[] = [];
   const group = world.addGroup({
     name: NAME,
     count: 1,
     receive: (_, message) => {
       if (message.kind === 'reply')
-        errands[(message as Reply).id - 1]?.answered(message as Reply, kernel.now);
+        requests[(message as Reply).id - 1]?.onReply(message as Reply, kernel.now);
     },
   });
   const self = group.members[0]!;
-  const again = kernel.handler((id) => errands[id - 1]!.again());
-  kernel.describe(again, { describe: (id) => `request ${id} of the administrator is asked again` });
+  const retry = kernel.handler((id) => requests[id - 1]!.retry());
+  kernel.describe(retry, { describe: (id) => `the administrator retries request ${id}` });
   return {
     ask(action, draw) {
       const first = resolve(world, action.node, draw)[0];
       if (first === undefined) return undefined;
       const value = action.nodes === undefined ? action.value : resolve(world, action.nodes, draw);
-      const id = errands.length + 1;
-      const errand = new Errand(
+      const id = requests.length + 1;
+      const retried = new RetriedRequest(
         (to, sequence) => {
           const session = ownSession(self, id);
           const request: Request = {
@@ -71,17 +71,17 @@ export function createAdministrator(world: World): Administrator {
           };
           world.send(self, to, request);
         },
-        () => kernel.schedule(kernel.now + RETRY_INTERVAL, again, id, 0, undefined),
+        () => kernel.schedule(kernel.now + RETRY_INTERVAL, retry, id, 0, undefined),
         (last) => resolve(world, action.node, draw)[0] ?? last,
       );
-      errands.push(errand);
-      errand.ask(first);
-      errand.wait();
+      requests.push(retried);
+      retried.ask(first);
+      retried.wait();
       return {
         nodes: [first],
         unit: 'requests carried out',
-        affected: () => (errand.doneAt === undefined ? 0 : 1),
-        doneAt: () => errand.doneAt,
+        affected: () => (retried.doneAt === undefined ? 0 : 1),
+        doneAt: () => retried.doneAt,
         end: () => {},
       };
     },
@@ -89,38 +89,38 @@ export function createAdministrator(world: World): Administrator {
 }
 
 /** One request, retried until it is carried out. */
-class Errand {
+class RetriedRequest {
   doneAt: Instant | undefined;
-  private asks = 0;
+  private attempts = 0;
   private sequence = 1;
-  private asked: NodeId = -1;
+  private target: NodeId = -1;
   private redirected = false;
 
   constructor(
     private readonly send: (to: NodeId, sequence: number) => void,
-    /** Schedules {@link again}. */
+    /** Schedules {@link retry}. */
     readonly wait: () => void,
     private readonly find: (last: NodeId) => NodeId,
   ) {}
 
   ask(to: NodeId): void {
-    if (this.doneAt !== undefined || this.asks >= MAX_ATTEMPTS) return;
-    this.asks++;
-    this.asked = to;
+    if (this.doneAt !== undefined || this.attempts >= MAX_ATTEMPTS) return;
+    this.attempts++;
+    this.target = to;
     this.send(to, this.sequence);
   }
 
-  again(): void {
-    if (this.doneAt !== undefined || this.asks >= MAX_ATTEMPTS) return;
-    this.ask(this.redirected ? this.asked : this.find(this.asked));
+  retry(): void {
+    if (this.doneAt !== undefined || this.attempts >= MAX_ATTEMPTS) return;
+    this.ask(this.redirected ? this.target : this.find(this.target));
     this.redirected = false;
     this.wait();
   }
 
-  answered({ status, to }: Reply, now: Instant): void {
+  onReply({ status, to }: Reply, now: Instant): void {
     if (status === 'ok') this.doneAt ??= now;
     else if (status === 'fail') this.sequence++;
-    else if (status === 'redirect' && to !== undefined && to !== this.asked) {
+    else if (status === 'redirect' && to !== undefined && to !== this.target) {
       this.redirected = true;
       this.ask(to);
     }

@@ -17,7 +17,7 @@ export const ask: FaultKeyword<AdminRequest> = {
   about: 'An administrator sends a node a request, such as a change of membership.',
   example: 'ask: leader(db), f: transfer',
   fields: () => ({
-    ask: selector('The node that gets the request.'),
+    ask: selector('The node that receives the request.'),
     f: field({
       is: 'text',
       expected: 'the name of a request',
@@ -70,7 +70,7 @@ export const ask: FaultKeyword<AdminRequest> = {
 const drawAnyone = (choose: Choose, group: Target): Selector =>
   chance(choose, 0.5) ? generateNode(choose, group) : { kind: 'random', of: groupOf(group), count: 1 };
 
-/** Draws the argument of a membership change: all, all but one, a majority or any number of members. */
+/** Generates the argument of a membership change: all, all but one, a majority or any number of members. */
 function drawMemberSet(choose: Choose, group: Target, min: number): Selector {
   const { count } = group;
   const least = Math.min(count, Math.max(1, min));

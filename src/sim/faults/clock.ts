@@ -1,4 +1,4 @@
-/** Clock faults: a jump moves the wall clock for good, a drift lasts as long as the fault. */
+/** Clock faults: a jump moves the wall clock permanently; a drift lasts as long as the fault. */
 
 import { type Choose, chance, spread, weighted } from '../../kernel/choose.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
@@ -20,7 +20,7 @@ export const clock = hitsNodes<ClockFault>({
     jump: field({
       is: 'duration',
       signed: true,
-      about: 'Moves the wall clock by this much at once; backwards if negative.',
+      about: 'Steps the wall clock by this amount. A negative value moves it backwards.',
     }).optional(),
     drift: field({
       is: 'ratio',
@@ -63,7 +63,7 @@ export const clock = hitsNodes<ClockFault>({
   },
   isInstant: ({ drift }) => drift === 0,
   weight: 2,
-  canDraw: (_, group) => canJump(group) || (group.driftMax >= 1e-6 && mindsDrift(group)),
+  canDraw: (_, group) => canJump(group) || (group.driftMax >= 1e-6 && isAffectedByDrift(group)),
   draw,
   *shrink(action) {
     if (action.drift !== 0) yield { ...action, jump: 0 };
@@ -72,12 +72,13 @@ export const clock = hitsNodes<ClockFault>({
   complexity: ({ jump, drift }) => 10 + Number(jump !== 0) + Number(drift !== 0),
 });
 
-/** Whether the group tolerates jumps of its wall clocks, and reads them at all. */
+/** Whether the group reads its wall clocks and tolerates clock jumps. */
 export const canJump = ({ never, readsWallClock }: Target): boolean =>
   readsWallClock && !never.has('clock-jump');
 
 /** Whether drift has an effect: in a service that reads no wall clock it changes only timeouts. */
-const mindsDrift = ({ readsWallClock, edges }: Target): boolean => readsWallClock || edges.length === 0;
+const isAffectedByDrift = ({ readsWallClock, edges }: Target): boolean =>
+  readsWallClock || edges.length === 0;
 
 /** Share of clock faults that are only a jump, where drift is possible too. */
 const JUMP_ALONE = 0.8;
@@ -109,7 +110,7 @@ function draw(
   return jump === 0 && drift === 0 ? undefined : { kind: 'clock', nodes, jump, drift };
 }
 
-/** Draws a jump of any order of magnitude, or about as long as the models' own times. */
+/** Generates a jump of any order of magnitude, or one close to a timeout or lease of the models. */
 const drawJump = (choose: Choose, times: readonly Duration[]): Duration =>
   times.length > 0 && chance(choose, 0.6)
     ? generateNear(choose, times)

@@ -14,14 +14,14 @@ export interface Crash extends OnNodes {
 
 export const crash = hitsNodes<Crash>({
   name: 'crash',
-  about: 'Nodes crash, and start again when it ends.',
+  about: 'Nodes crash, and restart when the fault ends.',
   example: 'crash: random(db)',
-  hits: 'Nodes that crash, and start again when it ends.',
+  hits: 'Nodes that crash, and restart when the fault ends.',
   fields: () => ({
     disk: field({
       is: 'name',
       options: ['lose', 'tear'],
-      about: 'Fate of unsynced writes; that of the group’s disk if left out.',
+      about: 'What happens to unsynced writes. Defaults to the setting of the group’s disk.',
     }).optional(),
   }),
   read: ({ disk }, nodes) => ({ kind: 'crash', nodes, disk: disk as Crash['disk'] }),

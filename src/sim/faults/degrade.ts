@@ -36,12 +36,13 @@ const ONE_EDGE = 0.5;
 
 const ofNodes = hitsNodes<Degrade>({
   name: 'degrade',
-  about: 'The links between these nodes and all others, or only those to the nodes under to, become worse.',
+  about:
+    'Degrades the network links of these nodes. With `to`, only the links to the nodes listed there are affected.',
   example: 'degrade: db/1, loss: 10%',
-  hits: 'Nodes whose links become worse.',
+  hits: 'Nodes whose links are degraded.',
   hitsClients: true,
   fields: (outside) => ({
-    to: selector('The nodes at the other end of these links; all others if left out.').optional(),
+    to: selector('The nodes at the other end of these links. Defaults to all other nodes.').optional(),
     ...optionalLinkFields(outside),
   }),
   oneOf: LINK_KEYS,

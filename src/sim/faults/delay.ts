@@ -1,4 +1,4 @@
-/** Delay: nodes handle everything late and one at a time: messages, timers, completions. */
+/** Delay: nodes handle messages, timers and job completions late and one at a time. */
 import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { compileDraw } from '../world/draw.js';
@@ -15,11 +15,11 @@ export interface Delay extends OnNodes {
 
 export const delay = hitsNodes<Delay>({
   name: 'delay',
-  about: 'Nodes handle every message, timer and completion later, one at a time.',
+  about: 'Nodes handle each message, timer and job completion after a delay, one at a time.',
   example: 'delay: db/1, by: 20ms',
-  hits: 'Nodes that handle every message, timer and completion later.',
+  hits: 'Nodes that handle each message, timer and job completion after a delay.',
   fields: (outside) => ({
-    by: distribution('duration', 'How much later each of them is handled.', outside),
+    by: distribution('duration', 'The delay for each message, timer and job completion.', outside),
   }),
   read: ({ by }, nodes) => (by === undefined ? undefined : { kind: 'delay', nodes, by: by as Distribution }),
   print: ({ by }) => ({ by: printDistribution(by) }),

@@ -75,15 +75,15 @@ export const disk = hitsNodes<DiskFault>({
   canDraw: (_, { syncsDisk, never }) => syncsDisk || !never.has('record-lost'),
   draw(choose, { healedAt }, group, moment) {
     const nodes = generateTargets(choose, group, moment, 0.15);
-    const trouble = weighted(choose, [
+    const mode = weighted(choose, [
       [0.6, 'slow'],
-      // A node may wait for ever for a sync that never completes; that is no violation.
+      // A node may wait forever for a sync on a full disk, which is not a liveness violation.
       [healedAt === undefined ? 0.25 : 0, 'full'],
       [group.never.has('record-lost') ? 0 : 0.4, 'corrupt'],
     ] as const);
-    const sync = trouble === 'slow' ? generateDelay(choose, 2, 500) : undefined;
-    const corrupt = trouble === 'corrupt' ? generateShare(choose, 0.005, 0.5) : 0;
-    return { kind: 'disk', nodes, sync, full: trouble === 'full', corrupt };
+    const sync = mode === 'slow' ? generateDelay(choose, 2, 500) : undefined;
+    const corrupt = mode === 'corrupt' ? generateShare(choose, 0.005, 0.5) : 0;
+    return { kind: 'disk', nodes, sync, full: mode === 'full', corrupt };
   },
   *shrink(action) {
     const { sync, full, corrupt } = action;

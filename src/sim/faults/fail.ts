@@ -1,4 +1,4 @@
-/** Failing requests: nodes answer a share of their requests with an error. */
+/** Failing requests: nodes respond to a share of their requests with an error. */
 import type { Duration } from '../../kernel/time.js';
 import { byDefault, field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
@@ -26,9 +26,9 @@ export interface Fail extends OnNodes {
 
 export const fail = hitsNodes<Fail>({
   name: 'fail',
-  about: 'Nodes reject a share of the requests that they get, without executing them.',
+  about: 'Nodes reject a share of the requests that they receive, without executing them.',
   example: 'fail: payments, share: 20%',
-  hits: 'Nodes that reject requests without executing them, decided at random for each attempt. Hunts draw this fault only where kinds names it.',
+  hits: 'Nodes that reject requests without executing them. Each attempt is rejected independently at random. Hunts generate this fault only if `kinds` lists it.',
   fields: () => ({
     share: byDefault(
       field({ is: 'ratio', positive: true, about: 'Share of the requests that fail.' }),
@@ -39,13 +39,13 @@ export const fail = hitsNodes<Fail>({
         is: 'name',
         options: Object.keys(ERRORS),
         about:
-          'What callers see. error: as HTTP 503; throttled: as 429; permanent: as 400; reset: the connection breaks, but the node executes the request.',
+          'The error that callers see: `error` is like HTTP 503, `throttled` like 429 and `permanent` like 400. With `reset`, the connection breaks but the node executes the request.',
       }),
       'error',
     ),
     retryAfter: field({
       is: 'duration',
-      about: 'The pause that the nodes ask for before a retry.',
+      about: 'How long the nodes instruct callers to wait before a retry, like the HTTP header Retry-After.',
     }).optional(),
   }),
   read: ({ share, as, retryAfter }, nodes) =>

@@ -1,4 +1,4 @@
-/** Definition of a kind of fault: its syntax, its effect on the world, and how hunts draw and simplify it. */
+/** Definition of a kind of fault: its syntax, its effect on the world, and how hunts generate and shrink it. */
 
 import type { Choose } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
@@ -19,39 +19,39 @@ export type Printed = Readonly<Record<string, Json | undefined>>;
 export interface FaultKeyword<A extends Action> extends Keyword {
   /** The key that names the kind in a file; its value selects the nodes to hit. */
   readonly name: A['kind'];
-  /** The fields of its section, its own key first, without `at`, `for`, `every` and `until`. */
+  /** The fields of the fault's mapping, starting with the key that names it, without `at`, `for`, `every` and `until`. */
   fields(outside: Outside): Fields;
   /** At least one of these properties must be given. */
   readonly oneOf?: readonly string[];
-  /** Builds the action; `undefined` if a needed value had a problem, which was reported then. */
+  /** Builds the action; `undefined` if a required value is invalid, which has already been reported. */
   read(values: Values<Fields>): A | undefined;
-  /** The value of its own key, and its properties. */
+  /** Returns the fault's keys and values as they appear in a scenario file. */
   print(action: A): Printed;
-  /** All selectors in it. */
+  /** All selectors in the action. */
   selectors(action: A): readonly Selector[];
   /** The same action with each selector replaced. */
   withSelectors(action: A, other: (selector: Selector) => Selector): A;
-  /** Whether it can hit client groups. */
+  /** Whether the fault can hit client groups. */
   readonly hitsClients?: true;
-  /** The only model whose nodes it can hit, if there is one. */
+  /** The only model whose nodes the fault can hit; any model if omitted. */
   readonly hitsModel?: string;
-  /** Whether it takes effect in an instant, and has no `for`. */
+  /** Whether the fault is instantaneous and therefore has no `for`. */
   readonly instant?: true;
-  /** The same, where it depends on the action. */
+  /** Like `instant`, for faults that are instantaneous only with some parameters. */
   isInstant?(action: A): boolean;
-  /** Whether nodes record it in traces themselves. */
+  /** Whether the nodes write the fault to the trace, so that the scheduler must not. */
   readonly isMarked?: true;
 
-  /** Starts it; `undefined` if no node matches at this instant. */
+  /** Starts the fault; `undefined` if no node matches at this instant. */
   inject(world: World, action: A, draw: Stream, administrator: Administrator): Active | undefined;
 
-  /** False if hunts draw it only when `kinds` names it. */
+  /** False if hunts generate the fault only when `kinds` lists it. */
   readonly isDrawnByDefault?: false;
   /** Relative frequency in hunts. */
   readonly weight: number;
-  /** Whether the group's model tolerates it, and it would have an effect. */
+  /** Whether the group's model tolerates the fault and would be affected by it. */
   canDraw(cluster: Cluster, group: Target): boolean;
-  /** Draws an action; `undefined` if none is possible at that moment. */
+  /** Generates an action; `undefined` if none is possible at that moment. */
   draw(choose: Choose, cluster: Cluster, group: Target, moment: Moment): A | undefined;
 
   /** Proposes simpler actions, the simplest first. Proposals that are not simpler are filtered out later. */
@@ -60,6 +60,6 @@ export interface FaultKeyword<A extends Action> extends Keyword {
   complexity(action: A): number;
 }
 
-/** A selector as a file has it: several nodes as a list. */
+/** Prints a selector as in a scenario file, where a union is a list. */
 export const printNodes = (selector: Selector): string | readonly string[] =>
   selector.kind === 'union' ? selector.of.map(printSelector) : printSelector(selector);

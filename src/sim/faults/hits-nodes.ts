@@ -1,4 +1,4 @@
-/** Defines faults that hit nodes: a selector, the nodes it resolves to, and how to simplify it. */
+/** Defines faults that hit nodes: a selector, the nodes it resolves to, and how to shrink it. */
 
 import { filtered, mapped } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
@@ -29,13 +29,13 @@ type Shared =
   | 'complexity';
 
 interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
-  /** Documentation of its own key, for editors. */
+  /** Description of the key that names the fault, shown in editors. */
   readonly hits: string;
-  /** Its other properties. */
+  /** The fault's other properties. */
   fields?(outside: Outside): Fields;
   read?(values: Values<Fields>, nodes: Selector): A | undefined;
   print?(action: A): Printed;
-  /** Whether it would affect this node now. */
+  /** Whether the fault would affect this node now. */
   canHit(node: Node): boolean;
   hit(world: World, nodes: readonly Node[], action: A, draw: Stream): Active;
   shrink?(action: A): Iterable<Action>;
@@ -67,8 +67,8 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
 });
 
 /**
- * Gives the nodes an effect until the fault ends, which their model reads with `ctx.fault`. `unit` says what each such
- * call counts, as in `responses replaced`.
+ * Applies an effect to the nodes until the fault ends. Their model reads it with `ctx.fault`. `unit` names what each
+ * such call counts as, for example `responses replaced`.
  */
 export function applyEffect<Value>(
   nodes: readonly Node[],
@@ -92,6 +92,6 @@ export const hasModel = (node: Node): boolean => node.group.model !== undefined;
 export const ids = (nodes: readonly Node[]) => mapped(nodes, (node) => node.id);
 export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
-/** Nodes with their current incarnation, to tell later whether they have restarted. */
+/** Nodes with their current incarnation, to detect later whether they have restarted. */
 export const remember = (nodes: readonly Node[]) =>
   nodes.map((node) => ({ node, incarnation: node.incarnation }));

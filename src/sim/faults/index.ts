@@ -26,7 +26,7 @@ import { restart } from './restart.js';
 import type { Scope } from './shrink/selectors.js';
 import { slow } from './slow.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyFault = FaultKeyword<any>;
 
 export interface Fault extends When {
@@ -35,11 +35,11 @@ export interface Fault extends When {
   readonly action: FaultAction;
   /** Mean time between its occurrences in ns, if that is too long to repeat it within a run. */
   readonly every?: number;
-  /** Number of earlier faults with the same time and action in the plan from which others were removed. */
+  /** Number of earlier identical faults in the original plan. Keeps the random stream stable when faults are removed. */
   readonly alikeBefore?: number;
 }
 
-/** Whether it is in effect for the whole run. */
+/** Whether the fault is in effect for the whole run. */
 export const isPermanent = ({ at, duration, action }: Fault): boolean =>
   at === 0 && duration === undefined && !isInstant(action);
 
@@ -62,14 +62,14 @@ const BUILT_IN = [
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
 
-/** A cluster with the kinds of faults to draw for it. */
+/** A cluster with the kinds of faults to generate for it. */
 export interface HuntedCluster extends Cluster {
   readonly kinds: readonly AnyFault[];
 }
 
 /**
- * The faults of the core and of families, in the order in which hunts choose from them. Those that are generated only on
- * request follow `fail`, which is one of them.
+ * The faults of the core and of families, in the order in which hunts choose from them. Family faults that are generated
+ * only when `kinds` lists them are placed after `fail`, which is also opt-in.
  */
 export function faultsWith(keywords: readonly Keyword[] = []): readonly AnyFault[] {
   const others = keywords as readonly AnyFault[];
@@ -89,8 +89,8 @@ export const kindOf = (action: FaultAction): string => keywordOf(FAULTS, action)
 
 /** The fault as in a file, without its times. */
 export function printAction(action: FaultAction): Readonly<Record<string, Json | undefined>> {
-  const [word, data] = keywordOf(FAULTS, action);
-  return word.print(data);
+  const [keyword, data] = keywordOf(FAULTS, action);
+  return keyword.print(data);
 }
 
 /** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. */
@@ -114,27 +114,27 @@ function shown(value: Json): string {
 
 /** All selectors in a fault. */
 export function selectorsOf(action: FaultAction): readonly Selector[] {
-  const [word, data] = keywordOf(FAULTS, action);
-  return word.selectors(data);
+  const [keyword, data] = keywordOf(FAULTS, action);
+  return keyword.selectors(data);
 }
 
 /** The same fault with each selector replaced. */
 export const withSelectors = (action: FaultAction, other: (selector: Selector) => Selector): FaultAction =>
-  changed(action, (word, data) => word.withSelectors(data, other));
+  changed(action, (keyword, data) => keyword.withSelectors(data, other));
 
 function changed(
   action: FaultAction,
-  change: (word: AnyFault, data: { readonly kind: string }) => FaultAction,
+  change: (keyword: AnyFault, data: { readonly kind: string }) => FaultAction,
 ): FaultAction {
-  const [word, data] = keywordOf(FAULTS, action);
-  const other = change(word, data);
+  const [keyword, data] = keywordOf(FAULTS, action);
+  const other = change(keyword, data);
   return action.kind === 'own' && other.kind === (data.kind as string) ? { ...action, of: other } : other;
 }
 
-/** Whether it takes effect in an instant, provided that it has no duration. */
+/** Whether the fault is instantaneous, provided that it has no duration. */
 export function isInstant(action: FaultAction): boolean {
-  const [word, data] = keywordOf(FAULTS, action);
-  return word.instant ?? word.isInstant?.(data) ?? false;
+  const [keyword, data] = keywordOf(FAULTS, action);
+  return keyword.instant ?? keyword.isInstant?.(data) ?? false;
 }
 
 /** Starts a fault; `undefined` if no node matches at this instant. */
@@ -144,30 +144,30 @@ export function inject(
   draw: Stream,
   administrator: Administrator,
 ): Active | undefined {
-  const [word, data] = keywordOf(FAULTS, action);
-  return word.inject(world, data, draw, administrator);
+  const [keyword, data] = keywordOf(FAULTS, action);
+  return keyword.inject(world, data, draw, administrator);
 }
 
 /** Proposes simpler actions, the simplest first. */
 export function* shrinkActions(action: FaultAction, scope: Scope): Iterable<FaultAction> {
-  const [word, data] = keywordOf(FAULTS, action);
-  for (const candidate of word.shrink(data, scope)) yield changed(action, () => candidate as FaultAction);
+  const [keyword, data] = keywordOf(FAULTS, action);
+  for (const candidate of keyword.shrink(data, scope)) yield changed(action, () => candidate as FaultAction);
 }
 
 /** Complexity for shrinking. */
 export function complexityOf(action: FaultAction): number {
-  const [word, data] = keywordOf(FAULTS, action);
-  return word.complexity(data);
+  const [keyword, data] = keywordOf(FAULTS, action);
+  return keyword.complexity(data);
 }
 
-/** Draws an action for a group; `undefined` if none is possible at that moment. */
+/** Generates an action for a group; `undefined` if none is possible at that moment. */
 export function generateAction(
   choose: Choose,
-  word: AnyFault,
+  keyword: AnyFault,
   cluster: Cluster,
   group: Target,
   moment: Moment,
 ): FaultAction | undefined {
-  const data = word.draw(choose, cluster, group, moment);
-  return data === undefined || FAULTS.includes(word) ? data : { kind: 'own', keyword: word, of: data };
+  const data = keyword.draw(choose, cluster, group, moment);
+  return data === undefined || FAULTS.includes(keyword) ? data : { kind: 'own', keyword: keyword, of: data };
 }

@@ -1,4 +1,4 @@
-/** Faults of a single message, to write down an order of events: it is late (`hold-next`) or lost (`drop-next`). */
+/** Faults that delay (`hold-next`) or drop (`drop-next`) a single message, to script an order of events. */
 import { field } from '../../language/field.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { Message, Request } from '../../model/message.js';
@@ -16,9 +16,9 @@ const nameOf = (message: Message): string =>
   message.kind === 'request' ? (message as Request).f : message.kind;
 
 function whyIdle(seen: ReadonlySet<string>, wanted = ''): string {
-  if (seen.size === 0) return 'its nodes were sent no message in that time';
+  if (seen.size === 0) return 'no message was sent to its nodes while it was active';
   const hint = didYouMean(wanted, seen);
-  return `the messages to its nodes in that time were named ${oneOf([...seen].sort())}${hint ? `; ${hint}` : ''}`;
+  return `the messages sent to its nodes while it was active were named ${oneOf([...seen].sort())}${hint ? `; ${hint}` : ''}`;
 }
 
 const nextMessage = <K extends string>(name: K, action: Rule['action'], about: string) =>
@@ -26,13 +26,13 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
     name,
     about,
     example: `${name}: db/1, message: write`,
-    hits: 'Nodes of which the first to be sent such a message is hit. Hunts draw this fault only where kinds names it.',
+    hits: 'The receiving nodes. Only the first matching message to any of them is affected. Hunts generate this fault only if `kinds` lists it.',
     fields: () => ({
       message: field({
         is: 'text',
         expected: 'the name of an operation or a message',
         about:
-          'An operation such as write, reply for the answer to a call, or a kind of message of the model; any if left out.',
+          'The message to match: an operation such as `write`, `reply` for the response to a call, or a message kind of the model. By default any message matches.',
       }).optional(),
     }),
     read: ({ message }, nodes) => ({ kind: name, nodes, ...(typeof message === 'string' && { message }) }),
@@ -71,6 +71,6 @@ const nextMessage = <K extends string>(name: K, action: Rule['action'], about: s
 export const holdNext = nextMessage(
   'hold-next',
   'hold',
-  'The next message to these nodes is held back until the fault ends; later ones overtake it.',
+  'The next message to these nodes is held back until the fault ends. Later messages overtake it.',
 );
 export const dropNext = nextMessage('drop-next', 'drop', 'The next message to these nodes is lost.');

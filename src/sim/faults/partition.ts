@@ -1,4 +1,4 @@
-/** Partitions: messages between nodes are lost (`partition`), or held back until it ends (`hold`). */
+/** Partitions: messages between nodes are lost (`partition`), or held back until the fault ends (`hold`). */
 import { field } from '../../language/field.js';
 import {
   PARTITIONS,

@@ -11,7 +11,7 @@ export const pause = hitsNodes<Pause>({
   name: 'pause',
   about: 'Nodes stop and keep their state, as with SIGSTOP or a long garbage collection.',
   example: 'pause: leader(db)',
-  hits: 'Nodes that stop, and go on with the same state when it ends.',
+  hits: 'Nodes that stop, and resume with the same state when the fault ends.',
   canHit: (node) => node.mode === 'up',
   hit(world, nodes) {
     for (const node of nodes) pauseNode(world, node);

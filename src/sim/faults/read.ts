@@ -1,4 +1,4 @@
-/** Reads the section `faults`: a key names the kind of each entry, and repeated faults are expanded. */
+/** Reads the `faults` list. A key names the kind of each entry, and repeated faults are expanded. */
 
 import type { Node } from '../../language/document.js';
 import { field } from '../../language/field.js';
@@ -13,7 +13,7 @@ import type { Fault, FaultAction } from './index.js';
 import { type AnyFault, FAULTS, faultsWith, faultText } from './index.js';
 
 /** Maximum number of faults in a plan, repetitions included. */
-const MOST_FAULTS = 10_000;
+const FAULTS_MAX = 10_000;
 
 const EXAMPLE = '- { at: 10s, for: 10s, partition: halves(db) }';
 
@@ -23,21 +23,21 @@ export function readFaults(
   groups: Groups,
   duration: number | undefined,
 ): readonly Fault[] {
-  const words = faultsWith(context.keywords.fault);
+  const keywords = faultsWith(context.keywords.fault);
   const faults: Fault[] = [];
   for (const [index, item] of itemsOf(context, node, 'faults', EXAMPLE).entries()) {
     const path = join('faults', index);
-    const word = keywordIn(context, item, path, words);
-    if (word === undefined) continue;
-    const fields = { ...word.fields(context), ...timeFields(word) };
+    const keyword = keywordIn(context, item, path, keywords);
+    if (keyword === undefined) continue;
+    const fields = { ...keyword.fields(context), ...timeFields(keyword) };
     const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
     const read: Reading = { context, section, groups, path, item };
     const times = readTimes(read, duration);
-    const action = readAction(read, word);
+    const action = readAction(read, keyword);
     if (times === undefined || action === undefined) continue;
     for (const at of times.at) {
-      if (faults.length >= MOST_FAULTS) {
-        const expected = `at most ${MOST_FAULTS} faults, repeats counted`;
+      if (faults.length >= FAULTS_MAX) {
+        const expected = `at most ${FAULTS_MAX} faults, including repetitions`;
         context.report(item, path, { expected, received: 'more', hint: 'use a longer period' });
         return faults;
       }
@@ -48,25 +48,25 @@ export function readFaults(
   return faults;
 }
 
-const at = field({ is: 'duration', about: 'When it begins.' });
+const at = field({ is: 'duration', about: 'When the fault begins.' });
 const duration = field({
   is: 'duration',
   positive: true,
-  about: 'How long it lasts; until the end of the run if left out.',
+  about: 'How long the fault lasts. By default it lasts until the end of the run.',
 }).optional();
 const every = field({
   is: 'time',
   positive: true,
   about:
-    'Repeats it with this period, until the end or `until`. With a period longer than the run, such as 90d, 2w or 1y, it happens once, and the report states the minutes that it costs per year.',
+    'Repeats the fault with this period until `until` or the end of the run. If the period is longer than the run, such as 90d, 2w or 1y, the fault happens once and the report states its cost in minutes per year.',
 }).optional();
-const until = field({ is: 'duration', about: 'When repeating stops.' }).optional();
+const until = field({ is: 'duration', about: 'When the fault stops repeating.' }).optional();
 
 const lasting = { at, for: duration, every, until };
 const instant = { at, every, until };
 
 /** The fields `at`, `for`, `every` and `until`; instant faults have no `for`. */
-export const timeFields = (word: AnyFault): Fields => (word.instant ? instant : lasting);
+export const timeFields = (keyword: AnyFault): Fields => (keyword.instant ? instant : lasting);
 
 interface Reading {
   readonly context: ParseContext;
@@ -76,14 +76,14 @@ interface Reading {
   readonly item: Node;
 }
 
-/** Finds the kind by the entry's keys. `disk` beside `crash` is a property of the crash. */
+/** Finds the kind by the entry's keys. In an entry with `crash`, `disk` is a property of the crash. */
 function keywordIn(
   context: ParseContext,
   item: Node,
   path: string,
-  words: readonly AnyFault[],
+  keywords: readonly AnyFault[],
 ): AnyFault | undefined {
-  const names = words.map(({ name }) => name);
+  const names = keywords.map(({ name }) => name);
   const report = (expected: string, received_: string, hint: string | undefined): undefined =>
     context.report(item, path, { expected, received: received_, hint }) as undefined;
   if (item.kind !== 'map') return report('a fault', received(item), `such as ${EXAMPLE}`);
@@ -102,7 +102,7 @@ function keywordIn(
   }
   if (second !== undefined)
     return report('one fault in each entry', kinds.join(' and '), 'make them two entries');
-  if (kind !== undefined) return words.find(({ name }) => name === kind);
+  if (kind !== undefined) return keywords.find(({ name }) => name === kind);
   const known = new Set(['at', 'for', 'every', 'until']);
   const unknown = item.entries.find((entry) => !known.has(entry.key) && nearest(entry.key, names));
   const meant = unknown === undefined ? undefined : nearest(unknown.key, names);
@@ -125,7 +125,7 @@ interface Times {
   readonly every?: number;
 }
 
-/** The begin of each repetition. A fault may end after the run, but not begin there. */
+/** Reads the start time of each repetition. A fault must start before the run ends, but may end later. */
 function readTimes(
   { context, section, path, item }: Reading,
   runDuration: number | undefined,
@@ -141,30 +141,34 @@ function readTimes(
     return report(
       'at',
       'an instant before the run ends',
-      'the run ends at duration; --set faults=[] leaves all faults out',
+      'increase duration, or remove all faults with --set faults=[]',
     );
   if (until !== undefined && every === undefined)
-    return report('until', 'every beside until', 'say for how long it lasts with for');
+    return report(
+      'until',
+      'until only together with every',
+      'to set how long a single fault lasts, use the key "for"',
+    );
   if (every === undefined) return { at: [at], duration: lasts };
   if (lasts !== undefined && lasts > every)
-    return report('for', 'no longer than every', 'it would overlap itself');
-  if (until !== undefined && until <= at) return report('until', 'an instant after at');
+    return report('for', 'a duration no longer than the period in "every"', 'the repetitions would overlap');
+  if (until !== undefined && until <= at) return report('until', 'a time later than "at"');
   if (every > end) return { at: [at], duration: lasts, every };
   const stop = Math.min(end, until ?? end);
   if (stop === Infinity) return undefined;
-  const repeats = Math.min(MOST_FAULTS + 1, Math.ceil((stop - at) / every));
+  const repeats = Math.min(FAULTS_MAX + 1, Math.ceil((stop - at) / every));
   return {
     at: Array.from({ length: repeats }, (_, index) => at + Math.round(index * every)),
     duration: lasts,
   };
 }
 
-/** Reads the action; `undefined` if a value of it had a problem. */
+/** Reads the action; `undefined` if one of its values is invalid. */
 function readAction(
   { context, section, groups, path, item }: Reading,
-  word: AnyFault,
+  keyword: AnyFault,
 ): FaultAction | undefined {
-  const { name, oneOf: needed = [] } = word;
+  const { name, oneOf: needed = [] } = keyword;
   if (needed.length > 0 && needed.every((key) => section.node(key) === undefined)) {
     const expected = `${name} with ${oneOf(needed)}`;
     context.report(section.node(name) ?? item, join(path, name), {
@@ -174,16 +178,16 @@ function readAction(
     });
     return undefined;
   }
-  const data = word.read(section.values);
+  const data = keyword.read(section.values);
   if (data === undefined) return undefined;
-  const printed: Readonly<Record<string, unknown>> = word.print(data);
-  for (const selector of word.selectors(data) as readonly Selector[]) {
-    // A selector stands under the key that prints as it does, or inside the shape that names the fault.
+  const printed: Readonly<Record<string, unknown>> = keyword.print(data);
+  for (const selector of keyword.selectors(data) as readonly Selector[]) {
+    // Report errors at the key whose printed value is this selector, or else at the key that names the fault.
     const key = Object.keys(printed).find((each) => same(printed[each], printNodes(selector))) ?? name;
-    const allowed = { clients: word.hitsClients ?? false, roles: true, model: word.hitsModel };
+    const allowed = { clients: keyword.hitsClients ?? false, roles: true, model: keyword.hitsModel };
     checkSelector(context, selector, groups, allowed, section.node(key) ?? item, join(path, key));
   }
-  return withKeyword(FAULTS, word, data) as FaultAction;
+  return withKeyword(FAULTS, keyword, data) as FaultAction;
 }
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -27,11 +27,11 @@ interface Planned {
   syncedAt: Instant;
 }
 
-/** While no node matches, retry at this interval, or at a shorter one for short faults… */
+/** While no node matches, a fault retries at this interval, or at a longer one to stay within `MAX_POLLS`. */
 const POLL_INTERVAL: Duration = 5 * MILLISECOND;
 const MAX_POLLS = 2000;
-/** …and, if the fault has no duration, for this long. */
-const PATIENCE: Duration = 5 * SECOND;
+/** How long a fault without a duration keeps looking for a matching node. */
+const POLL_TIMEOUT: Duration = 5 * SECOND;
 
 export interface FaultPlan {
   /** One record per fault, in the order of the plan; `end` is the end of the run. */
@@ -65,7 +65,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   kernel.describe(begin, { describe: (i) => `fault: ${plan[i]!.fault.text}` });
   kernel.describe(end, { describe: (i) => `end of fault: ${plan[i]!.fault.text}` });
   faults.forEach((fault, i) => {
-    kernel.schedule(fault.at, begin, i, 0, patienceEnds(fault));
+    kernel.schedule(fault.at, begin, i, 0, pollDeadline(fault));
   });
   return {
     records: (runEnd) => mapped(plan, (each) => recordOf(world, each, runEnd)),
@@ -74,7 +74,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   };
 }
 
-/** Each fault with its stream, named by its time and action, so that it does not depend on other faults in the plan. */
+/** Gives each fault a random stream named by its time and action, so that it is independent of other faults. */
 function planned(world: World, faults: readonly Fault[]): Planned[] {
   return mapped(faults, (fault, i) => {
     const draw = onFirstUse(() => world.stream(`faults/${nameOf(fault)}/${alikeBefore(faults, i)}`));
@@ -127,7 +127,7 @@ function ends(world: World, fault: Planned): void {
 
 function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
   const { fault, active, startedAt, endedAt, left, syncedAt } = planned;
-  const notReached = startedAt === undefined && world.stopped !== undefined && end < patienceEnds(fault);
+  const notReached = startedAt === undefined && world.stopped !== undefined && end < pollDeadline(fault);
   const from = notReached ? fault.at : Math.min(startedAt ?? fault.at, end);
   const to = active === undefined ? from : (endedAt ?? end);
   const settledAt = active?.settledAt?.() ?? 0;
@@ -142,15 +142,15 @@ function recordOf(world: World, planned: Planned, end: Instant): FaultRecord {
     ...(doneAt !== undefined && { doneAt }),
     nodes: mapped(active?.nodes ?? [], (id) => world.nodes[id]!.name),
     affected: active?.affected() ?? 0,
-    unit: active?.unit ?? 'nothing found to hit',
+    unit: active?.unit ?? 'matching nodes',
     ...(active?.whyIdle && active.affected() === 0 && { whyIdle: active.whyIdle() }),
     ...(notReached && { notReached }),
     ...(left && { left }),
   };
 }
 
-/** Until then it retries to find a matching node. */
-const patienceEnds = ({ at, duration }: Fault): Instant => at + (duration ?? PATIENCE);
+/** The time at which a fault stops looking for a matching node. */
+const pollDeadline = ({ at, duration }: Fault): Instant => at + (duration ?? POLL_TIMEOUT);
 
 function markFault(world: World, { fault, active }: Planned, edge: 'begin' | 'end'): void {
   if (world.trace === undefined || keywordOf(FAULTS, fault.action)[0].isMarked) return;

@@ -1,4 +1,4 @@
-/** Follows calls and their attempts at the caller, with its pools and breakers. */
+/** Traces calls and their attempts at the caller, including its pools and circuit breakers. */
 
 import { put } from '../../kernel/collect.js';
 import type { Attempt, Edge, Operation } from '../calls/edge.js';
@@ -34,7 +34,7 @@ interface Guards {
 interface Open {
   readonly span: Span;
   readonly guards: Guards | undefined;
-  /** If the callee consists of several groups: the edge to the group that was asked first. */
+  /** If the callee consists of several groups: the edge to the group that was called first. */
   record: EdgeRecord;
   sent: boolean;
 }
@@ -42,7 +42,7 @@ interface Open {
 export class CallSpans implements CallObserver {
   private readonly calls = new Map<Operation, Open>();
   private readonly attempts = new Map<Attempt, Open>();
-  /** By caller and callee, because a restarted node has new edges. */
+  /** Keyed by caller and callee rather than by edge, because a restarted node has new edges. */
   private readonly guards = new Map<string, Guards>();
   private readonly guardsByEdge = new WeakMap<Edge, Guards>();
   private replaced: Span | undefined = undefined;
@@ -122,7 +122,7 @@ export class CallSpans implements CallObserver {
       if (node === crashed) breaker?.shift(this.now, 0, -breaker.busy);
   }
 
-  /** The run is over. */
+  /** Ends all open spans when the run is over. */
   close(): void {
     this.endAll('unfinished', () => true);
   }

@@ -17,7 +17,7 @@ export interface Times {
   network: number;
 }
 
-/** Splits the duration of a span that has ended. `uses` gets its work and its calls by name. */
+/** Splits the duration of a span that has ended. The times of its work and calls are added to `uses`, by name. */
 export function timesOf(whole: Span, uses?: Window): Times {
   const times = { waiting: 0, working: 0, calling: 0, network: 0 };
   walkPath(whole, 'own', (span, { hop, at, part }, from, to) => {
@@ -43,7 +43,7 @@ export class SpanCounts {
   private ended = 0;
   private failed = 0;
   private degraded = 0;
-  /** The duration of the slowest that was answered. */
+  /** The duration of the slowest successful span. */
   private longest = 0;
   private readonly errors = new Map<string, number>();
   private readonly latency = createHistogram();
@@ -69,8 +69,8 @@ export class SpanCounts {
   }
 
   /**
-   * Whether the end of the run, at `now`, has cut off a span that could still succeed. One that has taken far longer than
-   * any that was answered is stuck, and counts as failed.
+   * Whether the end of the run, at `now`, cut off a span that could still succeed. A span that has taken far longer than
+   * any successful span is considered stuck and counts as failed.
    */
   isInProgress({ outcome, from, to }: Span, now: Instant, { duration }: Period): boolean {
     return (
@@ -79,7 +79,7 @@ export class SpanCounts {
   }
 
   /** `time`: the measured time, ns. */
-  figures(time: number): SystemMetrics {
+  metrics(time: number): SystemMetrics {
     const { ended, times } = this;
     const mean = (sum: number) => ratio(sum, ended) / MILLISECOND;
     const errors = [...this.errors].map(([error, count]) => ({ error, count }));

@@ -1,5 +1,5 @@
 /**
- * The critical path of a span: for each instant, the one thing that its end was waiting for.
+ * The critical path of a span: for each instant, the activity that was delaying the span's completion.
  *
  * Walks back from the end, always into the child that ended last. Z. Zhang et al., "CRISP: Critical Path Analysis of
  * Large-Scale Microservice Architectures", USENIX ATC 2022. Work that outlasts its parent is cut off there, so a

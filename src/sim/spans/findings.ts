@@ -1,4 +1,4 @@
-/** The few sentences that sum up a system's run. */
+/** The sentences that summarise a run of a system. */
 
 import { formatDuration, formatRatio } from '../../analysis/format.js';
 import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
@@ -8,11 +8,11 @@ import { greatest } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
 
 const CLIENTS_MAX = 2;
-const HURT_MAX = 2;
+const CLIENT_SYMPTOMS_MAX = 2;
 /** A smaller share of abandoned work is not mentioned. */
 const ABANDONED_MIN = 0.1;
 
-/** `cause`: the tested cause in words, which replaces the line about the fault. */
+/** `cause` describes the cause confirmed by reruns. It replaces the sentence about the fault. */
 export function findingsOf(
   { timeline, paths, nodes }: Pick<System, 'timeline' | 'paths' | 'nodes'>,
   meters: readonly ResourceMetrics[],
@@ -22,17 +22,17 @@ export function findingsOf(
   const first = firstToFail(timeline);
   const triggers = of('fault', 'load');
   const suspects = triggers.filter(({ incidental }) => !incidental);
-  const struck = suspects.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? suspects[0];
-  const hurt = OF_CLIENTS.flatMap((kind) => of(kind));
-  const worst = hurt
+  const trigger = suspects.findLast(({ time_s }) => time_s <= (first?.time_s ?? 0)) ?? suspects[0];
+  const clientSymptoms = OF_CLIENTS.flatMap((kind) => of(kind));
+  const worst = clientSymptoms
     .toSorted((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false))
-    .slice(0, HURT_MAX);
+    .slice(0, CLIENT_SYMPTOMS_MAX);
   const isAwaited = (place: string) => paths.some(({ hops }) => hops.some(({ at }) => at === place));
   const backlog = firstOf(timeline, ['backlog']) ?? of('backlog')[0];
   // A busy resource explains a backlog, or what clients see after the trigger, even if no expectation fails.
   const explains = ({ at, time_s }: TimelineEvent) =>
     (backlog !== undefined && !backlog.incidental) ||
-    (hurt.length > 0 && isAwaited(at) && time_s > (struck?.time_s ?? 0));
+    (clientSymptoms.length > 0 && isAwaited(at) && time_s > (trigger?.time_s ?? 0));
   const filled = firstOf(timeline, ['full']) ?? of('full').find(explains);
   const consequences = [filled, backlog, firstOf(timeline, ['breaker']), ...worst];
   const wasteful = greatest(nodes, (node) => node.abandoned * node.working_ms * node.rate_per_s);
@@ -41,10 +41,10 @@ export function findingsOf(
   const when = ({ time_s }: TimelineEvent) => `${Number(time_s.toFixed(2))} s`;
   return [
     cause,
-    struck &&
-      (cause === undefined || struck.kind === 'load') &&
-      `${struck.text}${triggers.length > 1 ? ` It is one of ${triggers.length} faults and peaks.` : ''}`,
-    first ? `First to give, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
+    trigger &&
+      (cause === undefined || trigger.kind === 'load') &&
+      `${trigger.text}${triggers.length > 1 ? ` The run has ${triggers.length} faults and load peaks in total.` : ''}`,
+    first ? `First to saturate or fail, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
     ...timeline
       .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
@@ -52,7 +52,7 @@ export function findingsOf(
     of('recovered', 'not recovered')[0]?.text,
     wasteful &&
       wasteful.abandoned >= ABANDONED_MIN &&
-      `${formatRatio(wasteful.abandoned, 2)} of the work of ${wasteful.name} is for callers that no longer wait.`,
+      `${formatRatio(wasteful.abandoned, 2)} of the work of ${wasteful.name} is wasted on callers that have stopped waiting.`,
     ...clients.map((name) =>
       whole
         .filter(({ client }) => client === name)
@@ -62,7 +62,7 @@ export function findingsOf(
   ].filter((text) => typeof text === 'string');
 }
 
-/** The resource that is closest to running out, on any single node. */
+/** The resource that is closest to saturation on any single node. */
 function busiest(groups: System['nodes'], meters: readonly ResourceMetrics[]): string | undefined {
   const nodes = groups.flatMap((group) => (group.count > 1 ? group.members : [group]));
   const all = nodes.flatMap(({ name: at, resources }) => resources.map((each) => ({ ...each, at })));
@@ -71,15 +71,20 @@ function busiest(groups: System['nodes'], meters: readonly ResourceMetrics[]): s
     return utilisation === undefined ? [] : { name: meter.name, at: meter.group, utilisation };
   });
   const most = greatest([...all, ...metered], ({ utilisation }) => utilisation);
-  return most && `The busiest resource: ${most.name} at ${most.at}, ${formatRatio(most.utilisation, 2)}.`;
+  return (
+    most &&
+    `The busiest resource is ${most.name} at ${most.at}, with ${formatRatio(most.utilisation, 2)} utilisation.`
+  );
 }
 
 function pathText({ client, among, mean_ms, hops: [longest] }: CriticalPath): string {
   const time = formatDuration(mean_ms * MILLISECOND);
   const most =
-    longest === undefined ? '' : `; ${formatRatio(longest.mean_ms / mean_ms, 2)} is ${longest.hop}`;
+    longest === undefined
+      ? ''
+      : ` (largest part: ${longest.hop}, ${formatRatio(longest.mean_ms / mean_ms, 2)})`;
   if (among === 'all') return `Operations of ${client} take ${time} on average${most}.`;
   return among === 'slowest'
-    ? `The slowest 1 % of the answered take ${time}${most}.`
-    : `The unanswered end after ${time}${most}.`;
+    ? `The slowest 1 % of successful operations take ${time}${most}.`
+    : `Unsuccessful operations end after ${time} on average${most}.`;
 }

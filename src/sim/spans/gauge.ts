@@ -13,7 +13,7 @@ export class Gauge {
   waitingTime = 0;
   fullTime = 0;
   waitingMax = 0;
-  /** Sums: the time with everything in use. Peaks: the longest queue. */
+  /** Each window's sum is the time spent saturated, and its peak is the longest queue. */
   readonly full: Series;
   /** The values of an adaptive limit. After the run, its `size` is the mean over the measured time. */
   sizes: Series | undefined = undefined;
@@ -21,7 +21,7 @@ export class Gauge {
   private changedAt: Instant = 0;
   private fullSince: Instant | undefined = undefined;
 
-  /** @param size 0 for a mere queue, which counts as full while it is not empty */
+  /** @param size 0 for a queue without servers, which counts as full while it is not empty */
   constructor(
     readonly node: string,
     readonly name: string,
@@ -44,7 +44,7 @@ export class Gauge {
     addValue(this.sizes, now, size);
   }
 
-  /** The run is over: each window weighs as much as it lasted. */
+  /** Finishes the series at the end of the run. Each window is weighted by its duration. */
   close(end: Instant): void {
     this.advance(end);
     const { full, period } = this;
@@ -75,7 +75,7 @@ export class Gauge {
   }
 }
 
-/** The figures of the same resource on one or more nodes. `time`: the measured time, ns. */
+/** The metrics of the same resource on one or more nodes. `time`: the measured time, ns. */
 export function resourceMetrics(gauges: readonly Gauge[], time: number): ResourceMetrics {
   const { name } = gauges[0]!;
   const mean = (of: (gauge: Gauge) => number) => ratio(sumOf(gauges, of), time);

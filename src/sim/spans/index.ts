@@ -26,12 +26,12 @@ import { timelineOf } from './timeline.js';
 import { prune, traceOf } from './trace.js';
 import { Visits } from './visits.js';
 
-/** `system`: figures, paths and story. `spans`: also many whole operations, for other tools. */
+/** `system` records metrics, critical paths and the timeline. `spans` also keeps whole traces for export. */
 export type Follow = 'system' | 'spans';
 
 export interface Followed {
   readonly system: System;
-  /** The same system, with the story and the findings told in view of verdicts and tested causes. */
+  /** Rebuilds the timeline and the findings, taking verdicts and tested causes into account. */
   retell(focus: Focus): System;
   /** With `spans`: the operations that `system` shows, then an even sample of all. */
   readonly traces: readonly OperationTrace[] | undefined;

@@ -1,4 +1,4 @@
-/** Follows the jobs at one resource of a node: their waiting and working become steps of visits. */
+/** Traces the jobs at one resource of a node. Their queueing and service times become steps of visits. */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { JobObserver } from '../world/observer.js';
 import type { Job } from '../world/resource/job.js';
@@ -32,7 +32,7 @@ export class Jobs implements JobObserver {
 
   began(job: Job): void {
     if (this.gauge?.size === 0) this.waits(job);
-    // Holding a thread is no step: the steps are what the request does meanwhile.
+    // Holding a thread is not a step. The steps are what the request does while it holds the thread.
     else this.change(job, 0, 1, job.work === Infinity ? undefined : this.hops.work);
   }
 

@@ -29,7 +29,7 @@ export class Ledger {
     return edges.get(to)!;
   }
 
-  /** The tally of a node; `undefined` if it is the only one of its group. */
+  /** The counts of a node; `undefined` if it is the only one of its group. */
   member(node: Node): SpanCounts | undefined {
     if (node.group.members.length === 1) return undefined;
     const { members } = this.group(node);
@@ -56,7 +56,7 @@ function edgeRecord(from: string, to: string, period: Period) {
       redirects: hop('redirects', 'network'),
       pool: hop('wait for a connection', 'pool'),
       backoff: hop('backoff', 'backoff'),
-      silence: hop('no answer', 'silence'),
+      silence: hop('no response', 'silence'),
     },
     calls: new SpanCounts(),
     counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, repeated: 0, hedges: 0 },
@@ -75,7 +75,7 @@ function groupRecord(name: string, period: Period) {
     name,
     /** Time at a node outside its queues and calls, which includes protocols such as replication. */
     work: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
-    /** The same time at a queue, which waits for its disk, its replicas or room. */
+    /** Replaces `work` at a message queue, which waits for its disk, its replicas or free space. */
     confirm: { hop: `wait for a confirm at ${name}`, at: name, part: 'queue' } satisfies Hop,
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),

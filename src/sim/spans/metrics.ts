@@ -1,4 +1,4 @@
-/** The figures of edges and nodes, from their records. `time` is the measured time in ns. */
+/** The metrics of edges and nodes, from their records. `time` is the measured time in ns. */
 
 import type { EdgeMetrics, NodeMetrics } from '../../analysis/results/system.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
@@ -17,7 +17,7 @@ export function edgeMetrics(edge: EdgeRecord, time: number): EdgeMetrics {
   return {
     from,
     to,
-    ...calls.figures(time),
+    ...calls.metrics(time),
     oneWay_per_s: ratio(counts.oneWay, time / SECOND),
     attempts_per_s: ratio(counts.sent, time / SECOND),
     attemptsFailed: ratio(counts.failed, counts.attempts),
@@ -31,19 +31,19 @@ export function edgeMetrics(edge: EdgeRecord, time: number): EdgeMetrics {
 export function nodeMetrics(group: GroupRecord, nodes: readonly Node[], time: number): NodeMetrics {
   const served = (name: string, counts: SpanCounts, gauges: readonly Gauge[]) => ({
     name,
-    ...counts.figures(time),
+    ...counts.metrics(time),
     abandoned: ratio(counts.abandoned, counts.times.working),
     resources: [...groupedBy(gauges, (gauge) => gauge.name).values()].map((all) =>
       resourceMetrics(all, time),
     ),
   });
   const idle = new SpanCounts();
-  const tallyOf = (node: Node) => group.members.get(node) ?? idle;
+  const countsOf = (node: Node) => group.members.get(node) ?? idle;
   const gauges = groupedBy(group.resources, ({ node }) => node);
   const members = (nodes.length > 1 ? nodes : [])
-    .toSorted((a, b) => tallyOf(b).time - tallyOf(a).time)
+    .toSorted((a, b) => countsOf(b).time - countsOf(a).time)
     .slice(0, MEMBERS_MAX)
     .sort((a, b) => a.id - b.id)
-    .map((node) => served(node.name, tallyOf(node), gauges.get(node.name) ?? []));
+    .map((node) => served(node.name, countsOf(node), gauges.get(node.name) ?? []));
   return { ...served(group.name, group.visits, group.resources), count: nodes.length, members };
 }

@@ -1,4 +1,4 @@
-/** The operations of clients as they end: their critical paths, their outcomes over time, and those to show. */
+/** Records finished client operations: critical paths, outcomes over time, and example traces. */
 
 import type { CriticalPath, OperationTrace } from '../../analysis/results/system.js';
 import { put } from '../../kernel/collect.js';
@@ -26,7 +26,7 @@ export interface OperationRecord {
   readonly unanswered: Ranking;
   readonly failing: Series;
   readonly degraded: Series;
-  /** Of all outcomes; causes: the hops of the critical path. */
+  /** Covers all outcomes. The causes are the hops of the critical path. */
   readonly latency: Series;
 }
 

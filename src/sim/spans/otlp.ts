@@ -9,7 +9,7 @@ import type { OperationTrace } from '../../analysis/results/system.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 
-/** The start of a run, 2025-01-01T00:00:00Z, because tools take a time of 0 for a missing one. */
+/** The start of a run, 2025-01-01T00:00:00Z, because tools treat a timestamp of 0 as missing. */
 const EPOCH = 1_735_689_600_000_000_000n;
 /** Internal, client and server. */
 const KINDS = { call: 1, step: 1, attempt: 3, visit: 2 };

@@ -22,7 +22,7 @@ export interface Bucket {
 /** Buckets by their lower ends. */
 export type Ranking = Map<number, Bucket>;
 
-/** Counts an operation. The 1st, 2nd, 4th, … of a bucket becomes its example, because the first is seldom typical. */
+/** Counts an operation. The 1st, 2nd, 4th, … of a bucket becomes its example, because the first is rarely typical. */
 export function enter(ranking: Ranking, example: Span): Bucket {
   const duration = example.to - example.from;
   let width = 1;

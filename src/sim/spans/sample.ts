@@ -1,4 +1,4 @@
-/** Operations for export: all of a short run, and every second, fourth, … of a longer one. */
+/** Samples operations for export. A short run keeps all; a longer run keeps every second, fourth, … operation. */
 import { sumOf } from '../../kernel/collect.js';
 import type { Span } from './span.js';
 

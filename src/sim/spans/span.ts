@@ -29,10 +29,10 @@ export class Span {
   children: Span[] = [];
   /** Number of children that were dropped to save memory. */
   omitted = 0;
-  /** Of an attempt that timed out: the hop for the time after its last child. */
+  /** For an attempt that timed out: the hop for the time after its last child. */
   silence: Hop | undefined = undefined;
 
-  /** @param hop accounts for the time that no child accounts for */
+  /** @param hop is charged with the time that no child span covers */
   constructor(
     readonly kind: SpanRow['kind'],
     public name: string,
@@ -50,7 +50,7 @@ export class Span {
   end(at: Instant, outcome: Outcome = 'ok', error?: string): void {
     this.to = at;
     this.outcome = outcome;
-    if (hasFailed(this)) this.error = error ?? 'no answer';
+    if (hasFailed(this)) this.error = error ?? 'no response';
   }
 }
 
@@ -62,7 +62,7 @@ export const isOpen = ({ to }: Span): boolean => to === Infinity;
 export const hasFailed = ({ outcome }: Span): boolean =>
   outcome === 'failed' || outcome === 'timeout' || outcome === 'unfinished';
 
-/** A `no` and a redirect are answers. */
+/** A negative response (`no`) and a redirect count as successful. */
 export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded'>): Outcome =>
   status === 'fail' || status === 'unknown' ? 'failed' : degraded ? 'degraded' : 'ok';
 
@@ -70,10 +70,10 @@ export const outcomeOf = ({ status, degraded }: Pick<Reply, 'status' | 'degraded
 export const isHandshake = ({ kind, outcome, children }: Span): boolean =>
   outcome === 'ok' && (kind === 'call' ? children.every(isHandshake) : children.length === 0);
 
-/** Whether a call is to open a connection. */
+/** Whether a call only opens a connection. */
 export const connects = ({ name }: Span): boolean => name === CONNECT.f;
 
-/** Whether the model makes this call because the same one, or its handshake, has just failed, as a load balancer does. */
+/** Whether this call is a model's own retry of a call or handshake that just failed, as in a load balancer. */
 export function isRepeated(call: Span): boolean {
   if (call.parent?.kind !== 'visit') return false;
   const before = call.parent.children.findLast(
@@ -83,7 +83,7 @@ export function isRepeated(call: Span): boolean {
   return before.name === call.name || connects(before) || connects(call);
 }
 
-/** Whether a caller anywhere above has stopped waiting for it. */
+/** Whether any upstream caller has stopped waiting for this span. */
 export function isAbandoned({ parent }: Span): boolean {
   for (let above = parent; above !== undefined; above = above.parent)
     if (above.outcome === 'cancelled' || (!isOpen(above) && hasFailed(above))) return true;

@@ -1,4 +1,4 @@
-/** The story of a run, as a pure function of its records: what struck, what gave way, and whether it came back. */
+/** Derives the timeline of a run from its records: triggers, symptoms, and whether the system recovered. */
 
 import { formatDuration, formatInstant } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
@@ -18,7 +18,7 @@ import type { Trigger } from './timeline/triggers.js';
 const UNNOTICED = {
   kind: 'unnoticed',
   at: '',
-  text: 'Clients saw no clear rise in failures, and no lasting rise of their mean latency by half.',
+  text: 'Clients saw no clear increase in failures and no sustained increase of 50 % or more in mean latency.',
 } as const;
 
 /** Traffic has ended if no operation ends for this many times the mean gap between operations. */
@@ -52,7 +52,7 @@ export function timelineOf(
   const symptoms = groups.flatMap((group) => groupSymptoms(group, detector, queueBefore(group, records)));
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
-    // Without retries, the failed attempts of clients are their failed operations, which are told anyway.
+    // Without retries, a client's failed attempts equal its failed operations, which are already reported.
     const repeats = edge.retrying.sum === 0 && isOfClients(edge);
     const isReported = (symptom: Symptom) =>
       symptom.kind !== 'failing' || !repeats || failsFirst(edge, symptom, symptoms, triggers);
@@ -75,7 +75,7 @@ export function timelineOf(
     ...unnoticed,
   ];
   const felt = triggers.filter((trigger) => trigger.isCause || isInUse(trigger, records));
-  // A busy resource that no client waits for says nothing about the recovery.
+  // A busy resource that no client waits for is irrelevant to recovery.
   const lasting = marked.filter(
     ({ kind, at, incidental }) => !(incidental && kind === 'full' && !awaited.has(at)),
   );
@@ -103,7 +103,7 @@ function trafficOf(latencies: readonly Series[], end: Instant) {
     : { horizon: last, silentFrom: Infinity };
 }
 
-/** The longest plain queue of the groups that send requests to a group. */
+/** The longest unbounded queue of the groups that send requests to a group. */
 const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
   greatest(
     meters.filter(
@@ -135,13 +135,13 @@ function backlogs(
     .filter(({ to }) => to > period.warmUp);
 }
 
-/** False for a fault that hit only groups which neither get nor send requests. */
+/** False for a fault that hit only groups which neither receive nor send requests. */
 function isInUse({ kind, at }: Trigger, { groups, edges }: Records): boolean {
   const used = [...groups.map(({ name }) => name), ...edges.map(({ from }) => from)];
   return kind !== 'fault' || at === '' || used.some((name) => ` ${at}`.includes(` ${name}/`));
 }
 
-/** Whether a fault of the callee makes the edge fail, before anything else has given way. */
+/** Whether a fault of the callee makes the edge fail, before anything else has saturated or failed. */
 const failsFirst = (
   { to }: EdgeRecord,
   { from }: Symptom,
@@ -171,28 +171,28 @@ function ending(
   const causes = before.filter(({ isCause }) => isCause);
   const trigger = greatest(causes.length > 0 && !last.incidental ? causes : before, ({ to }) => to)!;
   const which = isOneOfSeveral ? ` that began at ${formatInstant(trigger.from)}` : '';
-  const what = `${trigger.kind === 'fault' ? 'the fault' : 'the higher load'}${which}`;
+  const what = `${trigger.kind === 'fault' ? 'the fault' : 'the load peak'}${which}`;
   const since = (at: Instant) =>
     trigger.to >= end || at < trigger.to
-      ? `before ${what} is over`
+      ? `before ${what} has ended`
       : at - trigger.to < MILLISECOND
         ? `as ${what} ends`
         : `${formatDuration(at - trigger.to, 2)} after ${what} ended`;
   if (last.to < end) {
     const text =
       backlog.length === 0
-        ? `The system is back to normal by itself, ${since(last.to)}.`
-        : `The clients are back to normal, ${since(last.to)}. Still fully busy then: ${placesOf(backlog)}.`;
+        ? `The system recovers without intervention, ${since(last.to)}.`
+        : `The clients recover ${since(last.to)}. Still saturated at that time: ${placesOf(backlog)}.`;
     const idle = last.to >= silentFrom ? ' There is no traffic from then on.' : '';
     return [{ kind: 'recovered', at: last.at, text: text + idle, from: last.to, to: Infinity }];
   }
   const lasting = caused.filter(({ to }) => to >= end);
   const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind)) ? '' : ', but not the clients';
-  const text = `The system is not back to normal at the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}${clients}.`;
+  const text = `The system has not recovered by the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}${clients}.`;
   return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
 }
 
-/** Resources that stay full ten windows after clients and calls have recovered: under LIFO, old requests harm nobody. */
+/** Resources that stay full ten windows after clients and calls have recovered, as with old requests under LIFO. */
 function backlogOf(caused: readonly Symptom[], end: Instant): readonly Symptom[] {
   if (!caused.some(({ kind }) => OF_CLIENTS.includes(kind))) return [];
   const back = Math.max(...caused.filter(({ kind }) => kind !== 'full').map(({ to }) => to));

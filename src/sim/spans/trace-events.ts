@@ -1,7 +1,7 @@
 /**
  * Operations in Chrome's Trace Event Format, which Perfetto reads. Times are in microseconds.
  *
- * An operation is a process. The slices of one thread must nest, so a span gets a thread of its own if it overlaps a
+ * An operation is a process. The slices of one thread must nest, so a span gets a separate thread if it overlaps a
  * sibling or outlasts its parent.
  */
 
@@ -19,7 +19,7 @@ function* eventsOf(traces: readonly OperationTrace[]) {
     const title = `${client}.${operation}${roles.length > 0 ? ` (${roles.join(', ')})` : ''}`;
     yield { ph: 'M', name: 'process_name', pid, tid: pid, args: { name: title } };
     const ns = (ms: number) => Math.round(start_s * SECOND) + Math.round(ms * MILLISECOND);
-    /** For each span: its thread, its end, and from when there is room below it. */
+    /** For each span: its thread, its end, and the earliest start of its next nested slice. */
     const placed: { readonly tid: number; readonly to: number; free: number }[] = [];
     for (const { parent, kind, name, node, start_ms, duration_ms, outcome, error } of spans) {
       const [from, to] = [ns(start_ms), ns(start_ms + duration_ms)];

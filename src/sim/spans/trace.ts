@@ -6,7 +6,7 @@ import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
 import type { Span } from './span.js';
 
-/** A span with more children than this is a wide fan-out, of which the first few stand for the rest. */
+/** A span with more children than this is a wide fan-out, of which only the first few are kept. */
 const WIDE = 8;
 const FIRST = 3;
 
@@ -42,7 +42,7 @@ export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant
   return { client: root.node.group.name, operation: root.name, roles, start_s: root.from / SECOND, spans };
 }
 
-/** Drops most calls of wide fan-outs. The critical path stays, and so does all that outlasted the operation. */
+/** Drops most calls of wide fan-outs. Keeps the critical path and all spans that outlasted the operation. */
 export function prune(root: Span): Span {
   const critical = new Set<Span>();
   walkPath(root, 'whole', (span) => {

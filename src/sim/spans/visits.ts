@@ -1,4 +1,4 @@
-/** Follows requests at the nodes that handle them, from arrival to answer. */
+/** Traces requests at the nodes that handle them, from arrival to response. */
 
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
@@ -12,12 +12,12 @@ import type { Ledger } from './ledger.js';
 import { addValue, isMeasured, windowAt } from './series.js';
 import { isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
-/** Number of requests from which those are dropped that were lost, or that a node has forgotten. */
+/** With this many pending requests, a sweep removes requests that were lost or that a node has discarded. */
 const SWEEP_FROM = 10_000;
 
-/** A request that was sent and is not answered yet. */
+/** A request that was sent and has no response yet. */
 interface Pending {
-  /** `undefined` if the sender waits for no answer. */
+  /** `undefined` if the sender does not wait for a response. */
   readonly attempt: Span | undefined;
   /** Open visits: several if the network has duplicated the request. */
   visits: readonly Span[];
@@ -45,7 +45,7 @@ export class Visits implements RequestObserver {
     return put(this.pending, id, { attempt, visits: [] });
   }
 
-  /** The open visit of a request. It is at another node if that node has passed it on inside a message of its own. */
+  /** The open visit of a request. It may be at another node, which forwarded the request inside a custom message. */
   private find(node: Node, id: number): Span | undefined {
     const visits = this.pending.get(id)?.visits;
     if (visits === undefined || visits.length < 2) return visits?.[0];
@@ -102,13 +102,13 @@ export class Visits implements RequestObserver {
     this.waits.delete(id);
   }
 
-  /** The node's code runs for this visit now. */
+  /** Records that the node is now handling this visit. */
   resumed(visit: Span): void {
     this.latest = visit;
     this.latestAt = this.world.kernel.now;
   }
 
-  /** The visit that a job or a call is for. If the model names no request: the one that it has just been handling. */
+  /** The visit that a job or call belongs to. Without a request id, it is the visit that the node is handling. */
   causeAt(node: Node, id: number | undefined): Span | undefined {
     if (id !== undefined) return this.find(node, id);
     const { latest, latestAt } = this;
@@ -126,7 +126,7 @@ export class Visits implements RequestObserver {
       for (const visit of visits) if (visit.node === node) this.leave(id, visit, 'failed', 'crashed');
   }
 
-  /** The run is over. */
+  /** Ends all open visits when the run is over. */
   close(): void {
     for (const [id, pending] of this.pending) this.drop(id, pending);
   }
@@ -199,7 +199,7 @@ export class Visits implements RequestObserver {
     ledger.member(visit.node)?.add(visit, times, abandoned);
   }
 
-  /** Drops those in the older half of the requests that no caller waits for and no node works on. */
+  /** Among the older half of the pending requests, drops those that no caller waits for and no node works on. */
   private sweep(): void {
     for (const [id, pending] of [...this.pending].slice(0, this.pending.size / 2)) {
       const { attempt, visits } = pending;
@@ -209,7 +209,7 @@ export class Visits implements RequestObserver {
     this.sweepAt = Math.max(SWEEP_FROM, 1.5 * this.pending.size);
   }
 
-  /** A visit without an answer ends with its last step, or when its caller gave up. */
+  /** A visit without a response ends with its last step, or when its caller gave up. */
   private drop(id: number, { attempt, visits }: Pending): void {
     this.pending.delete(id);
     for (const visit of visits) {

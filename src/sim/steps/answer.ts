@@ -1,4 +1,4 @@
-/** `answer`: ends the operation early, with a negative answer or with success. */
+/** `answer`: ends the operation early, with a negative response or with success. */
 import { fail, ok } from '../../language/expression.js';
 import type { StepKeyword } from './step.js';
 
@@ -11,7 +11,7 @@ interface Answer {
 export const answer: StepKeyword<Answer> = {
   name: 'answer',
   about:
-    'Ends the operation with a negative answer, such as sold out or not permitted. It counts as answered, and no earlier step may have changed anything. With answer ok, it ends with success: a consumer acknowledges its message.',
+    'Ends the operation early. `respond no` sends a negative response, such as sold out or not permitted. It does not count as a failure, and no earlier step may have changed any state. `respond ok` ends the operation successfully; in a consumer, it acknowledges the message.',
   example: 'answer no',
   inside: false,
   read: ({ text }) =>

@@ -17,7 +17,7 @@ const EXAMPLE = 'by chance: { 90%: [ call cache ], 10%: [ call database ] }';
 export const byChance: StepKeyword<ByChance> = {
   name: 'by chance',
   about:
-    'Takes one of these branches at random; a repeated request takes the same. The rest up to 100% does nothing. Equal shares are a list: [ 50%: [ … ], 50%: [ … ] ].',
+    'Takes one of these branches at random. A retried request takes the same branch. If the shares add up to less than 100%, the remaining requests skip the step. Write branches with equal shares as a list: [ 50%: [ … ], 50%: [ … ] ].',
   example: EXAMPLE,
   inside: true,
   read(phrase) {
@@ -63,7 +63,7 @@ export const byChance: StepKeyword<ByChance> = {
   }),
 };
 
-/** Reads a section of shares, or a list of them. */
+/** Reads a mapping of shares, or a list of them. */
 function waysOf({ inside, path, context, steps }: Phrase): ByChance['ways'] | undefined {
   const maps = inside.kind === 'list' ? inside.items : [inside];
   const entries = maps.flatMap((each) => (each.kind === 'map' ? each.entries : []));

@@ -10,7 +10,7 @@ interface CallEvery extends Callee {
 export const callEvery: StepKeyword<CallEvery> = {
   name: 'call every',
   about:
-    'Asks every node of that group at once, each by the policy for the group, and waits for all. Fails as the first of them that failed. Retries and hedges ask the same node again, since no other has its part. Inside together and first it is one step for each node.',
+    'Calls every node of the group concurrently, using the policy for that group, and waits for all of them. If any call fails, the step fails with the first failure. Retries and hedged requests go to the same node, because no other node has its data. Inside `together` and `first`, it counts as one step per node.',
   example: 'call every shards',
   inside: false,
   read({ text, groups }) {

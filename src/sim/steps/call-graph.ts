@@ -27,7 +27,7 @@ export function callGraph(
   context: ParseContext,
   groups: Groups,
   services: Services,
-  asked: readonly Operation[],
+  requested: readonly Operation[],
 ): readonly ServiceOperation[] {
   const known = new Map<string, ServiceOperation>();
   const visit = ({ group, f }: Operation): ServiceOperation | undefined => {
@@ -38,7 +38,7 @@ export function callGraph(
     if (steps !== undefined && !known.has(name)) known.set(name, { group, f, steps, calls: new Map() });
     return known.get(name);
   };
-  for (const one of asked) visit(one);
+  for (const one of requested) visit(one);
   for (const [group, operations] of services) for (const { operation: f } of operations) visit({ group, f });
   const missing = new Map<Step, string>();
   // The loop also visits items added during it.
@@ -63,6 +63,6 @@ function reportMissing(context: ParseContext, groups: Groups, step: Step, f: str
   context.reportOn(step, {
     expected: `an operation of ${group}: ${oneOf(operations)}`,
     received: f,
-    hint: `without a name the request’s own operation is handed on; name another, as in ${example}`,
+    hint: `a call without an operation forwards the operation of the incoming request; name one, as in ${example}`,
   });
 }

@@ -1,4 +1,4 @@
-/** `call`: calls another node group with the policy from `calls`, and waits for the answer. */
+/** `call`: calls another node group with the policy from `calls`, and waits for the response. */
 import { callFor, printCallee, readCallee } from './callee.js';
 import type { Callee, StepKeyword } from './step.js';
 
@@ -9,7 +9,7 @@ interface CallStep extends Callee {
 export const call: StepKeyword<CallStep> = {
   name: 'call',
   about:
-    'Calls that node group with the same operation, or with another one as in call payments.charge. Key and value are passed on; if the request has no value, that of the last answer. A call without an answer ends the operation, unless the next step is an if.',
+    'Calls that node group with the same operation, or with another one as in call payments.charge. The key and value of the request are forwarded. If the request has no value, the result of the previous call is sent. An unsuccessful call ends the operation, unless the next step is an `if`.',
   example: 'call payments',
   inside: false,
   read({ text, groups }) {

@@ -6,20 +6,24 @@ import { checkCycles } from './cycles.js';
 import { insideOf, keywordOf } from './keywords.js';
 import type { Step } from './step.js';
 
-/** `asked`: operations that clients send. */
+/** `requested`: operations that clients send. */
 export function checkSteps(
   context: ParseContext,
   groups: Groups,
   services: Services,
-  asked: readonly Operation[],
+  requested: readonly Operation[],
 ): void {
   for (const operations of services.values())
     for (const { steps } of operations)
       for (const step of readsNothing(steps)) {
         const expected = `a call before it, as in [ call database, ${step.kind}: [ … ] ]`;
-        context.reportOn(step, { expected, received: `${step.kind} without one`, hint: undefined });
+        context.reportOn(step, {
+          expected,
+          received: `${step.kind} without a preceding call`,
+          hint: undefined,
+        });
       }
-  checkCycles(context, callGraph(context, groups, services, asked));
+  checkCycles(context, callGraph(context, groups, services, requested));
 }
 
 /** Yields each `if` without a preceding call. `before`: whether a call precedes these steps. */

@@ -37,7 +37,7 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
   return Object.assign(run, { operations: [...all.keys()] });
 }
 
-/** Not a closure: the generators of each closure have a hidden class of their own, which makes resuming them slow. */
+/** Not a closure: the generators of each closure have a separate hidden class, which makes resuming them slow. */
 function* runOperation(
   go: RunStep | undefined,
   request: Request,
@@ -50,10 +50,10 @@ function* runOperation(
   return answerOf(execution);
 }
 
-/** The result when the deadline is over: no further step begins. */
-const LATE: CallResult = { ok: false, status: 'failed', error: 'no time is left' };
+/** The result when the deadline has passed: no further step begins. */
+const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline exceeded' };
 
-/** `seen`: number of steps of each word in the operation so far, to name their random streams. */
+/** `seen`: number of steps of each keyword in the operation so far, to name their random streams. */
 function inOrder(
   steps: readonly Step[],
   operation: string,

@@ -29,6 +29,6 @@ function* through(branch: RunStep, part: Execution, { value }: Execution): Proce
 
 /** The last success if enough branches succeeded, else the first result that is not a success. */
 function resultOf(results: readonly CallResult[], need = results.length): CallResult {
-  const answers = results.filter(({ ok: answered }) => answered);
-  return answers.length >= need ? answers.at(-1)! : results.find(({ ok: answered }) => !answered)!;
+  const successes = results.filter(({ ok: succeeded }) => succeeded);
+  return successes.length >= need ? successes.at(-1)! : results.find(({ ok: succeeded }) => !succeeded)!;
 }

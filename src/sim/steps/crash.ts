@@ -10,7 +10,7 @@ interface Crash {
 
 export const crash: StepKeyword<Crash> = {
   name: 'crash for',
-  about: 'Crashes the node with all requests that it holds. It starts again after this time.',
+  about: 'Crashes the node, which loses all requests in progress. The node restarts after this time.',
   example: 'crash for 1s',
   inside: false,
   read(phrase) {

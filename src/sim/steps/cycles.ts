@@ -28,9 +28,9 @@ export function checkCycles(context: ParseContext, all: readonly ServiceOperatio
     if (!path.includes(at) || calls.has(call)) continue;
     calls.add(call);
     context.reportOn(call, {
-      expected: 'steps that come to an end',
+      expected: 'steps without an endless cycle of calls',
       received: [...path.slice(path.indexOf(at)), at].map(nameOf).join(' → '),
-      hint: 'each request leads to another one; by chance and if can let some of them end',
+      hint: 'every request causes another one; put a call under "by chance" or "if" so that the cycle can end',
     });
   }
 }

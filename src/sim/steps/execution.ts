@@ -1,4 +1,4 @@
-/** The state of one request while its steps run: results of calls, and the answer. */
+/** The state of one request while its steps run: results of calls, and the response. */
 import { type CallResult, type Request, unknownOutcome } from '../../model/message.js';
 import type { Process } from '../../model/process.js';
 import type { Execution } from './step.js';
@@ -33,7 +33,7 @@ export function recordResult(execution: Execution, result: CallResult, reads: bo
   if (result.degraded) execution.degraded = true;
 }
 
-/** The result of a call that was answered with the code `known-null`. */
+/** The result of a call that returned the code `known-null`. */
 export const KNOWN_NULL: CallResult = { ok: true, value: null, degraded: false };
 
 /** The result of the steps so far. */
@@ -41,7 +41,7 @@ export function outcomeOf({ answer, open, last, value, degraded }: Execution): C
   return answer ?? (open ? last! : { ok: true, value, degraded });
 }
 
-/** The answer to the request. A failure becomes `unknown` if an earlier call may have changed something. */
+/** The response to the request. A failure becomes `unknown` if an earlier call may have changed something. */
 export function answerOf(execution: Execution): CallResult {
   const outcome = outcomeOf(execution);
   if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;

@@ -12,7 +12,7 @@ interface Fail {
 export const fails: StepKeyword<Fail> = {
   name: 'fail',
   about:
-    'Ends the operation with a failure: always, or in this share of all attempts, decided for each attempt, so that a retry may succeed. For a limited time use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
+    'Fails the operation, either always or for this share of attempts. Each attempt is decided independently, so a retry may succeed. To fail requests for a limited time, use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
   example: 'fail 1%',
   inside: false,
   read({ text }) {

@@ -39,21 +39,21 @@ const keyword = <K extends `if ${string}`>(
 
 export const ifFailed = keyword(
   'if failed',
-  'These steps if the last call failed. Without this step, the operation ends with that failure.',
+  'Runs these steps if the last call failed. Without this step, the operation ends with that failure.',
   'if failed: [ call replica ]',
   (last) => !last.ok && last.status !== 'no',
 );
 
 export const ifNo = keyword(
   'if no',
-  'These steps if the last call got a negative answer: sold out, locked by another client, changed meanwhile. Without this step, the operation ends with that answer.',
+  'Runs these steps if the last call returned a negative response, such as sold out or locked by another client. Without this step, the operation ends with that response.',
   'if no: [ answer no ]',
   (last) => !last.ok && last.status === 'no',
 );
 
 export const ifMissing = keyword(
   'if missing',
-  'These steps if the last call was answered with null, as by a cache that does not have the key.',
+  'Runs these steps if the last call returned null, as after a cache miss.',
   'if missing: [ call database, call cache.fill ]',
   (last) => last.ok && last.value === null && last !== KNOWN_NULL,
 );

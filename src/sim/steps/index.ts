@@ -1,4 +1,4 @@
-/** Steps: what a service does for a request, as written in a scenario. One file per step, listed in `words.ts`. */
+/** Steps: what a service does for a request, as written in a scenario. One file per step, listed in `keywords.ts`. */
 import type { Json } from '../../kernel/json.js';
 import { isInOrder, keywordOf } from './keywords.js';
 import type { Step } from './step.js';

@@ -1,4 +1,4 @@
-/** The list of step words, and the sequence of steps that can stand in the place of one. */
+/** The list of step keywords, and the sequence, which can be used wherever a single step can. */
 import { invariant } from '../../kernel/invariant.js';
 import { answer } from './answer.js';
 import { byChance } from './by-chance.js';
@@ -13,10 +13,10 @@ import type { Inside, Step, StepKeyword } from './step.js';
 import { first, together } from './together.js';
 import { wait } from './wait.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyStep = StepKeyword<any>;
 
-/** In the order of the documentation. A word that begins with another one stands after it. */
+/** In the order of the documentation. A keyword must come after any keyword that is a prefix of it. */
 export const STEPS: readonly AnyStep[] = [
   compute,
   wait,
@@ -34,7 +34,7 @@ export const STEPS: readonly AnyStep[] = [
   answer,
 ];
 
-/** Several steps in sequence in the place of one: a list in the file. */
+/** A sequence used as a single step, written as a nested list. */
 interface InOrder extends Step {
   readonly kind: 'in order';
   readonly steps: readonly Step[];
@@ -56,9 +56,9 @@ const inOrder: StepKeyword<InOrder> = {
 
 export function keywordOf({ kind, keyword: own }: Step): AnyStep {
   if (own !== undefined) return own as AnyStep;
-  const word = kind === inOrder.name ? inOrder : STEPS.find(({ name }) => name === kind);
-  invariant(word !== undefined, `${kind} is a step`);
-  return word;
+  const found = kind === inOrder.name ? inOrder : STEPS.find(({ name }) => name === kind);
+  invariant(found !== undefined, `${kind} is a step`);
+  return found;
 }
 
 /** The nested steps. */

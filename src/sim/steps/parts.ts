@@ -37,7 +37,7 @@ export function timesOf(step: Step): readonly Distribution[] {
   return times;
 }
 
-/** Whether it should contain steps and has none. */
+/** Whether the step should contain steps and has none. */
 export function isHollow(step: Step): boolean {
   const { ways } = insideOf(step);
   return ways.length > 0 && ways.every((steps) => steps.length === 0);

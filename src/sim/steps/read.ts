@@ -46,17 +46,17 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     const steps = readSteps(context, node, path, groups);
     return steps && inOrderOf(steps);
   }
-  if (node.kind === 'map' && node.entries.length !== 1) return wrong('one step for each dash');
+  if (node.kind === 'map' && node.entries.length !== 1) return wrong('one step per list item');
   const [entry] = node.kind === 'map' ? node.entries : [];
   const written = entry?.key ?? (node.kind === 'scalar' ? node.text : '');
-  const words = [...STEPS, ...((context.keywords.step ?? []) as readonly AnyStep[])];
-  const word = words.findLast(({ name }) => written === name || written.startsWith(`${name} `));
+  const keywords = [...STEPS, ...((context.keywords.step ?? []) as readonly AnyStep[])];
+  const keyword = keywords.findLast(({ name }) => written === name || written.startsWith(`${name} `));
   const begins: Node = {
     ...{ kind: 'scalar', value: written, text: written, exact: true },
     offset: entry?.keyOffset ?? node.offset,
   };
-  if (word === undefined) {
-    const hint = meant(written, words);
+  if (keyword === undefined) {
+    const hint = meant(written, keywords);
     context.report(begins, path, {
       expected: EXPECTED,
       received: written === '' ? 'nothing' : received(begins),
@@ -64,9 +64,9 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     });
     return undefined;
   }
-  const { name, example } = word;
-  if (word.inside && entry === undefined) return wrong(example, 'the steps stand behind a colon');
-  if (!word.inside && entry !== undefined) return wrong(example, `write ${name} without a colon`);
+  const { name, example } = keyword;
+  if (keyword.inside && entry === undefined) return wrong(example, 'write the nested steps after a colon');
+  if (!keyword.inside && entry !== undefined) return wrong(example, `write ${name} without a colon`);
   const args = written.slice(name.length).trimStart();
   const phrase: Phrase = {
     ...{ context, groups, args, inside: entry?.value ?? node, path: join(path, name) },
@@ -77,7 +77,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
       const [, , unquoted] = /^(['"])(.+)\1$/.exec(args) ?? [];
       context.report(begins, path, {
         ...problem,
-        hint: unquoted === undefined ? hint : `without these quotes: ${name} ${unquoted}`,
+        hint: unquoted === undefined ? hint : `remove the quotes: ${name} ${unquoted}`,
         offset: offset + written.length - args.length,
       });
       return undefined;
@@ -85,8 +85,8 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     steps: (inside, at) => readSteps(context, inside, at, groups),
     size: (steps) => sizeOf(steps, groups),
   };
-  const data: Step | undefined = word.read(phrase);
-  const step = data === undefined || STEPS.includes(word) ? data : { ...data, keyword: word };
+  const data: Step | undefined = keyword.read(phrase);
+  const step = data === undefined || STEPS.includes(keyword) ? data : { ...data, keyword: keyword };
   if (step !== undefined) context.remember(step, begins.offset, path);
   return step;
 }
@@ -99,8 +99,8 @@ function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
   return sizes.reduce((sum, each) => (sum === undefined || each === undefined ? undefined : sum + each), 0);
 }
 
-function meant(written: string, words: readonly AnyStep[]): string | undefined {
-  const names = words.map(({ name }) => name);
+function meant(written: string, keywords: readonly AnyStep[]): string | undefined {
+  const names = keywords.map(({ name }) => name);
   const [one = '', two = ''] = written.split(' ');
   return didYouMean(`${one} ${two}`, names) ?? didYouMean(one, names);
 }

@@ -19,7 +19,9 @@ export const repeat: StepKeyword<Repeat> = {
   read({ text, inside, path, steps }) {
     const times = text((args) => {
       const read = parseExpression(args);
-      return read.ok ? wholeOf(read.value, 'how often', 1, 1_000_000) : fail({ offset: 0 }, EXAMPLE, args);
+      return read.ok
+        ? wholeOf(read.value, 'a number of repetitions', 1, 1_000_000)
+        : fail({ offset: 0 }, EXAMPLE, args);
     });
     const read = steps(inside, path);
     return times === undefined || read === undefined ? undefined : { kind: 'repeat', times, steps: read };

@@ -7,7 +7,7 @@ import type { Phrase, Step } from './step.js';
 export const durationIn = ({ context, text }: Phrase): Distribution | undefined =>
   text((args) => parseDistribution(args, { ...context, of: 'duration' }));
 
-/** Reads nested steps, where the word takes no arguments. */
+/** Reads nested steps, where the keyword takes no arguments. */
 export function stepsIn({ text, inside, path, steps }: Phrase, example: string): readonly Step[] | undefined {
   const alone = text((args) => (args === '' ? ok(true) : fail({ offset: 0 }, example, args)));
   const read = steps(inside, path);

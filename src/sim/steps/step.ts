@@ -1,7 +1,7 @@
 /**
  * Definition of a step: its syntax, its printed form, and how to run it.
  *
- * A step is a line such as `compute 3ms`, or a section such as `if failed: [ … ]`: a word, its arguments, and nested
+ * A step is a line such as `compute 3ms`, or a mapping such as `if failed: [ … ]`: a keyword, its arguments, and nested
  * steps if it takes any.
  */
 
@@ -17,7 +17,7 @@ import type { Caller, Draw } from '../../model/params.js';
 import type { Process } from '../../model/process.js';
 import type { Groups } from '../declared-groups.js';
 
-/** Data of a step; each word adds its own fields. */
+/** Data of a step; each keyword adds its own fields. */
 export interface Step {
   readonly kind: string;
   /** The definition of a step that belongs to a family. The parser adds it. */
@@ -48,7 +48,7 @@ export interface StepKeyword<S extends Step> extends Keyword {
   asks?(step: S): Callee;
   /** The nested steps; none if omitted. */
   contains?(step: S): Inside;
-  /** Whether the operation can end with it. */
+  /** Whether the operation can end at this step. */
   mayEnd?(step: S): boolean;
   /** Whether it tests the result of the last call. */
   readonly testsResult?: true;
@@ -114,14 +114,14 @@ export type RunStep = (execution: Execution) => Process<unknown>;
 /** State of one request while its steps run. */
 export interface Execution {
   readonly request: Request;
-  // biome-ignore lint/suspicious/noExplicitAny: of the model only its resources matter
+  // biome-ignore lint/suspicious/noExplicitAny: only the model's resources matter here
   readonly ctx: Context<any>;
   readonly caller: Caller;
   /** Result of the last call. */
   last: CallResult | undefined;
-  /** Whether that call failed or was answered `no`, and no `if` has tested it yet. */
+  /** Whether that call failed or returned `no`, and no `if` has tested it yet. */
   open: boolean;
-  /** The answer, as soon as it is known; no further step begins then. */
+  /** The response. Once it is set, no further step begins. */
   answer: CallResult | undefined;
   /** Value returned by the calls so far. */
   value: Json;

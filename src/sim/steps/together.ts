@@ -26,7 +26,7 @@ type Need = { readonly steps: number } | { readonly share: number };
 export const together: StepKeyword<Together> = {
   name: 'together',
   about:
-    'Executes these steps in parallel and waits for all. A list among them is a sequence of steps. Fails with the first failure.',
+    'Executes these steps in parallel and waits for all. A nested list runs as a sequence. If any step fails, this step fails with the first failure.',
   example: 'together: [ call stock, call prices ]',
   inside: true,
   read(phrase) {
@@ -42,7 +42,7 @@ export const together: StepKeyword<Together> = {
 export const first: StepKeyword<First> = {
   name: 'first',
   about:
-    'Executes these steps in parallel and goes on when this many have succeeded, or this share of them, as in first 95% of: [ call every shards ]. The others are abandoned, though the nodes they have called go on working. Missing answers do not make the answer degraded.',
+    'Executes these steps in parallel and continues when this number or share of them has succeeded, as in `first 95% of: [ call every shards ]`. The remaining steps are abandoned, but the nodes that they called keep working. The response does not count as degraded.',
   example: 'first 2 of: [ call a, call b, call c ]',
   inside: true,
   read({ text, inside, path, steps, size, context }) {
@@ -52,7 +52,7 @@ export const first: StepKeyword<First> = {
     const all = size(read);
     if ('share' in need || all === undefined || need.steps <= all)
       return { kind: 'first', need, steps: read };
-    const expected = `at least ${need.steps} steps, to have the first ${need.steps} of them`;
+    const expected = `at least ${need.steps} steps, because ${need.steps} must succeed`;
     context.report(inside, path, { expected, received: String(all), hint: undefined });
     return undefined;
   },
@@ -82,7 +82,7 @@ const countOf = (need: Need, all: number): number =>
 function readNeed(args: string): Read<Need> {
   const [, amount] = /^(\S+) of$/.exec(args) ?? [];
   if (amount === undefined)
-    return fail({ offset: 0 }, 'how many, as in first 2 of: [ … ]', args || 'nothing');
+    return fail({ offset: 0 }, 'a number or share of steps, as in first 2 of: [ … ]', args || 'nothing');
   if (amount.endsWith('%')) {
     const share = parseQuantity('ratio', amount);
     if (!share.ok) return { ok: false, problem: { ...share.problem, offset: 0 } };
@@ -91,7 +91,7 @@ function readNeed(args: string): Read<Need> {
       : fail({ offset: 0 }, 'more than 0%', amount);
   }
   const read = parseExpression(amount);
-  const steps = read.ok ? wholeOf(read.value, 'how many', 1, MOST) : read;
+  const steps = read.ok ? wholeOf(read.value, 'a number of steps', 1, MOST) : read;
   return steps.ok ? { ok: true, value: { steps: steps.value } } : steps;
 }
 

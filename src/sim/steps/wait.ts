@@ -10,7 +10,7 @@ interface Wait {
 
 export const wait: StepKeyword<Wait> = {
   name: 'wait',
-  about: 'Waits this long and occupies its thread meanwhile. A slow node waits longer.',
+  about: 'Waits this long while holding the request’s thread. The `slow` fault lengthens the wait.',
   example: 'wait lognormal(p50=6ms, p99=40ms)',
   inside: false,
   read(phrase) {

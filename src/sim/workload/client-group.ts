@@ -28,7 +28,7 @@ export interface ClientGroup extends Policy {
   /** Start and end of the clients' activity. */
   readonly from: Instant;
   readonly until: Instant;
-  /** Maximum number of concurrent operations in the group; further ones fail at once as `shed`. */
+  /** Maximum number of concurrent operations in the group; further ones fail immediately as `shed`. */
   readonly maxInFlight: number;
   /** Maximum number of operations; `Infinity` for no limit. */
   readonly maxOperations: number;

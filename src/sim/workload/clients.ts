@@ -1,7 +1,7 @@
 /**
  * Clients: nodes that send operations under a call policy and record a history.
  *
- * An operation without an answer in time is recorded as `info`, because its outcome is unknown. Latency counts from the
+ * An operation that times out is recorded as `info`, because its outcome is unknown. Latency counts from the
  * intended arrival. `src/sim/calls` implements policies.
  */
 
@@ -49,7 +49,7 @@ export interface Clients {
    * them ends.
    */
   close(ended: () => void): number;
-  /** For the audit of conservation. */
+  /** For the conservation audit. */
   balance(): Balance;
   /** The group's results, at the end of the run. */
   record(): ClientRecord;
@@ -94,17 +94,17 @@ class Driver {
   private readonly sessions: Sessions;
   /** Seed of the first operation, less one. The ranges of groups do not overlap. */
   private readonly operationSeed: number;
-  private underWay = 0;
+  private inFlight = 0;
   /** `ended` is called for operations with lower numbers. */
   private awaitedBelow = 0;
   private awaited: () => void = nothing;
-  private asked = 0;
+  private started = 0;
   private ended = 0;
   private readonly event: { readonly arrive: number; readonly think: number };
   private readonly thinkTime: () => Duration;
-  /** In an open loop: when somebody asks next, and who. */
+  /** In an open loop: the time of the next arrival, and the stream that picks its client. */
   private next: (previous: Instant) => Instant | undefined = nothing;
-  private readonly who: Stream;
+  private readonly pickClient: Stream;
 
   constructor(
     private readonly world: World,
@@ -133,23 +133,23 @@ class Driver {
     kernel.describe(this.event.arrive, {
       describe: (index) => `an operation arrives at ${clientName(index)}`,
     });
-    kernel.describe(this.event.think, { describe: (index) => `${clientName(index)} asks` });
-    this.who = stream('client');
+    kernel.describe(this.event.think, { describe: (index) => `${clientName(index)} starts an operation` });
+    this.pickClient = stream('client');
     const think = group.arrivals.kind === 'closed' ? group.arrivals.think : undefined;
     this.thinkTime = think === undefined ? () => 0 : compileDraw(think).bind(() => stream('think'));
   }
 
   close(ended: () => void): number {
-    this.awaitedBelow = this.asked + 1;
+    this.awaitedBelow = this.started + 1;
     this.awaited = ended;
-    return this.underWay;
+    return this.inFlight;
   }
 
   balance(): Balance {
     const ended = { 'completed, rejected or timed out': this.ended };
     return {
       of: `operations of ${this.group.name}`,
-      entered: this.asked,
+      entered: this.started,
       ended,
       pending: this.recorder.pending(),
     };
@@ -170,8 +170,8 @@ class Driver {
   private nextArrival(previous: Instant): void {
     const { group, world } = this;
     const at = this.next(previous);
-    if (at === undefined || at >= group.until || this.asked >= group.maxOperations) return;
-    const client = group.count === 1 ? 0 : Math.floor(this.who() * group.count);
+    if (at === undefined || at >= group.until || this.started >= group.maxOperations) return;
+    const client = group.count === 1 ? 0 : Math.floor(this.pickClient() * group.count);
     world.kernel.post(Math.max(at, world.kernel.now), this.event.arrive, client, 0, undefined);
   }
 
@@ -184,21 +184,21 @@ class Driver {
   private ask(client: number, intendedAt: Instant): void {
     const { world, group, recorder } = this;
     const { now } = world.kernel;
-    if (now >= group.until || this.asked >= group.maxOperations) return;
-    const ordinal = ++this.asked;
+    if (now >= group.until || this.started >= group.maxOperations) return;
+    const ordinal = ++this.started;
     const drawn = this.mix.next();
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
     const request = transaction === undefined ? drawn : this.transactions!.ask(transaction);
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, shown(request, transaction), now, intendedAt);
-    if (this.underWay >= group.maxInFlight) {
+    if (this.inFlight >= group.maxInFlight) {
       world.spans?.calls.shed(this.edges[client]!, request.f);
-      recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations under way');
+      recorder.complete(recorded, 'fail', null, now, undefined, 'shed: too many operations in flight');
       this.finish(client, session, true);
       return;
     }
-    this.underWay++;
-    const question: PendingOperation = {
+    this.inFlight++;
+    const pending: PendingOperation = {
       request,
       session: session.number,
       sequence: ++session.sequence,
@@ -214,7 +214,7 @@ class Driver {
       ordinal,
       transaction,
     };
-    world.callers.calls.ask(this.edges[client]!, question, this.answered);
+    world.callers.calls.ask(this.edges[client]!, pending, this.answered);
   }
 
   private readonly answered = this.onResponse.bind(this);
@@ -230,7 +230,7 @@ class Driver {
       outcome = unknownOutcome === undefined ? 'fail' : 'info';
       if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, answer)) return;
     }
-    this.underWay--;
+    this.inFlight--;
     if (ordinal < this.awaitedBelow) this.awaited();
     this.recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
     if (outcome === 'ok' && this.mix.compares) this.learn(request, value);
@@ -258,8 +258,8 @@ class Driver {
       transaction.intendedAt,
     );
     const until = transactions.deadlineOf(transaction);
-    const question = { ...aborted, request, sequence: ++session.sequence, until, recorded };
-    callers.calls.laterAt(edge, at, () => callers.calls.ask(edge, question, this.answered));
+    const pending = { ...aborted, request, sequence: ++session.sequence, until, recorded };
+    callers.calls.laterAt(edge, at, () => callers.calls.ask(edge, pending, this.answered));
     return true;
   }
 

@@ -1,7 +1,7 @@
 /**
- * Draws the operations of clients: type by weight, key by popularity, and value.
+ * Generates the operations of clients: type by weight, key by popularity, and value.
  *
- * Written values are unique per client group, so that checkers can tell writes apart. One uniform per draw.
+ * Written values are unique per client group, so that checkers can distinguish writes. Each choice uses one random number.
  */
 import { mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';

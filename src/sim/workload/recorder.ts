@@ -21,7 +21,7 @@ export interface Recorder {
   /** Records the end of an operation. */
   complete(
     operation: number,
-    told: Reported,
+    reported: Reported,
     value: Json,
     now: Instant,
     node: string | undefined,
@@ -77,13 +77,13 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       });
       return id;
     },
-    complete(id, told, value, now, node, error, code) {
+    complete(id, reported, value, now, node, error, code) {
       const operation = operations[id]!;
-      const outcome = outcomeOf(told);
+      const outcome = outcomeOf(reported);
       operation.outcome = outcome;
-      if (told === 'no') operation.no = true;
-      if (told === 'degraded') operation.degraded = true;
-      if (told === 'restarted') operation.restarted = true;
+      if (reported === 'no') operation.no = true;
+      if (reported === 'degraded') operation.degraded = true;
+      if (reported === 'restarted') operation.restarted = true;
       operation.completedAt = now;
       if (outcome === 'ok') operation.output = value;
       if (outcome !== 'info') operation.end = positions.next;
@@ -91,7 +91,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
       operation.node = node;
       if (error !== undefined) operation.error = error;
       if (code !== undefined) operation.code = code;
-      digestResponse(digest, told, value);
+      digestResponse(digest, reported, value);
     },
     pending: () => sumOf(operations, ({ completedAt }) => (completedAt === undefined ? 1 : 0)),
     end() {}, // operations without a completion stay open
@@ -99,7 +99,7 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
   };
 }
 
-/** An operation in progress, or a free place for one. */
+/** An operation in progress, or a free slot for one. */
 interface Place {
   readonly id: number;
   f: string;
@@ -136,21 +136,21 @@ export class PassingRecorder implements Recorder {
 
   complete(
     id: number,
-    told: Reported,
+    reported: Reported,
     value: Json,
     now: Instant,
     node: string | undefined,
     error: string | undefined,
     code?: ErrorCode,
   ): void {
-    digestResponse(this.digest, told, value);
+    digestResponse(this.digest, reported, value);
     this.positions.next++;
     const place = this.places[id]!;
     place.open = false;
     place.nextFree = this.free;
     this.free = place;
-    if (told === 'ok') this.watch.ok(place.f, place.intendedAt, now);
-    else this.watch.other(observed(place, told, now, node, error, code), now);
+    if (reported === 'ok') this.watch.ok(place.f, place.intendedAt, now);
+    else this.watch.other(observed(place, reported, now, node, error, code), now);
   }
 
   pending(): number {
@@ -182,18 +182,18 @@ export class PassingRecorder implements Recorder {
 
 function observed(
   { f, invokedAt, intendedAt }: Place,
-  told: Reported,
+  reported: Reported,
   completedAt?: Instant,
   node?: string,
   error?: string,
   code?: ErrorCode,
 ): Observed {
-  const no = told === 'no' || undefined;
-  const degraded = told === 'degraded' || undefined;
-  const restarted = told === 'restarted' || undefined;
+  const no = reported === 'no' || undefined;
+  const degraded = reported === 'degraded' || undefined;
+  const restarted = reported === 'restarted' || undefined;
   return {
     f,
-    outcome: outcomeOf(told),
+    outcome: outcomeOf(reported),
     no,
     degraded,
     restarted,
@@ -206,8 +206,8 @@ function observed(
   };
 }
 
-const outcomeOf = (told: Reported): Outcome =>
-  told === 'no' || told === 'restarted' ? 'fail' : told === 'degraded' ? 'info' : told;
+const outcomeOf = (reported: Reported): Outcome =>
+  reported === 'no' || reported === 'restarted' ? 'fail' : reported === 'degraded' ? 'info' : reported;
 
 function digestRequest(digest: Digest, request: RequestSpec): void {
   digest.name(request.f);
@@ -215,7 +215,7 @@ function digestRequest(digest: Digest, request: RequestSpec): void {
   digest.value(request.value);
 }
 
-function digestResponse(digest: Digest, told: Reported, value: Json): void {
-  digest.word(told === 'ok' ? 1 : told === 'info' ? 3 : told === 'degraded' ? 4 : 2);
+function digestResponse(digest: Digest, reported: Reported, value: Json): void {
+  digest.word(reported === 'ok' ? 1 : reported === 'info' ? 3 : reported === 'degraded' ? 4 : 2);
   digest.value(value);
 }

@@ -27,7 +27,7 @@ import { DUPLICATE, isDependency, runQuery, type Step } from './transaction-kind
 import type { Statement } from './transaction-kinds/script/sql.js';
 import { idsOf, LAST_LINE, type Line, SKIPPED } from './transaction-kinds/script.js';
 
-/** Statements count as blocked when no connection has had an answer for this long. */
+/** Statements count as blocked when no connection has received a response for this long. */
 const BLOCKED_AFTER = 250 * MILLISECOND;
 
 type Work<Result = void> = Generator<RequestSpec, Result, Response>;
@@ -71,7 +71,7 @@ export class ScriptedClients implements Clients {
     // The first line waits until every shard has a leader.
     this.lines = [{ ...LAST_LINE, text: 'select * from test; -- at the start' }, ...script, LAST_LINE];
     const goOn = kernel.handler(() => this.goOn(true));
-    kernel.describe(goOn, { describe: () => `the script of ${name} goes on` });
+    kernel.describe(goOn, { describe: () => `the script of ${name} continues` });
     this.silence = kernel.timer(goOn, 0, 0);
     kernel.setTimer(this.silence, group.from);
   }
@@ -131,10 +131,10 @@ export class ScriptedClients implements Clients {
     else this.goOn(true);
   }
 
-  private resume(connection: Connection, answer?: Response): void {
+  private resume(connection: Connection, response?: Response): void {
     const { queue, session } = connection;
-    this.tokens = joinTokens(this.tokens, answer?.tokens);
-    const next = queue[0]?.next(answer!);
+    this.tokens = joinTokens(this.tokens, response?.tokens);
+    const next = queue[0]?.next(response!);
     if (next?.done === true) {
       queue.shift();
       this.completed++;
@@ -142,10 +142,10 @@ export class ScriptedClients implements Clients {
       return;
     }
     if (next !== undefined) {
-      const ask = { ...next.value, key: this.ids[0] };
+      const request = { ...next.value, key: this.ids[0] };
       const sequence = ++connection.sequence;
       const question = {
-        request: ask,
+        request,
         session,
         sequence,
         operationSeed: sequence,

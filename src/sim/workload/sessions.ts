@@ -10,7 +10,7 @@ export interface Session {
   readonly number: number;
   /** Number of operations so far. */
   sequence: number;
-  /** Tokens from its answers; see `ctx.token`. */
+  /** Tokens from its responses; see `ctx.token`. */
   tokens: Tokens | undefined;
   nextFree: Session | undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * Draws the transactions of clients, and decides whether an aborted one is restarted.
+ * Generates the transactions of clients, and decides whether an aborted one is restarted.
  *
- * A restart is a new transaction with new values, so that checkers can tell its writes from those of the aborted one.
+ * A restart is a new transaction with new values, so that checkers can distinguish its writes from those of the aborted one.
  */
 
 import type { Stream } from '../../kernel/random.js';
@@ -77,13 +77,13 @@ export class Transactions {
     }
   }
 
-  /** `undefined` if the operation of that name is no transaction. */
+  /** `undefined` if the operation of that name is not a transaction. */
   begin(name: string, intendedAt: Instant): Transaction | undefined {
     const plan = this.draws.get(name)?.();
     return plan && { name, plan, intendedAt, restarts: 0, pauses: undefined };
   }
 
-  /** The request for its next start. */
+  /** Builds the request for the transaction's next attempt. */
   ask({ plan }: Transaction): RequestSpec {
     const value = this.keyspace.fill(plan);
     return { f: TXN, key: value[0]![1], value };

@@ -156,7 +156,7 @@ describe('a fault that finds nobody', () => {
       { kind: 'ask', node: leader, f: 'x', value: null, nodes: undefined },
     ] satisfies FaultAction[]) {
       const [record] = town([fault(action, S, S)]).run();
-      expect(record).toMatchObject({ affected: 0, unit: 'nothing found to hit', nodes: [], from: S, to: S });
+      expect(record).toMatchObject({ affected: 0, unit: 'matching nodes', nodes: [], from: S, to: S });
     }
   });
 

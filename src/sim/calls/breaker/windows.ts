@@ -1,5 +1,5 @@
 /**
- * The windows of circuit breakers: they count recent attempts, and tell when to open.
+ * The windows of circuit breakers: they count recent attempts, and decide when to open.
  *
  * `rolling` is opossum's way to count and `sampled` is cockatiel's, both as measured.
  */
@@ -17,7 +17,7 @@ interface Window {
 
 type Share = Extract<Breaker, { readonly kind: 'share' }> & { readonly min: number };
 
-/** `min=auto` asks for enough calls that the share is this many failures per second. */
+/** `min=auto` requires enough calls for the threshold share to equal this many failures per second. */
 const FAILURES_PER_S = 5;
 const SAMPLED_BUCKETS_MIN = 5;
 
@@ -83,7 +83,7 @@ function recent({ share, last, within, min, window }: Share): Window {
   };
 }
 
-/** Buckets move with the clock. Calls count when they arrive, rejected ones too, and closing forgets nothing. */
+/** Buckets move with the clock. Calls count when they arrive, including rejected calls. Closing keeps the counts. */
 function rolling({ share, within, min, buckets = 10 }: Share): Window {
   const counts = new Buckets(buckets);
   let current = 0;
@@ -105,7 +105,7 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
   };
 }
 
-/** Buckets of up to a second. Each outcome moves them by at most one, so idle time forgets nothing. */
+/** Buckets of up to a second. Each outcome moves them by at most one, so counts do not expire while idle. */
 function sampled({ share, within, min }: Share): Window {
   const buckets = Math.max(SAMPLED_BUCKETS_MIN, Math.ceil(within / SECOND));
   let counts = new Buckets(buckets);

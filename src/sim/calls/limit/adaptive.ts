@@ -12,10 +12,10 @@ const range = (min: number, max: number) => ({ initial: whole(20), min: whole(mi
 
 type Range = Pick<AdaptiveLimit, 'initial' | 'min' | 'max'>;
 
-/** The default ends of the range give way to written values. */
+/** Widens the default `min` and `max` to include the values that the scenario sets. */
 function fit(data: Range, isWritten: (name: keyof Range) => boolean): Range {
   const written = (['initial', 'min', 'max'] as const).filter(isWritten).map((name) => data[name]);
-  // A written max at or below the default min would leave no room to adapt.
+  // An explicit max at or below the default min would leave no room to adapt.
   const least = isWritten('max') && data.max <= data.min ? 1 : Math.min(data.min, ...written);
   return {
     ...data,
@@ -28,7 +28,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
   {
     name: 'aimd',
     about:
-      'An adaptive limit: calls above it fail at once. It grows by 1 with each answer while half of it is in use. It falls to the share keep with each failure, and each answer slower than slow. It is raised to min, then cut to max.',
+      'An adaptive concurrency limit. Calls above the limit fail immediately. The limit grows by 1 with each response while at least half of it is in use. It is multiplied by `keep` after each failure and each response slower than `slow`. It stays between `min` and `max`; if they conflict, `max` wins.',
     example: 'aimd(min=2, slow=100ms)',
     fit,
     arguments: {
@@ -40,7 +40,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
   {
     name: 'vegas',
     about:
-      'An adaptive limit that estimates the callee’s queue from the latency and the least latency seen. It grows below alpha waiting calls and falls above beta, both times log10 of the limit. The least latency is forgotten after at most probe times limit answers.',
+      'An adaptive limit that estimates the callee’s queue length from the current and the minimum latency. The limit grows while the queue is shorter than `alpha` × log10(limit), and falls while it is longer than `beta` × log10(limit). The minimum latency is reset after at most `probe` × limit responses.',
     example: 'vegas(max=100)',
     fit,
     arguments: {
@@ -54,7 +54,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
   {
     name: 'gradient',
     about:
-      'An adaptive limit that grows by headroom, and falls when the latency exceeds tolerance times its average over window calls. The share smoothing of each change is applied.',
+      'An adaptive limit that grows by `headroom`. It falls when the latency exceeds `tolerance` times the average latency over `window` calls. Each change is scaled by `smoothing`.',
     example: 'gradient(min=4)',
     fit,
     arguments: {
@@ -127,7 +127,7 @@ function gradient(data: Data<'gradient'>): Rule {
   return (limit, latency, inFlight) => {
     average += (latency - average) * (++samples <= FIRST_SAMPLES ? 1 / samples : 2 / (window + 1));
     const slope = Math.max(0.5, Math.min(1, (tolerance * average) / latency));
-    // The average comes down faster after an overload.
+    // The average decays faster after an overload.
     if (average > 2 * latency) average *= 0.95;
     return isUsed(limit, inFlight) ? within(data, blend(limit, limit * slope + headroom, smoothing)) : limit;
   };

@@ -17,7 +17,7 @@ const options = {
 export const awsSdkJs: Program = {
   name: 'aws-sdk-js@2026-11',
   about:
-    'The AWS SDK for JavaScript since November 2026: 3 attempts with full jitter, tokens for 35 retries, 50 connections, no timeout.',
+    'The AWS SDK for JavaScript since November 2026: 3 attempts with full jitter, a budget of 35 retries, 50 connections, no timeout.',
   source:
     'measured with @smithy/core 3.43.2, @aws-sdk/client-s3 3.1191.0 and client-dynamodb 3.1189.0 in December 2026',
   leavesOut: `the correction of clock skew, ${HTTP_LEAVES_OUT}`,
@@ -37,7 +37,7 @@ export const awsSdkJsBefore: Program = {
   ...awsSdkJs,
   name: 'aws-sdk-js@2026-10',
   about:
-    'The AWS SDK for JavaScript before November 2026: pauses twice as long after errors and half as long after throttling, tokens for 50 retries.',
+    'The AWS SDK for JavaScript before November 2026: backoff is twice as long after errors and half as long after throttling, with a budget of 50 retries.',
   source: 'measured with @smithy/core 3.39.0 in December 2026',
   policy: {
     ...awsSdkJs.policy,

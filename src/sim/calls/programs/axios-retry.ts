@@ -5,7 +5,7 @@ import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 export const axiosRetry: Program = {
   name: 'axios-retry@4',
   about:
-    'axios with its retry plugin: 4 attempts without a pause; repeats even a POST after a connection error; no timeout.',
+    'axios with its retry plugin: 4 attempts without a pause; retries even a POST after a connection error; no timeout.',
   source: 'measured with axios-retry 4.5.0 and axios 1.22.0 in December 2026; its README',
   leavesOut: `the jitter that exponentialDelay adds to Retry-After, ${HTTP_LEAVES_OUT}`,
   policy: {

@@ -9,10 +9,10 @@ const backoff = { base: 128 * MILLISECOND, cap: 30 * SECOND };
 export const cockatiel: Program = {
   name: 'cockatiel@4',
   about:
-    'Retry, breaker, bulkhead and timeout, each off until named. Calls wait for the probe of a half-open breaker; its sampling breaker needs 5 failures per second.',
+    'Retry, breaker, bulkhead and timeout, each disabled unless the scenario sets it. Calls wait for the probe of a half-open breaker; its sampling breaker needs 5 failures per second.',
   source: 'measured with cockatiel 4.0.0 in December 2026; its README',
   leavesOut:
-    'a backoff for halfOpenAfter, lists of delays, a breaker outside the retries. With the timeout outside, the breaker does not see how a call ends after its timeout. With several probes, the breaker opens again without waiting for all of them',
+    'a backoff for halfOpenAfter, lists of delays, a breaker outside the retries. If the timeout wraps the breaker, the modelled breaker does not see how a timed-out call ends. With several probes, the modelled breaker reopens without waiting for all of them',
   policy: { timeout: Infinity, passDeadline: false, retry: { kind: 'on', causes: CAUSES, failEarly: false } },
   features: {
     backoff: [

@@ -4,7 +4,7 @@ import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
 export const got: Program = {
   name: 'got@16',
-  about: 'An HTTP client: 3 attempts, with pauses of 1 s and 2 s; never repeats a POST; no timeout.',
+  about: 'An HTTP client: 3 attempts, with pauses of 1 s and 2 s; never retries a POST; no timeout.',
   source: 'measured with got 16.3.2 in December 2026',
   leavesOut: `timeouts for single phases of a request, ${HTTP_LEAVES_OUT}`,
   policy: {

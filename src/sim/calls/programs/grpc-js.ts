@@ -8,7 +8,7 @@ export const grpcJs: Program = {
     'gRPC for Node.js: one attempt and no deadline unless configured; all calls go to the first server that accepts a connection.',
   source: 'measured with @grpc/grpc-js 1.14.7 in December 2026; gRFC A6 and A50',
   leavesOut:
-    'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection at once. A server that is down is noticed by the next request, at the cost of a round trip. The limit of streams is for all servers together',
+    'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection together. A server that is down is noticed by the next request, at the cost of a round trip. The limit of streams is for all servers together',
   policy: {
     ...BARE,
     retry: { kind: 'on', causes: ['error', 'refused', 'reset'], most: 5, failEarly: false },

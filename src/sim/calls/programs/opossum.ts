@@ -6,10 +6,10 @@ import type { Program } from './program.js';
 export const opossum: Program = {
   name: 'opossum@10',
   about:
-    'A circuit breaker that opens for 30 s above 50 % failures in 10 s, even on the first call; timeout 10 s, no retries.',
+    'A circuit breaker that opens for 30 s when over 50 % of the calls in 10 s fail, even after a single call. The timeout is 10 s, with no retries.',
   source: 'measured with opossum 10.0.0 in December 2026',
   leavesOut:
-    'cache, coalescing, health checks, allowWarmUp, retries inside the breaker. An error that errorFilter accepts is the answer no',
+    'cache, coalescing, health checks, allowWarmUp, retries inside the breaker. An error that errorFilter accepts is modelled as a negative response (no)',
   policy: {
     timeout: 10 * SECOND,
     passDeadline: false,

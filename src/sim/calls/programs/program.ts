@@ -1,4 +1,4 @@
-/** A program: the habits of a real client library, as the words of a policy. */
+/** A program: the default behaviour of a real client library, expressed as a call policy. */
 import { READS } from '../../../model/message.js';
 import type { Policy } from '../../../model/policy.js';
 
@@ -15,11 +15,11 @@ export interface Program {
   readonly policy: Partial<Policy>;
   /** Default arguments of the features that are off until a scenario names them. */
   readonly features?: { readonly [K in keyof Policy]?: readonly Arguments<Policy[K]>[] };
-  /** Examples of the library's options, each with the words that say the same beside `like`. */
+  /** Examples of the library's options, each with the equivalent policy settings. */
   readonly options: Readonly<Record<string, string>>;
 }
 
-/** A client without options waits for ever, and sends neither its deadline nor an idempotency key. */
+/** A client without options waits forever, and sends neither its deadline nor an idempotency key. */
 export const BARE = { timeout: Infinity, passDeadline: false, idempotencyKeys: false } as const;
 
 /** Operations that stand for idempotent HTTP methods. All others are treated as POST. */

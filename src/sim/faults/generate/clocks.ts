@@ -1,5 +1,5 @@
 /**
- * Draws clock drifts that stay within the models' limits together with drifts of other faults at the same time.
+ * Generates clock drifts. The sum of all concurrent drifts of a node stays within its model's limit.
  *
  * Counts in whole ppm, so that sums are exact and readable.
  */
@@ -15,29 +15,29 @@ import { overBy, type Times } from './times.js';
 
 export interface ClockFault extends OnNodes {
   readonly kind: 'clock';
-  /** Added to the wall clock at once, in ns. */
+  /** Added to the wall clock in one step, in ns. */
   readonly jump: Duration;
   /** Change of the rate of both clocks: 0.01 runs 1 % fast. */
   readonly drift: number;
 }
 
 /** Largest drift where the model states no limit, in ppm. */
-const WILDEST_PPM = 500_000;
+const DRIFT_MAX_PPM = 500_000;
 const PPM = 1e-6;
 
-/** Draws a drift that is within the limits of every node it may hit; 0 if there is none. */
+/** Generates a drift that is within the limits of every node it may hit; 0 if there is none. */
 export function generateDrift(
   choose: Choose,
   group: Target,
   when: When & { readonly nodes: Selector },
   others: Moment['others'],
 ): number {
-  if (group.driftMax === Infinity) return signed(choose, Math.round(spread(choose, 100, WILDEST_PPM)));
+  if (group.driftMax === Infinity) return signed(choose, Math.round(spread(choose, 100, DRIFT_MAX_PPM)));
   let least = Math.floor(group.driftMax / PPM + 1e-6);
   for (let index = 1; index <= group.count; index++) {
     if (mayHit(when.nodes, group.name, index)) least = Math.min(least, leftFor(group, index, when, others));
   }
-  // Most often the full allowance, because bugs appear there first.
+  // Prefer the largest allowed drift, because bugs appear there first.
   return least < 1 ? 0 : signed(choose, chance(choose, 0.7) ? least : Math.round(spread(choose, 1, least)));
 }
 

@@ -1,5 +1,5 @@
 /**
- * Draws link properties: latencies of many shapes, loss and duplication of many sizes.
+ * Generates link properties: latency distributions, and rates of loss and duplication.
  *
  * Used for the network of a whole run and for links that degrade for a while.
  */
@@ -11,7 +11,7 @@ import type { Link } from '../../../language/links/link.js';
 import type { Cluster } from './cluster.js';
 import { rounded } from './times.js';
 
-/** Draws a latency around `typical`; late messages may take up to `late`. */
+/** Generates a latency around `typical`; late messages may take up to `late`. */
 export function generateLatency(choose: Choose, typical: Duration, late: Duration): Distribution {
   const shape = weighted(choose, [
     [0.15, 'constant'],
@@ -35,7 +35,7 @@ export function generateLatency(choose: Choose, typical: Duration, late: Duratio
     case 'lognormal':
       return lognormalFromPercentiles({ p50: value, p99: rounded(value * spread(choose, 2, 20)) });
     case 'mixture': {
-      // A few arrive after several terms have passed.
+      // A few messages are delayed long enough for several election terms to pass.
       const few = Math.round(spread(choose, 3, 150));
       const most = lognormalFromPercentiles({ p50: value, p99: rounded(value * spread(choose, 1.5, 8)) });
       const high = Math.max(value * 4, rounded(spread(choose, 20 * value, Math.max(20 * value, late))));
@@ -54,13 +54,13 @@ export function generateLatency(choose: Choose, typical: Duration, late: Duratio
 /** Upper bound of a latency. */
 export const LATE: Duration = 3 * SECOND;
 
-/** Draws a share with few digits, log-uniformly. */
+/** Generates a share with few digits, log-uniformly. */
 export function generateShare(choose: Choose, low: number, high: number): number {
   const permille = spread(choose, low, high) * 1000;
   return Math.max(1, Math.round(permille)) / 1000;
 }
 
-/** Draws a delay between `low` and `high` ms. */
+/** Generates a delay between `low` and `high` ms. */
 export function generateDelay(choose: Choose, low: number, high: number): Distribution {
   const value: Duration = rounded(spread(choose, low, high) * MILLISECOND);
   return weighted<Distribution>(choose, [
@@ -75,7 +75,7 @@ export function linkProperties({ never, inOrder, healedAt }: Cluster): readonly 
   const mixed = never.has('message-reordered');
   // Messages queued for a slow link may arrive long after it is healed.
   const slow: readonly (keyof Link)[] = healedAt === undefined ? ['bandwidth'] : [];
-  // When a link recovers, new messages overtake those under way, unless links keep order.
+  // When a link recovers, new messages overtake messages in flight, unless links keep order.
   const late: readonly (keyof Link)[] = mixed && !inOrder ? [] : ['latency', ...slow];
   const lost: readonly (keyof Link)[] = never.has('message-lost') ? [] : ['loss', 'corrupt'];
   const order: readonly (keyof Link)[] = mixed ? [] : ['order'];

@@ -1,5 +1,5 @@
 /**
- * Draws selectors for the nodes that a fault hits, and tells which nodes a selector can match.
+ * Generates selectors for the nodes that a fault hits, and determines which nodes a selector can match.
  *
  * Prefers roles such as the leader, which matter most in most protocols.
  */
@@ -21,7 +21,7 @@ export const nodeOf = ({ name }: Pick<Target, 'name'>, index: number): Selector 
 export const union = (of: readonly Selector[]): Selector =>
   of.length === 1 ? of[0]! : { kind: 'union', of };
 
-/** Draws any nodes of the group, at least one. `all`: probability of the whole group. */
+/** Generates a selector for at least one node of the group. `all` is the probability of selecting the whole group. */
 export function generateNodes(choose: Choose, group: Named, all = 0.05): Selector {
   const { count, roles } = group;
   const of = groupOf(group);
@@ -70,7 +70,7 @@ const roleOf = (choose: Choose, { name, roles }: Named): Selector => ({
   group: name,
 });
 
-/** Draws a selector that always resolves to the same nodes at one instant, so that two sides can be built from it. */
+/** Generates a selector without randomness, so that both sides of a partition can be derived from it. */
 export function generateAnchor(choose: Choose, group: Named): Selector {
   const { count, roles } = group;
   if (roles.length > 0 && chance(choose, 0.6)) return roleOf(choose, group);
@@ -78,20 +78,20 @@ export function generateAnchor(choose: Choose, group: Named): Selector {
   return generateMembers(choose, group, choose.integer(2, count - 2));
 }
 
-/** Draws `count` nodes by name. */
+/** Generates a selector that names `count` nodes. */
 export function generateMembers(choose: Choose, group: Named, count: number): Selector {
   const all = Array.from({ length: group.count }, (_, i) => i + 1);
   return union(some(choose, all, count).map((index) => nodeOf(group, index)));
 }
 
-/** Whether resolving it twice at the same instant can give different nodes. */
+/** Whether resolving the selector twice at the same instant can give different nodes. */
 export function isRandom(selector: Selector): boolean {
   if (selector.kind === 'union') return selector.of.some(isRandom);
   if (selector.kind === 'others') return isRandom(selector.of) || isRandom(selector.but);
   return selector.kind === 'random' || selector.kind === 'majority' || selector.kind === 'minority';
 }
 
-/** Whether the selector can match this node; true where only a run can tell. */
+/** Whether the selector can match this node; also true if that depends on the run. */
 export function mayHit(selector: Selector, name: string, index: number): boolean {
   switch (selector.kind) {
     case 'group':
@@ -118,7 +118,7 @@ const surelyHits = (selector: Selector, name: string, index: number): boolean =>
     : (selector.kind === 'group' || selector.kind === 'node') && mayHit(selector, name, index);
 
 /**
- * The nodes that another fault hits at about the same time, or any of the group. `all`: probability of the whole group.
+ * The nodes that a concurrent fault hits, or else generated ones. `all` is the probability of the whole group.
  */
 export const generateTargets = (
   choose: Choose,

@@ -1,7 +1,7 @@
 /**
- * Draws the shapes of partitions and holds: which nodes cannot reach which.
+ * Generates the shapes of partitions and holds: which nodes cannot reach which.
  *
- * Clients reach every node unless a shape names them. Some shapes do, so that answers are lost and requests retried.
+ * Clients reach every node unless a shape names them. Some shapes do, so that responses are lost and requests retried.
  */
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import type { Partition } from '../../../language/selectors/partition.js';
@@ -13,7 +13,7 @@ import { generateAnchor, generateNodes, groupOf } from './nodes.js';
 export const canCut = ({ groups, clients }: Cluster): boolean =>
   groups.some(({ count }) => count > 1) || groups.length + clients > 1;
 
-/** @param given nodes that the shape is about; any if `undefined` */
+/** @param given the nodes to cut off; any if `undefined` */
 export function generateShape(
   choose: Choose,
   cluster: Cluster,
@@ -45,7 +45,7 @@ export function generateShape(
   return { kind: 'one-way', from, to };
 }
 
-/** Draws nodes to isolate from all others, sometimes together with clients of theirs. */
+/** Generates the nodes to isolate, sometimes together with one of their client groups. */
 function drawCutOff(choose: Choose, { groups }: Cluster, group: Target): Selector {
   const { clients } = group;
   const nodes = generateNodes(choose, group, groups.length > 1 ? 0.1 : 0);
@@ -53,7 +53,7 @@ function drawCutOff(choose: Choose, { groups }: Cluster, group: Target): Selecto
   return clientsToo ? { kind: 'union', of: [nodes, groupOf({ name: oneOf(choose, clients) })] } : nodes;
 }
 
-/** Draws the group, or several groups and clients, with at least `least` members. */
+/** Selects the group, sometimes with another node or client group; always so if it has fewer than `least` nodes. */
 function drawCrowd(choose: Choose, { groups }: Cluster, group: Target, least: number): Selector {
   const others = [...partnersOf(groups, group), ...group.clients];
   const alone = group.count >= least && (others.length === 0 || chance(choose, 0.75));
@@ -62,17 +62,17 @@ function drawCrowd(choose: Choose, { groups }: Cluster, group: Target, least: nu
     : { kind: 'union', of: [groupOf(group), groupOf({ name: oneOf(choose, others) })] };
 }
 
-/** Other groups that it exchanges messages with; all groups if none was seen. */
+/** The groups that this group exchanges messages with; all other groups if no such traffic was observed. */
 function partnersOf(groups: readonly Target[], { name, talksTo }: Target): readonly string[] {
   const others = groups.map((each) => each.name).filter((other) => other !== name);
-  const heard = others.filter((other) => talksTo.includes(other));
-  return heard.length > 0 ? heard : others;
+  const partners = others.filter((other) => talksTo.includes(other));
+  return partners.length > 0 ? partners : others;
 }
 
 const sizeOfAll = ({ groups, clients }: Cluster): number =>
   groups.reduce((sum, { count }) => sum + count, clients);
 
-/** Draws two disjoint sides. */
+/** Generates two disjoint sides. */
 function drawSides(
   choose: Choose,
   { groups }: Cluster,

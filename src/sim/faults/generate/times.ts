@@ -1,19 +1,19 @@
 /**
- * Draws when faults begin and how long they last: in clusters, because many bugs need several faults at once, and of
- * every order of magnitude, because protocols have timeouts of several.
+ * Generates the start times and durations of faults. Start times are clustered, because many bugs need concurrent
+ * faults. Durations span many orders of magnitude, because the timeouts of protocols do too.
  */
 import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
 
 /** Limits for the times of a plan's faults. */
 export interface Span {
-  /** Latest begin. */
+  /** Latest start time. */
   readonly beginsBefore: Instant;
   /** Latest end. */
   readonly endsBy: Instant;
-  /** Whether the latest end holds also for faults that have to wait for a matching node. */
+  /** Whether the latest end also applies to faults that have to wait for a matching node. */
   readonly strict: boolean;
-  /** The models' own times, longest first. */
+  /** The models' timeouts and lease durations, longest first. */
   readonly times: readonly Duration[];
 }
 
@@ -26,10 +26,10 @@ const STEP = MILLISECOND / 10;
 const ALONE = 0.3;
 const AFTER_THE_LAST = 0.5;
 const SHORT = 0.2;
-/** Share of durations that are drawn near the models' own times. */
+/** Share of durations that are generated close to a timeout or lease of the models. */
 const OWN = 0.5;
 
-/** Draws a begin, most often soon after another fault begins, or around the end of one. */
+/** Generates a start time, usually soon after another fault starts or near the time when one ends. */
 export function generateInstant(
   choose: Choose,
   { beginsBefore, times }: Span,
@@ -46,7 +46,7 @@ export function generateInstant(
   return Math.max(0, Math.min(coarse(latest), fine(instant, gap)));
 }
 
-/** Draws an instant at about the same time, most often a little later. */
+/** Generates an instant close to `at`, usually a little later. */
 export function generateBeside(choose: Choose, { beginsBefore }: Span, at: Instant): Instant {
   const latest = Math.max(0, beginsBefore - STEP);
   const gap = spread(choose, STEP, Math.min(latest / 4, 100 * MILLISECOND));
@@ -55,7 +55,7 @@ export function generateBeside(choose: Choose, { beginsBefore }: Span, at: Insta
   return Math.max(0, Math.min(coarse(latest), fine(instant, gap)));
 }
 
-/** Draws the duration of a fault that begins at `at`: from a moment up to all the time left. */
+/** Generates the duration of a fault that starts at `at`, from very short up to the remaining time. */
 export function generateDuration(choose: Choose, { endsBy, strict, times }: Span, at: Instant): Duration {
   const left = strict ? (endsBy - at - WAIT) / WAITS : endsBy - at;
   const longest = Math.max(STEP, Math.min(left, endsBy / 2));
@@ -69,7 +69,7 @@ export function generateDuration(choose: Choose, { endsBy, strict, times }: Span
   return Math.min(Math.max(STEP, fine(lasts, lasts)), Math.max(STEP, fine(longest, 0)));
 }
 
-/** Draws about one of these times, most often the first: from half of it to more than twice. */
+/** Generates 0.5 to 2.5 times one of these durations, preferring the first. */
 export const generateNear = (choose: Choose, times: readonly Duration[]): Duration =>
   (chance(choose, 0.5) ? times[0]! : oneOf(choose, times)) * spread(choose, 0.5, 2.5);
 

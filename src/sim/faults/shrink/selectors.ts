@@ -62,7 +62,7 @@ function* smallerUnions(parts: readonly Selector[], scope: Scope): Iterable<Sele
       yield { kind: 'union', of: parts.with(i, candidate) };
 }
 
-/** Complexity of a selector: roughly how many nodes it matches, then how many words it takes. */
+/** Complexity of a selector: roughly how many nodes it matches, then how deeply it is nested. */
 export const weightOfSelector = (selector: Selector): number => 4 * breadthOf(selector) + depthOf(selector);
 
 function breadthOf(selector: Selector): number {

@@ -4,7 +4,7 @@ import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { type Period, ratio } from '../series.js';
 
-/** A shorter queue is no backlog; nor is one that holds less than a second of the offered work. */
+/** A backlog must have at least this length, and hold at least one second of the offered work. */
 const LENGTH_MIN = 10;
 /** A backlog that no trigger explains must last until the end, and for this share of the run. */
 const STANDING_MIN = 0.25;
@@ -32,7 +32,7 @@ export function backlogsOf(
     .slice(0, Math.ceil(end / step))
     .map(({ waiting }, i) => waiting / Math.min(step, end - i * step));
   const least = Math.max(LENGTH_MIN, ratio(resource.offered * SECOND, resource.time));
-  const struck = triggers[0]?.from ?? end;
+  const triggeredAt = triggers[0]?.from ?? end;
   const above = (threshold: number) =>
     rangesAbove(lengths, threshold).map(({ first, last }) => ({
       from: first * step,
@@ -40,14 +40,14 @@ export function backlogsOf(
       peak: Math.max(...lengths.slice(first, last + 1)),
     }));
   const standing = above(least).filter(({ from, to }) => to === Infinity && from <= (1 - STANDING_MIN) * end);
-  const usual = Math.max(0, ...lengths.slice(0, Math.floor(struck / step)));
+  const usual = Math.max(0, ...lengths.slice(0, Math.floor(triggeredAt / step)));
   const triggered = above(Math.max(least, 2 * usual)).flatMap((backlog) => {
     const trigger = triggers.findLast(
       ({ from, to }) => from < backlog.from + step && backlog.from < to + QUIET * step,
     );
     return trigger === undefined ? [] : { ...backlog, from: Math.max(backlog.from, trigger.from) };
   });
-  const isOld = standing.some(({ from }) => from + step <= struck);
+  const isOld = standing.some(({ from }) => from + step <= triggeredAt);
   const ended = triggered.filter(({ to }) => to <= (standing[0]?.from ?? Infinity));
   const all = isOld
     ? standing
@@ -55,7 +55,7 @@ export function backlogsOf(
       ? triggered
       : [...ended, ...standing];
   return all.map(({ from, to, peak }) => {
-    const left = to === Infinity ? `, and ${formatCount(Math.round(lengths.at(-1)!))} at the end` : '';
+    const left = to === Infinity ? ` and ${formatCount(Math.round(lengths.at(-1)!))} at the end` : '';
     const size = `up to ${formatCount(Math.round(peak))} waiting${left}`;
     return {
       from,
@@ -69,7 +69,7 @@ export const nameOf = ({ name, group }: ResourceMetrics): string => `the ${name}
 
 export function ratesOf({ offered, completed, time }: ResourceMetrics): string {
   const rate = (count: number) => formatRate(ratio(count * SECOND, time));
-  return `Over the run, ${rate(offered)} are offered to it and ${rate(completed)} are completed.`;
+  return `Over the run, ${rate(offered)} arrive there and ${rate(completed)} complete.`;
 }
 
 /** Indices of windows, both included. */

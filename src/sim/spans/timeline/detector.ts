@@ -1,4 +1,4 @@
-/** Decides what is worth telling: what differs clearly from the time before the first fault or rise of the load. */
+/** Detects episodes that differ clearly from the baseline, which is the time before the first fault or load peak. */
 import { groupedBy } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
@@ -6,11 +6,11 @@ import { ratio, type Series } from '../series.js';
 import { type Episode, episodesOf, largestExcess, type Range, spanning, summaryOf } from './episodes.js';
 import type { Trigger } from './triggers.js';
 
-/** Minimum number of values that say what is usual. */
+/** Minimum number of values for a baseline. */
 const USUAL_MIN = 20;
-/** Shares of failures or retries below this are not told. */
+/** Shares of failures or retries below this are not reported. */
 const SHARE_MIN = 0.005;
-/** With nothing to compare it with, a resource must be full for as much as this many windows. */
+/** Without a baseline, a resource must be saturated for the equivalent of this many windows. */
 const FULL_WINDOWS = 20;
 
 export class Detector {
@@ -27,28 +27,28 @@ export class Detector {
     return episodesOf(series, threshold, evidence, this.horizon).filter(({ to }) => to > start);
   }
 
-  /** The series before the first trigger; `undefined` without one, or with too few values. */
+  /** The baseline of a series; `undefined` without a trigger, or with too few values. */
   usual(series: Series): ReturnType<typeof summaryOf> | undefined {
-    const summary = summaryOf(series, this.calm(series));
+    const summary = summaryOf(series, this.baselineRange(series));
     return summary.weight < USUAL_MIN ? undefined : summary;
   }
 
-  /** When a share is twice as high as usual. If nothing is usual: when it is notable at all. */
+  /** Episodes in which a share is twice its baseline or, without a baseline, above `SHARE_MIN`. */
   frequent(series: Series): readonly Episode[] {
     const usual = this.usual(series);
     if (usual === undefined) return this.merged(this.above(series, SHARE_MIN, 2));
     if (usual.mean > 0.4) {
-      // A share that was always high is told once, and again when it rises halfway to 100 %.
+      // A share that was always high is reported once, and again when it rises halfway to 100 %.
       const always = this.above(series, SHARE_MIN, 2);
       return always.length === 0
         ? []
         : [spanning(always), ...this.triggered(series, (1 + usual.mean) / 2, 8)];
     }
-    // Where failures are usual, a few more in a row are chance.
+    // If the baseline has failures, a short burst may be random, so more evidence is required.
     return this.triggered(series, 2 * usual.mean + SHARE_MIN, usual.mean === 0 ? 2 : 8);
   }
 
-  /** When a mean duration is 1.5 times as long as usual, by more in total than chance explains. */
+  /** Episodes in which a mean duration exceeds 1.5 times its baseline by more than random variation explains. */
   slow(series: Series): readonly Episode[] {
     const usual = this.usual(series);
     if (usual === undefined) return [];
@@ -56,17 +56,17 @@ export class Detector {
     return this.triggered(series, 1.5 * usual.mean, Math.max(30, perWindow) * usual.mean);
   }
 
-  /** When all of a resource is in use most of the time. For a single server that is normal up to 90 %. */
+  /** Episodes in which a resource is saturated most of the time. For a single server, up to 90 % is normal. */
   full({ full, size }: Gauge): readonly Episode[] {
     const high = 0.5 + ratio(0.4, size);
     const usual = this.usual(full)?.mean;
     if (usual === undefined || usual >= high)
       return this.above(full, high, (1 - high) * FULL_WINDOWS * full.width);
     return this.triggered(full, (1 + usual) / 2, full.width / 2).map((episode) => {
-      // It may have run out late in the window before, and refused requests since then.
+      // The resource may have saturated late in the previous window, and refused requests since then.
       const onset = full.windows[episode.first - 1]?.onset ?? Infinity;
-      const struck = this.triggers.findLast(({ from }) => from <= episode.from)?.from ?? 0;
-      return onset >= struck && onset < episode.from ? { ...episode, from: onset } : episode;
+      const triggeredAt = this.triggers.findLast(({ from }) => from <= episode.from)?.from ?? 0;
+      return onset >= triggeredAt && onset < episode.from ? { ...episode, from: onset } : episode;
     });
   }
 
@@ -77,14 +77,14 @@ export class Detector {
   }
 
   /** The part of an episode in which its trigger lasts; all of it if the series has too few values there. */
-  whileStruck(series: Series, episode: Episode): Range {
+  duringTrigger(series: Series, episode: Episode): Range {
     const end = this.triggers.findLast(({ from }) => from <= episode.from)?.to ?? Infinity;
     const part = { ...episode, last: Math.min(episode.last, Math.floor(end / series.width) - 1) };
     return summaryOf(series, part).weight < USUAL_MIN ? episode : part;
   }
 
   /** The windows before the first trigger. */
-  private calm(series: Series): Range {
+  private baselineRange(series: Series): Range {
     const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;
     // Leaves out the warm-up, but at most half of the time.
     const first = Math.max(0, Math.floor(Math.min(this.warmUp / series.width, last / 2)));
@@ -92,14 +92,14 @@ export class Detector {
   }
 
   /**
-   * Episodes that begin during a trigger, or within ten windows after it. Any other one is taken for
-   * chance, unless it has ten times the evidence.
+   * Episodes that begin during a trigger, or within ten windows after it. Any other episode is treated as random
+   * variation unless it has ten times the required evidence.
    */
   private triggered(series: Series, threshold: number, least: number): readonly Episode[] {
     const { width } = series;
-    // Queues have bursts by chance. An episode must be well beyond the largest one of the calm time.
+    // Queues have random bursts, so an episode must clearly exceed the largest burst in the baseline.
     const halfway = (threshold + this.usual(series)!.mean) / 2;
-    const evidence = least + 2 * largestExcess(series, this.calm(series), halfway);
+    const evidence = least + 2 * largestExcess(series, this.baselineRange(series), halfway);
     const strong = this.above(series, threshold, 10 * evidence);
     const episodes = this.above(series, threshold, evidence).flatMap((episode) => {
       const cause = this.triggers.find(({ from, to }) => episode.to > from && episode.from < to + 10 * width);

@@ -10,7 +10,7 @@ import { addTo, ratio, type Series } from '../series.js';
 
 /** An episode is over after this many windows with values that add nothing to it. */
 const QUIET = 12;
-/** An episode with fewer windows of values after it has not been seen to end. */
+/** An episode counts as ended only if this many non-empty windows follow it. */
 const AFTER_MIN = 4;
 
 /** Indices of windows, both included. */
@@ -26,7 +26,7 @@ export interface Episode extends Range {
 }
 
 /**
- * @param evidence the least total excess of an episode, in the unit of the sums
+ * @param evidence the minimum total excess of an episode, in the unit of the sums
  * @param horizon the last window with any load; a series that stops well before it has no lasting episode
  */
 export function episodesOf(
@@ -77,7 +77,7 @@ export const spanning = (episodes: readonly Episode[]): Episode =>
     to: Math.max(a.to, b.to),
   }));
 
-/** What a series holds in a range: the number of values, their mean, their rate per ns, and the largest cause. */
+/** Summarises a range of a series: the number of values, their mean, their rate per ns, and the largest cause. */
 export function summaryOf({ windows, width }: Series, { first, last }: Range) {
   const within = windows.slice(first, last + 1).filter((window) => window !== undefined);
   const causes = new Map<string, number>();

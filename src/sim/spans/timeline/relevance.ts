@@ -1,4 +1,4 @@
-/** Decides which events of a story are incidental: they happened, but do not explain the symptom. */
+/** Decides which events of a timeline are incidental: they happened, but do not explain the symptom. */
 import type { TimelineEvent } from '../../../analysis/results/system.js';
 import type { FaultRecord } from '../../../analysis/run-record.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
@@ -8,9 +8,9 @@ import type { Trigger } from './triggers.js';
 
 /** What is known about a run beyond its spans. */
 export interface Focus {
-  /** Whether there are expectations, and all of them hold. */
+  /** Whether there are expectations, and all of them pass. */
   readonly allHold?: boolean;
-  /** Whether an expectation about a node group does not hold, so that work matters which no client waits for. */
+  /** Whether an expectation about a node group did not pass. If so, work that no client waits for is relevant too. */
   readonly isAboutNodes?: boolean;
   readonly tested?: Tested | undefined;
 }
@@ -21,9 +21,9 @@ export interface Tested {
   readonly faults: readonly FaultRecord[];
   /** Whether the faults that are not marked are known to be the cause. */
   readonly isConclusive: boolean;
-  /** The story of the run without the cause; if no fault is the cause, without all faults. */
+  /** The timeline of the run without the cause; if no fault is the cause, without all faults. */
   readonly without: readonly TimelineEvent[];
-  /** The outcome in words, if the findings are to state it. */
+  /** A description of the outcome, if the findings should include it. */
   readonly text?: string;
 }
 
@@ -32,7 +32,7 @@ const SAME_WINDOWS = 4;
 
 interface Setting extends Period {
   readonly triggers: readonly Trigger[];
-  /** The earliest time to which the story dates an event. */
+  /** The earliest time to which the timeline dates an event. */
   readonly start: Instant;
   /** The groups and edges on the critical paths of clients. */
   readonly awaited: ReadonlySet<string>;
@@ -56,7 +56,7 @@ export function markIncidental(
   const isUnrelated = (symptom: Symptom) => {
     if (!tested?.isConclusive) return false;
     if (cause !== undefined) return symptom.from < cause.from || occursAnyway(symptom);
-    // No fault is the cause, so what only the faults bring about is not the cause either.
+    // No fault is the cause, so symptoms that occur only with the faults are unrelated too.
     return (
       triggers.some(({ kind, from }) => kind === 'fault' && from <= symptom.from) && !occursAnyway(symptom)
     );

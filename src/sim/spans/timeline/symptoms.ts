@@ -1,4 +1,4 @@
-/** The symptoms of node groups, edges and clients, in words. The first sentence says what; the others say why. */
+/** Describes the symptoms of node groups, edges and clients. Each text states the symptom, then its cause. */
 
 import {
   formatCount,
@@ -28,7 +28,7 @@ export interface Symptom
 
 const percent = (share: number) => formatRatio(share, 2);
 
-const told = (
+const symptomsOf = (
   kind: Symptom['kind'],
   at: string,
   episodes: readonly Episode[],
@@ -43,10 +43,10 @@ export function groupSymptoms(
   queue: ResourceMetrics | undefined,
 ): Symptom[] {
   const inFront =
-    queue === undefined ? '' : ` In front of ${group.name} is ${nameOf(queue)}. ${ratesOf(queue)}`;
+    queue === undefined ? '' : ` Requests reach ${group.name} through ${nameOf(queue)}. ${ratesOf(queue)}`;
   const { name, working, resources } = group;
   return [
-    ...told(
+    ...symptomsOf(
       'slow',
       name,
       detector.slow(working),
@@ -64,19 +64,19 @@ export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
   const closed = breakers.length > 0 && open.length === 0 ? ' The breaker never opens.' : '';
   return [
     ...filled(name, pools, detector, (episode, nodes) => whyEmpty(edge, episode, nodes, detector)),
-    ...told(
+    ...symptomsOf(
       'failing',
       name,
       detector.frequent(failing),
       (episode) => share(failing, episode, `the attempts ${name} fail`) + closed,
     ),
-    ...told(
+    ...symptomsOf(
       'retries',
       name,
       detector.frequent(retrying),
       (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts ${name} are retries.`,
     ),
-    ...told('breaker', name, open, (episode) => {
+    ...symptomsOf('breaker', name, open, (episode) => {
       const shares = breakers.map(({ full }) => summaryOf(full, episode).mean).filter((mean) => mean > 0);
       const where = breakers.length > 1 ? ` (${shares.length} of ${breakers.length})` : '';
       return `The breaker ${name} opens${where}. It is open ${percent(Math.max(...shares))} of the time.`;
@@ -86,23 +86,23 @@ export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
 
 export function clientSymptoms({ client, operations }: ClientRecord, detector: Detector): Symptom[] {
   return [...operations.values()].flatMap(({ operation, failing, degraded, latency }) => {
-    const who = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
+    const subject = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
     return [
-      ...told('unanswered', client, detector.frequent(failing), (episode) =>
-        share(failing, episode, `the ${who} fail`),
+      ...symptomsOf('unanswered', client, detector.frequent(failing), (episode) =>
+        share(failing, episode, `the ${subject} fail`),
       ),
-      ...told('degraded', client, detector.frequent(degraded), (episode) =>
-        share(degraded, episode, `the ${who} get a fallback`),
+      ...symptomsOf('degraded', client, detector.frequent(degraded), (episode) =>
+        share(degraded, episode, `the ${subject} receive a fallback response`),
       ),
-      ...told('delayed', client, detector.slow(latency), (episode) => {
+      ...symptomsOf('delayed', client, detector.slow(latency), (episode) => {
         const { cause, causeShare } = summaryOf(latency, episode);
-        return `The ${who} take ${longer(latency, episode, detector)}; ${percent(causeShare)} of it is ${cause}.`;
+        return `The ${subject} take ${longer(latency, episode, detector)} (largest part: ${cause}, ${percent(causeShare)}).`;
       }),
     ];
   });
 }
 
-/** The times when a resource was full on any of its nodes, with the figures of the fullest. */
+/** The times when a resource was saturated on any node, with the metrics of the busiest node. */
 function filled(
   at: string,
   gauges: readonly Gauge[],
@@ -125,10 +125,10 @@ function filled(
           : ` on ${gauge.node}${others}`;
     if (gauge.sizes !== undefined) {
       const size = formatNumber(summaryOf(gauge.sizes, episode).mean || gauge.size);
-      return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. It is ${size} on average.`;
+      return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${size} on average.`;
     }
     const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
-    // The reason shows while the queue grows, not while it drains.
+    // The cause is visible while the queue grows, not while it drains.
     const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
     const what =
@@ -144,7 +144,7 @@ function filled(
       at,
       from,
       to,
-      text: text(episode, 'run out'),
+      text: text(episode, 'are exhausted'),
       mildText: text(episode, 'are busy'),
     };
   });
@@ -162,29 +162,29 @@ function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: 
     callee === undefined
       ? work
       : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
-  const waste = wasted < 0.1 ? '' : ` ${percent(wasted)} are served for callers that have given up.`;
+  const waste = wasted < 0.1 ? '' : ` ${percent(wasted)} of them are served for callers that have given up.`;
   return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${use}.${waste}`;
 }
 
-/** The connections that are needed, by Little's law. `empty`: the number of pools that ran out. */
+/** States how many connections are needed, by Little's law. `empty` is the number of exhausted pools. */
 function whyEmpty(
   { holding, retrying, pools }: EdgeRecord,
   episode: Episode,
   empty: number,
   detector: Detector,
 ) {
-  const range = detector.whileStruck(holding, episode);
+  const range = detector.duringTrigger(holding, episode);
   const { mean, weight } = summaryOf(holding, range);
-  if (weight === 0) return ' No call returns its connection.';
+  if (weight === 0) return ' No call releases its connection.';
   // Callers that wait for a connection make fewer calls, so their rate would always seem to fit the pool.
   const seen = summaryOf(retrying, range).rate;
   const rate = Math.max(seen, detector.usual(retrying)?.rate ?? 0);
-  const calls = `${rate > seen ? 'the usual ' : ''}${formatRate(rate * SECOND)}`;
+  const calls = `${rate > seen ? 'the usual rate of ' : ''}${formatRate(rate * SECOND)}`;
   const needed =
     empty < pools.length
       ? `${formatNumber(rate * mean)} in all pools together`
       : `${formatNumber((rate * mean) / empty)}${empty > 1 ? ' in each pool' : ''}`;
-  return ` A call holds a connection for ${formatDuration(mean)}, so ${calls} need ${needed} on average.`;
+  return ` A call holds a connection for ${formatDuration(mean)}, so ${calls} needs a mean connection count of ${needed}.`;
 }
 
 /** `12 % of the attempts a → b fail: timeout.` */

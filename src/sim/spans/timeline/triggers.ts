@@ -1,4 +1,4 @@
-/** What strikes a system from outside: faults, and rises of the load. */
+/** External events that affect a system: faults and load increases. */
 
 import { formatInstant, formatRate } from '../../../analysis/format.js';
 import { type FaultRecord, isIdle } from '../../../analysis/run-record.js';
@@ -10,9 +10,9 @@ export interface Trigger {
   readonly at: string;
   readonly text: string;
   readonly from: Instant;
-  /** At or after the end of the run if it lasts. */
+  /** At or after the end of the run if the trigger is still active then. */
   readonly to: Instant;
-  /** Of a fault: whether it caused the symptom, if runs with fewer faults have tested that. */
+  /** For a fault: whether it caused the symptom, if runs with fewer faults have tested that. */
   readonly isCause?: boolean;
 }
 
@@ -23,7 +23,7 @@ export function triggersOf(
   end: Instant,
   isTested = false,
 ): readonly Trigger[] {
-  const struck = faults
+  const injected = faults
     .filter((fault) => !isIdle(fault) && fault.notReached !== true)
     .map(
       ({ text, nodes, from, to, incidental }): Trigger => ({
@@ -41,12 +41,12 @@ export function triggersOf(
       ({ name, from, until }): Trigger => ({
         kind: 'load',
         at: name,
-        text: `The load of ${name} begins.`,
+        text: `The load from ${name} begins.`,
         from,
         to: until,
       }),
     );
-  return [...struck, ...joining, ...clients.flatMap(peaksOf)]
+  return [...injected, ...joining, ...clients.flatMap(peaksOf)]
     .filter(({ from }) => from < end)
     .sort((a, b) => a.from - b.from);
 }
@@ -67,8 +67,8 @@ function peaksOf({ name, arrivals }: ClientGroup): readonly Trigger[] {
     const top = points[i]!;
     while (slope(i) < 0) i++;
     const low = points[i]!;
-    const falls = low === top ? '' : `, and is down to ${formatRate(low.rate)} at ${formatInstant(low.at)}`;
-    const text = `The load of ${name} rises from ${formatRate(start.rate)} to ${formatRate(top.rate)}${falls}.`;
+    const falls = low === top ? '' : ` and falls to ${formatRate(low.rate)} at ${formatInstant(low.at)}`;
+    const text = `The load from ${name} rises from ${formatRate(start.rate)} to ${formatRate(top.rate)}${falls}.`;
     peaks.push({ kind: 'load', at: name, text, from: start.at, to: low === top ? Infinity : low.at });
   }
   return peaks;

@@ -15,7 +15,7 @@ export interface Audit {
 export const transfer: TransactionKeyword<Transfer> = {
   name: 'transfer',
   about:
-    'Moves an amount from 1 to most between two accounts. Accounts start at 0; the answer is no if one would owe more than its credit. by: read-write computes the balances in the application, for-update locks what it reads, add lets the store compute.',
+    'Moves an amount between 1 and `most` from one account to another. Accounts start at 0. The transfer is declined if the account would be overdrawn by more than `credit`. With `by=read-write` the application computes the new balances, with `by=for-update` it also locks the rows that it reads, and with `by=add` the store computes them.',
   example: 'transfer(20, by=for-update)',
   arguments: { most: some(5), credit: some(100), by: by('read-write') },
   data: () => 'numbers',

@@ -1,4 +1,4 @@
-/** Transactions that add one to a counter. With n rows, those of key k are the keys k × n to k × n + n - 1. */
+/** Transactions that add one to a counter. A counter k with n rows uses the keys k × n to k × n + n - 1. */
 import type { MicroOp } from '../../../model/transaction.js';
 import { type By, by, read, some, type TransactionKeyword, tooLong } from './keyword.js';
 
@@ -20,7 +20,7 @@ export interface Reserve extends Omit<Increment, 'kind'> {
 
 export const increment: TransactionKeyword<Increment> = {
   name: 'increment',
-  about: 'Adds one to a random row of a counter. by: as for transfer.',
+  about: 'Adds one to a random row of a counter. The argument `by` works as for `transfer`.',
   example: 'increment(8)',
   arguments: { rows: some(1), by: by('add') },
   data: () => 'numbers',
@@ -47,7 +47,7 @@ export const incrementAll: TransactionKeyword<IncrementAll> = {
 export const reserve: TransactionKeyword<Reserve> = {
   name: 'reserve',
   about:
-    'Takes one unit of an item, or is answered no if its stock is sold. Sums the sales in all rows of the item and adds to one, so several rows allow write skew. by: as for transfer.',
+    'Reserves one unit of an item, or is declined if the item is sold out. It sums the sales in all rows of the item and increments one row, so several rows allow write skew. The argument `by` works as for `transfer`.',
   example: 'reserve(5000, by=add)',
   arguments: { stock: { is: 'count', positive: true }, rows: some(1), by: by('read-write') },
   data: () => 'numbers',

@@ -26,7 +26,7 @@ const dataOf = ({ ops }: Exactly): readonly Data[] => [...new Set(ops.flatMap(([
 export const exactly: TransactionKeyword<Exactly> = {
   name: 'exactly',
   about:
-    'These operations: r, r-for-update, w, append, or add, which adds one. A number is that key; a name is a key that is drawn once per transaction.',
+    'Runs exactly the listed operations: r, r-for-update, w, append, or add (which adds one). A numeric argument is a fixed key. A name stands for a random key, chosen once per transaction.',
   example: 'exactly(r(0), r(x), append(x))',
   arguments: {},
   data: (kind) => dataOf(kind)[0],

@@ -1,8 +1,8 @@
-/** Definition of a kind of transaction: its syntax, what it stores, and how to draw one. */
+/** Definition of a kind of transaction: its syntax, what it stores, and how to generate one. */
 import type { Variant } from '../../../language/variants.js';
 import type { Access, MicroOp } from '../../../model/transaction.js';
 
-/** What keys hold. Claims about isolation need lists or registers, whose values are unique. */
+/** What keys hold. Expectations about isolation need lists or registers, whose values are unique. */
 export type Data = 'lists' | 'registers' | 'numbers';
 
 /** The random choices of a client group. */
@@ -18,7 +18,7 @@ export interface Source {
 export interface TransactionKeyword<K> extends Variant {
   /** `undefined` if it only reads. */
   data(kind: K): Data | undefined;
-  /** Why the arguments do not fit together: what was expected. */
+  /** If the arguments conflict, returns the `expected` part of the error. */
   misfit?(kind: K): string | undefined;
   /** Values of `w` and `append` are `null`; clients fill in new ones for each attempt. */
   draw(kind: K, source: Source): readonly MicroOp[];
@@ -28,7 +28,7 @@ export interface TransactionKeyword<K> extends Variant {
 export type By = 'read-write' | 'for-update' | 'add';
 
 const OPERATIONS_MAX = 10_000;
-/** Draws for another key, before its neighbour is taken. */
+/** How many random draws look for an unused key before the next key in order is used. */
 const DRAWS_MAX = 8;
 
 export const some = (byDefault: number) =>

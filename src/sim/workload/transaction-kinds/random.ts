@@ -34,7 +34,7 @@ const random = (name: Random['kind'], write: 'append' | 'w', about: string): Tra
 export const listAppend = random(
   'list-append',
   'append',
-  'Reads of lists and appends to them, on random keys. Shows the most anomalies. After 32 appends, a new key takes the place of a key.',
+  'Reads and appends to lists at random keys. This workload reveals the most anomalies. Each key is replaced by a new one after 32 appends.',
 );
 
 export const registers = random('registers', 'w', 'Reads and blind writes of registers, on random keys.');

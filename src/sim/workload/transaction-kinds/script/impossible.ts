@@ -12,7 +12,7 @@ export function findImpossible(lines: readonly Line[]): string | undefined {
   let isInOrder = true;
   for (const [at, { text, connection, statement }] of lines.entries()) {
     const { blocks, fails, rows = '' } = expectedOf(text);
-    if (fails) return `"${text}" expects an error, which as-scripted checks`;
+    if (fails) return `"${text}" expects an error, which only the expectation as-scripted can check`;
     isInOrder &&= !blocks;
     isSetup &&= statement.verb === 'insert' && connection === '';
     if (isSetup && statement.verb === 'insert')
@@ -23,15 +23,15 @@ export function findImpossible(lines: readonly Line[]): string | undefined {
     for (const [id, value] of rowsIn(rows)) {
       const cannot = `"${text}" cannot show ${id} => ${value}`;
       if (listed.size === listed.add(id).size) return `"${text}" lists row ${id} twice`;
-      if (!matches(statement.where, id, value)) return `${cannot}: its condition excludes that`;
+      if (!matches(statement.where, id, value)) return `${cannot}: its where clause excludes that row`;
       if (!canWrite(isInOrder ? lines.slice(0, at) : lines, id, value))
-        return `${cannot}: no earlier statement writes that`;
+        return `${cannot}: no earlier statement writes that value`;
     }
   }
   return undefined;
 }
 
-/** Whether some of the lines, in any order, give the row that value. Conditions on values are taken to hold. */
+/** Whether some of the lines, in any order, give the row that value. Conditions on values are assumed to be true. */
 function canWrite(lines: readonly Line[], id: number, value: number): boolean {
   const statements = lines.map(({ statement }) => statement);
   const inserted = statements.flatMap((each) => (each.verb === 'insert' ? each.rows : []));

@@ -13,7 +13,7 @@ const COMPARISONS = {
   '>=': (a: number, b: number) => a >= b,
 };
 
-/** Holds if the column, or its remainder, compares so with any of the numbers. */
+/** A condition that compares a column, optionally modulo a number, with any of `numbers`. */
 export interface Where {
   readonly column: 'id' | 'value';
   readonly modulo: number | undefined;
