@@ -1,4 +1,4 @@
-/** Caches what is derived from a scenario's immutable data, so that the runs of a hunt do not derive it again and again. */
+/** Caches what is derived from a scenario's immutable data, so that the runs of a hunt do not recompute it. */
 
 /**
  * A pure function that remembers its last result for each first argument, for as long as that object lives. Arguments are

@@ -1,7 +1,7 @@
 /**
  * An interface for random choices, independent of the source of randomness.
  *
- * Hunts draw from a stream of their seed, property tests from fast-check's generator; both use the same code to draw
+ * Hunts draw from a stream of their seed, property tests from fast-check's generator; both use the same code to generate
  * scenarios.
  */
 import { invariant } from './invariant.js';
@@ -17,7 +17,7 @@ export interface Choose {
 
 export const chooseBy = (draw: Stream): Choose => ({
   integer(min, max) {
-    invariant(Number.isSafeInteger(min) && max >= min, 'a choice is among at least one');
+    invariant(Number.isSafeInteger(min) && max >= min, 'a choice has at least one option');
     return min + Math.floor(draw() * (max - min + 1));
   },
   share: draw,
@@ -25,7 +25,7 @@ export const chooseBy = (draw: Stream): Choose => ({
 
 /** One of the options, uniformly. */
 export function oneOf<T>(choose: Choose, options: readonly T[]): T {
-  invariant(options.length > 0, 'a choice is among at least one');
+  invariant(options.length > 0, 'a choice has at least one option');
   return options[choose.integer(0, options.length - 1)]!;
 }
 

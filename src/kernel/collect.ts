@@ -36,7 +36,7 @@ export function filtered<T>(items: readonly T[], holds: (item: T) => boolean): T
   return results;
 }
 
-/** A shallow copy with the same hidden class in every run. That of `{ ...object }` changes, and V8 compiles its readers anew. */
+/** A shallow copy with the same hidden class in every run. With a spread it varies, and V8 recompiles its readers. */
 export const copyOf = <T extends object>(object: T): T => Object.assign({}, object);
 
 /** `count` consecutive whole numbers. */

@@ -68,7 +68,7 @@ export class Digest {
     this.lastHash = hash;
   }
 
-  /** Adds a JSON value; null and natural numbers, which most are, as one word. */
+  /** Adds a JSON value; the common cases, null and natural numbers, take one word. */
   value(value: Json | undefined): void {
     if (value === null) this.word(1);
     // Negative, unlike the first word of `json`.
@@ -131,7 +131,7 @@ export function combineDigests(hexes: readonly string[]): string {
 
 /**
  * A digest of several digests that does not depend on their order: their sum modulo 2^64. So digests of parts can be
- * added up. To make a position matter, add it to the digest before.
+ * added up. To make a position matter, include it in the part's digest.
  */
 export function sumDigests(hexes: readonly string[]): string {
   let sum = 0n;

@@ -2,7 +2,7 @@
 
 /**
  * `timeout`: a caller stopped waiting. `refused`: a node was down. `aborted`: concurrency control rolled a transaction back;
- * `deadlock`: it did so to end a deadlock. `known-null`: the answer is null, and asking elsewhere would not change it.
+ * `deadlock`: it did so to end a deadlock. `known-null`: the result is known to be null, so no other source need be tried.
  */
 export type ErrorCode = 'timeout' | 'refused' | 'aborted' | 'deadlock' | 'known-null';
 

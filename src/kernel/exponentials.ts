@@ -2,7 +2,7 @@
  * Exponential durations, the most frequent draw in queues, computed in batches.
  *
  * A single draw is one long chain of dependent instructions; in a loop, the processor overlaps them (row `customers` of
- * `bench/beside.ts`). Batches start small, so that a stream with few draws wastes few.
+ * `bench/beside.ts`). Batches start small, so that little work is wasted on a rarely used stream.
  */
 import { log } from './math.js';
 import type { Stream } from './random.js';

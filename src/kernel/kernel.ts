@@ -44,13 +44,13 @@ const SHUFFLE_SHIFT = 2 ** 32;
 /** The handle of an event beyond the end of virtual time, which never runs. */
 const NEVER: Handle = 2 ** 26 * MAX_PENDING;
 
-/** A pending event, or a free place for one. */
+/** A pending event, or a free slot for one. */
 export class Slot {
   what = CANCELLED;
   a = 0;
   b = 0;
   payload: unknown = undefined;
-  /** How often it was used, so that old handles match nothing. */
+  /** Generation counter, which invalidates old handles. */
   uses = 0;
   /** Index of the next free slot; -1 if there is none. */
   nextFree = -1;
@@ -101,8 +101,8 @@ export class Kernel {
   }
 
   /** Adds a description of a handler's events, for observers. */
-  describe(handler: number, timeline: EventDescriber): void {
-    this.describers[handler] = timeline;
+  describe(handler: number, describer: EventDescriber): void {
+    this.describers[handler] = describer;
   }
 
   /** The description of the handler's events, if there is one. */

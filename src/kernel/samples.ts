@@ -27,7 +27,7 @@ export const rounderBelow = (n: number): readonly number[] => rounder(n, rounded
 export const rounderAbove = (n: number): readonly number[] => rounder(n, roundedUp);
 
 const rounder = (n: number, rounded: (n: number, digits: number) => number): readonly number[] =>
-  [1, 2].map((digits) => rounded(n, digits)).filter((metric) => metric > 0 && digitsOf(metric) < digitsOf(n));
+  [1, 2].map((digits) => rounded(n, digits)).filter((value) => value > 0 && digitsOf(value) < digitsOf(n));
 
 /** The value of the last digit that is kept. */
 function unitOf(n: number, digits: number): number {
@@ -47,6 +47,6 @@ export function* smallerCounts(n: number): Iterable<number> {
 /** Round durations below `n` and not below `least`, the shortest first; the last is only slightly shorter than `n`. */
 export function smallerNumbers(n: number, least: number): readonly number[] {
   const eighths = [1, 4, 6, 7].map((share) => roundedDown(Math.floor((n / 8) * share), 1));
-  const metrics = [least, ...eighths, roundedDown(n, 1), roundedDown(n, 2)];
-  return [...new Set(metrics)].filter((metric) => metric >= least && metric < n);
+  const values = [least, ...eighths, roundedDown(n, 1), roundedDown(n, 2)];
+  return [...new Set(values)].filter((value) => value >= least && value < n);
 }

@@ -10,7 +10,7 @@ const NOWHERE = Number.POSITIVE_INFINITY;
 
 /** For the kernel only. */
 export class Timer {
-  /** When it fires, and its place among the events of that instant. */
+  /** When it fires, and its position among the events of that instant. */
   at: Instant = NOWHERE;
   seq = NOWHERE;
   /** Its live entry in the queue. */

@@ -1,7 +1,7 @@
 /**
  * A kernel that reports each event just before it runs, and the event that scheduled it.
  *
- * Runs the same events with the same digest, but several times slower. A class of its own, so that normal runs have no
+ * Runs the same events with the same digest, but several times slower. It is a separate class, so that normal runs have no
  * overhead.
  */
 import { type EventHandler, Kernel, type KernelOptions, type Slot } from './kernel.js';

@@ -20,7 +20,7 @@ const EXPONENT_MIN = -1074;
 const EXPONENT_MAX = 1023;
 
 /**
- * 2^k for every k that has one, at index `k - EXPONENT_MIN`.
+ * 2^k for every k for which it is representable, at index `k - EXPONENT_MIN`.
  * Multiplying by an entry is faster than changing an exponent in memory, because reading a double back has to wait for
  * both stores.
  */

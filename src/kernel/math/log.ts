@@ -58,7 +58,7 @@ export function log1p(x: number): number {
   let lost = 0;
   if (x < -0.2928932188134525 || x > 0.4142135623730951) {
     const sum = 1 + x;
-    // What rounding took from 1 + x comes back to first order: log(sum + lost) = log(sum) + lost / sum.
+    // Corrects the rounding error of 1 + x to first order: log(sum + lost) = log(sum) + lost / sum.
     lost = (x > 1 ? 1 - (sum - x) : x - (sum - 1)) / sum;
     const e = (highWord(sum) + 0x95f62) >> 20;
     k = e - 1023;

@@ -28,7 +28,7 @@ function tailQuantile(p: number): number {
   return q < 0 ? -z : z;
 }
 
-// Where two ranges join, their last bits must not let the quantile step back.
+// Where two ranges join, rounding errors must not make the quantile decrease.
 const CENTRE_MAX = 0.425 * centre(0.180625 - 0.425 * 0.425);
 const SHOULDER_MAX = shoulder(5 - 1.6);
 

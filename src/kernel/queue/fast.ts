@@ -10,10 +10,10 @@ import { LargeQueue } from './large.js';
 /** Maximum length of the list. */
 const LISTED_MAX = 512;
 
-/** Up to this length, the list is searched from its start. The large queue hands back to it at this size. */
+/** Up to this length, the list is searched from its start. The large queue is converted back to a list at this size. */
 const FEW = 16;
 
-/** The list is given up when its searches have taken this many steps more than `FEW` each. */
+/** Switch to the large queue when the search steps beyond `FEW` per insertion add up to this number. */
 const EXCESS_MAX = 1024;
 
 export interface FastEventQueue extends EventQueue {
@@ -82,7 +82,7 @@ class FastQueue implements FastEventQueue {
     this.excess = Math.max(0, this.excess + steps - FEW);
   }
 
-  /** Searches the place from behind `start`, or from the first entry; returns the number of steps. */
+  /** Inserts an entry, searching from after `start` or from the first entry; returns the number of steps. */
   private insert(at: Instant, seq: number, item: number, start: Listed | undefined): number {
     const entry = this.free;
     this.free = entry.next === entry ? new Listed() : entry.next;

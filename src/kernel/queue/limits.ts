@@ -1,7 +1,7 @@
 /** The maximum size of event queues. */
 
 /**
- * 67 million entries per part of a queue; more would be a leak and not a load. Three doubles per entry can still be
+ * 67 million entries per part of a queue; more would indicate a leak. Three doubles per entry can still be
  * indexed by an int32.
  */
 export const ENTRIES_MAX = 2 ** 26;

@@ -169,5 +169,5 @@ export function generateAction(
   moment: Moment,
 ): FaultAction | undefined {
   const data = keyword.draw(choose, cluster, group, moment);
-  return data === undefined || FAULTS.includes(keyword) ? data : { kind: 'own', keyword: keyword, of: data };
+  return data === undefined || FAULTS.includes(keyword) ? data : { kind: 'own', keyword, of: data };
 }

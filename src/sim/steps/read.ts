@@ -86,7 +86,7 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
     size: (steps) => sizeOf(steps, groups),
   };
   const data: Step | undefined = keyword.read(phrase);
-  const step = data === undefined || STEPS.includes(keyword) ? data : { ...data, keyword: keyword };
+  const step = data === undefined || STEPS.includes(keyword) ? data : { ...data, keyword };
   if (step !== undefined) context.remember(step, begins.offset, path);
   return step;
 }

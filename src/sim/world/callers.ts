@@ -1,5 +1,5 @@
 /**
- * Calls between nodes: the state of each caller, and the data that accompanies requests and answers.
+ * Calls between nodes: the state of each caller, and the data that accompanies requests and responses.
  *
  * Connects the engine for calls with models, which see no sessions, tokens or deadlines.
  */
@@ -28,7 +28,7 @@ const NOT_STATED: Partial<Policy> = {};
 
 export class Callers {
   readonly calls: Calls;
-  /** Tokens received while a request was processed, until it is answered. */
+  /** Tokens received while a request was processed, kept until its response is sent. */
   private readonly seen = new Map<number, Tokens>();
   /** How to stop the work for a request that may be cancelled. */
   private readonly undo = new Map<number, { readonly node: Node; readonly stop: () => void }[]>();
@@ -59,7 +59,8 @@ export class Callers {
     const { world } = this;
     const members = typeof to === 'number' ? [to] : to;
     const first = world.nodes[members[0]!];
-    if (first === undefined) throw new Error(`${node.name} asks nobody: there is no node to call`);
+    if (first === undefined)
+      throw new Error(`${node.name} made a call to an empty or nonexistent set of nodes`);
     const { name: group, model } = first.group;
     const edge: Edge = new Edge(
       {
@@ -72,7 +73,7 @@ export class Callers {
         stream: () => world.stream(`calls/${node.name}/${group}`),
         router() {
           const router = model?.router?.(first.ctx);
-          invariant(router !== undefined, `whoever asks ${group} can find keys`);
+          invariant(router !== undefined, `the model of ${group} has a router for balancing by key`);
           return router;
         },
         now: () => world.kernel.now,
@@ -87,7 +88,7 @@ export class Callers {
     return edge;
   }
 
-  /** Sends a request on behalf of another one, or of none. */
+  /** Starts a call, optionally on behalf of an incoming request. */
   ask(
     node: Node,
     to: Callee,
@@ -142,7 +143,7 @@ export class Callers {
     };
   }
 
-  /** Forwards a request unchanged, and answers it with the callee's answer. */
+  /** Forwards a request unchanged, and relays the callee's response. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
     const edge = this.edge(node, to, policy);
     const outgoing = this.question(node, edge, request, request, request);
@@ -164,13 +165,13 @@ export class Callers {
     this.answer(node, request, status, value, error, undefined, degraded, details);
   }
 
-  /** Sends a request without waiting for an answer. */
+  /** Sends a request without waiting for a response. */
   notify(node: Node, to: Callee, request: RequestSpec): void {
     const session = ownSession(node.id, node.taken.sessions++);
     this.calls.notify(this.edge(node, to, undefined), request, session);
   }
 
-  /** Sends an answer with the tokens received meanwhile. `where`: details of a redirect or a failure. */
+  /** Sends a response with the tokens received meanwhile. `where`: details of a redirect or a failure. */
   answer(
     node: Node,
     request: Request,
@@ -244,7 +245,7 @@ export class Callers {
     }
   }
 
-  /** Answers a request without a handler, because the node is down or a fault makes it fail. */
+  /** Rejects a request without running a handler, because the node is down or a fault makes it fail. */
   refuse(node: Node, { id, from, twice }: Request, error: string, failure: Failure): void {
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
@@ -276,7 +277,7 @@ export class Callers {
     if (revocable === 'on-start') this.world.send(node.id, from, { kind: BEGUN, id } as Message);
   }
 
-  /** Number of calls that wait for an answer, and of requests that can still be cancelled. */
+  /** Number of calls that wait for a response, and of requests that can still be cancelled. */
   held(): { readonly underWay: number; readonly revocable: number } {
     return { underWay: this.calls.underWay, revocable: this.undo.size };
   }

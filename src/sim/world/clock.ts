@@ -10,7 +10,7 @@ const SLOWEST = -0.5;
 const FASTEST = 1;
 
 export class Clock {
-  // -0 is no integer to V8. So these are doubles from the start, and a fault does not make it compile all models anew.
+  // V8 stores -0 as a double. Starting with doubles avoids recompiling all models when a fault changes these fields.
   private rate = -0;
   private since: Instant = -0;
   /** Time on the node's clock up to `since`. */

@@ -12,7 +12,7 @@ interface Condition {
 }
 
 /** Events that can happen to nodes of any model. Recorded if they occur, but not required. */
-export type Misfortune =
+export type DiskEvent =
   | 'a crash loses unsynced writes'
   /** Some unsynced writes survive, and others do not. */
   | 'a crash tears unsynced writes'
@@ -35,7 +35,7 @@ export class Conditions {
   reached(group: string, condition: string): void {
     const found = this.groups.get(group)?.find((each) => each.condition === condition);
     if (found === undefined)
-      invariant(false, `"${condition}" is not among what the model of ${group} lists as sometimes`);
+      invariant(false, `"${condition}" is not declared in the sometimes list of the model of ${group}`);
     found.times += 1;
     for (const kind of this.active) {
       if (found.during.includes(kind)) continue;
@@ -45,12 +45,11 @@ export class Conditions {
   }
 
   /** An event happened to a node of the group; it need not be declared. */
-  befell(group: string, misfortune: Misfortune): void {
+  befell(group: string, event: DiskEvent): void {
     const conditions = this.groups.get(group);
     invariant(conditions !== undefined, `group ${group} declared its conditions`);
-    if (!conditions.some(({ condition }) => condition === misfortune))
-      conditions.push(never(group, misfortune));
-    this.reached(group, misfortune);
+    if (!conditions.some(({ condition }) => condition === event)) conditions.push(never(group, event));
+    this.reached(group, event);
   }
 
   faultBegins(kind: string): void {

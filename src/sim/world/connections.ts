@@ -2,7 +2,7 @@
  * Long-lived connections between nodes, like TCP; see `ctx.connect`.
  *
  * A lost message blocks those behind it until a retransmission gets through. The pauses between retransmissions double
- * (RFC 6298 §5.5, with the bounds of Linux), so a connection can stay silent after a partition for as long again.
+ * (RFC 6298 §5.5, with the bounds of Linux), so after a partition ends, a connection can stall for as long as it lasted.
  */
 import { put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';

@@ -26,8 +26,8 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
     id,
     series: [] as { at: Instant; digest: string | undefined }[],
   }));
-  const asked = { at: 0 };
-  noteRequests(world, group, asked);
+  const requested = { at: 0 };
+  noteRequests(world, group, requested);
   return {
     look() {
       const at = world.kernel.now;
@@ -42,7 +42,7 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
       return {
         group: group.name,
         every,
-        requestedAt: asked.at,
+        requestedAt: requested.at,
         members: members.map(({ id, series }) => {
           const node = world.nodes[id]!;
           const cut = cutOff.has(id) ? 'cut off' : undefined;
@@ -55,13 +55,13 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
 }
 
 /** Wraps the group's handlers to record when nodes start processing a request that may change something. */
-function noteRequests(world: World, group: Group, asked: { at: Instant }): void {
+function noteRequests(world: World, group: Group, requested: { at: Instant }): void {
   const handler = handlerOf(group, 'request');
   if (handler === undefined) return;
   group.handlers[handler.id] = {
     ...handler,
     run(state, message, ctx) {
-      if (!READS.includes((message as Request).f)) asked.at = world.kernel.now;
+      if (!READS.includes((message as Request).f)) requested.at = world.kernel.now;
       return handler.run(state, message, ctx);
     },
   };
@@ -80,9 +80,9 @@ function contentsOf(world: World, node: Node): Json | undefined {
   try {
     const contents = model.contents(node.state) as unknown;
     if (contents === undefined || isJson(contents)) return contents;
-    complain(world, node, 'are no JSON: a Map, a Set or a class is in them');
+    complain(world, node, 'are not JSON: they contain a Map, a Set or a class instance');
   } catch (error) {
-    complain(world, node, `could not be told: ${error instanceof Error ? error.message : String(error)}`);
+    complain(world, node, `could not be read: ${error instanceof Error ? error.message : String(error)}`);
   }
   return undefined;
 }

@@ -121,7 +121,9 @@ export class NodeContext implements ContextWithTimers {
 
   fail(request: Request, error: string, failure?: Failure): void {
     if (typeof error !== 'string')
-      throw new Error('what may have happened cannot be answered with fail: use ctx.respond or ctx.unknown');
+      throw new Error(
+        'ctx.fail cannot report an unknown outcome, because the request may have taken effect; use ctx.respond or ctx.unknown',
+      );
     this.world.callers.answer(
       this.node,
       request,
@@ -223,10 +225,10 @@ export class NodeContext implements ContextWithTimers {
   serve(
     resource: string,
     service: Duration,
-    told: Message | undefined,
+    message: Message | undefined,
     options?: ServeOptions<Message>,
   ): Ticket | undefined {
-    const done = told && signed(told, this.self);
+    const done = message && signed(message, this.self);
     const request = (done as { readonly request?: Request } | undefined)?.request;
     this.world.spans?.requests.serves(this.node, request);
     const { operation, freeze } = this.world;
@@ -329,7 +331,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   *relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
-    return (yield { kind: 'relay', to, request: request, policy }) as Relayed;
+    return (yield { kind: 'relay', to, request, policy }) as Relayed;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

@@ -1,7 +1,7 @@
 /**
  * A node's disk: values and logs, whose writes are pending until a sync completes.
  *
- * The node reads its own writes at once. A crash reverts the pending ones, except, on a disk that tears, a random
+ * The node reads its own writes immediately. A crash reverts the pending ones, except, on a disk that tears, a random
  * prefix of them. Syncs run one after the other.
  */
 import { objectList } from '../../kernel/collect.js';
@@ -132,11 +132,11 @@ export class NodeDisk {
    */
   restart(): number {
     let lost = 0;
-    for (const trouble of this.faults) {
-      if (trouble.corrupt === 0) continue;
+    for (const fault of this.faults) {
+      if (fault.corrupt === 0) continue;
       for (const { records } of this.logs.values()) {
-        const keep = firstLost(records.length, trouble);
-        trouble.records += records.length - keep;
+        const keep = firstLost(records.length, fault);
+        fault.records += records.length - keep;
         lost += records.length - keep;
         records.length = keep;
       }
@@ -163,20 +163,20 @@ export class NodeDisk {
 export const createDisk = (syncTime: Draw): NodeDisk => new NodeDisk(syncTime);
 
 /**
- * Draws the duration of a sync under the active faults; `undefined` if the disk is full. Counts it for the faults that
- * matter.
+ * Returns the sampler for the duration of a sync under the active faults; `undefined` if the disk is full. Counts the
+ * sync for the faults that affect it.
  */
 function syncIn(faults: readonly DiskCondition[], byDefault: Draw): Draw | undefined {
   let sync = byDefault;
   let decided: DiskCondition | undefined;
   let full = false;
-  for (const trouble of faults) {
-    if (trouble.full) {
+  for (const fault of faults) {
+    if (fault.full) {
       full = true;
-      trouble.syncs++;
-    } else if (trouble.sync !== undefined) {
-      sync = trouble.sync;
-      decided = trouble;
+      fault.syncs++;
+    } else if (fault.sync !== undefined) {
+      sync = fault.sync;
+      decided = fault;
     }
   }
   if (full) return undefined;

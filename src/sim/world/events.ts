@@ -34,5 +34,5 @@ export function describeEvents(kernel: Kernel, event: Events, nodes: readonly No
     carries: (_id, _incarnation, sync) => (sync as { readonly done: Message }).done,
     describe: (id, _incarnation, kind) => `sync of ${name(id)} is complete (${kind})`,
   });
-  kernel.describe(event.callback, { describe: (id) => `a process of ${name(id)} goes on` });
+  kernel.describe(event.callback, { describe: (id) => `a process of ${name(id)} resumes` });
 }

@@ -21,7 +21,7 @@ export function exitIn(world: World): (id: NodeId, down: Duration) => void {
     if (event === undefined) {
       event = kernel.handler(toggle);
       kernel.describe(event, {
-        describe: (node) => `${nodes[node]!.name} crashes by itself, or starts again`,
+        describe: (node) => `${nodes[node]!.name} crashes itself, or restarts after such a crash`,
       });
     }
     kernel.post(kernel.now, event, id, nodes[id]!.incarnation, down);

@@ -1,7 +1,7 @@
 /**
  * The queue of messages, timers and completions at a node that is paused or delayed.
  *
- * A paused node handles nothing; when it resumes, it handles the whole queue at once, before anything new. A delayed
+ * A paused node handles nothing; when it resumes, it handles the whole queue immediately, before anything new. A delayed
  * node handles one item at a time, each after a delay, and a pause interrupts the current delay. Everything that
  * arrives at such a node goes through this queue, so that the order is always kept, even if simultaneous events are
  * shuffled.
@@ -35,7 +35,7 @@ export class Inboxes {
       this.go(node);
     });
     kernel.describe(this.stepDone, {
-      describe: (id) => `${nodes[id]!.name}, which is delayed, takes what came next`,
+      describe: (id) => `${nodes[id]!.name} handles its next delayed event`,
     });
   }
 

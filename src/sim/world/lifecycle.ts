@@ -80,7 +80,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number): number {
   return lost;
 }
 
-/** Pauses a node, as SIGSTOP does: it handles nothing, and its servers stand still. */
+/** Pauses a node, as SIGSTOP does: it handles nothing, and its resources stop serving jobs. */
 export function pause(world: LifecyclePort, node: Node): void {
   invariant(node.mode === 'up', 'only a node that is up can be paused');
   setMode(node, 'paused');
@@ -91,7 +91,7 @@ export function pause(world: LifecyclePort, node: Node): void {
 
 /** Resumes a node: it first handles everything that arrived meanwhile, in order. */
 export function resume(world: LifecyclePort, node: Node): void {
-  invariant(node.mode === 'paused', 'only a node that is paused can go on');
+  invariant(node.mode === 'paused', 'only a node that is paused can resume');
   setMode(node, 'up');
   node.workedAt += world.kernel.now - node.pausedAt;
   world.stations.thaw(node);

@@ -2,7 +2,7 @@
 import type { Timing } from './meters.js';
 
 export class MeasureWarmUp<M extends { readonly values: number[] }> {
-  /** Measures of the time that something took. Like latencies, they count if it began in the measured time. */
+  /** Measures of elapsed time. Like a latency, a value counts if its interval began in the measured time. */
   readonly elapsed = new Set<M>();
   /** Measures that were recorded only at time 0 so far. They describe the initial state, and are kept. */
   private readonly initial = new Set<M>();
@@ -17,7 +17,7 @@ export class MeasureWarmUp<M extends { readonly values: number[] }> {
     }
     if (this.initial.size > 0 && this.initial.delete(measure)) measure.values.length = 0;
     if (now < warmUp) return false;
-    // Work that is lost counts, like that which is unfinished at the end, whenever it began.
+    // Lost work, like work that is unfinished at the end, counts regardless of when it began.
     return now - value >= warmUp || value === Infinity || !this.elapsed.has(measure);
   }
 }

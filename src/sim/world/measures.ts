@@ -16,7 +16,7 @@ interface Measure extends MeasureRecord {
 }
 
 export class MeasureRegistry {
-  /** Must be set before measures are declared; without it, none has windows. */
+  /** Must be set before measures are declared; otherwise they get no time windows. */
   timing: Timing | undefined = undefined;
   /** By group and name; for points of a curve also by the time since the event. */
   private readonly groups = new Map<string, Map<string, Measure>>();

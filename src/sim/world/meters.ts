@@ -17,7 +17,7 @@ interface MeteredNode {
   readonly group: { readonly name: string; readonly members: readonly NodeId[] };
 }
 
-/** Maximum number of keys per resource. Beyond it, the less busy half is forgotten. */
+/** Maximum number of keys per resource. Beyond it, the less busy half of the keys is discarded. */
 const KEYS_MAX = 20_000;
 
 export const DISK: MeterSpec = { name: 'disk', capacity: 1 };
@@ -29,7 +29,7 @@ export class Meters {
   private readonly byNode = new Map<NodeId, Map<string, NodeMeter>>();
 
   /**
-   * The first `spec` with that name in the group applies. `instance` tells apart several resources of one node that have
+   * The first `spec` with that name in the group applies. `instance` distinguishes several resources of one node that have
    * the same name, such as its links to the members of a group.
    */
   of({ id, group }: MeteredNode, spec: MeterSpec, instance = 0): NodeMeter {
@@ -170,7 +170,7 @@ export class NodeMeter implements Meter {
     if (measured > 0) total.credit(measured, key);
   }
 
-  /** For one server that works in order of arrival, in place of all other calls: work arrives now and is done at `end`. */
+  /** Records work that arrives now and ends at `end`, for a single FIFO server. Replaces all other calls. */
   scheduled(end: Instant): void {
     this.ends ??= new Fifo();
     this.catchUp();

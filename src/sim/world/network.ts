@@ -20,14 +20,14 @@ import { Sender } from './sender.js';
 /** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
 export interface Rule {
   readonly action: 'drop' | 'hold';
-  /** Without a message: whether it blocks all of them. */
+  /** Without `message`, returns whether the rule blocks all messages between the nodes. */
   blocks(from: NodeId, to: NodeId, message?: Message): boolean;
   /** Whether it also applies to what a node sends to itself. */
   readonly hitsOwn?: boolean;
   /** Number of messages that it dropped or held. */
   affected: number;
   readonly held: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[];
-  /** Continues the connections that it holds up. */
+  /** Callbacks that resume the connections that the rule has blocked. */
   resumes?: (() => void)[];
 }
 
@@ -168,7 +168,7 @@ export class Network {
     return true;
   }
 
-  /** Sends over a connection: in order, unaltered and once. Returns whether it is on its way, or the rule that holds it. */
+  /** Sends over a connection: in order, unaltered and once. Returns whether the message was sent, or the rule that holds it. */
   sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean | Rule {
     this.sent++;
     for (const rule of this.rules) {
@@ -266,7 +266,7 @@ export class Network {
     return at;
   }
 
-  /** When a message arrives that may have to wait for earlier ones. */
+  /** The arrival time of a message that may have to wait for earlier messages. */
   private arrivalInTurn(
     link: CompiledLink,
     from: NodeId,
@@ -277,11 +277,12 @@ export class Network {
     let at = this.port.kernel.now;
     if (link.bandwidth !== Number.POSITIVE_INFINITY) {
       const pair = from * PAIR + to;
-      const line =
+      const state =
         this.limited.get(pair) ?? put(this.limited, pair, { freeAt: 0, meter: this.port.meter(from, to) });
-      at = Math.max(at, line.freeAt) + Math.round((this.port.bytes(from, message) / link.bandwidth) * SECOND);
-      line.freeAt = at;
-      line.meter.scheduled(at);
+      at =
+        Math.max(at, state.freeAt) + Math.round((this.port.bytes(from, message) / link.bandwidth) * SECOND);
+      state.freeAt = at;
+      state.meter.scheduled(at);
     }
     at += latency;
     if (link.order === 'fifo') {

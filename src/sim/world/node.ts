@@ -164,6 +164,6 @@ export function deepCopy<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(deepCopy) as T;
   const proto: unknown = Object.getPrototypeOf(value);
-  invariant(proto === Object.prototype || proto === null, 'what is persisted is JSON-shaped');
+  invariant(proto === Object.prototype || proto === null, 'a value passed to ctx.persist is plain JSON');
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, deepCopy(part)])) as T;
 }

@@ -32,7 +32,7 @@ export interface ObservedRun {
   /** The parsed expectations that need this observer. */
   readonly expectations: readonly object[];
   now(): Instant;
-  /** The `operationSeed` of the operation for which the node has sent this request, whatever its call policy hides. */
+  /** The `operationSeed` of the operation for which the node has sent this request, even if its policy omits it. */
   operationSeedOf(sender: NodeId, request: number): number | undefined;
 }
 

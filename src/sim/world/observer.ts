@@ -25,7 +25,7 @@ export interface RequestObserver {
   held(node: Node, message: Message): void;
   /** The node's handler gets a request. */
   received(node: Node, request: Request): void;
-  /** The node's next job is for this request, if the model says so. */
+  /** The node's next job is for this request, if the model names one. */
   serves(node: Node, request: Request | undefined): void;
   /** See `ctx.waiting`. */
   waiting(node: Node, id: number, what: string | undefined): void;

@@ -1,4 +1,4 @@
-/** What a world is made from, and who observes it. */
+/** The options for creating a world, including its observers. */
 import type { EventQueue } from '../../kernel/queue.js';
 import type { EventWatch } from '../../kernel/watched.js';
 import type { WorldCore } from './core.js';

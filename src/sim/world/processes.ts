@@ -15,11 +15,11 @@ import { hashOf, type Identity, mix, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
 
 export interface ProcessPort {
-  /** Tells an observer which request the next job is for. */
+  /** Reports to an observer which request the next job is for. */
   readonly serves?: ((request: Request | undefined) => void) | undefined;
   /** Calls `run` after a time on the node's clock, unless the node has crashed. */
   readonly later: (after: Duration, run: () => void) => void;
-  /** Makes a call on behalf of a request, or of none. */
+  /** Makes a call, optionally on behalf of an incoming request. */
   readonly ask: (
     call: Call,
     identity: Identity,
@@ -75,7 +75,7 @@ interface Held {
   readonly tickets: { readonly resource: string; readonly ticket: Ticket }[];
 }
 
-/** A session as clients have them: one call at a time, and not reused after an unknown outcome. */
+/** A session like that of a client: one call at a time, and not reused after an unknown outcome. */
 interface Session {
   readonly number: number;
   sequence: number;
@@ -188,7 +188,7 @@ export class Processes {
     const done = (how?: 'shed') => this.resume(running, how !== 'shed');
     this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
-    // Resumes in an event of its own, because a process must never run inside another one's step.
+    // Resumes in a separate event, because a process must never run inside another one's step.
     if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
     else running.held?.tickets.push({ resource, ticket });
   }
@@ -241,11 +241,11 @@ export class Processes {
 
   private makeCalls(running: Running, calls: readonly Call[], need: number | undefined): void {
     const operations: Operation[] = [];
-    const came = this.gather(running, calls.length, need, () => {
+    const onResult = this.gather(running, calls.length, need, () => {
       for (const other of operations) if (!other.over) this.port.abandon(other);
     });
     for (const [i, call] of calls.entries())
-      operations.push(this.makeCall(running, call, (answer) => came(i, resultOf(answer))));
+      operations.push(this.makeCall(running, call, (answer) => onResult(i, resultOf(answer))));
     running.held?.operations.push(...operations);
   }
 
@@ -256,7 +256,7 @@ export class Processes {
     need: number | undefined,
     giveUp: () => void,
   ): (i: number, result: CallResult) => void {
-    const results = new Array<CallResult>(size).fill(UNDER_WAY);
+    const results = new Array<CallResult>(size).fill(IN_PROGRESS);
     let open = size;
     let missing = need ?? 0;
     if (size === 0) this.port.later(0, () => this.resume(running, results));
@@ -287,8 +287,8 @@ export class Processes {
 
   /** The identity of a call, from the callee and the number of earlier calls to it. */
   private identityOf(running: Running, request: Request, call: Call): Identity {
-    const asked = mix(this.port.step(call), hashOf(call.request.f));
-    const step = running.branch === 0 ? asked : mix(running.branch, asked);
+    const target = mix(this.port.step(call), hashOf(call.request.f));
+    const step = running.branch === 0 ? target : mix(running.branch, target);
     if (running.firstStep === undefined) {
       running.firstStep = step;
       return stepOf(request, step, 1);
@@ -305,12 +305,12 @@ export class Processes {
     const { request, operation } = running;
     const canStop = running.held !== undefined || need !== undefined;
     const all: Running[] = [];
-    const came = this.gather(running, work.length, need, () => {
+    const onResult = this.gather(running, work.length, need, () => {
       for (const one of all) this.stop(one);
     });
     for (const [i, process] of work.entries()) {
       const branch = mix(running.branch, ++running.branches);
-      const ended = (result: unknown) => came(i, result as CallResult);
+      const ended = (result: unknown) => onResult(i, result as CallResult);
       const one = this.add({ process, request, operation, branch, ended, canStop });
       all.push(one);
       this.port.later(0, () => this.resume(one, undefined));
@@ -339,7 +339,7 @@ export class Processes {
 }
 
 /** The result of a call that was still in progress. */
-const UNDER_WAY: CallResult = { ok: false, status: 'unknown', error: unknownOutcome('still under way') };
+const IN_PROGRESS: CallResult = { ok: false, status: 'unknown', error: unknownOutcome('still in progress') };
 
 function resultOf({ status, value, error = status, code, degraded }: Response): CallResult {
   if (status === 'ok') return { ok: true, value, degraded: degraded === true };

@@ -16,7 +16,7 @@ export class Sender {
   readonly corrupt: Stream;
   private readonly forLatency: ReadAhead;
   private readonly forLoss: ReadAhead;
-  /** The latencies of the current batch, by the distribution of its first message, if that converts batches. */
+  /** The latencies of the current batch, computed from the first message's distribution if it supports batches. */
   private readonly latencies = [Number.NaN];
   private convertedBy: DrawFactory | undefined = undefined;
 
@@ -52,7 +52,7 @@ export class Sender {
   }
 }
 
-/** Batches start small, so that a stream with few draws wastes few. */
+/** Batches start small, so that little work is wasted on a rarely used stream. */
 class ReadAhead {
   readonly batch = [Number.NaN];
   private taken = 1;

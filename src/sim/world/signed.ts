@@ -4,7 +4,7 @@ import type { Message, NodeId } from '../../model/message.js';
 
 /**
  * Adds the sender to a message, in place if possible. A forwarded request keeps its original sender, who gets the
- * answer.
+ * response.
  */
 export function signed(message: Message, from: NodeId): Message {
   const { from: known } = message as { readonly from?: NodeId };
@@ -14,7 +14,7 @@ export function signed(message: Message, from: NodeId): Message {
       (message as { from?: NodeId }).from = from;
       return message;
     } catch {
-      // The message is frozen. Asking `Object.isExtensible` first would cost more than sending it.
+      // The message is frozen. Calling `Object.isExtensible` first would cost more than sending it.
     }
   return { ...message, from } as Message;
 }

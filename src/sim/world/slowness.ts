@@ -1,7 +1,7 @@
 /**
  * The speed of a node, and the time in which its work is measured.
  *
- * Work time advances like virtual time, but stands still while the node is paused, and is slowed by the factor of
+ * Work time advances like virtual time, but stops while the node is paused, and is slowed by the factor of
  * active faults. A job is complete when its amount of work time has passed. Timers and clocks are not slowed.
  */
 import { type Duration, type Instant, wholeNs } from '../../kernel/time.js';
@@ -19,7 +19,7 @@ export function setSlowness(node: Node, now: Instant): void {
   node.fullSpeed = false;
   node.worked = workTime(node, now);
   node.workedAt = node.mode === 'paused' ? node.pausedAt : now;
-  // Computed anew, so that it is exactly 1 without faults.
+  // Recomputed from scratch, so that it is exactly 1 without faults.
   node.slowness = node.slowBy.reduce((product, { factor }) => product * factor, 1);
 }
 

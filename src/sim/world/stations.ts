@@ -2,7 +2,7 @@
  * The resources of all nodes: creates and finds them, and dispatches their events.
  *
  * A resource is part of its node, so a pause interrupts the work in service, and a crash drops it. (Disks, timers and
- * the patience of waiting jobs continue during a pause.) A slow node has slow servers; a delayed node's servers have
+ * queue timeouts continue during a pause.) A slow node has slow servers; a delayed node's servers have
  * normal speed, but the node handles completions late.
  */
 
@@ -15,7 +15,7 @@ import type { Job } from './resource/job.js';
 import type { NodeResource } from './resource/node-resource.js';
 import type { StationPort } from './resource/port.js';
 import { Station } from './resource/station.js';
-import { asWaiting, nobodyWatches, type StationWatch, type WatchFor } from './resource/watch.js';
+import { asWaiting, NO_WATCH, type StationWatch, type WatchFor } from './resource/watch.js';
 
 /** What stations need from the world. */
 export type WorldPort = Omit<StationPort, 'event'>;
@@ -109,7 +109,7 @@ export class Stations {
   }
 
   private watchOf(node: Node, resource: string): StationWatch {
-    if (this.watchFor === undefined) return nobodyWatches;
+    if (this.watchFor === undefined) return NO_WATCH;
     const { name, members } = node.group;
     const watches = this.watches.get(name) ?? new Map<string, StationWatch>();
     this.watches.set(name, watches);

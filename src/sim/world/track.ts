@@ -2,7 +2,7 @@
 import type { NodeId } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 
-/** Maximum number of points; the node's counters include the number of others. */
+/** Maximum number of points; further points are only counted, in a counter of the node. */
 const MAX_SERIES = 200_000;
 const LOST_POINTS = 'series points beyond the maximum, not kept';
 

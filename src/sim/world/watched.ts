@@ -17,16 +17,16 @@ export function watchedBy(
   { name: model, rules = [] }: AnyModel,
   { members, name, measure }: Pick<AnyWatched, 'members' | 'name' | 'measure'>,
 ): AnyWatched {
-  const evaluated: Record<string, number> = copyOf(zeros(rules));
+  const checked: Record<string, number> = copyOf(zeros(rules));
   return {
     members,
     name,
     measure,
-    checked: evaluated,
+    checked,
     check(rule, holds, explanation) {
-      const times = evaluated[rule];
+      const times = checked[rule];
       if (times === undefined) throw new Error(`"${rule}" is not among the rules of ${model}`);
-      evaluated[rule] = times + 1;
+      checked[rule] = times + 1;
       return holds ? undefined : { rule, explanation: explanation() };
     },
   };
@@ -34,17 +34,17 @@ export function watchedBy(
 
 /** Declares the measures of a new group; creates its model's monitor, if there is one, and the counts of its rules. */
 export function monitored(
-  { nodes, measures: metrics }: Pick<WorldCore, 'nodes' | 'measures'>,
+  { nodes, measures }: Pick<WorldCore, 'nodes' | 'measures'>,
   group: string,
   members: readonly NodeId[],
   model: AnyModel | undefined,
 ): Pick<Group, 'monitor' | 'checked'> {
-  metrics.declare(group, model?.measures ?? {});
+  measures.declare(group, model?.measures ?? {});
   if (model?.monitor === undefined) return { monitor: undefined, checked: {} };
   const watched = watchedBy(model, {
     members,
     name: (node) => nodes[node]!.name,
-    measure: (measure, value, options) => metrics.note(group, measure, value, options),
+    measure: (measure, value, options) => measures.note(group, measure, value, options),
   });
   return { monitor: model.monitor(watched), checked: watched.checked };
 }

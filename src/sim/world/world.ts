@@ -119,7 +119,7 @@ export class World implements WorldCore {
       spans: this.spans,
       done: (node: Node, done: Done) =>
         typeof done === 'function' ? this.callback(node, done) : this.deliver(node, node.id, done),
-      tell: (node: Node, done: Done) => {
+      notify: (node: Node, done: Done) => {
         const event = typeof done === 'function' ? this.event.callback : this.event.self;
         kernel.postNow(event, node.id, node.incarnation, done);
       },
@@ -136,7 +136,7 @@ export class World implements WorldCore {
     const { name, model } = options;
     invariant(!this.groups.has(name), `group ${name} exists already`);
     const members = numbersFrom(this.nodes.length, options.count);
-    const { monitor, checked: evaluated } = monitored(this, name, members, model);
+    const { monitor, checked } = monitored(this, name, members, model);
     const group: Group = {
       name,
       members,
@@ -144,7 +144,7 @@ export class World implements WorldCore {
       handlers: model === undefined ? objectList() : compileHandlers(model).slice(),
       hasClasses: this.byOperation && model?.resources !== undefined,
       monitor,
-      checked: evaluated,
+      checked,
       onCrash: options.disk?.onCrash ?? 'lose',
       calls: options.calls ?? {},
     };
@@ -168,7 +168,7 @@ export class World implements WorldCore {
       this.boot();
       if (this.stopped !== undefined) return false;
       const ended = this.kernel.run(until, maxEvents);
-      if (ended === 'event limit') this.stopped = `reached its ${maxEvents} events`;
+      if (ended === 'event limit') this.stopped = `reached its limit of ${maxEvents} events`;
       return ended === 'done';
     } catch (error) {
       this.thrown(error);
@@ -217,7 +217,7 @@ export class World implements WorldCore {
 
   send(from: NodeId, to: NodeId, message: Message): void {
     if (this.nodes[to] === undefined)
-      throw new Error(`a ${message.kind} was sent to ${to}, which is no node`);
+      throw new Error(`a ${message.kind} was sent to ${to}, which is not a node`);
     this.spans?.requests.sent(from, to, message);
     this.observers?.sent(from, to, message);
     if (this.freeze === true) deepFreeze(message);
@@ -253,7 +253,7 @@ export class World implements WorldCore {
   /** Queues an event of a node that is paused or delayed. */
   private admit(node: Node, run: () => void): void {
     if (!this.inboxes.add(node, run))
-      this.giveUp(`${node.name} was paused or delayed, and more than ${MAX_WAITING} messages wait`);
+      this.giveUp(`${node.name} was paused or delayed, and more than ${MAX_WAITING} messages were waiting`);
   }
 
   /** Kept short, so that it is inlined. */
@@ -309,7 +309,7 @@ export class World implements WorldCore {
     this.violations.push({ group: node.group.name, rule, at: this.kernel.now, node: node.name, explanation });
   }
 
-  // ---- timers and what a node tells itself
+  // ---- timers and messages from a node to itself
 
   addTimer(id: NodeId, index: number): number {
     return this.kernel.timer(this.event.timer, id, index);

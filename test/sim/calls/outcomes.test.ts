@@ -87,7 +87,7 @@ test('what may have happened cannot be told as failed', () => {
     { params: passing.params },
   );
   const silent = server(() => undefined);
-  expect(() => run(system(''), { pass: careless, db: silent })).toThrow('cannot be answered with fail');
+  expect(() => run(system(''), { pass: careless, db: silent })).toThrow('cannot report an unknown outcome');
   defineModel({
     ...{ name: 'x', about: 'x', source: 'x', leavesOut: 'x', params: { next: nodes('x') }, init: () => ({}) },
     on: {

@@ -51,8 +51,8 @@ test('a pool lets so many at once, and whoever waits too long has never left', (
   const first = operations.slice(0, 10);
   expect(latencies(first.filter(({ outcome }) => outcome === 'ok'))).toEqual([100, 100, 200, 200, 300, 300]);
   expect(first.filter(({ outcome }) => outcome === 'fail').map(({ error }) => error)).toEqual([
-    'no connection to db came free',
-    'no connection to db came free',
+    'no connection to db became free',
+    'no connection to db became free',
     'no connection to db is free',
     'no connection to db is free',
   ]);
@@ -66,7 +66,7 @@ test('who never got a connection says nothing of the callee', () => {
     db: uneven(),
   });
   expect(new Set(operations.map(({ error }) => error))).toEqual(
-    new Set([undefined, 'no connection to db came free']),
+    new Set([undefined, 'no connection to db became free']),
   );
 });
 

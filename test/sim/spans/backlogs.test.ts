@@ -73,12 +73,12 @@ test('an overloaded consumer is shown with the rate that is offered to the queue
   const { timeline, backlogs } = told('198ms');
   expect(backlogs).toHaveLength(1);
   expect(timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
-    /arrive at [45]\.\d+\/s.*spool of a.* (9\.9\d|10\.0)\/s are offered to it and [45]\.\d+\/s are completed/,
+    /arrive at [45]\.\d+\/s.*spool of a.* (9\.9\d|10\.0)\/s arrive there and [45]\.\d+\/s complete/,
   );
 });
 
 test('a queue that keeps up has no backlog, and a meter can be the busiest resource', () => {
   const { timeline, findings } = told('48ms');
   expect(timeline).toEqual([]);
-  expect(findings[0]).toBe('The busiest resource: sender at a, 50 %.');
+  expect(findings[0]).toBe('The busiest resource is sender at a, with 50 % utilisation.');
 });

@@ -13,7 +13,7 @@ const kinds = ({ timeline }: System) => timeline.map(({ kind }) => kind);
 
 test('a slow dependency takes the threads of its caller, unless a bulkhead runs out first', () => {
   expect(firstToFail(shipped('slow-dependency').timeline)!.text).toMatch(
-    /^The threads of site run out.*calling reviews/,
+    /^The threads of site are exhausted.*calling reviews/,
   );
   const { timeline } = shipped('slow-dependency', { protection: 'bulkhead' });
   expect(firstToFail(timeline)).toMatchObject({ kind: 'full', at: 'site → reviews' });
@@ -73,7 +73,7 @@ test('one overloaded node of four is named, although their mean is low', () => {
     { balance: 'pinned', timeout: '1min' },
   );
   expect(nodes[0]!.resources[0]!.utilisation).toBeLessThan(0.3);
-  expect(firstToFail(timeline)!.text).toContain('run out on a/1:');
+  expect(firstToFail(timeline)!.text).toContain('are exhausted on a/1:');
 });
 
 test('a fault without consequences has no symptoms in nine of ten runs', () => {

@@ -57,7 +57,7 @@ clients: { app: { target: a, arrivals: constant(10/s), operations: { order: 100%
     for (const operation of operations)
       expect(operation).toMatchObject({
         outcome: 'fail',
-        error: 'calls are more than 100 deep, as in a circle',
+        error: 'calls are nested more than 100 deep, probably in a cycle',
       });
   });
 });
@@ -74,7 +74,7 @@ describe('an if needs a call before it', () => {
     '[ call b.pay, together: [ [ if failed: [ wait 1ms ] ] ] ]',
     '[ by chance: { 50%: [ if failed: [ wait 1ms ] ] } ]',
   ])('%s is refused', (steps) => {
-    expect(problemsOf(steps)).toEqual(['if failed without one']);
+    expect(problemsOf(steps)).toEqual(['if failed without a preceding call']);
   });
 
   test.each([

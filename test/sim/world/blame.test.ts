@@ -12,7 +12,7 @@ describe('maxima and mistakes', () => {
       for (let n = 0; n < 100_001; n++) world.send(1, 0, numbered(n));
     });
     world.run(10 * MS, 1e6);
-    expect(world.stopped).toMatch(/db\/1 .* more than 100000 messages wait/);
+    expect(world.stopped).toMatch(/db\/1 .* more than 100000 messages were waiting/);
   });
 
   const blamed = (model: AnyModel, trigger: Parameters<typeof pair>[1] = {}) => {

@@ -204,7 +204,7 @@ describe('conditions of a model', () => {
 
   test('must be listed: a slip of the pen would be one that is never reached', () => {
     expect(runOf('it strats').world.violations[0]!.explanation).toContain(
-      '"it strats" is not among what the model of db lists as sometimes',
+      '"it strats" is not declared in the sometimes list of the model of db',
     );
   });
 

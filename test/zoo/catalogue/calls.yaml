@@ -114,10 +114,10 @@ mutants:
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts
     find: |2-
-          this.takeBack(attempt);
+          this.sendCancel(attempt);
           this.close(attempt, undefined);
     replace: |2-
-          this.takeBack(attempt);
+          this.sendCancel(attempt);
           attempt.over = true;
           this.waiting.delete(attempt.id);
           remove(attempt.operation, attempt);

@@ -1,7 +1,7 @@
 /** Controlled delay (RFC 8289 §5): decides whether the job at the head of a queue is dropped. A job counts as one MTU. */
 import type { Duration, Instant } from '../../../kernel/time.js';
 
-/** Dropping that begins again within this many intervals starts at its last rate (§5.5). */
+/** If dropping resumes within this many intervals, it starts at its previous rate (§5.5). */
 const MEMORY = 16;
 
 export class Codel {
@@ -17,7 +17,7 @@ export class Codel {
     private readonly interval: Duration,
   ) {}
 
-  /** Called before a job is taken. `waited`: how long the head has; 0 if at most one job is behind it. */
+  /** Called before a job is taken. `waited` returns the head job's waiting time, or 0 if at most one job is behind it. */
   control(now: Instant, waited: () => Duration, drop: () => void): void {
     const persists = () => {
       this.persistsAt = waited() < this.target ? Infinity : Math.min(this.persistsAt, now + this.interval);

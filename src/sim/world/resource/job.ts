@@ -12,9 +12,9 @@ import type { Message } from '../../../model/message.js';
 /** A message to the node itself, or a function that resumes a process. */
 export type Done = Message | ((how?: 'shed') => void);
 
-/** The station of a job, as those who hold only the job see it. */
+/** The part of a station that is accessible through its jobs. */
 export interface JobOwner {
-  /** The job's event occurred: it is complete, or its patience has ended. */
+  /** The job's event occurred: it is complete, or its queue timeout has expired. */
   comesUp(job: Job): void;
   /** Continues a job whose event occurred during a pause. */
   catchUp(job: Job): void;
@@ -49,7 +49,7 @@ export class Job {
   done: Done | undefined = undefined;
   /** Called or delivered when its service begins. */
   started: Done | undefined = undefined;
-  /** Whether it has one of these three options. */
+  /** Whether it has any of the following three options. */
   fitted = false;
   class: string | undefined = undefined;
   priority = 0;
@@ -65,7 +65,7 @@ export class Job {
   begunAt: Instant = 0;
   /** Total time of its completed service periods. */
   served: Duration = 0;
-  /** Its pending event: the end of its service or of its patience. */
+  /** Its pending event: the end of its service or its queue timeout. */
   event = NONE;
   /** For servers with an event for each job: when it is complete, in work time. */
   ends: Duration = 0;

@@ -4,25 +4,25 @@ import type { Occupancy, ServeOptions, Ticket } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Done } from './job.js';
 
-export type Jobbing = ServeOptions<Message>;
+export type JobOptions = ServeOptions<Message>;
 
 export interface NodeResource {
   readonly name: string;
 
-  // ---- what a model asks for; see the methods of `Context` with the same names
+  // ---- called by models; see the methods of `Context` with the same names
 
-  /** `started` is used in addition to that of the options, and first. */
+  /** The argument `started` takes precedence over `options.started`. */
   serve(
     work: Duration,
     done: Done | undefined,
-    options: Jobbing | undefined,
+    options: JobOptions | undefined,
     started?: Done,
   ): Ticket | undefined;
   release(ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
   turnAway(why: string): void;
   occupancy(): Occupancy;
 
-  // ---- what happens to it
+  // ---- events
 
   /** The timer of its servers fired. */
   timerUp(): void;

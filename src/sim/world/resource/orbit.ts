@@ -1,7 +1,7 @@
 /**
  * Customers who found the queue full and will retry. They do not occupy the queue.
  *
- * Their waiting time continues. A retry has its own event, unless the customer's patience ends before.
+ * Their waiting time continues. A retry has its own event, unless the customer's queue timeout expires first.
  */
 import type { Instant } from '../../../kernel/time.js';
 import type { ComesBack } from '../../../model/job.js';
@@ -15,7 +15,7 @@ interface Plan {
   readonly comesBack: ComesBack<Message>;
   /** Number of remaining retries. */
   left: number;
-  /** When patience ends. */
+  /** When the queue timeout expires. */
   readonly until: Instant;
 }
 
@@ -50,7 +50,7 @@ export class Orbit {
     return true;
   }
 
-  /** Removes a customer; returns the end of its patience, and the message for a final refusal. */
+  /** Removes a customer; returns its queue deadline, and the message for a final refusal. */
   leave(job: Job): { readonly until: Instant; readonly refused: Message | undefined } {
     const { until, comesBack } = this.plans.get(job)!;
     this.plans.delete(job);
@@ -66,7 +66,8 @@ export class Orbit {
     const { id, incarnation } = this.node;
     plan.left--;
     const after = asNode(this.node, () => plan.comesBack.after());
-    if (!(after >= 0)) throw new Error(`a customer comes back to ${this.node.name} after ${after} ns`);
+    if (!(after >= 0))
+      throw new Error(`the retry delay of a job at ${this.node.name} is ${after} ns; it must be at least 0`);
     const at = Math.min(kernel.now + Math.round(after), plan.until);
     job.event = kernel.schedule(at, event, id, incarnation, job);
   }

@@ -4,9 +4,9 @@ import type { Overload } from '../../../model/model.js';
 import { Codel } from './codel.js';
 import { byPriority, byWork, Entries, reversed } from './entry.js';
 import type { Done, Entry, Job } from './job.js';
-import type { Line } from './queue.js';
+import type { JobQueue } from './queue.js';
 
-export class ControlledLine implements Line {
+export class ControlledQueue implements JobQueue {
   /** The `work` of these entries is the instant at which the job joined the queue. */
   private readonly entries = new Map<Job, Entry>();
   private readonly oldest = new Entries(byWork);
@@ -17,7 +17,7 @@ export class ControlledLine implements Line {
   private order = 0;
 
   constructor(
-    private readonly line: Line,
+    private readonly waiting: JobQueue,
     private readonly overload: Overload,
     private readonly kernel: Kernel,
   ) {
@@ -28,7 +28,7 @@ export class ControlledLine implements Line {
     const entry = { job, priority: job.priority, work: this.kernel.now, order: this.order++ };
     this.entries.set(job, entry);
     for (const heap of this.heaps) heap.push(entry);
-    this.line.push(job);
+    this.waiting.push(job);
   }
 
   next(): Job | undefined {
@@ -39,8 +39,8 @@ export class ControlledLine implements Line {
     );
     if (this.entries.size === 0) return undefined;
     const isLifo = this.longestWait() > (this.overload.lifoAfter ?? Infinity);
-    const job = isLifo ? this.newest.peek()!.job! : this.line.next()!;
-    if (isLifo) this.line.leave(job);
+    const job = isLifo ? this.newest.peek()!.job! : this.waiting.next()!;
+    if (isLifo) this.waiting.leave(job);
     this.forget(job);
     return job;
   }
@@ -53,18 +53,18 @@ export class ControlledLine implements Line {
   }
 
   leave(job: Job): void {
-    this.line.leave(job);
+    this.waiting.leave(job);
     this.forget(job);
   }
 
   clear(): void {
     const { codel } = this.overload;
-    for (const each of [this.line, this.entries, ...this.heaps]) each.clear();
+    for (const each of [this.waiting, this.entries, ...this.heaps]) each.clear();
     this.codel = codel && new Codel(codel.target, codel.interval);
   }
 
   jobs(): readonly Job[] {
-    return this.line.jobs();
+    return this.waiting.jobs();
   }
 
   private longestWait(): number {

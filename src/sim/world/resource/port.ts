@@ -15,8 +15,8 @@ export interface StationPort {
   readonly event: number;
   /** Delivers a job's completion now. */
   readonly done: (node: Node, done: Done) => void;
-  /** Delivers it in an event of its own, after the current one. */
-  readonly tell: (node: Node, done: Done) => void;
+  /** Delivers a notification in a separate event, after the current one. */
+  readonly notify: (node: Node, done: Done) => void;
   readonly stream: (purpose: string) => Stream;
   /** Runs the model's code in the context of the node. */
   readonly asNode: <T>(node: Node, run: () => T) => T;

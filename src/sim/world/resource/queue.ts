@@ -9,7 +9,7 @@ import type { Discipline } from '../../../model/model.js';
 import { byPriority, byWork, type Compare, Entries, entryOf } from './entry.js';
 import type { Job } from './job.js';
 
-export interface Line {
+export interface JobQueue {
   push(job: Job): void;
   /** Removes the next job; `undefined` if the queue is empty. */
   next(): Job | undefined;
@@ -23,7 +23,7 @@ export interface Line {
 }
 
 /** `draw` is called when a job is first chosen at random. */
-export function createLine(discipline: Discipline, draw: () => Stream): Line {
+export function createJobQueue(discipline: Discipline, draw: () => Stream): JobQueue {
   switch (discipline) {
     case 'fifo':
     case 'processor-sharing': // no job waits
@@ -31,7 +31,7 @@ export function createLine(discipline: Discipline, draw: () => Stream): Line {
     case 'lifo':
       return new List(false);
     case 'random':
-      return new Crowd(draw);
+      return new RandomOrder(draw);
     case 'priority':
     case 'preemptive':
       return new Ranking(byPriority);
@@ -41,7 +41,7 @@ export function createLine(discipline: Discipline, draw: () => Stream): Line {
 }
 
 /** A linked list through the jobs themselves, without allocations. */
-class List implements Line {
+class List implements JobQueue {
   private first: Job | undefined = undefined;
   private last: Job | undefined = undefined;
 
@@ -83,7 +83,7 @@ class List implements Line {
 }
 
 /** Service in random order. */
-class Crowd implements Line {
+class RandomOrder implements JobQueue {
   private readonly all: Job[] = [];
   private uniform: Stream | undefined = undefined;
 
@@ -102,7 +102,7 @@ class Crowd implements Line {
   }
 
   leave(job: Job): void {
-    invariant(this.all[job.place] === job, 'who leaves a crowd is in it');
+    invariant(this.all[job.place] === job, 'a job that leaves a random-order queue is in that queue');
     const last = this.all.pop()!;
     if (last === job) return;
     this.all[job.place] = last;
@@ -119,7 +119,7 @@ class Crowd implements Line {
 }
 
 /** Service by priority. */
-class Ranking implements Line {
+class Ranking implements JobQueue {
   private readonly entries: Entries;
 
   constructor(order: Compare) {
@@ -138,7 +138,7 @@ class Ranking implements Line {
   }
 
   leave(job: Job): void {
-    invariant(job.entry?.job === job, 'who leaves a ranking is in it');
+    invariant(job.entry?.job === job, 'a job that leaves a priority queue is in that queue');
     job.entry.job = undefined;
     job.entry = undefined;
     this.entries.died();

@@ -101,11 +101,11 @@ export class SharedServers implements Servers {
 
   /** There are no events for single jobs. */
   comesUp(): boolean {
-    invariant(false, 'a job in shared service has no event of its own');
+    invariant(false, 'a job in shared service has no completion event');
   }
 
   catchUp(): void {
-    invariant(false, 'a job in shared service has no event of its own');
+    invariant(false, 'a job in shared service has no completion event');
   }
 
   private remove(job: Job): void {
@@ -144,7 +144,7 @@ export class SharedServers implements Servers {
     if (pace === undefined) return 1;
     const result = this.port.asNode(this.node, () => pace(size));
     if (!(result >= 0 && result < Number.POSITIVE_INFINITY))
-      throw new Error(`the pace of ${size} jobs in service is ${result}`);
+      throw new Error(`the pace of ${size} jobs in service is ${result}; it must be finite and at least 0`);
     return result;
   }
 

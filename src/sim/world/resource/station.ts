@@ -16,12 +16,12 @@ import type { JobObserver } from '../observer.js';
 import { noteSlowed } from '../slowness.js';
 import { Counters, type StationAudit } from './counters.js';
 import { AWAY, type Done, type Job, type JobOwner, Jobs, NONE, SERVING, WAITING } from './job.js';
-import type { Jobbing, NodeResource } from './node-resource.js';
+import type { JobOptions, NodeResource } from './node-resource.js';
 import { Orbit } from './orbit.js';
-import { ControlledLine } from './overload.js';
+import { ControlledQueue } from './overload.js';
 import { PlainServers } from './plain.js';
 import type { StationPort } from './port.js';
-import { createLine, type Line } from './queue.js';
+import { createJobQueue, type JobQueue } from './queue.js';
 import type { Servers } from './servers.js';
 import { SharedServers } from './shared.js';
 import type { StationWatch } from './watch.js';
@@ -30,7 +30,7 @@ export class Station implements NodeResource, JobOwner {
   private readonly counters: Counters;
   private readonly kernel: Kernel;
   private readonly jobs = new Jobs(this);
-  private readonly line: Line;
+  private readonly waiting: JobQueue;
   private readonly servers: Servers;
   private readonly orbit: Orbit;
   private readonly spans: JobObserver | undefined;
@@ -63,25 +63,26 @@ export class Station implements NodeResource, JobOwner {
     this.room = spec.servers + spec.queueLimit;
     this.fullSpeed = spec.pace === undefined;
     this.ordered = !['fifo', 'lifo', 'random'].includes(discipline) || spec.pace !== undefined;
-    const line = createLine(discipline, () => port.stream(`resource/${node.name}/${name}`));
-    this.line = spec.overload === undefined ? line : new ControlledLine(line, spec.overload, port.kernel);
+    const queue = createJobQueue(discipline, () => port.stream(`resource/${node.name}/${name}`));
+    this.waiting =
+      spec.overload === undefined ? queue : new ControlledQueue(queue, spec.overload, port.kernel);
     this.servers = createServers(port, node, index, spec, discipline);
     this.orbit = new Orbit(port, node);
     this.spans = port.spans?.station(node, name, spec.isQueue === true ? 0 : spec.servers);
     watch.join(spec.servers);
   }
 
-  // ---- what a model asks for
+  // ---- called by models
 
   serve(
     work: Duration,
     done: Done | undefined,
-    options: Jobbing | undefined,
+    options: JobOptions | undefined,
     started?: Done,
   ): Ticket | undefined {
     if (!(work >= 0)) throw new Error(`${this.name} was given ${work} ns of work`);
     if (options !== undefined) this.check(options);
-    const full = this.present >= this.room && !this.line.makeRoom?.(options?.priority);
+    const full = this.present >= this.room && !this.waiting.makeRoom?.(options?.priority);
     if (full && options?.comesBack === undefined) {
       this.turnAway('full');
       return undefined;
@@ -117,7 +118,7 @@ export class Station implements NodeResource, JobOwner {
     } else if (job.phase === AWAY) {
       this.kernel.cancel(job.event);
       this.leaveOrbit(job, why);
-    } else this.leaveLine(job, why);
+    } else this.leaveQueue(job, why);
     return true;
   }
 
@@ -133,7 +134,7 @@ export class Station implements NodeResource, JobOwner {
     return { waiting: this.present - this.inService, inService: this.inService };
   }
 
-  // ---- what happens to it
+  // ---- events
 
   comesUp(job: Job): void {
     if (job.phase !== SERVING) {
@@ -143,8 +144,8 @@ export class Station implements NodeResource, JobOwner {
   }
 
   shed(job: Job, notice: Done | undefined): void {
-    this.leaveLine(job, 'shed');
-    if (notice !== undefined) this.port.tell(this.node, notice);
+    this.leaveQueue(job, 'shed');
+    if (notice !== undefined) this.port.notify(this.node, notice);
   }
 
   timerUp(): void {
@@ -167,8 +168,8 @@ export class Station implements NodeResource, JobOwner {
 
   crash(): void {
     for (const job of this.orbit.jobs()) this.leaveOrbit(job, 'crash');
-    const there = this.everybody();
-    this.line.clear();
+    const there = this.allJobs();
+    this.waiting.clear();
     this.servers.clear();
     for (const job of there) {
       const serving = job.phase === SERVING;
@@ -176,7 +177,7 @@ export class Station implements NodeResource, JobOwner {
       this.depart(job, 'crash');
       this.change(serving ? 0 : -1, serving ? -1 : 0);
     }
-    invariant(this.present === 0 && this.inService === 0, 'nobody outlives a crash');
+    invariant(this.present === 0 && this.inService === 0, 'no job remains after a crash');
   }
 
   /** Starts measuring, after the warm-up. */
@@ -189,18 +190,18 @@ export class Station implements NodeResource, JobOwner {
   }
 
   audit(): StationAudit {
-    return this.counters.audit(this.node.name, this.name, this.everybody());
+    return this.counters.audit(this.node.name, this.name, this.allJobs());
   }
 
-  // ---- how
+  // ---- internals
 
-  private check({ priority, patience }: Jobbing): void {
-    if (Number.isNaN(priority)) throw new Error(`${this.name} was given a priority that is no number`);
+  private check({ priority, patience }: JobOptions): void {
+    if (Number.isNaN(priority)) throw new Error(`${this.name} was given a priority that is not a number`);
     if (patience !== undefined && !(patience >= 0))
-      throw new Error(`${this.name} was given ${patience} ns of patience`);
+      throw new Error(`${this.name} was given an invalid queue timeout of ${patience} ns`);
   }
 
-  private fit(job: Job, options: Jobbing): void {
+  private fit(job: Job, options: JobOptions): void {
     const { priority = 0, started } = options;
     job.fitted = true;
     job.priority = priority;
@@ -221,7 +222,7 @@ export class Station implements NodeResource, JobOwner {
   }
 
   /** The queue is full, and the job will retry. */
-  private sendAway(job: Job, { comesBack, patience = Number.POSITIVE_INFINITY }: Jobbing): void {
+  private sendAway(job: Job, { comesBack, patience = Number.POSITIVE_INFINITY }: JobOptions): void {
     this.watch.foundNoRoom();
     this.orbit.enter(job, comesBack!, this.kernel.now + patience);
     this.spans?.waits(job);
@@ -238,7 +239,7 @@ export class Station implements NodeResource, JobOwner {
       const { gaveUp } = job;
       this.leaveOrbit(job, 'reneged');
       if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
-    } else if (this.present < this.room || this.line.makeRoom?.(job.priority)) {
+    } else if (this.present < this.room || this.waiting.makeRoom?.(job.priority)) {
       const patience = this.orbit.leave(job).until - this.kernel.now;
       this.changeAway(-1);
       this.admit(job, patience === Number.POSITIVE_INFINITY ? undefined : patience);
@@ -250,7 +251,7 @@ export class Station implements NodeResource, JobOwner {
     }
   }
 
-  /** A retrying job leaves for good. Returns the message for it, if the reason is a full queue. */
+  /** A retrying job leaves permanently. Returns the message for it, if the reason is a full queue. */
   private leaveOrbit(job: Job, why: string | undefined): Message | undefined {
     const { refused } = this.orbit.leave(job);
     this.depart(job, why);
@@ -265,13 +266,13 @@ export class Station implements NodeResource, JobOwner {
       this.servers.stop(other);
       this.stopStretch(other);
       other.phase = WAITING;
-      this.line.push(other);
+      this.waiting.push(other);
       this.spans?.waits(other);
       this.begin(job);
       return;
     }
     job.phase = WAITING;
-    this.line.push(job);
+    this.waiting.push(job);
     this.spans?.waits(job);
     if (patience === undefined) return;
     const until = this.kernel.now + Math.round(patience);
@@ -281,7 +282,7 @@ export class Station implements NodeResource, JobOwner {
   }
 
   private begin(job: Job): void {
-    invariant(this.inService < this.slots, 'no more jobs are in service than can be');
+    invariant(this.inService < this.slots, 'the number of jobs in service is within the limit');
     if (job.event !== NONE) {
       this.kernel.cancel(job.event);
       job.event = NONE;
@@ -292,7 +293,7 @@ export class Station implements NodeResource, JobOwner {
     this.spans?.began(job);
     if (this.node.slowness !== 1) noteSlowed(this.node);
     if (job.started !== undefined) {
-      this.port.tell(this.node, job.started);
+      this.port.notify(this.node, job.started);
       job.started = undefined;
     }
     this.servers.begin(job);
@@ -305,11 +306,11 @@ export class Station implements NodeResource, JobOwner {
 
   private complete(job: Job): void {
     const { done } = job;
-    invariant(job.phase === SERVING, 'only who is in service is served');
+    invariant(job.phase === SERVING, 'only a job in service can complete');
     // Processor sharing may round off half a nanosecond.
     invariant(
       this.fullSpeed === false || this.kernel.now - job.arrivedAt >= job.work - 1,
-      'nobody is served faster than their work',
+      'a job takes at least its service time',
     );
     this.leaveServer(job, undefined);
     if (done !== undefined) this.port.done(this.node, done);
@@ -318,7 +319,7 @@ export class Station implements NodeResource, JobOwner {
   private renege(job: Job): void {
     const { gaveUp } = job;
     job.event = NONE;
-    this.leaveLine(job, 'reneged');
+    this.leaveQueue(job, 'reneged');
     if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
   }
 
@@ -326,7 +327,7 @@ export class Station implements NodeResource, JobOwner {
   private leaveServer(job: Job, why: string | undefined): void {
     this.stopStretch(job);
     this.depart(job, why);
-    const next = this.line.next();
+    const next = this.waiting.next();
     if (next === undefined) this.change(0, -1);
     else {
       this.begin(next);
@@ -334,8 +335,8 @@ export class Station implements NodeResource, JobOwner {
     }
   }
 
-  private leaveLine(job: Job, why: string | undefined): void {
-    this.line.leave(job);
+  private leaveQueue(job: Job, why: string | undefined): void {
+    this.waiting.leave(job);
     if (job.event !== NONE) this.kernel.cancel(job.event);
     this.depart(job, why);
     this.change(-1, 0);
@@ -367,10 +368,10 @@ export class Station implements NodeResource, JobOwner {
   }
 
   /** All jobs, in the queue and in service. */
-  private everybody(): readonly Job[] {
+  private allJobs(): readonly Job[] {
     const served = this.servers.jobs() ?? this.jobs.present().filter(({ phase }) => phase === SERVING);
-    invariant(served.length === this.inService, 'as many are with the servers as are in service');
-    return [...this.line.jobs(), ...served, ...this.orbit.jobs()];
+    invariant(served.length === this.inService, 'the servers hold exactly the jobs in service');
+    return [...this.waiting.jobs(), ...served, ...this.orbit.jobs()];
   }
 }
 

@@ -24,7 +24,7 @@ export interface StationWatch {
   foundNoRoom(): void;
   /** A customer was not admitted. */
   refused(why: string): void;
-  /** A customer left: served, or `why` not. */
+  /** A customer left. `why` is the reason if the customer was not served. */
   left(visit: Visit, why: string | undefined): void;
 }
 
@@ -56,7 +56,7 @@ export type WatchFor = (
 ) => StationWatch;
 
 /** Ignores everything, for worlds without measurements. */
-export const nobodyWatches: StationWatch = {
+export const NO_WATCH: StationWatch = {
   window: 0,
   join() {},
   begin() {},

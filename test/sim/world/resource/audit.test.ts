@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { auditProblems, type StationAudit } from '../../../../src/analysis/metrics/station.js';
 import type { Counters } from '../../../../src/sim/world/resource/counters.js';
 import type { Job } from '../../../../src/sim/world/resource/job.js';
-import type { Line } from '../../../../src/sim/world/resource/queue.js';
+import type { JobQueue } from '../../../../src/sim/world/resource/queue.js';
 import type { Servers } from '../../../../src/sim/world/resource/servers.js';
 import { drive } from './drive.js';
 
 /** What a test may break. */
 interface Parts {
-  line: Line;
+  waiting: JobQueue;
   servers: Servers;
   readonly counters: Counters;
   inService: number;
@@ -75,10 +75,10 @@ describe('a resource that', () => {
   });
 
   test('loses a customer is caught', () => {
-    const lose = ({ line }: Parts) => {
-      const next = line.next.bind(line);
+    const lose = ({ waiting }: Parts) => {
+      const next = waiting.next.bind(waiting);
       let calls = 0;
-      line.next = () => {
+      waiting.next = () => {
         if (++calls === 5) next();
         return next();
       };
@@ -112,9 +112,9 @@ describe('a resource that', () => {
   });
 
   test('stamps a customer wrong is caught, by a single ns', () => {
-    const stamp = ({ line }: Parts) => {
-      const push = line.push.bind(line);
-      line.push = (job: Job) => {
+    const stamp = ({ waiting }: Parts) => {
+      const push = waiting.push.bind(waiting);
+      waiting.push = (job: Job) => {
         if (job.arrivedAt === 35) job.arrivedAt--;
         push(job);
       };
