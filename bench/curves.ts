@@ -62,7 +62,7 @@ for (const format of process.argv[4]?.split(',') ?? ['generated', ...Object.keys
       CLI,
       'cache',
       ...prepare(format, join(cwd, 'trace')),
-      '--policy=lru',
+      '--eviction=lru',
       '--json',
     ];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });

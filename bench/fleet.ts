@@ -12,7 +12,7 @@ import { CLI, withFleet } from './fleet/local.js';
 const TARGET = 1.15;
 const WORK = [
   ['sweep', 'scenarios/queueing/hockey-stick.yaml', '--runs', '12'],
-  ['hunt', 'scenarios/consensus/raft-hunt.yaml', '--seeds', '1000'],
+  ['hunt', 'scenarios/consensus/raft-hunt.yaml', '--runs', '1000'],
 ];
 const turns = Number(process.argv[2] ?? 2);
 

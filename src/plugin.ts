@@ -52,6 +52,7 @@ export type {
   NodeGroup,
   ParamSetting,
   Predictor,
+  Product,
   Scenario,
 } from './scenario/scenario.js';
 export { type Group, type Groups, namesOf } from './sim/declared-groups.js';

@@ -46,7 +46,7 @@ for (const [ending, compressor, policies, sizes, format, ...options] of CASES) {
   const theirs = [...String(printed).matchAll(/(\d+) req, miss ratio (\S+), byte miss ratio (\S+)/g)];
   const ours = sizes.map((size) => (sizes === BYTES ? `${size}B` : size));
   const { rows } = JSON.parse(
-    run('node', CLI, 'cache', 'trace', `--policy=${policies}`, `--sizes=${ours}`, '--json', '--no-report'),
+    run('node', CLI, 'cache', 'trace', `--eviction=${policies}`, `--sizes=${ours}`, '--json', '--no-report'),
   );
   const different = rows.filter((row, i) => {
     const [, requests, ratio, byteRatio] = theirs[i].map(Number);

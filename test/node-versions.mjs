@@ -6,12 +6,14 @@
  * The npm package `node` brings the versions other than the running one.
  * Each one runs `golden-digests.mjs` on the built package and
  * says which version it really is; its digests are compared with `golden/digests.txt`.
+ * Each version must also load a model and a plugin that are written in TypeScript.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runTypeScriptModel } from './typescript-model.mjs';
 
 const MAJORS = [20, 22, 24];
 const OTHERS = MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
@@ -49,7 +51,10 @@ for (const major of MAJORS) {
   if (!right) console.error(`asked for Node ${major}, but it says it is ${version}`);
   if (!same)
     console.error(`Node ${version} gives other digests:\n${digests.join('\n')}\nexpected:\n${golden}`);
-  if (right && same)
+  const [alone, threaded] = runTypeScriptModel(node);
+  const typed = alone.verdict === 'pass' && alone.digest === threaded.digest;
+  if (!typed) console.error(`Node ${version} does not run the TypeScript model correctly`);
+  if (right && same && typed)
     console.log(`Node ${version}: ${digests.filter(Boolean).length} golden digests are the same`);
   else failed++;
 }

@@ -30,7 +30,7 @@ export async function withFleet(use: (fleet: LocalFleet) => unknown): Promise<vo
   await once(redis, 'spawn');
   const env = { ...process.env, TMPDIR: folder };
   const workers = [1, 2].map(() =>
-    spawn(process.execPath, [CLI, 'worker', '--redis', url, '--jobs', '1'], { env }),
+    spawn(process.execPath, [CLI, 'worker', '--on', url, '--jobs', '1'], { env }),
   );
   try {
     await Promise.all(

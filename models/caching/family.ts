@@ -5,6 +5,7 @@ import { httpOrigin } from './http-origin.js';
 import { httpProxy } from './http-proxy.js';
 import { cacheByVariant, cacheOverTime } from './plugin/cache-over-time.js';
 import { hitRatio } from './plugin/hit-ratio.js';
+import { products } from './plugin/products.js';
 import { respond } from './plugin/respond.js';
 import { staleReads } from './plugin/stale-reads.js';
 import { stampedes } from './plugin/stampedes.js';
@@ -17,4 +18,5 @@ export const caching = defineFamily({
   explanations: [staleReads],
   charts: [cacheOverTime],
   sweepCharts: [stampedes, hitRatio, cacheByVariant],
+  products,
 });

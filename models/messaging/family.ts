@@ -6,6 +6,7 @@ import { deliveriesChart } from './plugin/deliveries-chart.js';
 import { DELIVERY_EXPECTATIONS, lag } from './plugin/expectations.js';
 import { ifFirstDelivery, ifRedelivered } from './plugin/if-delivery.js';
 import { deliveries } from './plugin/observer.js';
+import { products } from './plugin/products.js';
 import { publish } from './plugin/publish.js';
 import { queue } from './queue.js';
 import { readModel } from './read-model.js';
@@ -17,4 +18,5 @@ export const messaging = defineFamily({
   expectations: [...DELIVERY_EXPECTATIONS, lag],
   observers: [deliveries],
   charts: [backlog, deliveriesChart],
+  products,
 });

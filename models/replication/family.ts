@@ -4,6 +4,7 @@ import { chain } from './chain.js';
 import { leaderFollower } from './leader-follower.js';
 import { leaderless } from './leaderless.js';
 import { multiLeader } from './multi-leader.js';
+import { products } from './plugin/products.js';
 import { quorumTheory } from './plugin/quorum-theory.js';
 import { tVisibility } from './plugin/t-visibility.js';
 
@@ -12,4 +13,5 @@ export const replication = defineFamily({
   models: [leaderFollower, chain, multiLeader, leaderless],
   predictions: [quorumTheory],
   sweepCharts: [tVisibility],
+  products,
 });

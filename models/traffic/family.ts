@@ -3,10 +3,12 @@ import { defineFamily } from '../../src/plugin.js';
 import { gateway } from './gateway.js';
 import { limiterStore } from './limiter-store.js';
 import { loadBalancer } from './load-balancer.js';
+import { products } from './plugin/products.js';
 import { rotations } from './plugin/rotations.js';
 
 export const traffic = defineFamily({
   name: 'traffic',
   models: [loadBalancer, gateway, limiterStore],
   explanations: [rotations],
+  products,
 });

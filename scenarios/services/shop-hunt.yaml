@@ -7,7 +7,7 @@
 # nothing:
 #
 #     foretell hunt scenarios/services/shop-hunt.yaml
-#     foretell hunt scenarios/services/shop-hunt.yaml --seeds 100 --set nodes.shop.calls.payments.attempts=1
+#     foretell hunt scenarios/services/shop-hunt.yaml --runs 100 --set nodes.shop.calls.payments.attempts=1
 name: A shop after a bad second, hunted
 question: With which load and timeouts does a shop not recover from a slow second?
 duration: 20s

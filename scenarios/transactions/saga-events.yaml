@@ -3,7 +3,7 @@
 # No node directs this saga. Each participant commits its step together with an event, which a queue delivers to the
 # others. The queue redelivers after a crash, so participants receive some events twice.
 #
-#     foretell hunt scenarios/transactions/saga-events.yaml --seeds 10000
+#     foretell hunt scenarios/transactions/saga-events.yaml --runs 10000
 name: A saga choreographed through a queue
 question: Does every saga end when its events go through a broker that delivers at least once?
 duration: 7s

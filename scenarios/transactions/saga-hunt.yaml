@@ -3,7 +3,7 @@
 # A small checkout: stock is reserved, the customer is charged, the parcel is shipped, a mail is sent. Shipping cannot
 # be undone. Stock is scarce, reservations expire soon, and many steps are refused, so that sagas take every path.
 #
-#     foretell hunt scenarios/transactions/saga-hunt.yaml --seeds 10000
+#     foretell hunt scenarios/transactions/saga-hunt.yaml --runs 10000
 name: Sagas, hunted
 question: Does every saga end with all its steps or none, whatever crashes and whichever message is lost?
 duration: 7.5s

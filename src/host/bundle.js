@@ -14,7 +14,7 @@ import { licencesOf } from './licences.js';
 const FOLDER = 'dist/bundle';
 
 /** Not packed: native code, files that are found by their path, and packages of the user's. */
-const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'fast-check', 'ioredis', 'vitest'];
+const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'esbuild', 'fast-check', 'ioredis', 'vitest'];
 
 /** Families that publish what the models of users need in order to take part. */
 const FAMILY_APIS = readdirSync('models').filter((name) => existsSync(`models/${name}/api.ts`));
@@ -95,7 +95,10 @@ const { output } = await bundle.generate({
 
 const files = new Map([
   ...output.map(({ fileName, code, source }) => [fileName, code ?? source]),
-  ['code-cache.js', readFileSync('dist/src/host/files/code-cache.js', 'utf8')],
+  ...['code-cache.js', 'typescript-hooks.js'].map((name) => [
+    name,
+    readFileSync(`dist/src/host/files/${name}`, 'utf8'),
+  ]),
   ...output.filter(({ isEntry }) => isEntry).map((chunk) => [`${chunk.name}.js`, entryOf(chunk)]),
 ]);
 mkdirSync(FOLDER, { recursive: true });

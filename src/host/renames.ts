@@ -19,6 +19,9 @@ const values = (model: string, param: string, names: Readonly<Record<string, str
 const measures = (model: string, names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'measure', models: [model], from, to }));
 
+const options = (command: string, names: Readonly<Record<string, string>>): Rename[] =>
+  Object.entries(names).map(([from, to]) => ({ kind: 'option', commands: [command], from, to }));
+
 export const RENAMES: readonly Rename[] = [
   // Keys and keywords of scenario files
 
@@ -136,4 +139,17 @@ export const RENAMES: readonly Rename[] = [
   // Pauses before retries
 
   // Options of commands
+  ...options('hunt', { '--seeds': '--runs' }),
+  ...options('worker', { '--redis': '--on' }),
+  ...options('open', { '--to': '--out' }),
+  ...options('cache', { '--policy': '--eviction' }),
+  ...options('partition', { '--points': '--virtual-nodes' }),
+  ...options('theory', { '--patience': '--queue-timeout' }),
+  ...options('check', {
+    '--model': '--object',
+    '--checker': '--expect',
+    '--guarantee': '--expect',
+    '--consistency-models': '--expect',
+    '--bound': '--expect',
+  }),
 ];

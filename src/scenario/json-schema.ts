@@ -7,7 +7,12 @@
 
 import * as z from 'zod';
 import { checkResult } from '../analysis/results/check-result.js';
-import { modelsResult, partitionResult, theoryResult } from '../analysis/results/command-results.js';
+import {
+  modelsResult,
+  partitionResult,
+  theoryResult,
+  validationResult,
+} from '../analysis/results/command-results.js';
 import { cacheResult } from '../analysis/results/curves.js';
 import { list } from '../analysis/results/definition.js';
 import { determinismResult } from '../analysis/results/determinism.js';
@@ -168,6 +173,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   ownership: partitionResult, // partitions are documented with the faults
   curves: cacheResult,
   models: modelsResult,
+  validation: validationResult,
 };
 
 /** The points of a sweep may contain the datasets of families. */

@@ -64,6 +64,20 @@ export interface Family extends OwnKeyword {
   readonly explanations: readonly Explainer[];
   readonly charts: readonly FamilyChart[];
   readonly sweepCharts: readonly FamilyChart<SweepResult>[];
+  readonly products: readonly Product[];
+}
+
+/** One way to model a real product, as `foretell models redis` prints it. */
+export interface Product {
+  /** Lower-case names under which users search for the product. */
+  readonly names: readonly string[];
+  readonly model: string;
+  /** The role of the product that the model represents, as a sentence. */
+  readonly about: string;
+  /** How the model differs from the product. Omit it only if the snippet uses a measured `like` preset. */
+  readonly approximation?: string;
+  /** YAML to paste under `nodes`, without indentation. It includes every group that it refers to. */
+  readonly snippet: string;
 }
 
 /** A chart of a family. `dataset`: the data that it reads besides the core's. */

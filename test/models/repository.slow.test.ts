@@ -37,7 +37,7 @@ describe('as it is', () => {
   });
 
   test('its hunt runs what failed before, and finds nothing', () => {
-    const { status, stdout } = hunt('--seeds', `${effort(40, 200)}`);
+    const { status, stdout } = hunt('--runs', `${effort(40, 200)}`);
     expect(stdout).toContain('1 past failure run first, all passed');
     expect(status).toBe(0);
   });

@@ -72,7 +72,7 @@ function fail(text) {
 function clean(seeds) {
   const cli = fileURLToPath(new URL('../../dist/bundle/cli.js', import.meta.url));
   const accused = [...new Set(mutants.map((mutant) => mutant.scenario))].filter((scenario) => {
-    const args = ['hunt', scenario, '--seed', '1', '--seeds', String(seeds), '--all', '--jobs', options.jobs];
+    const args = ['hunt', scenario, '--seed', '1', '--runs', String(seeds), '--all', '--jobs', options.jobs];
     return spawnSync(process.execPath, [cli, ...args], { cwd: root, stdio: 'inherit' }).status !== 0;
   });
   if (accused.length > 0) fail(`not clean: ${accused.join(', ')}`);

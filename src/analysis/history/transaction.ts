@@ -117,7 +117,7 @@ function whatIsWrong(
     const [f, , told = null] = step as readonly Json[];
     if (f !== 'r' && f !== writeFunction) {
       const other = typeof f === 'string' ? MODEL_OF.get(f) : undefined;
-      const hint = other === undefined ? '' : `is the history for --model ${other}?`;
+      const hint = other === undefined ? '' : `is the history for --object ${other}?`;
       return { expected, received: show(f ?? null), hint };
     }
     if (f === writeFunction && told === null) {

@@ -1,6 +1,6 @@
 /** Output of commands that run no simulation, with `--json`: `theory`, `partition`, `models`. */
 import * as z from 'zod';
-import { count, flag, list, number, record, type TypeOf, text, texts } from './definition.js';
+import { count, flag, list, number, record, type TypeOf, text, textOrNull, texts } from './definition.js';
 import { row } from './result.js';
 
 export const theoryResult = record('What foretell theory prints.', {
@@ -144,8 +144,42 @@ const programDescription = record('A client library, for like in a call policy.'
     .describe('Examples of its options, each with the words for it in a scenario.'),
 });
 
+const productUse = record('One way to model the product.', {
+  model: text('Name of the model to use.'),
+  about: text('The role of the product that the model represents.'),
+  approximation: textOrNull('How the model differs from the product; null if the product was measured.'),
+  snippet: text('YAML to paste under nodes.'),
+});
+
+const productDescription = record('The models for a product.', {
+  product: text('Name of the product.'),
+  uses: list('The ways to model the product.', productUse),
+});
+
+const fileProblem = record('An error or a warning.', {
+  file: text('Path of the scenario file.'),
+  line: count('Line number, from 1. It is 1 if the problem has no position in the file.'),
+  column: count('Column number, from 1, in UTF-16 code units.'),
+  path: text('Path of the value, such as clients.app.timeout; empty for the whole file.'),
+  expected: text('What was expected at this position.'),
+  received: text('What was found instead.'),
+  hint: textOrNull('A suggested fix, if there is one.'),
+});
+
+export const validationResult = record('The output of foretell validate for one file.', {
+  file: text('Path of the scenario file.'),
+  ok: flag('True if the file has no errors. It may still have warnings.'),
+  problems: list('The errors in the file.', fileProblem),
+  warnings: list('Uses of deprecated names.', fileProblem),
+});
+
 export const modelsResult = z
-  .union([modelDescription, programDescription, z.array(z.union([modelDescription, programDescription]))])
+  .union([
+    modelDescription,
+    programDescription,
+    productDescription,
+    z.array(z.union([modelDescription, programDescription])),
+  ])
   .describe('What foretell models prints: the named model or library, or all.');
 
 export type TheoryResult = TypeOf<typeof theoryResult>;
@@ -157,3 +191,5 @@ export type ChangeRow = TypeOf<typeof change>;
 export type Moved = TypeOf<typeof moved>;
 export type ModelDescription = TypeOf<typeof modelDescription>;
 export type ProgramDescription = TypeOf<typeof programDescription>;
+export type ProductUse = TypeOf<typeof productUse>;
+export type ValidationResult = TypeOf<typeof validationResult>;

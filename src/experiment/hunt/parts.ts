@@ -41,7 +41,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint
   [
     'number of seeds',
     ({ seeds }) => (seeds.asked === null ? 'as time allows' : String(seeds.asked)),
-    'all parts are of the same --seeds',
+    'all parts are of the same --runs',
   ],
 ];
 

@@ -95,7 +95,7 @@ export async function runHunt(
     search.restore(kept, (seed) => runCase(generateScenario(cases, models, seed), models, runner.options));
   const before = `${file}: ${formatCount(search.done, 'seed')} done before`;
   if (search.done > seeds.length)
-    throw new UsageError(`${before}; ask for more with --seeds, or hunt without --resume`);
+    throw new UsageError(`${before}; ask for more with --runs, or hunt without --resume`);
   if (asked.resume) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
   const jobs = function* (): Generator<Job, void, void> {
@@ -178,7 +178,7 @@ function rerunOf(
 ): string {
   const parts = [
     `foretell hunt ${quoted(file)} --seed ${quoted(first)}`,
-    (time === undefined || seeds !== undefined) && `--seeds ${count}`,
+    (time === undefined || seeds !== undefined) && `--runs ${count}`,
     time !== undefined && `--for ${time / 1000}s`,
     asIs && '--as-is',
     faults && `--faults ${faults.min}..${faults.max}`,

@@ -2,6 +2,7 @@
 import './node-version.js'; // must be first
 import { CommanderError } from 'commander';
 import { EXIT } from './exit.js';
+import { withCurrentOptions } from './former-options.js';
 import { program } from './program.js';
 import { mistakeOf } from './user-errors.js';
 
@@ -17,9 +18,9 @@ function failed(error: unknown): number {
     process.stderr.write(`foretell: the output cannot be written: ${code}\n`);
     return EXIT.usage;
   }
-  const timeline = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   process.stderr.write(
-    `foretell: this is a bug of ours; please report it with the scenario and the seed.\n${timeline}\n`,
+    `foretell: internal error; please report this bug with the scenario and the seed.\n${stack}\n`,
   );
   return EXIT.bug;
 }
@@ -35,6 +36,8 @@ for (const stream of [process.stdout, process.stderr]) {
 process.once('uncaughtException', (error) => process.exit(failed(error)));
 
 /** The entry of the bundle awaits it. */
-export const finished = program.parseAsync().catch((error) => {
-  process.exitCode = failed(error);
-});
+export const finished = program
+  .parseAsync(withCurrentOptions(program, process.argv.slice(2)), { from: 'user' })
+  .catch((error) => {
+    process.exitCode = failed(error);
+  });

@@ -19,7 +19,7 @@ export function share(flags: string, description: string, above: number, below: 
 export function shard(text: string): { readonly index: number; readonly of: number } {
   const [, index, of] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
   if (index !== undefined && of !== undefined && index >= 1 && index <= of) return { index, of };
-  throw new UsageError(`--shard takes a part of a whole, such as 2/8, not "${text}"`);
+  throw new UsageError(`--shard takes a shard number and the number of shards, such as 2/8, not "${text}"`);
 }
 
 /** Parses `0..6`, or a single number. */
@@ -32,11 +32,11 @@ export function range(option: string): (text: string) => { readonly min: number;
   };
 }
 
-/** Returns the one of `names` that equals `name`; `what` describes them in the error. */
+/** Returns the entry of `names` that equals `name`, ignoring case. `what` is the noun for the error message. */
 export function known<T extends string>(what: string, name: string, names: readonly T[]): T {
   const found = names.find((each) => each.toLowerCase() === name.toLowerCase());
   if (found !== undefined) return found;
-  const hint = didYouMean(name, names) ?? `there are ${names.join(', ')}`;
+  const hint = didYouMean(name, names) ?? `choose from ${names.join(', ')}`;
   throw new UsageError(`there is no ${what} "${name}"; ${hint}`);
 }
 
@@ -64,13 +64,18 @@ export const wholeNumber =
   (text: string): number =>
     readNumber(`${option} takes`, text, { min, max, whole: true });
 
+/** Expands the suffixes of counts: `10k` becomes `10000`, and `1M` becomes `1000000`. Other text is unchanged. */
+export function expandCount(text: string): string {
+  const [, digits, suffix] = /^(\d+(?:\.\d+)?)([kM])$/.exec(text) ?? [];
+  return digits === undefined ? text : String(Number(`${digits}e${suffix === 'k' ? 3 : 6}`));
+}
 /** `takes`: start of the error message. */
 export function readNumber(
   takes: string,
   text: string,
   { min, max, whole }: { readonly min: number; readonly max?: number | undefined; readonly whole: boolean },
 ): number {
-  const value = text.trim() === '' ? NaN : Number(text);
+  const value = text.trim() === '' ? NaN : Number(expandCount(text));
   if (value >= min && value <= (max ?? Number.MAX_VALUE) && (!whole || Number.isSafeInteger(value)))
     return value;
   const range = max === undefined ? `from ${min}` : `from ${min} to ${max}`;
@@ -80,6 +85,6 @@ export function readNumber(
 export function someText(option: string): (text: string) => string {
   return (text) => {
     if (text.trim() !== '') return text;
-    throw new UsageError(`${option} takes a number or a word, not nothing`);
+    throw new UsageError(`${option} needs a value that is not empty`);
   };
 }

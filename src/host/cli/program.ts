@@ -28,35 +28,41 @@ export const program = new Command('foretell')
     'Simulates distributed systems: is the design correct, how fast is it, and how big must it be?',
   )
   .version(version())
-  .showHelpAfterError('(foretell --help shows what there is)')
+  .showHelpAfterError('(run foretell --help for a list of commands)')
   .configureHelp({ helpWidth: 80 })
   .addHelpText(
     'after',
-    '\nExit codes: 0 PASS, 1 FAIL, 2 INCONCLUSIVE, 64 a mistake in the command or a file,\n70 a bug of ours, 130 interrupted.',
+    '\nExit codes: 0 PASS, 1 FAIL, 2 INCONCLUSIVE, 64 error in the command or a file,\n70 internal error, 130 interrupted.',
   )
   .exitOverride();
 
 runs('run')
-  .description('run scenario files: verdict, numbers and a report')
+  .description('run scenario files, print verdicts and metrics, and write a report')
   .argument('<file...>', 'scenario files')
   .option(
     '--set <path=value>',
-    'change a value, such as nodes.db.count=5, or choose one alternative of the file’s section sweep, such as size=small; several times',
+    'override a value, such as nodes.db.count=5, or select an alternative from the file’s sweep, such as size=small; repeatable',
     several('--set'),
   )
   .addOption(untilCi())
   .addOption(sensitivity())
-  .option('--spans', 'write operations of the run shown as OTLP JSON, and as trace events for Perfetto')
-  .option('--open', 'write the page of foretell open beside the report, which links to it')
+  .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')
+  .option('--open', 'also write the interactive page of foretell open, and open the report')
   .addOption(junit())
   .action(lazily(async () => (await import('./commands/run.js')).run));
 
 program
+  .command('validate')
+  .description('check scenario files for errors without running them')
+  .argument('<file...>', 'scenario files')
+  .option('--json', 'print the problems and warnings as one JSON object per file')
+  .action(lazily(async () => (await import('./commands/validate.js')).validate));
+program
   .command('open')
-  .description('change and run a scenario in the browser: one HTML file that works offline')
+  .description('edit and run a scenario in the browser, as one HTML file that works offline')
   .argument('[file]', 'scenario file (default: templates to choose from)')
-  .option('--set <path=value>', 'change a value first; several times', several('--set'))
-  .option('--to <file>', 'write the page to this file, and do not open it', someText('--to'))
+  .option('--set <path=value>', 'override a value before opening; repeatable', several('--set'))
+  .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
   .action(lazily(async () => (await import('./commands/open.js')).open));
 
 runs('sweep')
@@ -64,7 +70,7 @@ runs('sweep')
   .argument('<file>', 'scenario file')
   .option(
     '--set <path=values>',
-    'what to vary: a list or a range, such as nodes.db.count=3,5,7 or clients.app.arrivals=poisson(100/s..900/s:9), or on a log scale 1..1000:4log; several make a grid (default: the file’s section sweep)',
+    'the values to sweep: a list (nodes.db.count=3,5,7), a range (clients.app.arrivals=poisson(100/s..900/s:9)) or a logarithmic range (1..1000:4log); repeat the option to form a grid (default: the file’s sweep)',
     several('--set'),
   )
   .addOption(untilCi())
@@ -74,54 +80,61 @@ runs('sweep')
 runs('compare')
   .description('run two designs with the same seeds, and show how they differ')
   .argument('<a>', 'scenario file')
-  .argument('[b]', 'the second design; the first one with --set if left out')
-  .option('--set <path=value>', 'change a value in the second; several times', several('--set'))
+  .argument('[b]', 'scenario file of the second design (default: the first file, changed by --set)')
+  .option('--set <path=value>', 'override a value in the second design; repeatable', several('--set'))
   .addOption(untilCi())
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches('size', precisionOption(' (default: 1%; whole numbers exactly)'))
-  .description('find the smallest or the largest value that meets a goal')
+searches('size', precisionOption(' (default: 1%; integers are exact)'))
+  .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
   .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
   .option(
     '--slo <expectation>',
-    'the goal, such as "p99(app) < 200ms"; several times (default: the bounds that the file expects)',
+    'the SLO to meet, such as "p99(app) < 200ms"; repeatable (default: the bounds under expect in the file)',
     several('--slo'),
   )
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
 searches('limit', precisionOption().default(0.03, '3%'))
-  .description('find the load that a design holds, what gives first, and what an overload does')
+  .description('find the maximum sustainable load, the bottleneck, and the behaviour under overload')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
   .option(
     '--slo <expectation>',
-    'what must hold, such as "p99(app) < 200ms"; several times (default: the bounds that the file expects)',
+    'the SLO to meet, such as "p99(app) < 200ms"; repeatable (default: the bounds under expect in the file)',
     several('--slo'),
   )
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 common('hunt')
-  .description('search for failures over many seeds, each with random faults; shrink what is found')
+  .description('search for failures in many runs with random faults, and shrink the failing case')
   .argument('<file...>', 'scenario files')
-  .option('--seed <seed>', 'first seed, instead of the file’s', someText('--seed'))
-  .option('--seeds <n>', 'how many seeds (default: 1000)', wholeNumber('--seeds', 1, SEEDS_MAX))
+  .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
+  .option('--runs <n>', 'number of runs, one per seed (default: 1000)', wholeNumber('--runs', 1, SEEDS_MAX))
   .option('--for <duration>', 'time limit, such as 5m', milliseconds('--for'))
-  .option('--resume', 'go on after the seeds that the same hunt has done before')
-  .option('--all', 'go on after the first failure, and report all different ones')
+  .option('--resume', 'continue an earlier hunt, skipping the seeds that it has completed')
+  .option('--all', 'continue after the first failure, and report every distinct failure')
   .option('--faults <range>', 'number of random faults, such as 0..6 or 3', range('--faults'))
-  .option('--as-is', 'no random faults: the file as it is, with many seeds')
+  .option('--as-is', 'run the file unchanged with many seeds, without random faults')
   .option(
     '--progress <duration>',
-    'in a second phase a majority is healed, and an operation must succeed in every such interval',
+    'also check liveness: heal a majority of the nodes, then require a successful operation in every interval of this length',
     nanoseconds('--progress'),
   )
-  .option('--require', 'fail if a condition that a model declares is never reached')
-  .option('--shard <i/n>', 'every n-th seed, beginning with the i-th; merge combines the parts', shard)
-  .option('--corpus <folder>', 'past failures to run first (default: regressions, beside or above)')
-  .option('--set <path=value>', 'change a value, such as nodes.db.count=5; several times', several('--set'))
+  .option('--require', 'fail if a coverage condition declared by a model is never reached')
+  .option(
+    '--shard <i/n>',
+    'run only every n-th seed, starting with the i-th; foretell merge combines the shards',
+    shard,
+  )
+  .option(
+    '--corpus <folder>',
+    'folder of past failures to run first (default: regressions, in the file’s folder or its parent)',
+  )
+  .option('--set <path=value>', 'override a value, such as nodes.db.count=5; repeatable', several('--set'))
   .addOption(junit())
   .option('--no-shrink', 'do not shrink the failing case')
   .addOption(
@@ -132,29 +145,29 @@ common('hunt')
   .action(lazily(async () => (await import('./commands/hunt.js')).hunt));
 
 common('replay')
-  .description('run a failure again: a scenario file, or the folder of a hunt')
-  .argument('<failure>', 'such as out/raft/latest, or a minimal.yaml')
-  .option('--seed <seed>', 'seed, instead of the file’s', someText('--seed'))
+  .description('rerun a failure that a hunt has found')
+  .argument('<failure>', 'the hunt’s result folder, such as out/raft/latest, or its minimal.yaml')
+  .option('--seed <seed>', 'seed (default: the file’s seed)', someText('--seed'))
   .action(lazily(async () => (await import('./commands/replay.js')).replay));
 
 program
   .command('worker')
-  .description('execute runs for commands elsewhere that have --on')
-  .requiredOption('--redis <address>', 'their queue, such as redis://host:6379', someText('--redis'))
-  .option('--jobs <n>', 'runs at once (default: one per core)', wholeNumber('--jobs', 1, JOBS_MAX))
+  .description('execute runs that other machines submit with --on')
+  .requiredOption('--on <address>', 'address of the job queue, such as redis://host:6379', someText('--on'))
+  .option('--jobs <n>', 'number of parallel runs (default: one per core)', wholeNumber('--jobs', 1, JOBS_MAX))
   .option(
     '--lock <duration>',
-    'after so long without a sign of life another worker takes over (default: 30s)',
+    'time without a heartbeat after which another worker takes over a job (default: 30s)',
     milliseconds('--lock'),
   )
   .action(lazily(async () => (await import('./commands/worker.js')).worker));
 
 program
   .command('merge')
-  .description('combine the parts of a hunt with --shard')
-  .argument('<part...>', 'their folders, or the result.json in each')
+  .description('combine the results of a hunt that was split with --shard')
+  .argument('<part...>', 'the result folder or result.json of each shard')
   .option('--json', 'print the result as one JSON object')
-  .option('--out <folder>', 'where results go', 'out')
+  .option('--out <folder>', 'folder for results', 'out')
   .addOption(junit())
   .action(lazily(async () => (await import('./commands/merge.js')).merge));
 
@@ -162,12 +175,12 @@ program
   .command('determinism')
   .description('run a scenario several times, and show the first event that differs')
   .argument('<file>', 'scenario file')
-  .option('--seed <seed>', 'seed, instead of the file’s', someText('--seed'))
-  .option('--set <path=value>', 'change a value, such as nodes.db.count=5; several times', several('--set'))
+  .option('--seed <seed>', 'seed (default: the file’s seed)', someText('--seed'))
+  .option('--set <path=value>', 'override a value, such as nodes.db.count=5; repeatable', several('--set'))
   .addOption(
     new Option(
       '--against <what>',
-      'compare with: a repetition, the other event queue, or frozen messages and records (default: again, then heap)',
+      'what to compare the run with: a repetition (again), a run on the reference event queue (heap), or a run with frozen messages and records (freeze) (default: again, then heap)',
     ).choices(['again', 'heap', 'freeze']),
   )
   .option('--json', 'print the result as one JSON object')
@@ -177,72 +190,81 @@ program
   .command('check')
   .description('check a history recorded by this or another tool (Jepsen EDN or JSON lines)')
   .argument('<history>', 'history file')
-  .option('--model <name>', 'the objects: register, kv, …; for transactions: list-append, rw-register')
   .option(
-    '--checker <name>',
-    'use one of Jepsen’s checkers: set-full, counter, bank, comments, …; may be repeated',
-    several('--checker'),
+    '--object <type>',
+    'data type of the history: register, cas-register, kv, set, queue, …; for transactions: list-append or rw-register',
   )
-  .option('--linearizable', 'for --checker set-full: stale reads are errors')
+  .option(
+    '--expect <expectation>',
+    'what to check, written as in scenario files, with or without the group: linearizable, serializable, read-your-writes, "staleness < 500ms", set-full, "lag < 5s", bank, …; repeatable (default with --object: linearizable, or strict-serializable for transactions)',
+    several('--expect'),
+  )
+  // Deprecated in favour of --expect. Their values differ from expectations, so they cannot simply be renamed.
+  .addOption(new Option('--checker <name>').argParser(several('--checker')).hideHelp())
+  .addOption(new Option('--guarantee <name>').argParser(several('--guarantee')).hideHelp())
+  .addOption(new Option('--consistency-models <levels>').hideHelp())
+  .addOption(new Option('--bound <limit>').hideHelp())
+  .option('--linearizable', 'for set-full: treat stale reads as errors')
   .option(
     '--group-size <keys>',
-    'for --checker long-fork: number of keys of each read (default: that of the first)',
+    'for long-fork: number of keys in each read (default: as in the first read)',
     wholeNumber('--group-size', 1),
   )
-  .option('--accounts <names>', 'for --checker bank: all accounts, with commas (default: 0 to 7)')
+  .option('--accounts <names>', 'for bank: comma-separated list of all accounts (default: 0 to 7)')
   .option(
     '--total-amount <sum>',
-    'for --checker bank: the sum of all balances (default: 100, as in Jepsen)',
+    'for bank: the sum of all balances (default: 100, as in Jepsen)',
     wholeNumber('--total-amount', 0),
   )
-  .option('--negative-balances', 'for --checker bank: accounts may be overdrawn')
+  .option('--negative-balances', 'for bank: allow accounts to be overdrawn')
   .option(
-    '--guarantee <name>',
-    'check this guarantee instead of linearizability: read-your-writes, …, sequential, causal, no-lost-updates, bounded-staleness; may be repeated, with linearizable among them',
-    several('--guarantee'),
+    '--initial <json>',
+    'initial state: a JSON value for all keys, a map by key (transactions only), or unknown',
   )
-  .option(
-    '--bound <limit>',
-    'for bounded-staleness: how far behind a read may be, 500ms or "3 versions"; for --checker lag: how long a message may wait',
-  )
-  .option('--initial <json>', 'initial state: a JSON value for all keys, for transactions a map; or unknown')
   .addOption(
-    new Option('--failed <meaning>', 'what a failed operation tells (default: dropped)').choices([
-      'dropped',
-      'observed',
-    ]),
+    new Option(
+      '--failed <meaning>',
+      'whether failed operations are ignored (dropped, the default) or count as observations of the state',
+    ).choices(['dropped', 'observed']),
   )
   .addOption(new Option('--format <format>', 'file format').choices(['auto', 'edn', 'jsonl']).default('auto'))
   .option('--keyed', 'values are [key, value] pairs, one object per key')
   .option('--no-keyed', 'values are single values, even if they look like pairs')
   .addOption(
-    new Option('--null-reads <meaning>', 'meaning of a read answered with null (default: auto)').choices([
+    new Option('--null-reads <meaning>', 'meaning of a read that returned null (default: auto)').choices([
       'auto',
       'value',
       'unknown',
     ]),
   )
-  .addOption(new Option('--time-unit <unit>', 'unit of times (default: by their size)').choices(TIME_UNITS))
-  .option(
-    '--consistency-models <levels>',
-    'for transactions: isolation levels to check, separated by commas (default: strict-serializable)',
+  .addOption(
+    new Option('--time-unit <unit>', 'unit of timestamps (default: inferred from their magnitude)').choices(
+      TIME_UNITS,
+    ),
   )
   .option('--anomalies <names>', 'for transactions: anomalies that must not occur, such as G1,G-single')
-  .option('--assume <names>', 'for rw-register: guarantees: wfr-keys, sequential-keys, linearizable-keys')
-  .option('--budget <steps>', 'give up as unknown after this many steps', wholeNumber('--budget', 1))
+  .option(
+    '--assume <names>',
+    'for rw-register: assumptions about the version order: wfr-keys, sequential-keys, linearizable-keys',
+  )
+  .option(
+    '--budget <steps>',
+    'stop with an inconclusive verdict after this many search steps',
+    wholeNumber('--budget', 1),
+  )
   .option('--json', 'print the result as one JSON object')
   .action(lazily(async () => (await import('./commands/check.js')).check));
 
 program
   .command('models')
-  .description('list the models, or show one with its parameters')
-  .argument('[name]', 'a model, such as consensus/raft')
+  .description('list the models, show the parameters of a model, or find the model for a product')
+  .argument('[name]', 'a model, such as consensus/raft, or a product, such as redis, postgres or nginx')
   .option('--json', 'print as JSON')
   .action(lazily(async () => (await import('./commands/models.js')).models));
 
 program
   .command('theory')
-  .description('print theoretical results for a station or network; without arguments, list the theories')
+  .description('compute queueing-theory results; without arguments, list the available formulas')
   .usage('[theory] [options]')
   .helpOption(false) // each theory has its own options and help
   .allowUnknownOption()
@@ -251,8 +273,10 @@ program
 
 program
   .command('partition')
-  .description('show which node owns which key and what moves; without arguments, list the algorithms')
-  .usage('[algorithm] [options]')
+  .description(
+    'show how keys are assigned to nodes and how many move; without arguments, list the partitioners',
+  )
+  .usage('[partitioner] [options]')
   .helpOption(false) // as for `theory`
   .allowUnknownOption()
   .allowExcessArguments()
@@ -260,7 +284,7 @@ program
 
 program
   .command('cache')
-  .description('draw miss-ratio curves of eviction policies from a trace: which cache, and how big')
+  .description('compute miss-ratio curves from a trace, to choose an eviction policy and a cache size')
   .usage('<trace> [options]')
   .helpOption(false) // its help lists the policies, which are loaded on demand
   .allowUnknownOption()
@@ -276,13 +300,13 @@ program
 
 program
   .command('new')
-  .description('write a scenario file to start from')
+  .description('create a scenario file from a template')
   .argument('<file>', 'the file to write, such as my-design.yaml')
   .option(
     '--template <name>',
-    'a whole system: service, balancer, cache, store, work-queue, transactions or retry-storm',
+    'the system to start from: service, balancer, cache, store, work-queue, transactions or retry-storm',
   )
-  .option('--model <name>', 'one model under test (default: consensus/raft)')
+  .option('--model <name>', 'create a scenario that tests this model (default: consensus/raft)')
   .action(lazily(async () => (await import('./commands/new.js')).create));
 
 /** Loads a command on demand; its return value, if any, is the exit code. */
@@ -303,25 +327,31 @@ function searches(name: string, precision: Option): Command {
     .addOption(
       new Option(
         '--goal <goal>',
-        'which value to search for (default: decided by the ends of the range)',
+        'whether to find the smallest or the largest value (default: inferred from the results at both ends of the range)',
       ).choices(['smallest', 'largest']),
     )
-    .addOption(share('--confidence <share>', 'one-sided confidence of verdicts', 0.5, 1).default(0.95, '95%'))
+    .addOption(
+      share('--confidence <share>', 'one-sided confidence level of verdicts', 0.5, 1).default(0.95, '95%'),
+    )
     .addOption(precision)
-    .option('--set <path=value>', 'change another value; several times', several('--set'))
+    .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
     .option(
       '--surviving <fault>',
-      'with this fault for the whole of every run, such as "crash(api/1)"; several times',
+      'keep this fault active throughout every run, such as "crash(api/1)"; repeatable',
       several('--surviving'),
     );
 }
 
-/** A command that runs scenarios and measures figures, with the common options. */
+/** A command that runs scenarios and reports metrics, with the common options. */
 function runs(name: string): Command {
   return common(name)
-    .option('--seed <seed>', 'first seed, instead of the file’s', someText('--seed'))
-    .option('--runs <n>', 'how many seeds, instead of the file’s', wholeNumber('--runs', 1, RUNS_MAX))
-    .option('--png', 'write the charts as PNG too');
+    .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
+    .option(
+      '--runs <n>',
+      'number of runs, one per seed (default: the file’s runs)',
+      wholeNumber('--runs', 1, RUNS_MAX),
+    )
+    .option('--png', 'also write the charts as PNG');
 }
 
 /** A command that runs scenarios, with the common options. */
@@ -335,33 +365,36 @@ function common(name: string): Command {
     )
     .option(
       '--on <address>',
-      'run on other machines, through their queue, such as redis://host:6379; see worker',
+      'send the runs to workers through this job queue, such as redis://host:6379; see foretell worker',
       someText('--on'),
     )
     .option('--json', 'print the result as one JSON object per file')
-    .option('--out <folder>', 'where results go', 'out')
-    .option('--no-report', 'write no report, only the result and the history')
+    .option('--out <folder>', 'folder for results', 'out')
+    .option('--no-report', 'skip the report; write only the result and the history')
     .addOption(
-      new Option('--queue <kind>', 'event queue; does not affect the result')
+      new Option(
+        '--queue <kind>',
+        'implementation of the simulator’s event queue; does not affect the result',
+      )
         .choices(['fast', 'heap'])
         .default('fast'),
     )
-    .option('--shuffle-ties', 'run events of the same instant in a random order drawn from the seed');
+    .option('--shuffle-ties', 'run simultaneous events in a random order that depends on the seed');
 }
 
 function sensitivity(): Option {
   return new Option(
     '--sensitivity',
-    'vary each number of the file by 20%, or over its range under sweep or hunt, and name the three that matter most',
+    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three with the largest effect',
   );
 }
 
 function junit(): Option {
-  return new Option('--junit <file>', 'write the results as JUnit XML too, for CI systems');
+  return new Option('--junit <file>', 'also write the results as JUnit XML, for CI systems');
 }
 
 function untilCi(): Option {
   const description =
-    'run until the 95% confidence interval of every mean latency is within this share of it, such as 1%; --runs is then the limit (default 1000)';
+    'add runs until the 95% confidence interval of every mean latency is within this share of the mean, such as 1%; --runs then sets the maximum (default: 1000)';
   return share('--until-ci <share>', description, 0, 1);
 }

@@ -48,11 +48,11 @@ function* gzip(chunks: Chunks): Chunks {
 
 /** The decoder reports no errors: it yields empty chunks and stays where it is. Empty frames do that once for 8 bytes. */
 function* zstd(chunks: Chunks): Chunks {
-  let patience = 0;
+  let emptyChunksLeft = 0;
   let ended = false;
   function* watched(): Chunks {
     for (const chunk of chunks) {
-      patience = chunk.length / 8 + 2;
+      emptyChunksLeft = chunk.length / 8 + 2;
       yield chunk;
     }
     ended = true;
@@ -60,7 +60,7 @@ function* zstd(chunks: Chunks): Chunks {
   try {
     for (const chunk of new ZSTDDecoder().decodeStreaming(watched())) {
       if (chunk.length > 0) yield chunk;
-      else if (--patience < 0)
+      else if (--emptyChunksLeft < 0)
         throw new BrokenTrace(
           'the zstd data is damaged here or before, or its window is larger than 128 MiB',
         );

@@ -2,8 +2,8 @@
  * Loads models and plugins from modules. Every thread loads its own, because functions cannot be sent between threads.
  */
 
-import { existsSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { register } from 'node:module';
+import { dirname, join, relative } from 'node:path';
 import { KEYWORD_KINDS, type OwnKeyword } from '../../language/outside.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { AnyModel, ParamSpec } from '../../model/index.js';
@@ -24,27 +24,38 @@ export async function loadModels({ own, plugins }: ModelFiles): Promise<LoadedMo
   let { builtinFamilies: families } = await import('../../../models/index.js');
   const problems: string[] = [];
   for (const { path, url } of plugins) {
-    const found = await import(url).then(familyIn, notLoaded);
+    const found = await importUserModule(url).then(familyIn, notLoaded);
     if (typeof found === 'string') problems.push(`${path}: ${found}`);
     else families = [...families, found];
   }
   const models = modelsOf(families);
   for (const { path, url } of own) {
-    const found = await import(url).then(modelIn, notLoaded);
+    const found = await importUserModule(url).then(modelIn, notLoaded);
     if (typeof found === 'string') problems.push(`${path}: ${found}`);
     else models.set(path, found);
   }
   return { models, families, problems };
 }
 
-/** The family that a module exports, or an error. A single word becomes a family of its own. */
+let loadsTypeScript = false;
+
+/** Imports a user's module. The first TypeScript module of a thread registers the hooks that compile it. */
+async function importUserModule(url: string): Promise<object> {
+  if (!loadsTypeScript && /\.m?ts$/.test(url)) {
+    loadsTypeScript = true;
+    process.setSourceMapsEnabled(true); // errors name the lines of the source
+    register(new URL('./typescript-hooks.js', import.meta.url));
+  }
+  return import(url);
+}
+/** The family that a module exports, or an error. A single keyword is wrapped in a family. */
 export function familyIn(module: object): Family | string {
   const all = [...new Set(Object.values(module))].filter((value): value is OwnKeyword =>
     KEYWORD_KINDS.some((kind) => (value as Partial<OwnKeyword> | null)?.keyword === kind),
   );
   const families = all.filter((each): each is Family => each.keyword === 'family');
   if ((families.length > 0 ? families : all).length !== 1)
-    return `exports ${families.length} families and ${all.length - families.length} words; expected one family, made by defineFamily({ … }), or one word, made by defineWord('fault', { … })`;
+    return `exports ${families.length} families and ${all.length - families.length} keywords; expected one family, made by defineFamily({ … }), or one keyword, made by defineKeyword('fault', { … })`;
   const family = families[0] ?? defineFamily({ name: `${all[0]!.keyword} ${all[0]!.name}`, keywords: all });
   const wrong = family.models
     .map((model) => modelIn({ model }))
@@ -63,27 +74,14 @@ export function modelIn(module: object): AnyModel | string {
   const measure = params.find(([, spec]) => spec?.default === undefined);
   return measure === undefined
     ? model
-    : `parameter ${measure[0]} has no default, or no words about it, as in duration('50ms', 'time between two saves')`;
+    : `parameter ${measure[0]} needs a default and a description, as in duration('50ms', 'time between two saves')`;
 }
 
 /** Explains why a module could not be loaded. */
 export function notLoaded(error: unknown): string {
   if (!(error instanceof Error)) return `cannot be loaded: ${String(error)}`;
-  if (error.message.startsWith('Directory import')) return 'this is a folder; name the file in it';
-  const typeScript = ofTypeScript(error);
-  if (typeScript !== undefined) return typeScript;
+  if (error.message.startsWith('Directory import')) return 'this is a folder; specify a file in it';
   return `cannot be loaded: ${error.message}${placeOf(error)}${meantBy(error)}`;
-}
-
-/** A hint for TypeScript modules, which test runners can load but Node alone cannot. */
-function ofTypeScript({ message }: Error): string | undefined {
-  if (/Unknown file extension "\.[cm]?tsx?"/.test(message))
-    return `Node ${process.versions.node} loads no TypeScript: use Node 22.18 or later, or compile the model to JavaScript and name that`;
-  const [, missing] = /Cannot find module '(.+?)' imported from .*\.[cm]?ts$/.exec(message) ?? [];
-  const meant =
-    missing === undefined ? undefined : [missing.replace(/\.js$/, '.ts'), `${missing}.ts`].find(existsSync);
-  if (missing === undefined || meant === undefined) return undefined;
-  return `imports ${basename(missing)}, which is not there; did you mean ${basename(meant)}? Node wants the names of files as they are`;
 }
 
 /** `own.js:12:3` */
@@ -94,25 +92,25 @@ function placeOf({ name, stack = '' }: Error): string {
   const own = stack.split('\n').find((line) => PLACE.test(line) && !/node:|node_modules/.test(line));
   const place = own && PLACE.exec(own)?.[0];
   if (place !== undefined) return ` (${place})`;
-  return name === 'SyntaxError' ? ' (node --check shows where)' : '';
+  return name === 'SyntaxError' ? ' (node --check shows the position)' : '';
 }
 
 /** Node's errors for `import` and `export` in a CommonJS file, which is the default of `npm init`. */
 const TAKEN_FOR_SCRIPT = /Cannot use import statement outside a module|Unexpected token 'export'/;
 
-/** A hint for solving it: for a missing import, the existing or the most similar name. */
+/** A hint for a load error. For a missing export, it suggests a similar name or lists all exports. */
 function meantBy({ message }: Error): string {
   if (TAKEN_FOR_SCRIPT.test(message))
-    return '; let its name end in .mjs, or write "type": "module" in package.json';
+    return '; rename the file to end in .mjs, or add "type": "module" to package.json';
   if (message.includes("Cannot find package 'foretell'"))
-    return '; Node looks for it from the folder of that file upwards: run npm install there with the path of Foretell’s folder or .tgz file';
+    return '; Node searches that file’s folder and its parents, so run npm install there with the path of Foretell’s folder or .tgz file';
   const [, name] = /'foretell\/model' does not provide an export named '(\w+)'/.exec(message) ?? [];
   if (name === undefined) return '';
   const known = Object.keys(exported).toSorted();
-  return `; ${didYouMean(name, known) ?? `it has ${known.join(', ')}`}`;
+  return `; ${didYouMean(name, known) ?? `it exports ${known.join(', ')}`}`;
 }
 
-/** The path of a model relative to `folder`, from the path that `file` has for it. */
+/** Converts a model path that is relative to the scenario `file` into one that is relative to `folder`. */
 export function modelPathFrom(folder: string, file: string, model: string): string {
   if (!model.startsWith('.')) return model;
   const path = relative(folder, join(dirname(file), model)).replaceAll('\\', '/');

@@ -8,6 +8,7 @@ import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { readDocument } from '../../language/document.js';
 import { excerptOf } from '../../language/keys/trace.js';
+import type { Problem } from '../../language/problem.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, prepare } from '../../scenario/parse.js';
 import type { Family } from '../../scenario/scenario.js';
@@ -25,6 +26,15 @@ const MAX_SCENARIO_BYTES = 2 ** 20;
 /** Limit for data files of a scenario, such as arrival traces. */
 const MAX_DATA_BYTES = 64 * 2 ** 20;
 
+/** The errors of a scenario file, formatted as a message and as data. */
+export class ScenarioError extends UsageError {
+  readonly problems: readonly Problem[];
+
+  constructor(problems: readonly Problem[], text: string) {
+    super(formatProblems(problems, text));
+    this.problems = problems;
+  }
+}
 /** Opens a scenario file. Throws {@link UsageError} if it cannot be read. */
 export function openScenario(file: string): ScenarioFile {
   const text = readText(file, MAX_SCENARIO_BYTES);
@@ -60,7 +70,7 @@ export function openScenario(file: string): ScenarioFile {
       prepared.set(families, prepare(text, options));
     }
     const parsed = parseScenario(text, options, prepared.get(families));
-    if (!parsed.ok) throw new UsageError(formatProblems(parsed.problems, text));
+    if (!parsed.ok) throw new ScenarioError(parsed.problems, text);
     const { scenario, sweep, hunt } = parsed;
     return { scenario, models, modelFiles, sweep, hunting: hunt };
   };

@@ -18,7 +18,7 @@ spec:
             - sh
             - -c
             - >-
-              npx foretell hunt scenarios/consensus/raft-hunt.yaml --seeds 10000000 --all --shard $((JOB_COMPLETION_INDEX + 1))/100
+              npx foretell hunt scenarios/consensus/raft-hunt.yaml --runs 10000000 --all --shard $((JOB_COMPLETION_INDEX + 1))/100
               --out /results/$JOB_COMPLETION_INDEX || [ $? -eq 1 ]
           resources: { requests: { cpu: '4', memory: 2Gi } }
           volumeMounts: [{ name: results, mountPath: /results }]

@@ -18,6 +18,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { init, parse } from 'es-module-lexer';
 import type { ModelFiles } from '../../scenario/source.js';
+import { typeScriptNames } from '../files/typescript-hooks.js';
 
 export interface Modules {
   /** `path` as in the scenario; `file` is its key in `texts`. */
@@ -49,7 +50,10 @@ function collect(file: string, texts: Map<string, string>): void {
   const [imports] = parse(text, file);
   for (const found of imports) {
     const name = 'specifier' in found ? found.specifier : undefined;
-    if (name?.startsWith('.')) collect(resolve(dirname(file), name), texts);
+    if (!name?.startsWith('.')) continue;
+    const sources = /\.m?ts$/.test(file) ? typeScriptNames(name) : [];
+    const source = sources.find((each) => /\.m?ts$/.test(each) && existsSync(resolve(dirname(file), each)));
+    collect(resolve(dirname(file), source ?? name), texts);
   }
 }
 

@@ -133,6 +133,6 @@ function missingWorkers({ address, build }: Fleet, seen: readonly SeenWorker[]):
   const builds = [...new Set(seen.map((worker) => worker.build))].toSorted();
   if (builds.includes(build)) return undefined;
   return builds.length === 0
-    ? `waiting for workers; start some with: foretell worker --redis ${address}`
+    ? `waiting for workers; start some with: foretell worker --on ${address}`
     : `${address}: the workers have another build of Foretell (${builds.join(', ')}) than this command (${build}); install the same version on all machines, and restart the workers`;
 }

@@ -321,7 +321,7 @@ describe('what comes with a verdict', () => {
       `"line 1, column 13: expected a comma or }, found the end of the text (one JSON object per event)"`,
     );
     expect(verdictOf(edn(':process 0 :type :ok :f :dequeue'), { model: 'register' })).toMatchInlineSnapshot(
-      `"event 0: expected operations of register: read, write, found dequeue (the history looks like --model queue (or unordered-queue))"`,
+      `"event 0: expected operations of register: read, write, found dequeue (the history looks like --object queue (or unordered-queue))"`,
     );
     expect(
       verdictOf(edn(':process 0 :type :ok :f :cas :value 5'), { model: 'cas-register' }),

@@ -1,5 +1,5 @@
 /**
- * `foretell check --checker`: exit codes, JSON as Jepsen's users know it, mistakes.
+ * `foretell check --expect`: exit codes, JSON as Jepsen's users know it, mistakes.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -23,9 +23,9 @@ writeFileSync(join(DIR, 'unread.edn'), ADDED);
 writeFileSync(join(DIR, 'ids.jsonl'), '{"type":"ok","f":"generate","value":"a"}\n'.repeat(2));
 
 test('valid, invalid and unknown', () => {
-  expect(check('whole.edn', '--checker', 'set-full').status).toBe(0);
-  expect(check('unread.edn', '--checker', 'set-full').status).toBe(2);
-  const { status, stdout } = check('lost.edn', '--checker', ':set-full');
+  expect(check('whole.edn', '--expect', 'set-full').status).toBe(0);
+  expect(check('unread.edn', '--expect', 'set-full').status).toBe(2);
+  const { status, stdout } = check('lost.edn', '--expect', ':set-full');
   expect(status).toBe(1);
   expect(stdout).toMatch(
     /FAIL +lost\.edn by set-full[\s\S]*7 is lost[\s\S]*process 1: read \[\] ok[\s\S]*lost-count 1/,
@@ -33,7 +33,7 @@ test('valid, invalid and unknown', () => {
 });
 
 test('JSON as Jepsen has it, and what it rests on', () => {
-  const { status, stdout } = check('ids.jsonl', '--checker', 'unique-ids', '--json');
+  const { status, stdout } = check('ids.jsonl', '--expect', 'unique-ids', '--json');
   expect(status).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
     checker: 'unique-ids',
@@ -49,15 +49,15 @@ test('JSON as Jepsen has it, and what it rests on', () => {
 });
 
 test.each([
-  [['lost.edn', '--checker', 'set-ful'], 'did you mean set-full?'],
-  [['lost.edn', '--checker', 'set', '--initial', '3'], '--initial is for what has a state'],
-  [['lost.edn', '--checker', 'set', '--linearizable'], '--linearizable is for --checker set-full'],
-  [['lost.edn', '--checker', 'set', '--group-size', '3'], '--group-size is for --checker long-fork'],
-  [['lost.edn', '--model', 'set', '--linearizable'], 'for --checker set-full'],
-  [['lost.edn', '--checker', 'set', '--anomalies', 'G1'], '--anomalies is for transactions'],
-  [['lost.edn', '--model', 'set-full'], 'but a checker: --checker set-full'],
+  [['lost.edn', '--expect', 'set-ful'], 'did you mean set-full?'],
+  [['lost.edn', '--expect', 'set', '--initial', '3'], '--initial is for checks of a data type'],
+  [['lost.edn', '--expect', 'set', '--linearizable'], '--linearizable is for --expect set-full'],
+  [['lost.edn', '--expect', 'set', '--group-size', '3'], '--group-size is for --expect long-fork'],
+  [['lost.edn', '--object', 'set', '--linearizable'], 'for --expect set-full'],
+  [['lost.edn', '--expect', 'set', '--anomalies', 'G1'], '--anomalies is for transactions'],
+  [['lost.edn', '--object', 'set-full'], 'not a data type; use --expect set-full'],
   [['lost.edn'], 'say what the history is of'],
-  [['lost.edn', '--checker', 'total-queue'], 'operations of total-queue: enqueue, dequeue, drain'],
+  [['lost.edn', '--expect', 'total-queue'], 'operations of total-queue: enqueue, dequeue, drain'],
 ])('%s is a mistake', (args, message) => {
   const { status, stderr } = check(...args);
   expect([status, stderr]).toEqual([64, expect.stringContaining(message)]);

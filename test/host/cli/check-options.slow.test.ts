@@ -35,12 +35,12 @@ writeFileSync(
 writeFileSync(join(DIR, 'set.jsonl'), operation(0, 'add', 1, 10) + operation(1, 'read', [1], 20));
 
 test('each question has its answer, and the exit code is that of the worst', () => {
-  const both = ['--guarantee', 'monotonic-reads', '--guarantee', 'linearizable'];
-  const { status, stdout } = check('behind.jsonl', '--model', 'register', ...both);
+  const both = ['--expect', 'monotonic-reads', '--expect', 'linearizable'];
+  const { status, stdout } = check('behind.jsonl', '--object', 'register', ...both);
   expect(status).toBe(1);
   expect(stdout).toMatch(/^PASS .*: monotonic-reads$[\s\S]*^FAIL +behind.jsonl as register$/m);
   const { verdict, answers } = JSON.parse(
-    check('behind.jsonl', '--model', 'register', ...both, '--json').stdout,
+    check('behind.jsonl', '--object', 'register', ...both, '--json').stdout,
   );
   expect([verdict, answers.map((answer: { verdict: string }) => answer.verdict)]).toEqual([
     'fail',
@@ -51,9 +51,9 @@ test('each question has its answer, and the exit code is that of the worst', () 
 test('a model and a checker, of which one takes the option', () => {
   const { status, stdout } = check(
     'set.jsonl',
-    '--model',
+    '--object',
     'set',
-    '--checker',
+    '--expect',
     'set-full',
     '--linearizable',
     '--json',
@@ -65,7 +65,7 @@ test('a model and a checker, of which one takes the option', () => {
 });
 
 test('times of an unknown unit are asked for where they matter', () => {
-  const bounded = ['--model', 'register', '--guarantee', 'bounded-staleness', '--bound', '5s'];
+  const bounded = ['--object', 'register', '--expect', 'staleness <= 5s'];
   const asked = check('behind.jsonl', ...bounded);
   expect([asked.status, asked.stderr]).toEqual([64, expect.stringContaining('--time-unit')]);
   expect(check('behind.jsonl', ...bounded, '--time-unit', 'ms').status).toBe(1);
@@ -74,22 +74,28 @@ test('times of an unknown unit are asked for where they matter', () => {
 
 test.each([
   [
-    ['txn.jsonl', '--model', 'list-append', '--guarantee', 'read-your-writes'],
+    ['txn.jsonl', '--object', 'list-append', '--expect', 'read-your-writes'],
     'this history is of transactions',
   ],
-  [['txn.jsonl', '--model', 'list-append', '--keyed'], '--keyed is for single operations'],
-  [['txn.jsonl', '--model', 'list-append', '--no-keyed'], '--keyed is for single operations'],
-  [['txn.jsonl', '--model', 'list-append', '--failed', 'observed'], '--failed is for linearizability'],
-  [['txn.jsonl', '--model', 'list-append', '--null-reads', 'value'], '--null-reads is for single operations'],
+  [['txn.jsonl', '--object', 'list-append', '--keyed'], '--keyed is for single operations'],
+  [['txn.jsonl', '--object', 'list-append', '--no-keyed'], '--keyed is for single operations'],
+  [['txn.jsonl', '--object', 'list-append', '--failed', 'observed'], '--failed is for linearizability'],
   [
-    ['txn.jsonl', '--model', 'list-append', '--assume', 'wfr-keys'],
+    ['txn.jsonl', '--object', 'list-append', '--null-reads', 'value'],
+    '--null-reads is for single operations',
+  ],
+  [
+    ['txn.jsonl', '--object', 'list-append', '--assume', 'wfr-keys'],
     '--assume is for transactions over registers',
   ],
-  [['txn.jsonl', '--model', 'register'], 'the history looks like --model list-append'],
-  [['behind.jsonl', '--model', 'register', '--bound', '5s'], '--bound is for --guarantee bounded-staleness'],
-  [['set.jsonl', '--model', 'set', '--initial', 'unknown'], '--initial unknown goes with --model register'],
-  [['set.jsonl', '--model', 'set', '--initial', '3'], 'to be a list, such as [1, 2], found 3'],
-  [['behind.jsonl', '--model', 'register', '--time-unit', 'h'], 'Allowed choices are s, ms, us, ns'],
+  [['txn.jsonl', '--object', 'register'], 'the history looks like --object list-append'],
+  [['behind.jsonl', '--object', 'register', '--bound', '5s'], '--bound is for staleness and lag'],
+  [
+    ['set.jsonl', '--object', 'set', '--initial', 'unknown'],
+    '--initial unknown applies to --object register',
+  ],
+  [['set.jsonl', '--object', 'set', '--initial', '3'], 'to be a list, such as [1, 2], found 3'],
+  [['behind.jsonl', '--object', 'register', '--time-unit', 'h'], 'Allowed choices are s, ms, us, ns'],
 ])('%s is a mistake', (args, message) => {
   const { status, stderr } = check(...args);
   expect([status, stderr]).toEqual([64, expect.stringContaining(message)]);

@@ -27,18 +27,18 @@ writeFileSync(join(DIR, 'registers.edn'), '{:type :ok, :f :txn, :process 0, :val
 writeFileSync(join(DIR, 'single.edn'), '{:type :ok, :f :append, :process 0, :value 1}');
 
 test('write skew breaks serializability and not snapshot isolation', () => {
-  const bad = check('skew.jsonl', '--model', 'list-append', '--consistency-models', 'serializable');
+  const bad = check('skew.jsonl', '--object', 'list-append', '--expect', 'serializable');
   expect(bad.status).toBe(1);
   expect(bad.stdout).toMatch(
     /FAIL.*serializable[\s\S]*G2-item[\s\S]*Ruled out: repeatable-read[\s\S]*T1 < T2/,
   );
   expect(bad.stdout).toContain('(write skew)');
-  const good = check('skew.jsonl', '--model', 'list-append', '--consistency-models', ':snapshot-isolation');
+  const good = check('skew.jsonl', '--object', 'list-append', '--expect', ':snapshot-isolation');
   expect(good.status).toBe(0);
 });
 
 test('JSON as other tools have it', () => {
-  const { status, stdout } = check('skew.jsonl', '--model', 'list-append', '--anomalies', 'g2', '--json');
+  const { status, stdout } = check('skew.jsonl', '--object', 'list-append', '--anomalies', 'g2', '--json');
   const result = JSON.parse(stdout);
   expect(status).toBe(1);
   expect(result).toMatchObject({ 'valid?': false, 'anomaly-types': ['G2-item'], not: ['repeatable-read'] });
@@ -47,25 +47,22 @@ test('JSON as other tools have it', () => {
 });
 
 test('nothing to judge by is unknown', () => {
-  const { status, stdout } = check('alone.jsonl', '--model', 'list-append');
+  const { status, stdout } = check('alone.jsonl', '--object', 'list-append');
   expect([status, stdout]).toEqual([2, expect.stringMatching(/^unknown[\s\S]*nothing was ever written/)]);
 });
 
 test('lists of single operations stay what they were', () => {
-  expect(check('single.edn', '--model', 'list-append').stdout).toMatch(/linearizable/);
+  expect(check('single.edn', '--object', 'list-append').stdout).toMatch(/linearizable/);
 });
 
 test('mistakes are told, with exit code 64', () => {
   for (const [args, says] of [
-    [['registers.edn', '--model', 'list-append'], /is the history for --model rw-register\?/],
-    [
-      ['skew.jsonl', '--model', 'list-append', '--consistency-models', 'serialisable'],
-      /did you mean serializable/,
-    ],
-    [['skew.jsonl', '--model', 'list-append', '--anomalies', 'G7'], /no anomaly "G7"; did you mean G0/],
-    [['registers.edn', '--model', 'rw-register', '--assume', 'wfr'], /wfr-keys/],
-    [['skew.jsonl', '--model', 'register', '--anomalies', 'G0'], /list-append or rw-register/],
-    [['skew.jsonl', '--model', 'rw-registr'], /did you mean rw-register/],
+    [['registers.edn', '--object', 'list-append'], /is the history for --object rw-register\?/],
+    [['skew.jsonl', '--object', 'list-append', '--expect', 'serialisable'], /did you mean serializable/],
+    [['skew.jsonl', '--object', 'list-append', '--anomalies', 'G7'], /no anomaly "G7"; did you mean G0/],
+    [['registers.edn', '--object', 'rw-register', '--assume', 'wfr'], /wfr-keys/],
+    [['skew.jsonl', '--object', 'register', '--anomalies', 'G0'], /list-append or rw-register/],
+    [['skew.jsonl', '--object', 'rw-registr'], /did you mean rw-register/],
   ] as const) {
     const { status, stdout, stderr } = check(...args);
     expect(stderr).toMatch(says);

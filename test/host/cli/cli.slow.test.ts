@@ -84,7 +84,7 @@ test('an invalid one exits with 1, and its history is invalid for the check comm
   const result = JSON.parse(stdout);
   expect(status).toBe(1);
   expect(result.verdict).toBe('fail');
-  const checked = foretell('check', result.files.history, '--model', 'cas-register', '--keyed');
+  const checked = foretell('check', result.files.history, '--object', 'cas-register', '--keyed');
   expect(checked.status).toBe(1);
   expect(checked.stdout).toMatch(/^FAIL/);
 });
@@ -104,7 +104,7 @@ test('a session guarantee can be checked of a history too', () => {
     ].join('\n'),
   );
   const check = (guarantee: string, ...more: string[]) =>
-    foretell('check', history, '--model', 'register', '--guarantee', guarantee, ...more);
+    foretell('check', history, '--object', 'register', '--guarantee', guarantee, ...more);
   const broken = check('read-your-writes');
   expect(broken.status).toBe(1);
   expect(broken.stdout).toMatch(/^FAIL .* as register: read-your-writes\n\n"read null" of process 0/);
@@ -196,13 +196,13 @@ test('wrong arguments exit with 64 and say what is right', () => {
     [['rnu', 'x.yaml'], /did you mean run/i],
     [['run', 'tiny.yaml', '--runs', '0'], /whole number/],
     [['run', 'tiny.yaml', '--queue', 'list'], /fast, heap/],
-    [['check', 'h.edn'], /--model/],
-    [['check', 'h.edn', '--model', 'registre'], /register/],
+    [['check', 'h.edn'], /--object/],
+    [['check', 'h.edn', '--object', 'registre'], /register/],
     [
-      ['check', 'h.edn', '--model', 'register', '--guarantee', 'monotonic-read'],
+      ['check', 'h.edn', '--object', 'register', '--guarantee', 'monotonic-read'],
       /did you mean monotonic-reads/,
     ],
-    [['check', 'h.edn', '--model', 'kv', '--guarantee', 'monotonic-reads'], /not of kv/],
+    [['check', 'h.edn', '--object', 'kv', '--guarantee', 'monotonic-reads'], /not to kv/],
     [['models', 'consensus/rafd'], /consensus\/raft/],
     [['new', 'tiny.yaml'], /already/],
     [['new', 'shop', '--template', 'servce'], /did you mean service/],

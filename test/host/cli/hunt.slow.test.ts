@@ -119,7 +119,7 @@ describe('a model that forgets what it has not saved', () => {
   });
 
   test('is found in several ways if all are asked for, and each seed is told', () => {
-    const all = hunt(forgetful, '--all', '--seeds', '60', '--jobs', '2').result;
+    const all = hunt(forgetful, '--all', '--runs', '60', '--jobs', '2').result;
     expect(all.seeds.done).toBe(60);
     expect(all.failures[0]!.seeds.length).toBeGreaterThan(1);
     expect(all.failures[0]!.seeds[0]).toBe(failure!.seeds[0]);
@@ -133,7 +133,7 @@ describe('a model that forgets what it has not saved', () => {
 });
 
 describe('a model that is right', () => {
-  const { status, result, stderr } = hunt(sound, '--seeds', '100', '--jobs', '2');
+  const { status, result, stderr } = hunt(sound, '--runs', '100', '--jobs', '2');
 
   test('is not accused, however slow it is', () => {
     expect(stderr).toBe('');
@@ -151,14 +151,14 @@ describe('a model that is right', () => {
   });
 
   test('fails if everything must be reached', () => {
-    const strict = hunt(sound, '--seeds', '20', '--require');
+    const strict = hunt(sound, '--runs', '20', '--require');
     expect(strict.status).toBe(1);
     expect(strict.result.reasons).toContain('never reached: store: a pig flies');
   });
 
   test('is hit by faults, but for when the file is taken as it is', () => {
     expect(result.faults.some(({ hit }) => hit > 0)).toBe(true);
-    expect(hunt(sound, '--seeds', '20', '--as-is').result.faults).toEqual([]);
+    expect(hunt(sound, '--runs', '20', '--as-is').result.faults).toEqual([]);
   });
 });
 
@@ -175,7 +175,7 @@ describe('past failures', () => {
     expect(back.result.seeds.done).toBe(0);
     expect(back.result.regressions).toMatchObject([{ file: 'regressions/lost-write.yaml', verdict: 'fail' }]);
     writeFileSync(join(folder, 'lost-write.yaml'), now('sound'));
-    const gone = hunt(sound, '--corpus', 'regressions', '--seeds', '10');
+    const gone = hunt(sound, '--corpus', 'regressions', '--runs', '10');
     expect(gone.result.regressions).toMatchObject([{ verdict: 'pass', reasons: [] }]);
     expect(gone.result.seeds.done).toBe(10);
     rmSync(folder, { recursive: true });
@@ -184,14 +184,14 @@ describe('past failures', () => {
 
 describe('parts of a hunt', () => {
   const part = (index: number, ...more: readonly string[]) =>
-    hunt(forgetful, '--seeds', '30', '--shard', `${index}/3`, ...more).result;
+    hunt(forgetful, '--runs', '30', '--shard', `${index}/3`, ...more).result;
   const folderOf = ({ files }: HuntResult) => dirname(files.result!);
   const merge = (...results: readonly HuntResult[]) =>
     foretell('merge', ...results.map(folderOf), '--json', '--out', 'merged');
   const parts = [part(1), part(2), part(3)] as const;
 
   test('come to the same as the whole, in any order', () => {
-    const whole = hunt(forgetful, '--seeds', '30', '--all').result;
+    const whole = hunt(forgetful, '--runs', '30', '--all').result;
     const { status, stdout, stderr } = merge(parts[2], parts[0], parts[1]);
     expect(stderr).toBe('');
     expect(status).toBe(1);
@@ -230,7 +230,7 @@ describe('mistakes', () => {
     [['--shard', '3/2'], '--shard takes a part of a whole, such as 2/8, not "3/2"'],
     [['--faults', '6..0'], '--faults takes a number or a range, such as 0..6, not "6..0"'],
     [['--for', '5'], '--for takes a duration, such as 5s, not "5"'],
-    [['--seeds', '0'], '--seeds takes a whole number from 1'],
+    [['--runs', '0'], '--runs takes a whole number from 1'],
     [['--corpus', 'nowhere'], '--corpus nowhere: there is no such folder'],
   ])('%j', (args, message) => {
     const { status, stderr } = hunt(sound, ...args);

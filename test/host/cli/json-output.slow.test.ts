@@ -115,7 +115,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     ],
     ['"missing":"not answered"', 'at_least_ms'],
   ],
-  ['hunt', 'a hunt that finds something', ['hunt', 'behind.yaml', '--seeds', '3', ...run], ['"minimal":{']],
+  ['hunt', 'a hunt that finds something', ['hunt', 'behind.yaml', '--runs', '3', ...run], ['"minimal":{']],
   [
     'sizing',
     'a sizing that tries servers whose queue grows, and longer runs',
@@ -158,19 +158,19 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     ],
     ['"points":[["', '"strays"'],
   ],
-  ['check', 'a register', check('behind', '--model', 'register'), ['"longestPrefixes"']],
+  ['check', 'a register', check('behind', '--object', 'register'), ['"longestPrefixes"']],
   [
     'check',
     'a guarantee',
-    check('behind', '--model', 'register', '--guarantee', 'monotonic-reads'),
+    check('behind', '--object', 'register', '--expect', 'monotonic-reads'),
     ['"guarantee"'],
   ],
-  ['check', 'a checker that counts', check('ids', '--checker', 'unique-ids'), ['"duplicated"']],
-  ['check', 'transactions', check('txn', '--model', 'list-append'), ['"also-not"']],
+  ['check', 'a checker that counts', check('ids', '--expect', 'unique-ids'), ['"duplicated"']],
+  ['check', 'transactions', check('txn', '--object', 'list-append'), ['"also-not"']],
   [
     'check',
     'two questions',
-    check('behind', '--model', 'register', '--guarantee', 'linearizable', '--guarantee', 'monotonic-reads'),
+    check('behind', '--object', 'register', '--expect', 'linearizable', '--expect', 'monotonic-reads'),
     ['"answers":[{'],
   ],
 ])('%s: %s', (part, _, args, shown) => {

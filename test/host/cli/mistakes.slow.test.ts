@@ -49,7 +49,7 @@ test('an exception is told with file and line, before what follows from it, and 
   expect(text).toMatch(/Why - desk\.no-exception broken .* threw TypeError: .* at careless\.js:4/);
   expect(text).toContain('No fault had struck yet.');
   expect(text).not.toMatch(/Active then|touched nothing/);
-  const hunted = foretell('hunt', file, '--seeds', '3', '--no-report').stdout.replace(/\s+/g, ' ');
+  const hunted = foretell('hunt', file, '--runs', '3', '--no-report').stdout.replace(/\s+/g, ' ');
   expect(hunted).toContain('at careless.js:4');
   expect(`${stdout}${hunted}`).not.toContain(folder);
 });

@@ -163,7 +163,7 @@ test('the points of ketama, in order', () => {
 
 // More than fit into the arguments of one call.
 test.each([
-  'bounded --nodes 150000 --points 1',
+  'bounded --nodes 150000 --virtual-nodes 1',
   'maglev --nodes 150000 --table-size 200003',
   'range --nodes 150000 --add x',
 ])('%s', (line) => {
@@ -179,10 +179,10 @@ test('a node that leaves jump in the middle comes with a note', () => {
 });
 
 test('what spreads badly, or cannot be, comes with a note', () => {
-  const { notes, space } = json('ring --nodes 100 --points 100 --keys 10 --hash fnv-1a-64');
+  const { notes, space } = json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash fnv-1a-64');
   expect(space.standardError).toBeGreaterThan(0.3);
   expect(notes[0]).toMatch(/^fnv-1a-64 hardly mixes names/);
-  expect(json('ring --nodes 100 --points 100 --keys 10 --hash xxh64').notes).toEqual([]);
+  expect(json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash xxh64').notes).toEqual([]);
   expect(json('ring --nodes 3 --keys 10 --replicas 5').notes).toEqual([
     'each key fits on only 3 nodes, not 5',
   ]);
@@ -211,11 +211,11 @@ test.each([
   ['ring --nodes a,a', 'names a twice'],
   ['ring --nodes a=-1,b', 'a number above 0'],
   ['jump --nodes a=2,b', 'jump knows no weights, but a has 2; take directory'],
-  ['jump --nodes 4 --points 3', 'jump has no --points; it is for ring, ketama or bounded'],
+  ['jump --nodes 4 --virtual-nodes 3', 'jump has no --virtual-nodes; it is for ring, ketama or bounded'],
   ['maglev --nodes 5 --table-size 100', 'a prime, such as 101, not 100'],
   ['maglev --nodes 70000', 'too small for 70000 nodes'],
-  ['ring --nodes 100000 --points 1000', 'more than 5000000'],
-  ['ketama --nodes 3 --points 10', 'a multiple of 4'],
+  ['ring --nodes 100000 --virtual-nodes 1000', 'more than 5000000'],
+  ['ketama --nodes 3 --virtual-nodes 10', 'a multiple of 4'],
   ['bounded --nodes 3 --bound 0.9', 'takes a number from 1'],
   ['shuffle --nodes 3 --shard-size 4', 'there are 3'],
   ['ring --nodes 3 --hash murmur3-129', 'did you mean murmur3-128?'],

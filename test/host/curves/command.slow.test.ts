@@ -54,36 +54,36 @@ test.each([
   'day.csv.gz --sizes 300B,499B',
   'day.bin --sizes 3,4',
 ])('the textbook’s counts: %s', (args) => {
-  expect(misses(`${args} --policy FIFO,lru,belady`)).toEqual([9, 10, 10, 8, 7, 6]);
+  expect(misses(`${args} --eviction FIFO,lru,belady`)).toEqual([9, 10, 10, 8, 7, 6]);
 });
 
 test('zstd, a warm-up and a limit', () => {
-  expect(misses('ab.zst --policy lru --sizes 1,2 --warm-up 1 --requests 50')).toEqual([49, 1]);
+  expect(misses('ab.zst --eviction lru --sizes 1,2 --warm-up 1 --requests 50')).toEqual([49, 1]);
 });
 
 test('a warning tells if keys may have been taken for times', () => {
-  const notes = (args: string) => cache(`${args} --policy lru --sizes 2`).notes.join();
+  const notes = (args: string) => cache(`${args} --eviction lru --sizes 2`).notes.join();
   expect(notes('untimed.csv')).toContain('backwards at 2 requests');
   expect(notes('untimed.csv --columns key=1,size=2') + notes('day.csv.gz')).not.toContain('backwards');
 });
 
 test('every request is a read, unless operations are carried out', () => {
-  const plain = cache('ops.csv --policy lru --sizes 9B');
+  const plain = cache('ops.csv --eviction lru --sizes 9B');
   expect(plain.rows).toMatchObject([{ requests: 5, misses: 1, bytes: 45, bytesMissed: 9 }]);
   expect(plain.notes.join()).toMatch(/count as reads.*size 0/);
-  expect(cache('ops.csv --policy lru --sizes 9B --operations').rows).toMatchObject([
+  expect(cache('ops.csv --eviction lru --sizes 9B --operations').rows).toMatchObject([
     { requests: 4, misses: 2, che: null },
   ]);
 });
 
 test('entries expire by the times of the trace, or at a pace', () => {
-  const expiring = (more: string) => misses(`day.csv.gz --policy lru --sizes 5 --ttl 4.5s${more}`)[0];
+  const expiring = (more: string) => misses(`day.csv.gz --eviction lru --sizes 5 --ttl 4.5s${more}`)[0];
   expect(['', ' --time-unit ms', ' --rate 1/min'].map(expiring)).toEqual([10, 5, 12]);
 });
 
 test('Redis evicts at random if requests outrun its clock', () => {
   const at = (rate: string) =>
-    cache(`zipf(2000,1) --requests 30000 --sizes 200 --like redis --policy allkeys-lru --rate ${rate}`)
+    cache(`zipf(2000,1) --requests 30000 --sizes 200 --like redis --eviction allkeys-lru --rate ${rate}`)
       .rows[0]!.missRatio;
   expect(at('1M/s') - at('100/s')).toBeGreaterThan(0.03);
 });
@@ -92,7 +92,7 @@ test('a broken trace is named by its line, and the figures before it are kept', 
   const { status, stdout, stderr } = foretell(
     'cache',
     'broken.csv',
-    '--policy',
+    '--eviction',
     'lru,belady',
     '--sizes',
     '30B,40B',
@@ -113,7 +113,7 @@ test('a broken trace is named by its line, and the figures before it are kept', 
 });
 
 test('Ctrl-C keeps the figures of a pipe that never ends', async () => {
-  const child = spawn('node', [CLI, 'cache', '-', '--policy=lru', '--sizes=2', '--json', '--no-report'], {
+  const child = spawn('node', [CLI, 'cache', '-', '--eviction=lru', '--sizes=2', '--json', '--no-report'], {
     cwd: folder,
   });
   const [printed, exited] = [text(child.stdout), once(child, 'exit')];
@@ -133,14 +133,14 @@ test.each([
   ['keys', 'did you mean keys.txt'],
   ['empty.csv', 'there is no request'],
   ['zipf(10)', 'missing: exponent'],
-  ['keys.txt --policy seive', 'sieve'],
+  ['keys.txt --eviction seive', 'sieve'],
   ['keys.txt --sizes 0', 'above 0'],
   ['keys.txt --sizes 10,1MiB', 'mixes them'],
   ['keys.txt --sizes 1MiB', '--value-size'],
   ['keys.txt --like redis', '--rate'],
   ['keys.txt --warm-up 12', 'no read is left'],
   ['keys.txt --columns size=2', 'the key’s column'],
-  ['- --policy belady --sizes 1', 'belady needs a file'],
+  ['- --eviction belady --sizes 1', 'belady needs a file'],
 ])('a mistake: %s', (line, message) => {
   expect(foretell('cache', ...line.split(' '))).toEqual({
     status: 64,

@@ -54,7 +54,7 @@ test('a parameter needs words beside its default, or it is taken for a measure',
   const bare = MODEL.replace('params: {}', "params: { pause: { kind: 'duration', doc: '50ms' } }");
   expect(bare).not.toBe(MODEL);
   expect(await problemWith('bare.mjs', bare)).toEqual([
-    "./bare.mjs: parameter pause has no default, or no words about it, as in duration('50ms', 'time between two saves')",
+    "./bare.mjs: parameter pause needs a default and a description, as in duration('50ms', 'time between two saves')",
   ]);
 });
 

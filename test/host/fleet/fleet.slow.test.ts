@@ -51,11 +51,7 @@ test('CI has a Redis', () => {
 describe.skipIf(!hasRedis)('a fleet', () => {
   test.each([
     ['sweep queue.yaml', /points\.jsonl$/, '"pointsAll":500'],
-    [
-      'hunt stale.yaml --seeds 5000 --all --no-shrink',
-      /checkpoint.*json$/,
-      '"signature":"linearizable(app)"',
-    ],
+    ['hunt stale.yaml --runs 5000 --all --no-shrink', /checkpoint.*json$/, '"signature":"linearizable(app)"'],
   ])('%s: workers die at random, Redis restarts, the sender dies and resumes', async (line, saved, part) => {
     const { folder, url, foretell, worker, redis, startRedis, active } = await localFleet(FILES);
     const args = line.split(' ');

@@ -59,7 +59,7 @@ export async function localFleet(files: Readonly<Record<string, string>>) {
     /** Number of chunks that workers have taken and not completed. */
     active: () => client.llen(`${queue}:active`),
     worker: (cli = CLI) =>
-      start(process.execPath, [cli, 'worker', '--redis', url, '--jobs', '1', '--lock', '1s']),
+      start(process.execPath, [cli, 'worker', '--on', url, '--jobs', '1', '--lock', '1s']),
     foretell: (...args: readonly string[]) =>
       start(process.execPath, [CLI, ...args, '--json', '--no-report']),
   };

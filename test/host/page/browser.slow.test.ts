@@ -58,7 +58,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   afterEach(() => expect(trouble.splice(0)).toEqual([]));
 
   async function open(file: string) {
-    expect(foretell('open', file, '--to', 'page.html').status).toBe(0);
+    expect(foretell('open', file, '--out', 'page.html').status).toBe(0);
     await page.goto(pathToFileURL(join(folder, 'page.html')).href);
   }
   const sees = (selector: string, hasText: string | RegExp) =>
@@ -152,7 +152,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     const before = await answer();
     await named('Copy link').click();
     await sees('#notice', 'The link is');
-    foretell('open', '--to', 'other.html');
+    foretell('open', '--out', 'other.html');
     await page.goto(pathToFileURL(join(folder, 'other.html')).href + new URL(page.url()).hash);
     expect(await answer()).toBe(before);
   });

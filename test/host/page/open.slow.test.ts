@@ -14,7 +14,7 @@ const write = (path: string, text: string) => writeFileSync(join(folder, path), 
 const run = (...args: string[]) => JSON.parse(foretell('run', ...args, '--json', '--jobs', '1').stdout);
 
 test('the page is under 3 MB, and its policy adds only its script and workers', () => {
-  foretell('open', '--to', 'page.html');
+  foretell('open', '--out', 'page.html');
   const page = read('page.html');
   expect(Buffer.byteLength(page)).toBeLessThan(3e6);
   expect(page.slice(0, 500).replace(/sha256-[^']+/, '…')).toContain(
@@ -37,12 +37,12 @@ test('a report links to the page only if it is there, and the page has the setti
 test('models of one’s own are refused, and no scenario is overwritten', () => {
   write('mine.js', '');
   write('own.yaml', 'nodes: { db: { model: ./mine.js } }');
-  expect(foretell('open', 'own.yaml', '--to', 'own.html')).toMatchObject({
+  expect(foretell('open', 'own.yaml', '--out', 'own.html')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('not ./mine.js'),
   });
   expect(existsSync(join(folder, 'own.html'))).toBe(false);
-  expect(foretell('open', '--to', 'own.yaml').status).toBe(64);
+  expect(foretell('open', '--out', 'own.yaml').status).toBe(64);
 });
 
 test.each([

@@ -64,7 +64,7 @@ test('a violation lists the events of its message, and check finds it in the wri
   expect(check('at-least-once')).toMatch(/^0 /);
   expect(check('lag', '--bound', '1s')).toMatch(/^0 /);
   expect(check('lag', '--bound', '700ms')).toMatch(/^1 .*waited longer than 700 ms/);
-  expect(check('lag')).toMatch(/^64 .*--bound 5s/);
+  expect(check('lag')).toMatch(/^64 .*lag < 5s/);
 });
 
 test('a publish at a leader that is cut off waits, and is no work', () => {

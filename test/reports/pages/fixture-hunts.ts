@@ -65,7 +65,7 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
     inconclusive: [],
     operations: 213_452,
     events: 18_234_112,
-    rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --seeds 1000',
+    rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --runs 1000',
     files: {},
     ...parts,
   };
@@ -130,7 +130,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
       { condition: 'db: a leader is elected during partition', seeds: 451 },
     ],
     inconclusive: [{ seed: '41', why: 'linearizable(app): ran out of budget' }],
-    rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --seeds 1000 --all --require',
+    rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --runs 1000 --all --require',
     files: {
       report: 'out/raft-hunt/hunt-seed-1/report.html',
       result: 'out/raft-hunt/hunt-seed-1/result.json',
@@ -158,7 +158,7 @@ export function partialHunt(): HuntResult {
     faults: [{ kind: 'crash', drawn: 120, hit: 120, count: 240, longest_s: 1.7 }],
     operations: 43_201,
     events: 3_700_112,
-    rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --seeds 1000 --for 60s --shard 2/4',
+    rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --runs 1000 --for 60s --shard 2/4',
   });
 }
 

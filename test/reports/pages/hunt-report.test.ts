@@ -47,7 +47,7 @@ test('verdict and failures first, each with its story and the way to its own rep
     '## What was judged',
     '| linearizable(app) | 213,452 |',
     '## Reproduce',
-    'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --seeds 1000 --all --require',
+    'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --runs 1000 --all --require',
     '5b1e7c90d2f4a638',
   ]);
   expect(order).not.toContain(-1);

@@ -26,7 +26,7 @@ export function misfits(spec: Specification, operations: readonly Operation[]): 
         hint:
           fitting === undefined
             ? 'no model has all of them'
-            : `the history looks like --model ${fitting}${or}`,
+            : `the history looks like --object ${fitting}${or}`,
       },
     ];
   }

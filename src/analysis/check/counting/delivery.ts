@@ -51,7 +51,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
     );
     if (name === 'at-least-once' && open.length > 0)
       return unknown(
-        `${formatCount(open.length, 'message')} never came out, but may still be in the queue: end the history with an answered drain, or use --checker total-queue if the queue was empty`,
+        `${formatCount(open.length, 'message')} never came out, but may still be in the queue: end the history with an answered drain, or use --expect total-queue if the queue was empty`,
       );
     return checked === 0 ? unknown(checker.nothing) : { verdict: 'pass', checked, map, failures: [] };
   },

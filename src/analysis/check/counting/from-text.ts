@@ -1,5 +1,5 @@
 /**
- * Applies a counting checker to a recorded history, for `foretell check --checker`. Rejects a text with invalid events,
+ * Applies a counting checker to a recorded history, for `foretell check --expect`. Rejects a text with invalid events,
  * or without operations that the checker supports.
  */
 

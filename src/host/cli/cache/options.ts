@@ -41,12 +41,12 @@ export interface CacheOptions extends OutputOptions, Stated {
 }
 
 const MORE_HELP = `
-Policies:
+Eviction policies:
   ${wrap(NAMES.join(', '), 78).join('\n  ')}
 
 Examples:
-  foretell cache requests.csv.zst --policy lru,sieve,belady --sizes 64MiB,1GiB
-  foretell cache 'zipf(100000, 1)' --policy lru --sizes 100..100000:7log
+  foretell cache requests.csv.zst --eviction lru,sieve,belady --sizes 64MiB,1GiB
+  foretell cache 'zipf(100000, 1)' --eviction lru --sizes 100..100000:7log
   foretell cache 'zipf(100000, 1)' --like redis --rate 100000/s --sizes 10000`;
 
 export function readOptions(args: readonly string[]): CacheOptions {
@@ -59,64 +59,78 @@ export function readOptions(args: readonly string[]): CacheOptions {
     .exitOverride()
     .argument(
       '<trace>',
-      'a file, also in gzip or zstd; - for the standard input; or keys such as zipf(100000, 0.99)',
+      'a trace file (plain, gzip or zstd), - for standard input, or a key distribution such as zipf(100000, 0.99)',
     )
     .option(
-      '--policy <names>',
-      `policies with commas, or all (default: ${USUAL}; with --like: lru)`,
-      several('--policy'),
+      '--eviction <names>',
+      `comma-separated eviction policies, or all (default: ${USUAL}; with --like: lru)`,
+      several('--eviction'),
     )
     .option(
       '--sizes <sizes>',
       `entries (1000,5000), bytes (4096B,64MiB), shares of the working set (1%,10%), or a range (1MiB..1GiB:6log) (default: ${SIZES})`,
       several('--sizes'),
     )
-    .option('--like <program>', `the policies as a program has them: ${PROGRAMS.join(' or ')}`, readProgram)
-    .option('--format <format>', `${FORMATS.join(', ')} (default: by the content)`, (text) =>
+    .option(
+      '--like <program>',
+      `use the eviction policies of this program: ${PROGRAMS.join(' or ')}`,
+      readProgram,
+    )
+    .option('--format <format>', `${FORMATS.join(', ')} (default: detected from the content)`, (text) =>
       known('format', text, FORMATS),
     )
     .option(
       '--columns <columns>',
-      `numbers of ${ROLES.join(', ')}, such as key=2,size=3+4 (default: by the header)`,
+      `column numbers of ${ROLES.join(', ')}, such as key=2,size=3+4 (default: taken from the header)`,
       readColumns,
     )
     .option(
       '--requests <n>',
-      'stop after so many (default for generated keys: ten per key, at least a million)',
+      'stop after this many requests (default for generated keys: ten per key, at least a million)',
       wholeNumber('--requests', 1),
     )
-    .option('--warm-up <n>', 'do not count the first so many requests', wholeNumber('--warm-up', 0))
+    .option('--warm-up <n>', 'exclude the first n requests from the statistics', wholeNumber('--warm-up', 0))
     .addOption(quantity('--sample <share>', 'estimate from this share of the keys (SHARDS)', 'ratio', '1%'))
     .option(
       '--operations',
-      'count reads only; writes store with their TTL, and deletes remove (default: every request is a read)',
+      'apply the trace’s writes (with their TTL) and deletes, and count only reads (default: every request is a read)',
     )
     .addOption(quantity('--value-size <size>', 'the size of every entry', 'size', '1KiB'))
     .addOption(
-      quantity('--rate <rate>', 'the pace of requests instead of the trace’s times', 'rate', '10000/s'),
+      quantity(
+        '--rate <rate>',
+        'a fixed request rate that replaces the trace’s timestamps',
+        'rate',
+        '10000/s',
+      ),
     )
     .addOption(
-      new Option('--time-unit <unit>', 'unit of times; a tick is 100 ns (default: by their size)').choices(
-        Object.keys(NS),
-      ),
+      new Option(
+        '--time-unit <unit>',
+        'unit of timestamps; a tick is 100 ns (default: inferred from their magnitude)',
+      ).choices(Object.keys(NS)),
     )
     .option('--ttl <duration>', 'entries expire after this time', nanoseconds('--ttl'))
     .addOption(quantity('--jitter <share>', 'shorten each TTL at random by up to this share', 'ratio', '10%'))
-    .option('--admit-after <n>', 'store a key at its n-th recent miss', wholeNumber('--admit-after', 1, 255))
-    .addOption(quantity('--admit-share <share>', 'store a new key with this probability', 'ratio', '50%'))
-    .addOption(quantity('--admit-size <size>', 'store no entry above this size', 'size', '1MiB'))
+    .option(
+      '--admit-after <n>',
+      'admit a key only at its n-th recent miss',
+      wholeNumber('--admit-after', 1, 255),
+    )
+    .addOption(quantity('--admit-share <share>', 'admit a new key with this probability', 'ratio', '50%'))
+    .addOption(quantity('--admit-size <size>', 'do not admit entries larger than this size', 'size', '1MiB'))
     .option(
       '--maxmemory-samples <n>',
-      'keys that Redis looks at to evict one (default: 5)',
+      'number of keys that Redis samples for each eviction (default: 5)',
       wholeNumber('--maxmemory-samples', 1, 64),
     )
-    .option('--seed <seed>', 'for generated keys, samples and random policies', someText('--seed'), '1')
+    .option('--seed <seed>', 'seed for generated keys, sampling and random policies', someText('--seed'), '1')
     .option('--json', 'print the result as one JSON object')
-    .option('--out <folder>', 'where results go', 'out')
-    .option('--no-report', 'write no report, only the result and its rows')
-    .option('--png', 'write the charts as PNG too')
+    .option('--out <folder>', 'folder for results', 'out')
+    .option('--no-report', 'skip the report; write only the result and rows.csv')
+    .option('--png', 'also write the charts as PNG')
     .parse(args.length === 0 ? ['--help'] : args, { from: 'user' });
-  const { like, policy = [like ? 'lru' : USUAL], sizes = [SIZES], ...rest } = command.opts();
+  const { like, eviction: policy = [like ? 'lru' : USUAL], sizes = [SIZES], ...rest } = command.opts();
   return {
     ...(rest as CacheOptions),
     trace: command.args[0]!,
@@ -154,7 +168,7 @@ function readPolicies(text: string, like: string | undefined): PolicyName[] {
 
 function readColumns(text: string): Columns {
   const mistake = new UsageError(
-    `--columns takes the number of the key’s column, from 1, and of others, such as time=1,key=2,size=3+4, not "${text}"`,
+    `--columns takes column numbers, counted from 1, and must include key, as in time=1,key=2,size=3+4, not "${text}"`,
   );
   const columns: Columns = Object.fromEntries(
     text.split(',').map((part) => {

@@ -2,8 +2,9 @@
 import { parseQuantity } from '../../../language/quantity.js';
 import { parseValues } from '../../../scenario/sweep-values.js';
 import { UsageError } from '../exit.js';
+import { expandCount } from '../option-values.js';
 
-/** The same as in libCacheSim. */
+/** The default sizes, which are those of libCacheSim. */
 export const SIZES = '0.1%,0.3%,1%,3%,10%,20%,40%,80%';
 
 export interface Sizes {
@@ -23,7 +24,8 @@ export function readSizes(text: string): Sizes {
 }
 
 function readSize(text: string): readonly [Sizes['unit'], number] {
-  if (Number.isSafeInteger(Number(text)) && Number(text) > 0) return ['entries', Number(text)];
+  const entries = Number(expandCount(text));
+  if (Number.isSafeInteger(entries) && entries > 0) return ['entries', entries];
   const isShare = text.endsWith('%');
   const read = parseQuantity(isShare ? 'ratio' : 'size', text);
   if (read.ok && read.value > 0) return [isShare ? 'share' : 'bytes', read.value];

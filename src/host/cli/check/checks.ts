@@ -1,7 +1,7 @@
 /**
- * Determines what `foretell check` should judge, and which options apply to it.
+ * Determines what `foretell check` should check, and which options apply to it.
  *
- * An option that applies to nothing is an error; one that applies to only some checks is noted in the other answers.
+ * An option that applies to nothing is an error; one that applies to only some checks is noted in the results of the others.
  */
 import { isOfTransactions } from '../../../analysis/check/transactions/from-text.js';
 import { TRANSACTION_MODELS, type TransactionModel } from '../../../analysis/check/transactions.js';
@@ -13,99 +13,98 @@ import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import { isObjectName, OBJECT_NAMES, type ObjectName } from '../../../analysis/history/object-names.js';
 import { UsageError } from '../exit.js';
 import { known } from '../option-values.js';
-import { LINEARIZABLE } from './guarantee.js';
+import type { Checks } from './expectations.js';
+import { GUARANTEES, LINEARIZABLE, type Named } from './guarantee.js';
 import type { TransactionFlags } from './transactions.js';
 
 export type CheckSpec =
   | { readonly kind: 'linearizable'; readonly model: ObjectName }
-  | { readonly kind: 'guarantee'; readonly model: ObjectName; readonly name: string }
+  | ({ readonly kind: 'guarantee'; readonly model: ObjectName } & Named)
   | { readonly kind: 'transactions'; readonly model: TransactionModel }
-  | { readonly kind: 'checker'; readonly name: CountingCheckerName };
+  | ({ readonly kind: 'checker' } & Named<CountingCheckerName>);
 
-interface CheckOptions extends TransactionFlags {
-  readonly model?: string;
-  readonly checker?: readonly string[];
-  readonly guarantee?: readonly string[];
-}
-
-const NEITHER = `say what the history is of, or by which checker it is to be judged: --model ${OBJECT_NAMES[0]}, --checker ${COUNTING_CHECKER_NAMES[0]}`;
 const ALL_NAMES = [...new Set<string>([...OBJECT_NAMES, ...TRANSACTION_MODELS])];
 
 /** Throws for unknown names, before the history is read. */
-export function checkNames({ model, checker = [], guarantee = [] }: CheckOptions): void {
-  if (model === undefined && (checker.length === 0 || guarantee.length > 0)) throw new UsageError(NEITHER);
-  checker.map(checkerOf);
-  if (model === undefined) return;
-  if (!ALL_NAMES.includes(model) && COUNTING_CHECKER_NAMES.some((each) => each === model))
-    throw new UsageError(`${model} is no model, but a checker: --checker ${model}`);
-  known('history model', model, ALL_NAMES);
+export function checkNames({ object, checkers, guarantees, needsObject }: Checks): void {
+  if (object === undefined && needsObject)
+    throw new UsageError(
+      'specify the data type of the history, such as --object register, or an expectation that needs none, such as --expect set-full',
+    );
+  for (const { name } of checkers) checkerOf(name);
+  for (const { name } of guarantees) known('guarantee', name, GUARANTEES);
+  if (object === undefined) return;
+  if (!ALL_NAMES.includes(object) && COUNTING_CHECKER_NAMES.some((each) => each === object))
+    throw new UsageError(`${object} is an expectation, not a data type; use --expect ${object}`);
+  known('data type', object, ALL_NAMES);
 }
 
 const checkerOf = (name: string): CountingCheckerName =>
   known('checker', name.replace(/^:/, ''), COUNTING_CHECKER_NAMES);
 
-export const checksOf = (history: HistoryText, asked: CheckOptions): readonly CheckSpec[] => [
-  ...checksOfModel(history, asked),
-  ...(asked.checker ?? []).map((name): CheckSpec => ({ kind: 'checker', name: checkerOf(name) })),
+export const checksOf = (history: HistoryText, checks: Checks & TransactionFlags): readonly CheckSpec[] => [
+  ...(checks.needsObject ? checksOfObject(history, checks) : []),
+  ...checks.checkers.map((each): CheckSpec => ({ ...each, kind: 'checker', name: checkerOf(each.name) })),
 ];
 
 /** One check per guarantee; by default linearizability, or the anomalies of transactions. */
-function checksOfModel(
+function checksOfObject(
   history: HistoryText,
-  { model = '', guarantee = [], consistencyModels, anomalies, assume }: CheckOptions,
+  { object: model = '', guarantees, consistencyModels, anomalies, assume, expect }: Checks & TransactionFlags,
 ): readonly CheckSpec[] {
   const transactional = TRANSACTION_MODELS.find((each) => each === model);
-  const isAsked = [consistencyModels, anomalies, assume].some((option) => option !== undefined);
-  // The only name that exists for lists of single operations too.
-  const isSingle = isObjectName(model) && !isAsked && !isOfTransactions(history);
+  const wantsTransactions = [consistencyModels, anomalies, assume].some((option) => option !== undefined);
+  if (transactional === undefined && expect !== undefined && (consistencyModels ?? anomalies) !== undefined)
+    throw new UsageError(`${consistencyModels ?? anomalies} applies to ${TRANSACTIONS[0]}, not to ${model}`);
+  // list-append is also a data type for single operations.
+  const isSingle = isObjectName(model) && !wantsTransactions && !isOfTransactions(history);
   if (transactional !== undefined && !isSingle) {
-    if (guarantee.length === 0) return [{ kind: 'transactions', model: transactional }];
+    if (guarantees.length === 0) return [{ kind: 'transactions', model: transactional }];
     throw new UsageError(
-      `${guarantee[0]} is judged of single operations, and this history is of transactions: name an isolation level instead, such as --consistency-models strong-session-serializable`,
+      `${guarantees[0]!.name} applies to single operations, but this history contains transactions; expect an isolation level instead, such as --expect strong-session-serializable`,
     );
   }
   if (!isObjectName(model)) return [];
-  if (guarantee.length === 0) return [{ kind: 'linearizable', model }];
-  return guarantee.map((name) =>
-    name === LINEARIZABLE ? { kind: 'linearizable', model } : { kind: 'guarantee', model, name },
+  if (guarantees.length === 0) return [{ kind: 'linearizable', model }];
+  return guarantees.map((each) =>
+    each.name === LINEARIZABLE ? { kind: 'linearizable', model } : { ...each, kind: 'guarantee', model },
   );
 }
 
-type GoesWith = (question: CheckSpec) => boolean;
+type GoesWith = (spec: CheckSpec) => boolean;
 const checker =
   (wanted: CountingCheckerName): GoesWith =>
-  (question) =>
-    question.kind === 'checker' && question.name === wanted;
+  (spec) =>
+    spec.kind === 'checker' && spec.name === wanted;
 const ofTransactions: GoesWith = ({ kind }) => kind === 'transactions';
 const ofOperations: GoesWith = ({ kind }) => kind === 'linearizable' || kind === 'guarantee';
 
-const BANK = ['--checker bank', checker('bank')] as const;
-const TRANSACTIONS = ['transactions (--model list-append or rw-register)', ofTransactions] as const;
+const BANK = ['--expect bank', checker('bank')] as const;
+const TRANSACTIONS = ['transactions (--object list-append or rw-register)', ofTransactions] as const;
 
 /** Purpose of each option, and the checks that it applies to. */
 const FLAGS: { readonly [flag: string]: readonly [string, GoesWith] } = {
-  '--linearizable': ['--checker set-full', checker('set-full')],
-  '--group-size': ['--checker long-fork', checker('long-fork')],
+  '--linearizable': ['--expect set-full', checker('set-full')],
+  '--group-size': ['--expect long-fork', checker('long-fork')],
   '--accounts': BANK,
   '--total-amount': BANK,
   '--negative-balances': BANK,
   '--bound': [
-    '--guarantee bounded-staleness or --checker lag',
-    (question) => 'name' in question && ['bounded-staleness', 'lag'].includes(question.name),
+    'staleness and lag',
+    (spec) => 'name' in spec && ['bounded-staleness', 'lag'].includes(spec.name),
   ],
   '--consistency-models': TRANSACTIONS,
   '--anomalies': TRANSACTIONS,
   '--assume': [
-    'transactions over registers (--model rw-register)',
-    (question) => question.kind === 'transactions' && question.model === 'rw-register',
+    'transactions over registers (--object rw-register)',
+    (spec) => spec.kind === 'transactions' && spec.model === 'rw-register',
   ],
-  '--initial': ['what has a state: --model', ({ kind }) => kind !== 'checker'],
+  '--initial': ['checks of a data type (--object)', ({ kind }) => kind !== 'checker'],
   '--failed': ['linearizability of single operations', ({ kind }) => kind === 'linearizable'],
   '--null-reads': ['single operations', ofOperations],
   '--keyed': [
     'single operations on one key each',
-    (question) =>
-      question.kind === 'checker' || (ofOperations(question) && question.model !== 'multi-register'),
+    (spec) => spec.kind === 'checker' || (ofOperations(spec) && spec.model !== 'multi-register'),
   ],
   '--budget': [
     'linearizability and transactions',
@@ -115,15 +114,17 @@ const FLAGS: { readonly [flag: string]: readonly [string, GoesWith] } = {
 
 /** For each check, a note on the options that do not apply to it. */
 export function notesOnFlags(
-  questions: readonly CheckSpec[],
+  specs: readonly CheckSpec[],
   options: { readonly [name: string]: unknown },
 ): readonly (readonly string[])[] {
   const given = Object.entries(FLAGS).filter(([flag]) => options[nameOf(flag)] !== undefined);
   for (const [flag, [what, goesWith]] of given)
-    if (!questions.some(goesWith))
-      throw new UsageError(`${flag} is for ${what}, not for ${questions.map(describe).join(' and ')}`);
-  return questions.map((question) =>
-    given.filter(([, [, goesWith]]) => !goesWith(question)).map(([flag]) => `${flag} does not count here`),
+    if (!specs.some(goesWith))
+      throw new UsageError(`${flag} is for ${what}, not for ${specs.map(describe).join(' and ')}`);
+  return specs.map((spec) =>
+    given
+      .filter(([, [, goesWith]]) => !goesWith(spec))
+      .map(([flag]) => `${flag} does not apply to this check`),
   );
 }
 
@@ -131,9 +132,7 @@ export function notesOnFlags(
 const nameOf = (flag: string): string =>
   flag.slice(2).replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 
-function describe(question: CheckSpec): string {
-  if (question.kind === 'transactions') return `transactions of ${question.model}`;
-  return question.kind === 'linearizable'
-    ? `--model ${question.model}`
-    : `--${question.kind} ${question.name}`;
+function describe(spec: CheckSpec): string {
+  if (spec.kind === 'transactions') return `transactions of ${spec.model}`;
+  return spec.kind === 'linearizable' ? `--object ${spec.model}` : `--expect ${spec.name}`;
 }

@@ -1,4 +1,4 @@
-/** `foretell check --checker`: Jepsen's checkers for sets, queues, counters and unique ids. */
+/** The counting checkers of `foretell check`: Jepsen's checkers for sets, queues, counters and unique ids. */
 
 import type { CountingMap } from '../../../analysis/check/counting/checker.js';
 import {
@@ -10,11 +10,11 @@ import type { CountingCheckerName } from '../../../analysis/history/counting-nam
 import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { UsageError } from '../exit.js';
+import type { Named } from './guarantee.js';
 import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
 
 export interface CountingFlags extends Omit<CountingHistoryOptions, 'accounts' | 'faults'> {
   readonly accounts?: string;
-  readonly bound?: string;
 }
 
 const FAILURES_SHOWN = 3;
@@ -22,8 +22,8 @@ const FAILURES_SHOWN = 3;
 export function checkCountingOf(
   file: string,
   history: HistoryText,
-  checker: CountingCheckerName,
-  { accounts, bound, ...flags }: CountingFlags,
+  { name: checker, bound }: Named<CountingCheckerName>,
+  { accounts, ...flags }: CountingFlags,
 ): CheckOutput {
   const { result, summary, notes } = accepted(
     file,
@@ -49,26 +49,28 @@ export function checkCountingOf(
       reason: verdict === 'inconclusive' ? reason : undefined,
       shown: [
         ...failures.slice(0, FAILURES_SHOWN).flatMap(failureText),
-        ...(failures.length > FAILURES_SHOWN ? ['… and more (--json has them)', ''] : []),
+        ...(failures.length > FAILURES_SHOWN ? ['… and more (see --json)', ''] : []),
         ...wrapped(metrics.join(', ')),
       ],
-      counts: [`${operations} operations: ${ok} ok, ${fail} fail, ${info} info; ${checked} judged`],
+      counts: [`${operations} operations: ${ok} ok, ${fail} fail, ${info} info; ${checked} checked`],
       notes: [
         ...notes,
-        ...(others > 0 ? [`${others} operations that ${checker} does not know were left out`] : []),
+        ...(others > 0 ? [`${others} operations that ${checker} does not support were ignored`] : []),
         ...(skippedEvents > 0
-          ? [`${skippedEvents} events of processes that are no clients were skipped`]
+          ? [`${skippedEvents} events of processes other than clients were skipped`]
           : []),
-        ...(checked === 0 && verdict === 'pass' ? ['nothing was there to be judged'] : []),
+        ...(checked === 0 && verdict === 'pass' ? ['the history contains nothing to check'] : []),
       ],
     }),
   };
 }
 
+/** The longest allowed lag in ns. */
 function lagOf(bound = ''): number {
-  const read = parseQuantity('duration', bound);
-  if (read.ok) return read.value;
-  throw new UsageError(`--checker lag needs a duration, as in --bound 5s${bound && `, not ${bound}`}`);
+  const [, comparison, duration = ''] = /^(<=?)(.*)$/.exec(bound) ?? [];
+  const read = parseQuantity('duration', duration);
+  if (read.ok) return comparison === '<' ? read.value - 1 : read.value;
+  throw new UsageError(`lag needs an upper bound, as in --expect "lag < 5s"${bound && `, not ${bound}`}`);
 }
 
 /** Shows counts, and latencies by quantile; lists are only in the JSON output. */

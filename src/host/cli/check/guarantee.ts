@@ -1,4 +1,4 @@
-/** Parses `foretell check --guarantee`, and tells which object types each guarantee supports. */
+/** The guarantees that `foretell check` can check on single operations, and the data types that they support. */
 import type { Guarantee } from '../../../analysis/check/check-history.js';
 import {
   CONSISTENCY_NAMES,
@@ -8,18 +8,27 @@ import {
 import { NOTHING_OUTSIDE } from '../../../language/outside.js';
 import { parseExpectation } from '../../../scenario/expectations/index.js';
 import { UsageError } from '../exit.js';
-import { known } from '../option-values.js';
 
-/** The default guarantee; its name selects it together with others. */
+/** The default guarantee. */
 export const LINEARIZABLE = 'linearizable';
-const BOUNDED = 'bounded-staleness';
-const NAMES: readonly string[] = [LINEARIZABLE, ...GUARANTEE_NAMES, ...CONSISTENCY_NAMES, BOUNDED];
+export const BOUNDED = 'bounded-staleness';
+export const GUARANTEES: readonly string[] = [
+  LINEARIZABLE,
+  ...GUARANTEE_NAMES,
+  ...CONSISTENCY_NAMES,
+  BOUNDED,
+];
+
+/** A guarantee or checker. `bound` includes the comparison, as in `< 500ms`. */
+export interface Named<Name extends string = string> {
+  readonly name: Name;
+  readonly bound?: string | undefined;
+}
 
 export function guaranteeOf(model: string, guarantee: string, bound: string | undefined): Guarantee {
-  known('guarantee', guarantee, NAMES);
   const objects: readonly string[] = GUARANTEE_OBJECTS;
   if (guarantee !== 'sequential' && !objects.includes(model))
-    throw new UsageError(`${guarantee} is judged of --model ${objects.join(', ')}, not of ${model}`);
+    throw new UsageError(`${guarantee} applies to --object ${objects.join(', ')}, not to ${model}`);
   const session = GUARANTEE_NAMES.find((each) => each === guarantee);
   if (session !== undefined) return { kind: 'session', name: session };
   const consistency = CONSISTENCY_NAMES.find((each) => each === guarantee);
@@ -27,14 +36,15 @@ export function guaranteeOf(model: string, guarantee: string, bound: string | un
   return staleness(bound);
 }
 
-/** Parses a staleness bound like an expectation, but the bound itself is allowed. */
 function staleness(bound: string | undefined): Guarantee {
-  const example = `as in --bound 500ms or --bound "3 versions"`;
-  if (bound === undefined) throw new UsageError(`${BOUNDED} needs a bound, ${example}`);
-  const parsed = parseExpectation(`staleness(all) <= ${bound}`, NOTHING_OUTSIDE);
+  const example = `as in --expect "staleness < 500ms" or --expect "staleness <= 3 versions"`;
+  if (bound === undefined) throw new UsageError(`staleness needs a bound, ${example}`);
+  const parsed = parseExpectation(`staleness(all) ${bound}`, NOTHING_OUTSIDE);
   if (!parsed.ok || parsed.value.kind !== 'staleness') {
-    const why = parsed.ok ? '' : `: expected ${parsed.problem.expected}, received ${parsed.problem.received}`;
-    throw new UsageError(`--bound ${bound} is no bound${why}; ${example}`);
+    const why = parsed.ok
+      ? ''
+      : ` (expected ${parsed.problem.expected}, received ${parsed.problem.received})`;
+    throw new UsageError(`cannot parse staleness ${bound}${why}; write it ${example}`);
   }
   return { kind: 'staleness', bound: parsed.value.bound };
 }

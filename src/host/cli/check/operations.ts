@@ -1,4 +1,4 @@
-/** `foretell check --model` for histories of single operations: linearizability or another guarantee. */
+/** `foretell check --object` for histories of single operations: linearizability or another guarantee. */
 import {
   type CheckHistoryOptions,
   checkHistory,
@@ -12,11 +12,10 @@ import type { ObjectName } from '../../../analysis/history/object-names.js';
 import type { ReadHistory } from '../../../analysis/history/read-history.js';
 import type { HistorySummary } from '../../../analysis/results/check-result.js';
 import { UsageError } from '../exit.js';
-import { guaranteeOf } from './guarantee.js';
+import { guaranteeOf, type Named } from './guarantee.js';
 import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
 
 export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nullReads' | 'keyed'> {
-  readonly bound?: string;
   readonly budget?: number;
 }
 
@@ -28,13 +27,13 @@ const PREFIXES_SHOWN = 3;
 export function checkOperationsOf(
   file: string,
   history: ReadHistory,
-  { model, name: guarantee }: { readonly model: ObjectName; readonly name?: string },
-  { bound, budget, failed, nullReads, keyed }: OperationFlags,
+  { model, name: guarantee, bound }: { readonly model: ObjectName } & Partial<Named>,
+  { budget, failed, nullReads, keyed }: OperationFlags,
   first: First,
 ): CheckOutput {
   if (first.initialUnknown && !GUARANTEE_OBJECTS.some((each) => each === model))
     throw new UsageError(
-      `--initial unknown goes with --model ${GUARANTEE_OBJECTS.join(', ')}, not with ${model}`,
+      `--initial unknown applies to --object ${GUARANTEE_OBJECTS.join(', ')}, not to ${model}`,
     );
   const wanted = guarantee === undefined ? undefined : guaranteeOf(model, guarantee, bound);
   if (wanted?.kind === 'staleness' && wanted.bound.unit === 'time' && history.timesWarning !== undefined)
@@ -59,7 +58,7 @@ export function checkOperationsOf(
   const { idle, observed } = 'partitions' in result ? {} : result;
   const isEmpty = checked === 0 && result.verdict === 'pass' && idle === undefined;
   const verdict = isEmpty ? 'inconclusive' : result.verdict;
-  const reason = result.reason ?? (isEmpty ? 'no operation could be judged' : undefined);
+  const reason = result.reason ?? (isEmpty ? 'no operation could be checked' : undefined);
   const expectation = guarantee ?? (verdict === 'pass' ? 'linearizable' : undefined);
   const { operations, keys, ok, fail, info } = summary;
   return {
@@ -81,7 +80,7 @@ export function checkOperationsOf(
         ...(failure !== undefined && 'longestPrefixes' in failure ? prefixesText(failure) : []),
       ],
       counts: [
-        `${operations} operations${summary.keyed ? `, ${keys} keys` : ''}: ${ok} ok, ${fail} fail, ${info} info; ${checked} judged`,
+        `${operations} operations${summary.keyed ? `, ${keys} keys` : ''}: ${ok} ok, ${fail} fail, ${info} info; ${checked} checked`,
       ],
       notes: [...summary.notes, ...(idle === undefined ? [] : [idle])],
     }),
@@ -89,7 +88,7 @@ export function checkOperationsOf(
 }
 
 const prefixesText = ({ longestPrefixes }: LinearizabilityFailure): readonly string[] => [
-  'The longest legal orders before it',
+  'The longest valid orders before the violation',
   ...longestPrefixes.slice(0, PREFIXES_SHOWN).flatMap(({ order, state }) => {
     const ids = order.length > 12 ? ['…', ...order.slice(-12)] : order;
     return wrapped(`  ${order.length} operations, leading to ${state}: ${ids.join(' ')}`);

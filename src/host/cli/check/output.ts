@@ -1,4 +1,4 @@
-/** Formats an answer of `foretell check`: verdict, reason, operations, counts and notes. 80 columns. */
+/** Formats a result of `foretell check`: verdict, reason, operations, counts and notes. 80 columns. */
 
 import { verdictLabel, wrap } from '../../../../reports/pages/terminal-text.js';
 import { showJson } from '../../../analysis/check/objects/value.js';
@@ -16,13 +16,13 @@ export interface CheckOutput {
 
 interface CheckText {
   readonly verdict: Verdict;
-  /** What was judged, and as which kind of object. */
+  /** What was checked, and as which kind of object. */
   readonly title: string;
   readonly reason: string | undefined;
   /** Lines. */
   readonly shown: readonly string[];
   readonly counts: readonly string[];
-  /** Notes on doubtful, omitted or assumed events. */
+  /** Notes on suspicious, omitted or assumed events. */
   readonly notes: readonly string[];
 }
 
@@ -68,9 +68,9 @@ export function failureText({
   return [
     ...wrapped(explanation),
     '',
-    'The operations that show it, in order of invocation',
+    'The operations involved, in order of invocation',
     ...window.slice(0, SHOWN_MAX).map(operationText),
-    ...(more > 0 ? [`  … and ${more} more (--json has them all)`] : []),
+    ...(more > 0 ? [`  … and ${more} more (see --json)`] : []),
     '',
   ];
 }
@@ -88,9 +88,9 @@ function operationText({ id, process: who, f, key, input, output, outcome, start
 
 /** Input and output of an operation; only the output if it contains the input, as in transactions. */
 function valueText(input: Json, output: Json): string {
-  const [asked, told] = [JSON.stringify(input), JSON.stringify(output)];
-  if (output === null) return asked;
+  const [sent, returned] = [JSON.stringify(input), JSON.stringify(output)];
+  if (output === null) return sent;
   const isWhole =
-    input === null || asked === told || (typeof input === 'object' && typeof output === 'object');
-  return isWhole ? told : `${asked} → ${told}`;
+    input === null || sent === returned || (typeof input === 'object' && typeof output === 'object');
+  return isWhole ? returned : `${sent} → ${returned}`;
 }

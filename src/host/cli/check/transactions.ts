@@ -54,7 +54,7 @@ export function checkTransactionsOf(
     ruledOut,
   } = result;
   const found = Object.entries(counts).map(([type, count]) => (count === 1 ? type : `${type} (${count})`));
-  const asked = result.levels.length === 0 ? '' : `: ${result.levels.join(', ')}`;
+  const levelsText = result.levels.length === 0 ? '' : `: ${result.levels.join(', ')}`;
   const summary = { transactions: transactions.length, committed: checkedCount, dependencies, components };
   return {
     verdict,
@@ -65,26 +65,28 @@ export function checkTransactionsOf(
     },
     text: answerText({
       verdict,
-      title: `${file} as transactions of ${model}${asked}`,
+      title: `${file} as transactions of ${model}${levelsText}`,
       reason: verdict === 'inconclusive' ? reason : undefined,
       shown: [
         ...(found.length === 0 ? [] : wrapped(`Found: ${found.join(', ')}`)),
-        ...(ruledOut.length === 0 ? [] : wrapped(`Ruled out: ${ruledOut.join(', ')}, and all stronger`)),
+        ...(ruledOut.length === 0
+          ? []
+          : wrapped(`Ruled out: ${ruledOut.join(', ')}, and all stronger levels`)),
         ...(found.length === 0 ? [] : ['']),
         ...Object.keys(counts).flatMap((type) => examplesText(type, result, transactions)),
       ],
       counts: [
-        `${transactions.length} transactions, ${checkedCount} committed; ${dependencies} dependencies; ${components} parts with cycles`,
+        `${transactions.length} transactions, ${checkedCount} committed; ${dependencies} dependencies; ${components} components with cycles`,
         ...(notSearched.length === 0
           ? []
-          : [`The budget did not suffice to look for: ${notSearched.join(', ')}`]),
+          : [`The budget ran out before the search for: ${notSearched.join(', ')}`]),
       ],
       notes,
     }),
   };
 }
 
-/** Parses a list with commas. Also accepts keywords, as in Elle. */
+/** Parses a comma-separated list. Names may start with a colon, as in Elle. */
 const namesIn = <T extends string>(text: string | undefined, what: string, names: readonly T[]) =>
   text
     ?.split(/[,\s]+/)

@@ -1,4 +1,4 @@
-/** `foretell check`: judges a recorded history. */
+/** `foretell check`: checks a recorded history. */
 
 import { type ReadOptions, readHistory } from '../../../analysis/history/read-history.js';
 import { worst } from '../../../analysis/verdict.js';
@@ -6,15 +6,18 @@ import type { Json } from '../../../kernel/json.js';
 import { readText } from '../../files/read-write.js';
 import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';
+import { type Requested, withExpectations } from '../check/expectations.js';
 import { checkOperationsOf, type First, type OperationFlags } from '../check/operations.js';
 import type { CheckOutput } from '../check/output.js';
 import { checkTransactionsOf, type TransactionFlags } from '../check/transactions.js';
 import { exitOf, UsageError } from '../exit.js';
 
-export interface CheckOptions extends ReadOptions, OperationFlags, TransactionFlags, CountingFlags {
-  readonly model?: string;
-  readonly checker?: readonly string[];
-  readonly guarantee?: readonly string[];
+export interface CheckOptions
+  extends ReadOptions,
+    OperationFlags,
+    TransactionFlags,
+    CountingFlags,
+    Requested {
   readonly initial?: string;
   readonly json?: boolean;
 }
@@ -22,24 +25,24 @@ export interface CheckOptions extends ReadOptions, OperationFlags, TransactionFl
 /** Maximum size of a history, which is read as a whole. */
 const MAX_HISTORY_BYTES = 512 * 2 ** 20;
 
-/** Reads the history once and makes all requested checks. Returns the exit code for the worst answer. */
-export function check(file: string, options: CheckOptions): number {
+/** Reads the history once and runs all requested checks. Returns the exit code for the worst verdict. */
+export function check(file: string, given: CheckOptions): number {
+  const options = { ...given, ...withExpectations(given) };
   checkNames(options);
   const first = options.initial === undefined ? {} : parseInitial(options.initial);
   const history = readHistory(readText(file, MAX_HISTORY_BYTES), options);
-  const questions = checksOf(history, options);
-  const notes = notesOnFlags(questions, { ...options });
-  const answers = questions.map((question, at): CheckOutput => {
+  const checks = checksOf(history, options);
+  const notes = notesOnFlags(checks, { ...given });
+  const outputs = checks.map((spec, at): CheckOutput => {
     const own = { ...history, notes: [...history.notes, ...notes[at]!] };
-    if (question.kind === 'checker') return checkCountingOf(file, own, question.name, options);
-    if (question.kind === 'transactions')
-      return checkTransactionsOf(file, own, question.model, options, first);
-    return checkOperationsOf(file, own, question, options, first);
+    if (spec.kind === 'checker') return checkCountingOf(file, own, spec, options);
+    if (spec.kind === 'transactions') return checkTransactionsOf(file, own, spec.model, options, first);
+    return checkOperationsOf(file, own, spec, options, first);
   });
-  const verdict = worst(answers.map((answer) => answer.verdict));
-  const [only, ...others] = answers.map(({ json }) => json);
+  const verdict = worst(outputs.map((output) => output.verdict));
+  const [only, ...others] = outputs.map(({ json }) => json);
   const json = others.length === 0 ? only : { history: file, verdict, answers: [only, ...others] };
-  const text = answers.map((answer) => answer.text).join('\n');
+  const text = outputs.map((output) => output.text).join('\n');
   process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
   return exitOf([verdict]);
 }

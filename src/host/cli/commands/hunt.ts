@@ -22,7 +22,8 @@ import { hashOf, homeOf, keepAndPrint, slug, withReport } from '../results.js';
 import type { RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
-export interface HuntOptions extends Omit<HuntRequest, 'settings'>, FailureOptions, RunnerOptions {
+export interface HuntOptions extends Omit<HuntRequest, 'settings' | 'seeds'>, FailureOptions, RunnerOptions {
+  readonly runs?: number;
   readonly corpus?: string;
   readonly set?: readonly string[];
 }
@@ -47,12 +48,13 @@ async function huntFile(
   const loaded = await source.load(settings);
   if (!huntsForSomething(loaded.scenario, loaded.models))
     throw new UsageError(
-      `${file}: nothing to hunt for: expect something that is right or wrong, such as linearizable(app)`,
+      `${file}: a hunt needs a correctness expectation; add one under expect, such as linearizable(app)`,
     );
   const home = homeOf(options.out, file);
   tryFolder(home);
   const regressions = await replayCorpus(file, loaded, options.corpus, runner);
-  const hunted = await runHunt(source, loaded, { ...options, settings }, regressions, runner, (all) =>
+  const request = { ...options, settings, ...(options.runs !== undefined && { seeds: options.runs }) };
+  const hunted = await runHunt(source, loaded, request, regressions, runner, (all) =>
     openCheckpoints(home, options.resume === true, all),
   );
   const { search, parts } = hunted;

@@ -1,4 +1,4 @@
-/** `foretell models`: lists the built-in models and client libraries, as text or JSON. */
+/** `foretell models`: lists the built-in models and client libraries, or finds the models for a product, as text or JSON. */
 
 import { builtinFamilies, builtinModels } from '../../../../models/index.js';
 import { type Block, facts, paragraph } from '../../../../reports/pages/page.js';
@@ -11,6 +11,7 @@ import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
 import { describeLibrary, librariesText, libraryText } from '../libraries.js';
 import { known } from '../option-values.js';
+import { productList, productText, unknownName, usesOf } from '../products.js';
 
 export function models(name: string | undefined, options: { readonly json?: boolean }): void {
   const [json, text] =
@@ -23,12 +24,15 @@ export function models(name: string | undefined, options: { readonly json?: bool
   process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
 }
 
-/** Its own name and those of the programs that it can be like, with and without versions. */
+/** The model's name and the names of its `like` presets, with and without versions. */
 const namesOf = ({ name, like = {} }: Pick<AnyModel, 'name' | 'like'>): readonly string[] =>
   [name, ...Object.keys(like)].flatMap((each) => [each.split('@')[0]!, each]);
 
 function named(name: string): readonly [json: object, text: string] {
-  known('model', name, [...new Set([...builtinModels, ...PROGRAMS].flatMap(namesOf))]);
+  const uses = usesOf(name);
+  if (uses.length > 0) return [{ product: name, uses }, productText(name, uses)];
+  const names = [...builtinModels, ...PROGRAMS].flatMap(namesOf);
+  if (!names.includes(name)) throw unknownName(name, names);
   const program = programOf(name);
   if (program !== undefined) return [describeLibrary(program), libraryText(program)];
   const model = builtinModels.find((each) => namesOf(each).includes(name))!;
@@ -66,7 +70,7 @@ const describe = ({
 const listing = (): string =>
   writeTerminal({
     title: 'Models for scenarios.',
-    blocks: [facts(builtinModels.map(({ name, about }) => [name, about]))],
+    blocks: [facts(builtinModels.map(({ name, about }) => [name, about])), productList()],
   });
 
 function modelText(model: AnyModel): string {
@@ -77,7 +81,7 @@ function modelText(model: AnyModel): string {
       ['source', source],
       ['leaves out', leavesOut],
       ...(roles.length === 0 ? [] : [['roles', roles.map((role) => `${role}(GROUP)`).join(', ')] as const]),
-      ...(rules.length === 0 ? [] : [['always holds', rules.join(', ')] as const]),
+      ...(rules.length === 0 ? [] : [['invariants', rules.join(', ')] as const]),
     ]),
     listed('Operations', Object.entries(operations)),
     listed(
@@ -134,7 +138,7 @@ function kindOf(spec: ParamSpec): string {
       return `count, ${spec.min ?? 0} to ${spec.max ?? COUNT_MAX}${orUnlimited}`;
     }
     case 'delays':
-      return 'delay, or a section of delays by operation, with other for the rest';
+      return 'a delay, or a mapping from operations to delays, where the key other is the default';
     case 'routes':
       return 'shares by node group';
     case 'counts':
@@ -142,9 +146,9 @@ function kindOf(spec: ParamSpec): string {
     case 'durations':
       return 'a duration, or a list of them';
     case 'steps':
-      return 'steps, or a section of them by operation, with other for the rest';
+      return 'steps, or a mapping from operations to steps, where the key other is the default';
     case 'names':
-      return 'words in their order';
+      return 'an ordered list of names';
     default:
       return `${spec.kind}${orUnlimited}`;
   }

@@ -13,11 +13,11 @@ import {
 import { oneOf } from '../../../language/suggest.js';
 import { pasteable } from '../../files/pasteable.js';
 import { UsageError } from '../exit.js';
-import { known, wholeNumber } from '../option-values.js';
+import { expandCount, known, wholeNumber } from '../option-values.js';
 import { readKeys } from '../partition/keys.js';
 import { checkChange, readNodes } from '../partition/members.js';
 import { readOptions } from '../partition/options.js';
-import { answer } from '../partition/result.js';
+import { resultOf } from '../partition/result.js';
 import { checkEffort, checkSettings, readSettings } from '../partition/settings.js';
 import { listing, partitionText } from '../partition/text.js';
 
@@ -34,28 +34,30 @@ export function partition(args: readonly string[]): void {
   const algorithm = findAlgorithm(word);
   const { raw, json, changes, ...options } = readOptions(algorithm, rest);
   if (options.nodes === undefined)
-    throw new UsageError(`--nodes is missing: how many nodes there are, or their names, such as 10 or a,b,c`);
-  const { members, numbered } = readNodes(options.nodes, options.zones);
+    throw new UsageError(`--nodes is missing: give the number of nodes or their names, such as 10 or a,b,c`);
+  const { members, numbered } = readNodes(expandCount(options.nodes), options.zones);
   checkWeights(algorithm, members);
   const settings = { ...readSettings(algorithm, options.settings), raw };
   checkSettings(algorithm, members, settings);
   const plain = layoutOf(algorithm.name, members, settings);
   const layout = options.bounds === undefined ? plain : withBounds(plain, options.bounds);
   if (raw && algorithm.name === 'range')
-    throw new UsageError('range goes by the keys themselves, not by their hashes; leave out --raw');
+    throw new UsageError('range partitions by key, not by hash; remove --raw');
   const keys = readKeys(options.keys, layout.settings);
   checkEffort(algorithm, members.length, settings, keys.length);
   checkChanges(algorithm, layout, changes, numbered);
   const replicas =
     options.replicas === undefined ? undefined : wholeNumber('--replicas', 1, 100)(options.replicas);
-  const result = answer({ algorithm, layout, keys, changes, replicas, numbered });
+  const result = resultOf({ algorithm, layout, keys, changes, replicas, numbered });
   const named = Array.from({ length: Math.min(keys.length, NAMED_MAX) }, (_, i) => keys.at(i).text);
   process.stdout.write(json ? `${JSON.stringify(result)}\n` : partitionText(result, named));
 }
 
 function findAlgorithm(word: string): Algorithm {
   if (word.startsWith('-'))
-    throw new UsageError('the algorithm comes first, as in: foretell partition ring --nodes 10');
+    throw new UsageError(
+      'the partitioner must be the first argument, as in: foretell partition ring --nodes 10',
+    );
   const names = ALGORITHMS.map(({ name }) => name);
   return ALGORITHMS[names.indexOf(known('algorithm', word, names))]!;
 }
@@ -65,7 +67,7 @@ function checkWeights({ name, weighted }: Algorithm, members: readonly Member[])
   if (weighted || heavy === undefined) return;
   const others = ALGORITHMS.filter((each) => each.weighted).map((each) => each.name);
   throw new UsageError(
-    `${name} knows no weights, but ${heavy.id} has ${heavy.weight}; take ${oneOf(others)}`,
+    `${name} does not support weights, but ${heavy.id} has weight ${heavy.weight}; use ${oneOf(others)}`,
   );
 }
 
@@ -85,10 +87,10 @@ function checkChanges(
       const next = `${members.length}`;
       if (algorithm.removesLast && numbered && change.member.id !== next)
         throw new UsageError(
-          `--add ${change.member.id}: ${algorithm.name} numbers its nodes; the next is ${next}`,
+          `--add ${change.member.id}: ${algorithm.name} numbers its nodes consecutively; the next is ${next}`,
         );
       if (algorithm.name === 'anchor' && vacant.length === 0)
-        throw new UsageError(`--add: all ${members.length} buckets are taken; take a larger --capacity`);
+        throw new UsageError(`--add: all ${members.length} buckets are in use; use a larger --capacity`);
     }
     if (change.kind !== 'remove') checkSettings(algorithm, membersAfter(members, change), layout.settings);
     layout = changed(layout, change);
@@ -103,7 +105,7 @@ function withBounds(layout: Layout, text: string): Layout {
   const wanted = layout.members.length - 1;
   if (bounds.length !== wanted)
     throw new UsageError(
-      `--bounds: ${layout.members.length} nodes have ${wanted} bounds between them, not ${bounds.length}`,
+      `--bounds: ${layout.members.length} nodes need ${wanted} bounds between them, not ${bounds.length}`,
     );
   if (bounds.some((bound, i) => bound === '' || (i > 0 && bound <= bounds[i - 1]!)))
     throw new UsageError(`--bounds takes keys in ascending order, such as g,n,t, not "${text}"`);

@@ -1,17 +1,17 @@
-/** `foretell worker`: executes runs that commands elsewhere send with `--on`. */
+/** `foretell worker`: executes runs that other machines submit with `--on`. */
 import { availableParallelism } from 'node:os';
 import { LOCK_MS, startWorker } from '../../fleet/worker.js';
 import { EXIT } from '../exit.js';
 
 export interface WorkerCommandOptions {
-  readonly redis: string;
+  readonly on: string;
   readonly jobs?: number;
   readonly lock?: number;
 }
 
 /** Ends with Ctrl-C or SIGTERM, after the runs in progress. */
 export async function worker({
-  redis,
+  on: redis,
   jobs = availableParallelism(),
   lock = LOCK_MS,
 }: WorkerCommandOptions): Promise<number> {
@@ -24,7 +24,7 @@ export async function worker({
     (line) => process.stderr.write(`${line}\n`),
   );
   process.stderr.write(
-    `waiting for runs in the queue ${started.queue}, with ${jobs} thread${jobs === 1 ? '' : 's'}; Ctrl-C ends it\n`,
+    `waiting for runs in the queue ${started.queue}, with ${jobs} thread${jobs === 1 ? '' : 's'}; press Ctrl-C to stop\n`,
   );
   await new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());

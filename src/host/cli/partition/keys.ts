@@ -1,7 +1,7 @@
 /**
  * Parses `--keys`: a list, a file, or a number of keys.
  *
- * Keys are hashed at once and stored as numbers, because ten million objects would not fit in memory.
+ * Keys are hashed immediately and stored as numbers, because ten million objects would not fit in memory.
  */
 import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { HASHES, type Keys, rawKey, type Settings } from '../../../../models/kit
 import { clip } from '../../../../reports/pages/terminal-text.js';
 import { readBytes } from '../../files/read-write.js';
 import { UsageError } from '../exit.js';
+import { expandCount } from '../option-values.js';
 
 /** Maximum size of a file with keys. */
 const BYTES_MAX = 200 * 2 ** 20;
@@ -28,9 +29,9 @@ interface Texts {
  * is a list with commas. A trailing comma makes a single word a list.
  */
 export function readKeys(text: string, settings: Settings): Keys {
-  const texts = textsOf(text, settings.raw);
+  const texts = textsOf(expandCount(text), settings.raw);
   if (texts.length > COUNT_MAX)
-    throw new UsageError(`--keys: ${text} has ${texts.length} keys; at most ${COUNT_MAX} are looked up`);
+    throw new UsageError(`--keys: ${text} has ${texts.length} keys; the maximum is ${COUNT_MAX}`);
   const { length, at } = texts;
   const highs = new Uint32Array(length);
   const lows = new Uint32Array(length);
@@ -66,7 +67,7 @@ function textsOf(text: string, raw: boolean): Texts {
   if (existsSync(text)) return linesOf(text);
   if (!raw && /^[-+]?[\d._]+(e[-+]?\d+)?$/i.test(text))
     throw new UsageError(
-      `--keys: ${text} is neither a whole number nor a file; if it is a key, put a comma behind it: ${text},`,
+      `--keys: ${text} is neither a whole number nor a file; if it is a key, add a trailing comma: ${text},`,
     );
   return /[./\\]/.test(text) ? linesOf(text) : listed(text);
 }
@@ -76,7 +77,7 @@ function counted(text: string): Texts {
   if (length === 0) throw new UsageError('--keys takes at least one key');
   if (length > COUNT_MAX)
     throw new UsageError(
-      `--keys: at most ${COUNT_MAX} keys are looked up, not ${text}; if it is a key, put a comma behind it: ${text},`,
+      `--keys: the maximum count is ${COUNT_MAX}, not ${text}; if it is a key, add a trailing comma: ${text},`,
     );
   return { length, at: (index) => `${index}`, place: () => '--keys' };
 }
@@ -85,7 +86,7 @@ function listed(text: string): Texts {
   const words = text.replace(/,$/, '').split(',');
   if (words.includes(''))
     throw new UsageError(
-      `--keys takes a file, keys with commas between them, or a count; ${
+      `--keys takes a file, comma-separated keys, or a count; ${
         words.every((word) => word === '') ? 'there is no key' : 'there is nothing between two commas'
       } in "${clip(text, SHOWN_MAX)}"`,
     );
@@ -94,15 +95,14 @@ function listed(text: string): Texts {
 
 function linesOf(path: string): Texts {
   const bytes = readBytes(path, BYTES_MAX);
-  if (!isUtf8(bytes))
-    throw new UsageError(`${path}: keys are texts in UTF-8, and this file is something else`);
+  if (!isUtf8(bytes)) throw new UsageError(`${path}: the file of keys is not UTF-8 text`);
   // Removes a byte order mark.
   const lines = bytes
     .toString('utf8')
     .replace(/^\ufeff/, '')
     .split(/\r?\n/);
   const words = lines.filter((line) => line !== '');
-  if (words.length === 0) throw new UsageError(`${path}: there is no key; each line holds one`);
+  if (words.length === 0) throw new UsageError(`${path}: the file contains no keys; write one key per line`);
   return {
     length: words.length,
     at: (index) => words[index]!,

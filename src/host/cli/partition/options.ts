@@ -8,19 +8,18 @@ import { HASH_NAMES, SETTINGS, type SettingName } from './settings.js';
 const KEYS = '100000';
 
 const JSON_HELP = `
-With --json, lists that are too long are null:
-  balance    what nodes have of the keys, beside their fair shares: maxOverMean,
-             minOverMean, low99 and high99 (99 % of the nodes are between), and
-             standardError: their standard deviation (squares divided by the
-             number of nodes) over their mean
-  space      the same of all possible hashes, where that is known exactly
-  nodes      id, weight, zone, keys, share, copies, space, limit of each
-  owners     of the keys, in their order; hashes and replicas likewise
-  moved      how many keys are elsewhere in the end, movedRatio of all,
-             leastRatio that fair shares demand, strays that moved for nothing,
-             flows from, to, keys
-  after      the same once all changes are made
-  points     the ring: place and node of each
+Fields of the --json output (lists that are too long are null):
+  balance    keys per node relative to its fair share: maxOverMean, minOverMean,
+             low99 and high99 (the range that contains 99 % of the nodes), and
+             standardError (population standard deviation divided by the mean)
+  space      the same statistics for the hash space, if it is known exactly
+  nodes      id, weight, zone, keys, share, copies, space and limit of each node
+  owners     the owner of each key, in key order; likewise hashes and replicas
+  moved      keys that changed owner: their share (movedRatio), the minimum
+             share that must move (leastRatio), keys that moved unnecessarily
+             (strays), and the keys moved between each pair of nodes (flows)
+  after      balance, space, nodes and owners after all changes
+  points     position and node of each virtual node on the ring
 
 Example:
   foretell partition ring --nodes 10 --keys 100000 --remove 3`;
@@ -46,34 +45,41 @@ export function readOptions(algorithm: Algorithm, args: readonly string[]): Opti
     .configureHelp({ helpWidth: 80 })
     .addHelpText('after', JSON_HELP)
     .exitOverride()
-    .option('--nodes <nodes>', 'how many, or their names: a,b=2,c@eu are three, of weight 1, 2 and in a zone')
-    .option('--zones <zones>', 'how many, or their names: nodes without one take them in turn')
+    .option(
+      '--nodes <nodes>',
+      'number of nodes, or their names: in a,b=2,c@eu, b has weight 2 and c is in zone eu',
+    )
+    .option(
+      '--zones <zones>',
+      'number of zones, or their names; nodes without a zone are assigned round-robin',
+    )
     .option(
       '--keys <keys>',
-      'a file with a key on each line (empty ones do not count), keys with commas (one with a comma behind), or a count: keys 0, 1, 2, …',
+      'a file with one key per line, comma-separated keys (a single key needs a trailing comma), or a count, which generates the keys 0, 1, 2, …',
       KEYS,
     )
-    .option('--raw', 'keys are hashes already: numbers below 2^64, decimal or 0x…')
+    .option('--raw', 'treat the keys as hashes: decimal or hexadecimal numbers below 2^64')
     .option('--replicas <k>', 'show the k nodes that hold each key, in different zones if there are any')
     .option(
       '--add <node>',
-      'then add a node, as in --nodes; several changes are made in their order',
+      'add a node, written as in --nodes; changes are applied in the order given',
       (text) => add({ kind: 'add', member: readMember('--add', text) }),
     )
-    .option('--remove <id>', 'then remove a node', (id) => add({ kind: 'remove', id }))
-    .option('--weight <id=w>', 'then change the weight of a node', (text) => add(readWeightChange(text)));
+    .option('--remove <id>', 'remove a node', (id) => add({ kind: 'remove', id }))
+    .option('--weight <id=w>', 'change the weight of a node', (text) => add(readWeightChange(text)));
   if (algorithm.name === 'range')
-    command.option('--bounds <keys>', 'lower bounds of all ranges but the first: g,n,t');
+    command.option('--bounds <keys>', 'lower bounds of all ranges except the first, such as g,n,t');
   addSettings(command, algorithm);
   command.option('--json', 'print one JSON object').parse(args, { from: 'user' });
-  const { nodes, zones, keys, raw, replicas, bounds, json, ...rest } = command.opts();
+  const { nodes, zones, keys, raw, replicas, bounds, json, virtualNodes, ...rest } = command.opts();
+  if (virtualNodes !== undefined) rest.points = virtualNodes;
   const names = new Set<string>([...Object.keys(SETTINGS), 'hash']);
   const settings = Object.fromEntries(Object.entries(rest).filter(([name]) => names.has(name)));
   return { nodes, zones, keys, raw: raw === true, bounds, replicas, json: json === true, settings, changes };
 }
 
 /**
- * Adds all settings, so that one of another algorithm gets a helpful error; the help lists only the algorithm's own.
+ * Adds the settings of all algorithms, so that a misplaced one gets a helpful error. The help lists only those that apply.
  */
 function addSettings(command: Command, { reads, defaults }: Algorithm): void {
   const usual = { ...DEFAULTS, ...defaults, capacity: 'twice the nodes, at least 64' };

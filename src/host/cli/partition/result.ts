@@ -34,12 +34,12 @@ type Id = string | number;
 /** The points of the ring with their owners, as decimal numbers. */
 type Points = NonNullable<PartitionResult['points']> | null;
 
-export function answer(question: PartitionOptions): PartitionResult {
+export function resultOf(question: PartitionOptions): PartitionResult {
   const { algorithm, layout, keys, changes } = question;
   const { members, settings } = layout;
-  const before = look(layout, question);
+  const before = inspectLayout(layout, question);
   const later = changes.length === 0 ? undefined : changes.reduce(changed, layout);
-  const after = later === undefined ? undefined : look(later, question);
+  const after = later === undefined ? undefined : inspectLayout(later, question);
   return {
     algorithm: algorithm.name,
     source: algorithm.source,
@@ -67,7 +67,7 @@ interface Probe {
   readonly points: { readonly points?: Points };
 }
 
-function look(layout: Layout, question: PartitionOptions): Probe {
+function inspectLayout(layout: Layout, question: PartitionOptions): Probe {
   const { keys, replicas, numbered } = question;
   const partitioner = partitionerOf(layout);
   const { members, settings } = layout;

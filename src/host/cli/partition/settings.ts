@@ -1,5 +1,5 @@
 /**
- * Algorithm settings as options: `--points`, `--table-size`, …, with their limits, and errors for settings that the
+ * Algorithm settings as options: `--virtual-nodes`, `--table-size`, …, with their limits, and errors for settings that the
  * algorithm does not use.
  */
 
@@ -35,7 +35,7 @@ const whole = (option: string, about: string, min: number, max: number): Setting
 
 /** Numeric settings. */
 export const SETTINGS = {
-  points: whole('--points', 'virtual nodes of a node of weight 1', 1, 100_000),
+  points: whole('--virtual-nodes', 'virtual nodes of a node of weight 1', 1, 100_000),
   probes: whole('--probes', 'probes for each key', 1, 10_000),
   tableSize: whole('--table-size', 'entries of the table, a prime number', 2, 2_097_143),
   capacity: whole('--capacity', 'largest number of buckets ever needed', 1, 1_000_000),
@@ -93,10 +93,10 @@ export function checkSettings(
   const placed = name === 'ketama' ? nodes : weight;
   if (reads.includes('points') && points * placed > POINTS_MAX)
     refuse(
-      `--points: ${points} for each unit of weight, ${placed} in all, is more than ${POINTS_MAX}; take ${placed > POINTS_MAX ? 'lower weights' : `at most ${Math.floor(POINTS_MAX / placed)}`}`,
+      `--virtual-nodes: ${points} for each unit of weight, ${placed} in all, is more than ${POINTS_MAX}; take ${placed > POINTS_MAX ? 'lower weights' : `at most ${Math.floor(POINTS_MAX / placed)}`}`,
     );
   if (name === 'ketama' && points % 4 !== 0)
-    refuse(`--points: each hash of ketama gives four, so take a multiple of 4, not ${points}`);
+    refuse(`--virtual-nodes: each hash of ketama gives four, so take a multiple of 4, not ${points}`);
   if (reads.includes('tableSize') && tableSize < nodes)
     refuse(`--table-size ${tableSize} is too small for ${nodes} nodes`);
   if (reads.includes('tableSize') && !isPrime(tableSize))

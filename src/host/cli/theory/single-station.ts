@@ -54,7 +54,7 @@ export const SINGLE_STATION: readonly Definition[] = [
     name: 'M/M/c',
     aliases: ['erlang-c'],
     kendall: /^M\/M\/(?<servers>\d+|c)$/i,
-    about: 'one queue, c servers, everything exponential',
+    about: 'one queue, c servers, exponential interarrival and service times',
     example: 'M/M/c --arrivals 1.6/s --service 1s --servers 2',
     arguments: MMC,
     compute: mmc,
@@ -63,7 +63,7 @@ export const SINGLE_STATION: readonly Definition[] = [
     name: 'M/G/c/c',
     aliases: ['erlang-b', 'M/M/c/c'],
     kendall: /^M\/[MG]\/(?<servers>\d+|c)\/c$/i,
-    about: 'c servers and no queue: customers that find none free are lost',
+    about: 'c servers and no queue: customers are lost if all servers are busy',
     example: 'erlang-b --arrivals 10/s --service 1s --servers 15',
     arguments: {
       arrivals: { ...RATE, about: ARRIVALS },
@@ -75,7 +75,7 @@ export const SINGLE_STATION: readonly Definition[] = [
   define({
     name: 'M/M/c/K',
     kendall: /^M\/M\/(?<servers>\d+|c)\/(?<capacity>\d+|K)$/i,
-    about: 'capacity K, including customers in service; the others are lost',
+    about: 'capacity K, including customers in service; further arrivals are lost',
     example: 'M/M/2/10 --arrivals 1.6/s --service 1s',
     arguments: {
       ...MMC,
@@ -90,7 +90,7 @@ export const SINGLE_STATION: readonly Definition[] = [
     },
     compute: ({ capacity: room, queueLimit, ...station }, quantiles) => {
       if ((room === undefined) === (queueLimit === undefined))
-        throw new UsageError('give either --capacity <n> or --queue-limit <n>');
+        throw new UsageError('specify either --capacity <n> or --queue-limit <n>');
       return mmck(withRoom({ ...station, capacity: room ?? station.servers + queueLimit! }), quantiles);
     },
   }),
@@ -119,7 +119,7 @@ export const SINGLE_STATION: readonly Definition[] = [
     example: 'M/M/c//N --customers 20 --think 10s --service 1s --servers 2',
     arguments: {
       customers: { is: 'count', min: 1, max: CUSTOMERS_MAX, about: 'number of customers' },
-      think: { ...MEAN_TIME, about: 'mean time from an answer to the next request (exponential)' },
+      think: { ...MEAN_TIME, about: 'mean time from a response to the next request (exponential)' },
       service: { ...MEAN_TIME, about: MEAN_SERVICE },
       servers: SERVERS,
     },
@@ -129,15 +129,18 @@ export const SINGLE_STATION: readonly Definition[] = [
     name: 'M/M/c+M',
     aliases: ['erlang-a'],
     kendall: /^M\/M\/(?<servers>\d+|c)(?:\/(?<capacity>\d+|K))?\+M$/i,
-    about: 'like M/M/c, but customers leave when they have waited longer than their patience',
-    example: 'M/M/c+M --arrivals 100/min --service 3min --servers 300 --patience 2min',
+    about: 'like M/M/c, but customers abandon the queue after a timeout',
+    example: 'M/M/c+M --arrivals 100/min --service 3min --servers 300 --queue-timeout 2min',
     arguments: {
       ...MMC,
-      patience: { ...MEAN_TIME, about: 'mean patience (exponential)' },
+      queueTimeout: {
+        ...MEAN_TIME,
+        about: 'mean time after which a waiting customer abandons (exponential)',
+      },
       capacity,
     },
-    compute: ({ capacity: room, ...station }, quantiles) =>
-      erlangA(withRoom({ ...station, capacity: room ?? Infinity }), quantiles),
+    compute: ({ capacity: room, queueTimeout, ...station }, quantiles) =>
+      erlangA(withRoom({ ...station, patience: queueTimeout, capacity: room ?? Infinity }), quantiles),
   }),
   define({
     name: 'M/D/c',
@@ -162,7 +165,7 @@ export const SINGLE_STATION: readonly Definition[] = [
   define({
     name: 'GI/M/1',
     aliases: ['G/M/1', 'D/M/1'],
-    about: 'any times between arrivals, exponential service',
+    about: 'any interarrival distribution, exponential service',
     example: "GI/M/1 --interarrival 'erlang(3, 12ms)' --service 10ms",
     arguments: {
       interarrival: {
@@ -185,7 +188,7 @@ export const SINGLE_STATION: readonly Definition[] = [
         is: 'name',
         options: ['fixed', 'geometric'],
         optional: true,
-        about: 'distribution of the size',
+        about: 'distribution of the batch size',
       },
       service: { ...MEAN_TIME, about: MEAN_SERVICE },
     },
@@ -211,7 +214,7 @@ export const SINGLE_STATION: readonly Definition[] = [
         is: 'name',
         options: ['each', 'first'],
         optional: true,
-        about: 'which customers retry: each, or only the first in line',
+        about: 'which customers retry: each, or only the first in the retry queue',
       },
     },
     compute: ({ orbit, ...station }) => retrial({ ...station, orbit: orbit ?? 'each' }),
@@ -221,6 +224,6 @@ export const SINGLE_STATION: readonly Definition[] = [
 function withRoom<T extends { readonly servers: number; readonly capacity: number }>(station: T): T {
   if (station.capacity >= station.servers) return station;
   throw new UsageError(
-    `--capacity ${station.capacity} has no room for ${station.servers} in service: it counts them too`,
+    `--capacity ${station.capacity} is less than the ${station.servers} servers; the capacity includes customers in service`,
   );
 }

@@ -61,7 +61,7 @@ describe('what was recorded wrongly, or not at all', () => {
       '\n',
     );
     expect(told(transactions).problems).toMatchObject([
-      { received: 'txn (60 times)', hint: 'the history looks like --model list-append' },
+      { received: 'txn (60 times)', hint: 'the history looks like --object list-append' },
     ]);
   });
 });

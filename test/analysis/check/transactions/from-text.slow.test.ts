@@ -90,7 +90,7 @@ describe('text', () => {
 
   test.each([
     ['{:process 0, :type :ok, :f :txn, :value 3}', /event 0: expected a list of \[f, key, value\].*found 3/],
-    ['{:process 0, :type :ok, :f :txn, :value [[:w :x 1]]}', /--model rw-register/],
+    ['{:process 0, :type :ok, :f :txn, :value [[:w :x 1]]}', /--object rw-register/],
     ['{:process 0, :type :ok, :f :txn, :value [[:r]]}', /a list of three/],
     ['{:process 0, :type :ok, :f :txn, :value [[:r :x 3]]}', /a list, or null, found 3/],
     ['{:process 0, :type :ok, :f :txn, :value [[:append :x nil]]}', /a value for append/],

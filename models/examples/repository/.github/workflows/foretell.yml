@@ -10,7 +10,7 @@ jobs:
         with: { node-version: 24 }
       - run: npm ci
       - run: npm test
-      - run: npx foretell hunt scenarios/*.yaml --seeds 1000 --junit foretell.xml
+      - run: npx foretell hunt scenarios/*.yaml --runs 1000 --junit foretell.xml
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: failures, path: out }
@@ -27,7 +27,7 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 24 }
       - run: npm ci
-      - run: npx foretell hunt scenarios/quorum-register.yaml --seeds 100000 --shard ${{ matrix.part }}/10
+      - run: npx foretell hunt scenarios/quorum-register.yaml --runs 100000 --shard ${{ matrix.part }}/10
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: "part-${{ matrix.part }}", path: out/quorum-register }

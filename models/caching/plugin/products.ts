@@ -1,0 +1,107 @@
+/** Products that this family can model, for `foretell models PRODUCT`. */
+import type { Product } from '../../../src/plugin.js';
+
+const ORIGIN = `origin:
+  model: caching/http-origin
+  params:
+    headers: [ max-age=60 ]
+    service: 50ms`;
+
+export const products: readonly Product[] = [
+  {
+    names: ['redis'],
+    model: 'caching/cache',
+    about: 'Redis as a cache, with the measured eviction behaviour of Redis 7.0.',
+    snippet: `cache:
+  model: caching/cache
+  params:
+    like: redis@7.0
+    capacity: 100000
+    ttl: 5min`,
+  },
+  {
+    names: ['valkey', 'elasticache'],
+    model: 'caching/cache',
+    about: 'A Redis-compatible cache.',
+    approximation: 'The preset was measured on Redis 7.0, not on this product.',
+    snippet: `cache:
+  model: caching/cache
+  params:
+    like: redis@7.0
+    capacity: 100000
+    ttl: 5min`,
+  },
+  {
+    names: ['memcached'],
+    model: 'caching/cache',
+    about: 'A cache with the measured eviction behaviour of memcached 1.6.',
+    snippet: `cache:
+  model: caching/cache
+  count: 2
+  params:
+    like: memcached@1.6
+    capacity: 100000
+    ttl: 5min`,
+  },
+  {
+    names: ['varnish'],
+    model: 'caching/http-proxy',
+    about: 'Varnish as a caching HTTP proxy in front of an origin server.',
+    snippet: `proxy:
+  model: caching/http-proxy
+  params:
+    like: varnish@7.1
+    upstream: origin
+${ORIGIN}`,
+  },
+  {
+    names: ['nginx'],
+    model: 'caching/http-proxy',
+    about: 'nginx as a caching HTTP proxy in front of an origin server.',
+    snippet: `proxy:
+  model: caching/http-proxy
+  params:
+    like: nginx@1.22
+    upstream: origin
+${ORIGIN}`,
+  },
+  {
+    names: ['squid'],
+    model: 'caching/http-proxy',
+    about: 'Squid as a caching HTTP proxy in front of an origin server.',
+    snippet: `proxy:
+  model: caching/http-proxy
+  params:
+    like: squid@5.7
+    upstream: origin
+${ORIGIN}`,
+  },
+  {
+    names: ['trafficserver'],
+    model: 'caching/http-proxy',
+    about: 'Apache Traffic Server as a caching HTTP proxy in front of an origin server.',
+    snippet: `proxy:
+  model: caching/http-proxy
+  params:
+    like: trafficserver@9.2
+    upstream: origin
+${ORIGIN}`,
+  },
+  {
+    names: ['cdn', 'cloudfront', 'cloudflare', 'fastly', 'akamai'],
+    model: 'caching/http-proxy',
+    about: 'A CDN with edge caches and an origin shield.',
+    approximation:
+      'No CDN was measured, so there is no like preset. Copy the TTLs and the rules for stale responses from your configuration.',
+    snippet: `edge:
+  model: caching/http-proxy
+  count: 4
+  params:
+    upstream: shield
+shield:
+  model: caching/http-proxy
+  params:
+    upstream: origin
+${ORIGIN}`,
+  },
+];

@@ -1,0 +1,31 @@
+/** Products that this family can model, for `foretell models PRODUCT`. */
+import type { Product } from '../../../src/plugin.js';
+
+export const products: readonly Product[] = [
+  {
+    names: ['etcd', 'consul'],
+    model: 'consensus/raft',
+    about:
+      'A key-value store replicated by Raft, with linearizable reads. The timeouts are the defaults of etcd.',
+    approximation:
+      'The model follows the Raft dissertation. It has no watches, key leases or multi-key transactions.',
+    snippet: `db:
+  model: consensus/raft
+  count: 3
+  params:
+    electionTimeout: uniform(1s, 2s)
+    heartbeat: 100ms
+    reads: read-index`,
+  },
+  {
+    names: ['zookeeper'],
+    model: 'consensus/raft',
+    about: 'A coordination service with ordered writes and local reads, which may be stale.',
+    approximation: 'ZooKeeper uses Zab, not Raft. The model has no sessions, watches or ephemeral nodes.',
+    snippet: `db:
+  model: consensus/raft
+  count: 3
+  params:
+    reads: stale`,
+  },
+];

@@ -1,0 +1,76 @@
+/** Products that this family can model, for `foretell models PRODUCT`. */
+import type { Product } from '../../../src/plugin.js';
+
+const API = `api:
+  model: service
+  count: 3
+  params:
+    threads: 16
+    operations: [ 'wait lognormal(p50=20ms, p99=100ms)' ]`;
+
+export const products: readonly Product[] = [
+  {
+    names: ['nginx'],
+    model: 'traffic/load-balancer',
+    about: 'nginx as a load balancer, with its measured retries and passive health checks.',
+    snippet: `lb:
+  model: traffic/load-balancer
+  params:
+    like: nginx@1.22
+    upstream: api
+${API}`,
+  },
+  {
+    names: ['haproxy'],
+    model: 'traffic/load-balancer',
+    about: 'HAProxy as a load balancer, with its measured queueing, retries and health checks.',
+    snippet: `lb:
+  model: traffic/load-balancer
+  params:
+    like: haproxy@2.6
+    upstream: api
+${API}`,
+  },
+  {
+    names: ['envoy', 'istio', 'alb', 'elb', 'traefik'],
+    model: 'traffic/load-balancer',
+    about: 'A layer 7 load balancer with active health checks.',
+    approximation:
+      'This product was not measured, so there is no like preset. Copy the algorithm, timeouts and retries from your configuration.',
+    snippet: `lb:
+  model: traffic/load-balancer
+  params:
+    upstream: api
+    balance: round-robin
+    check: connect
+    timeout: 15s
+${API}`,
+  },
+  {
+    names: ['nginx'],
+    model: 'traffic/gateway',
+    about: 'nginx as a rate limiter (limit_req).',
+    snippet: `gateway:
+  model: traffic/gateway
+  params:
+    like: nginx@1.22
+    upstream: api
+    limit: 100
+    burst: 20
+${API}`,
+  },
+  {
+    names: ['kong', 'api-gateway'],
+    model: 'traffic/gateway',
+    about: 'An API gateway with a rate limit.',
+    approximation:
+      'This product was not measured, so there is no like preset. Choose the algorithm that your gateway uses.',
+    snippet: `gateway:
+  model: traffic/gateway
+  params:
+    upstream: api
+    algorithm: token-bucket
+    limit: 100
+${API}`,
+  },
+];

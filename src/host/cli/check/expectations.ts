@@ -1,0 +1,73 @@
+/** Parses `foretell check --expect`, and sorts the expectations by the kind of checker that evaluates them. */
+import { LEVEL_NAMES } from '../../../analysis/check/transactions/levels.js';
+import { COUNTING_CHECKER_NAMES } from '../../../analysis/history/counting-names.js';
+import { UsageError } from '../exit.js';
+import { known } from '../option-values.js';
+import { BOUNDED, GUARANTEES, type Named } from './guarantee.js';
+
+/** The options that select checks. All except `object`, `expect` and `anomalies` are deprecated. */
+export interface Requested {
+  readonly object?: string;
+  readonly expect?: readonly string[];
+  readonly anomalies?: string;
+  readonly checker?: readonly string[];
+  readonly guarantee?: readonly string[];
+  readonly consistencyModels?: string;
+  readonly bound?: string;
+}
+
+export interface Checks extends Pick<Requested, 'object' | 'expect' | 'anomalies' | 'consistencyModels'> {
+  readonly guarantees: readonly Named[];
+  readonly checkers: readonly Named[];
+  /** Whether the history is checked against a data type, and not only by counting checkers. */
+  readonly needsObject: boolean;
+}
+
+const STALENESS = 'staleness';
+const NEVER_SHOWS = 'never-shows';
+const NAMES = [
+  ...new Set([
+    ...GUARANTEES.map((name) => (name === BOUNDED ? STALENESS : name)),
+    ...COUNTING_CHECKER_NAMES,
+    ...LEVEL_NAMES,
+    NEVER_SHOWS,
+  ]),
+];
+
+/** Throws {@link UsageError} for an unknown or malformed expectation. */
+export function withExpectations(options: Requested): Checks {
+  const withBound = (name: string): Named => ({ name, bound: options.bound && `<= ${options.bound}` });
+  const guarantees = (options.guarantee ?? []).map(withBound);
+  const checkers = (options.checker ?? []).map(withBound);
+  const levels = options.consistencyModels === undefined ? [] : [options.consistencyModels];
+  const anomalies = options.anomalies === undefined ? [] : [options.anomalies];
+  for (const { name, subject, bound } of (options.expect ?? []).map(parse)) {
+    if (name === STALENESS) guarantees.push({ name: BOUNDED, bound });
+    else if (name === NEVER_SHOWS) anomalies.push(subject.split('.').at(-1)!);
+    else if (GUARANTEES.includes(name)) guarantees.push({ name });
+    else if (COUNTING_CHECKER_NAMES.some((each) => each === name)) checkers.push({ name, bound });
+    else levels.push(name);
+  }
+  const needsObject =
+    checkers.length === 0 ||
+    guarantees.length > 0 ||
+    (options.expect === undefined ? options.object !== undefined : levels.length + anomalies.length > 0);
+  return {
+    ...{ guarantees, checkers, needsObject },
+    ...(levels.length > 0 && { consistencyModels: levels.join() }),
+    ...(anomalies.length > 0 && { anomalies: anomalies.join() }),
+  };
+}
+
+/** Splits `staleness(app) < 500ms`. The group is optional and is ignored, because a history has no groups. */
+function parse(text: string): Named & { readonly subject: string } {
+  const [, word = text, subject = '', rest] =
+    /^\s*:?([\w.+-]+)\s*(?:\(([^()]*)\))?\s*(.*?)\s*$/.exec(text) ?? [];
+  const name = known('expectation for histories', word, NAMES);
+  const bound = rest || undefined;
+  if (bound !== undefined && name !== STALENESS && name !== 'lag')
+    throw new UsageError(`--expect ${name} takes no bound; remove "${bound}"`);
+  if (name === NEVER_SHOWS && !/[^.\s]\s*$/.test(subject))
+    throw new UsageError(`--expect ${name} needs an anomaly, as in "${name}(lost-update)"`);
+  return { name, subject, bound };
+}

@@ -1,0 +1,60 @@
+/** `foretell validate`: checks scenario files without running them. */
+import type { ValidationResult } from '../../../analysis/results/command-results.js';
+import { variations } from '../../../experiment/hunt/run.js';
+import { planSweep } from '../../../experiment/sweep/plan.js';
+import type { Problem } from '../../../language/problem.js';
+import { openScenario, ScenarioError } from '../../files/scenario-file.js';
+import { EXIT } from '../exit.js';
+import { mistakeOf } from '../user-errors.js';
+
+/** Returns the exit code. */
+export async function validate(
+  files: readonly string[],
+  { json }: { readonly json?: boolean },
+): Promise<number> {
+  let code: number = EXIT.pass;
+  for (const file of files) {
+    const { problems, warnings, message } = await inspect(file);
+    const ok = problems.length === 0;
+    if (!ok) code = EXIT.usage;
+    const result: ValidationResult = {
+      file,
+      ok,
+      problems: problems.map(asJson),
+      warnings: warnings.map(asJson),
+    };
+    if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
+    else if (ok) process.stdout.write(`${file}: OK\n`);
+    else process.stderr.write(`${message}\n`);
+  }
+  return code;
+}
+
+/** Loads the file with its models, and the variants that `sweep` and `hunt` would load before their first run. */
+async function inspect(file: string) {
+  const warnings: readonly Problem[] = [];
+  try {
+    const source = openScenario(file);
+    const loaded = await source.load();
+    if (loaded.sweep.length > 0) await planSweep(source, [], {});
+    for (const settings of variations(loaded.hunting.vary, [])) await source.load(settings);
+    return { problems: [], warnings, message: '' };
+  } catch (error) {
+    const message = mistakeOf(error, file);
+    if (message === undefined) throw error;
+    const problems = error instanceof ScenarioError ? error.problems : [ofWholeFile(file, message)];
+    return { problems, warnings, message };
+  }
+}
+
+const ofWholeFile = (file: string, received: string): Problem => ({
+  ...{ file, line: 1, column: 1, path: '' },
+  ...{ expected: 'a scenario file whose models and data can be loaded', received, hint: undefined },
+});
+
+/** The position of a problem in a swept value refers to that value, so the start of the file is reported instead. */
+const asJson = ({ file, setting, line, column, path, expected, received, hint }: Problem) => ({
+  file,
+  ...(setting === undefined ? { line, column } : { line: 1, column: 1 }),
+  ...{ path, expected, received, hint: hint ?? null },
+});

@@ -1,0 +1,23 @@
+/** Accepts the former names of options, with a deprecation warning. */
+import type { Command } from 'commander';
+import { RENAMES } from '../renames.js';
+
+/**
+ * Replaces former option names in the arguments after `foretell`, and prints one warning for each name. A former option
+ * that the command still declares is left in place, because its values differ from those of its successor.
+ */
+export function withCurrentOptions(program: Command, args: readonly string[]): string[] {
+  const [name = ''] = args;
+  const declared = program.commands.find((command) => command.name() === name)?.options ?? [];
+  const end = args.includes('--') ? args.indexOf('--') : args.length;
+  const current = [...args];
+  for (const rename of RENAMES) {
+    if (rename.kind !== 'option' || !rename.commands.includes(name)) continue;
+    const { from, to } = rename;
+    const uses = [...args.keys()].filter((i) => i < end && args[i]!.split('=')[0] === from);
+    if (uses.length > 0) process.stderr.write(`foretell: warning: ${from} is deprecated; use ${to}\n`);
+    if (declared.some(({ long }) => long === from)) continue;
+    for (const i of uses) current[i] = args[i]!.replace(from, to);
+  }
+  return current;
+}

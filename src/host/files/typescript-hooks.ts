@@ -1,0 +1,39 @@
+/**
+ * Module hooks that load users' TypeScript files as ES modules, in the same way on every version of Node.
+ *
+ * Node runs this file in a separate thread, so it is not bundled and imports nothing else from Foretell.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import type { LoadHook, ResolveHook } from 'node:module';
+import { fileURLToPath } from 'node:url';
+
+const TYPESCRIPT = /^file:.*\.m?ts$/;
+
+/** The TypeScript files that a relative import such as `./a.js` or `./a` may refer to. */
+export const typeScriptNames = (specifier: string): readonly string[] => [
+  specifier.replace(/\.(m?)js$/, '.$1ts'),
+  `${specifier}.ts`,
+  `${specifier}/index.ts`,
+];
+
+export const resolve: ResolveHook = (specifier, context, next) => {
+  const { parentURL = '' } = context;
+  if (!TYPESCRIPT.test(parentURL) || !specifier.startsWith('.')) return next(specifier, context);
+  const found = typeScriptNames(specifier).find(
+    (name) => /\.m?ts$/.test(name) && existsSync(new URL(name, parentURL)),
+  );
+  return next(found ?? specifier, context);
+};
+
+export const load: LoadHook = async (url, context, next) => {
+  if (!TYPESCRIPT.test(url)) return next(url, context);
+  const { transform } = await import('esbuild');
+  const { code } = await transform(readFileSync(new URL(url), 'utf8'), {
+    loader: 'ts',
+    format: 'esm',
+    target: `node${process.versions.node}`,
+    sourcefile: fileURLToPath(url),
+    sourcemap: 'inline',
+  });
+  return { format: 'module', source: code, shortCircuit: true };
+};
