@@ -2,11 +2,15 @@
 import { builtinFamilies } from '../../../models/index.js';
 import { type Block, paragraph } from '../../../reports/pages/page.js';
 import { writeTerminal } from '../../../reports/pages/terminal.js';
+import { wrap } from '../../../reports/pages/terminal-text.js';
 import type { ProductUse } from '../../analysis/results/command-results.js';
 import { didYouMean } from '../../language/suggest.js';
 import { UsageError } from './exit.js';
 
-const PRODUCTS = builtinFamilies.flatMap(({ products }) => products);
+/** Measured products come before approximations. */
+const PRODUCTS = builtinFamilies
+  .flatMap(({ products }) => products)
+  .toSorted((a, b) => Number('approximation' in a) - Number('approximation' in b));
 const NAMES = [...new Set(PRODUCTS.flatMap(({ names }) => names))].toSorted();
 
 /** The ways to model a product; empty if no family lists it. */
@@ -42,7 +46,7 @@ export function unknownName(name: string, models: readonly string[]): UsageError
     didYouMean(name, [...models, ...NAMES]) ??
     [
       'choose a similar product, or write your own model.',
-      `Known products: ${NAMES.join(', ')}.`,
+      ...wrap(`Known products: ${NAMES.join(', ')}.`, 80),
       'Run "foretell models" to list all models.',
     ].join('\n');
   return new UsageError(`there is no model or product "${name}"; ${hint}`);

@@ -48,7 +48,10 @@ test('JSON as other tools have it', () => {
 
 test('nothing to judge by is unknown', () => {
   const { status, stdout } = check('alone.jsonl', '--object', 'list-append');
-  expect([status, stdout]).toEqual([2, expect.stringMatching(/^unknown[\s\S]*nothing was ever written/)]);
+  expect([status, stdout]).toEqual([
+    2,
+    expect.stringMatching(/^INCONCLUSIVE[\s\S]*nothing was ever written/),
+  ]);
 });
 
 test('lists of single operations stay what they were', () => {
